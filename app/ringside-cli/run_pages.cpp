@@ -50,7 +50,7 @@ std::string setUp(const RunResult& result) {
                                   : bitRateText(scenario.cluster.bandwidthBitsPerS) + ", latency "
                 + timeText(scenario.cluster.latencyS)
                 + (rackSize(scenario) < scenario.cluster.workers
-                        ? "; " + std::to_string(scenario.cluster.racks) + " racks, "
+                        ? "; " + std::to_string(rackCount(scenario.cluster)) + " racks, "
                             + bitRateText(scenario.cluster.betweenRacks.bandwidthBitsPerS)
                             + " between them"
                         : "")});

@@ -2,6 +2,7 @@
 #include "app/ringside-cli/command_runs.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/interruption.h"
+#include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
 
@@ -25,6 +26,9 @@ int simulateScenario(const SimulateArguments& arguments) {
     Interruption interruption;
     const Calibration calibration = calibrationFor(asked, arguments.calibration);
     const Scenario scenario = withHostLink(asked, calibration);
+    if (arguments.train && scenario.cluster.gradientBytes && !isTimingStudy(scenario))
+        say("warning: cluster.gradient_bytes affects only times. Loss and accuracy are those of "
+            "the MLP in model.layers.");
     const SimulateOptions options{.train = arguments.train,
         .causes = arguments.json, // the table does not tell them
         .recordPath = arguments.record,

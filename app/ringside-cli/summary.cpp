@@ -47,7 +47,11 @@ void sayMissed(const RunResult& result) {
 std::string summaryLine(const RunResult& result) {
     std::string text = outcomeWords(result) + ": " + std::to_string(result.epochs.size())
         + (result.epochs.size() == 1 ? " epoch" : " epochs");
-    if (!result.evaluations.empty() && isRegression(result.scenario))
+    if (const Step steps = runMetrics(result).steps; isTimingStudy(result.scenario) && steps > 0)
+        text = outcomeWords(result) + ": timing study, " + std::to_string(steps)
+            + (steps == 1 ? " step, " : " steps, ")
+            + timeText(result.end.cluster.seconds() / static_cast<double>(steps)) + " per step";
+    else if (!result.evaluations.empty() && isRegression(result.scenario))
         text += ", test loss " + fixedText(result.evaluations.back().testLoss, 4);
     else if (!result.evaluations.empty())
         text += ", test accuracy " + fixedText(result.evaluations.back().testAccuracy, 4);
@@ -56,7 +60,7 @@ std::string summaryLine(const RunResult& result) {
         text += ", wall time " + timeText(result.end.wallS);
     if (result.overlapEfficiency)
         text += ", overlap efficiency " + fixedText(*result.overlapEfficiency, 2)
-            + (result.scenario.cluster.racks > 1
+            + (rackCount(result.scenario.cluster) > 1
                     ? " (averaged over all links; the bottleneck link may differ)"
                     : "");
     return text;

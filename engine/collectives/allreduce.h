@@ -61,7 +61,8 @@ Task<> halvingDoublingAllreduce(Node& node, Vector gradient, Tag first);
 /// 2(g-1)(alpha + W/(gB)) + 2(R-1)(alpha' + W/(wB')), where a flat ring sends every chunk over the
 /// slow links between the racks. Each share is summed in one order: the same bits on every replica.
 /// Source: NCCL's and HCCL's documentation of hierarchical rings.
-Task<> hierarchicalAllreduce(Node& node, int rackSize, Vector gradient, Step step);
+/// The parts of bucket k start at 2kw.
+Task<> hierarchicalAllreduce(Node& node, int rackSize, Vector gradient, Step step, int bucket = 0);
 
 /// Sums `gradient` over all workers, in place: each half is added up towards the root of its own
 /// tree and handed out from there, in pieces of at most `pieceBytes`, so that a worker passes one
@@ -69,7 +70,7 @@ Task<> hierarchicalAllreduce(Node& node, int rackSize, Vector gradient, Step ste
 /// log2(w) latencies up and down, however many workers there are. Summed in the order of the tree:
 /// the same bits on every replica. Source: NCCL's tree code; Sanders, Speck and Traeff, Parallel
 /// Computing 35, 2009.
-Task<> doubleTreeAllreduce(Node& node, Vector gradient, double pieceBytes, Step step);
+Task<> doubleTreeAllreduce(Node& node, int rackSize, Vector gradient, double pieceBytes, Step step);
 
 /// Gives every worker the whole vectors of all others, in rank order; part = whose it is. What
 /// cannot be added on its way is exchanged so: compressed gradients.

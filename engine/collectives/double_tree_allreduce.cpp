@@ -8,10 +8,11 @@ namespace {
 
 /// One half of the gradient, on the tree that is its own.
 struct Half {
-    Half(const Node& node, const Vector& gradient, double pieceBytes, int number, Step itsStep)
+    Half(const Node& node, int rackSize, const Vector& gradient, double pieceBytes, int number,
+        Step itsStep)
         : tree(number)
         , step(itsStep)
-        , place(treePlace(number, node.rank(), node.workers()))
+        , place(treePlace(number, node.rank(), node.workers(), node.workers() / rackSize))
         , values(gradient.part(number, 2))
         , pieces(piecesOf(values.whole().size.value, pieceBytes)) { }
     Share piece(int index) const { return values.share(index, pieces); }
@@ -64,9 +65,10 @@ Task<> handOut(Node& node, Half half) {
 
 } // namespace
 
-Task<> doubleTreeAllreduce(Node& node, Vector gradient, double pieceBytes, Step step) {
+Task<> doubleTreeAllreduce(
+    Node& node, int rackSize, Vector gradient, double pieceBytes, Step step) {
     for (const int tree : {0, 1}) { // both ways of both trees at once
-        const Half half(node, gradient, pieceBytes, tree, step);
+        const Half half(node, rackSize, gradient, pieceBytes, tree, step);
         node.spawn(addUp(node, half));
         node.spawn(handOut(node, half));
     }

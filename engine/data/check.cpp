@@ -57,6 +57,13 @@ std::int64_t trainingSamples(const Scenario& scenario) {
     return known ? *known : loadData(scenario, Part::Train)->samples;
 }
 
+void requireTrainable(const Scenario& scenario) {
+    if (isTimingStudy(scenario))
+        throw ScenarioError("data.samples",
+            "this scenario is a timing study, so there is no model or dataset to train. Predict "
+            "it, or simulate it without training");
+}
+
 void requireOneStep(const Scenario& scenario, std::int64_t samples) {
     if (stepsPerEpoch(scenario, samples) >= 1)
         return;

@@ -159,6 +159,7 @@ std::shared_ptr<const Dataset> loadDataset(const DataSettings& settings, Part pa
 }
 
 std::shared_ptr<const Dataset> loadData(const Scenario& scenario, Part part) {
+    requireTrainable(scenario);
     switch (scenario.data.source) {
     case DataSource::Csv:
         return part == Part::Train ? loadTable(scenario)->train : loadTable(scenario)->test;

@@ -59,6 +59,8 @@ std::shared_ptr<const Dataset> loadData(const Scenario&, Part);
 std::vector<Fault> checkAgainstModel(const Dataset& part, const Scenario&);
 /// Samples for training; reads files only where the source does not tell. Throws FileError.
 std::int64_t trainingSamples(const Scenario&);
+/// Throws ScenarioError for a timing study.
+void requireTrainable(const Scenario&);
 /// Throws ScenarioError when so many samples for training do not fill one step of all workers.
 void requireOneStep(const Scenario&, std::int64_t samples);
 

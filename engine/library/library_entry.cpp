@@ -82,7 +82,8 @@ void EntryReader::read(SimulatedRuns simulated) {
     m_entry.workers = scenario.cluster.workers;
     m_entry.servers = serverCount(scenario);
     const ClusterSettings& cluster = scenario.cluster;
-    m_entry.conditions = {cluster.emulate, !cluster.nodes.empty() || cluster.racks > 1,
+    m_entry.conditions = {cluster.emulate,
+        !cluster.nodes.empty() || cluster.allreduceTable || rackCount(cluster) > 1,
         cluster.bandwidthBitsPerS, cluster.latencyS, cluster.stragglers};
     const auto run = find<RunRow>("ORDER BY seq DESC");
     const auto end = find<EndRow>("ORDER BY seq");

@@ -53,6 +53,11 @@ LinkRates LinkConditions::best(Rank node) const {
         best.ingress.value = std::max(best.ingress.value, then.ingress.value);
         best.latency = std::min(best.latency, then.latency);
     }
+    if (!measured().buffers.empty()) {
+        best.egress.value = std::max(best.egress.value, measured().peakRate());
+        best.ingress.value = std::max(best.ingress.value, best.egress.value);
+        best.latency = {};
+    }
     return best;
 }
 
@@ -103,7 +108,7 @@ Time LinkConditions::draw(Rank from, std::uint64_t number, Time most) const {
 Time LinkConditions::drawnFirstBit(const MessageEvent& message, Time departure, bool firstSegment) {
     const NicSettings& now = settings(departure);
     const bool control = info(message.kind).control;
-    const Time alpha = latency(message.from, now);
+    const Time alpha = latency(message, now);
     const Time mostJitter = ofLink(message.from, now, &LinkRates::jitter);
     const double loss = ofLink(message.from, now, &LinkRates::loss);
     Sender& sender = m_senders[message.from];

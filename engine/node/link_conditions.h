@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/time.h"
+#include "engine/node/measured_hops.h"
 #include "engine/trace/events.h"
 
 #include <algorithm>
@@ -29,6 +30,7 @@ struct NicSettings {
     /// Every node has a second interface for what goes to other racks; these are their settings.
     std::shared_ptr<const NicSettings> betweenRacks;
     Rank rackSize = 0; ///< then: workers of a rack
+    MeasuredHops measured;
 };
 
 /// A fault of the link between two nodes. Cut: what one sends to the other is held back until the
@@ -75,12 +77,19 @@ public:
     Time latency(Rank peer, const NicSettings& now) const {
         return ofLink(peer, now, &LinkRates::latency);
     }
+    /// Zero for a message whose measured time includes the latency.
+    Time latency(const MessageEvent& message, const NicSettings& now) const {
+        return now.measured.covers(message)
+            ? Time{}
+            : latency(message.from == m_rank ? message.to : message.from, now);
+    }
+    const MeasuredHops& measured() const { return m_first->measured; }
     /// The fastest that this node's link has been or will be, as far as anybody has said.
     LinkRates best(Rank node) const;
     /// When the first bit of a segment that sets out at `departure` comes: latency, jitter and loss
     /// drawn. Bits from one sender come in order (control messages apart, which have no bits).
     Time firstBit(const MessageEvent& message, Time departure, bool firstSegment) {
-        return m_plain ? departure + latency(message.from, *m_first)
+        return m_plain ? departure + latency(message, *m_first)
                        : drawnFirstBit(message, departure, firstSegment);
     }
     /// Whether this message of this node's is the one that a fault drops; true once a fault.

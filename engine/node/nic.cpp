@@ -42,7 +42,7 @@ bool Nic::startsAtOnce(const MessageEvent& message) {
     const NicSettings& settings = m_conditions.settings(m_loop.now());
     const BytesPerSecond egress = settings.nodes[static_cast<std::size_t>(m_rank)].egress;
     return !m_fair && m_conditions.faultless() && m_sending.of(message.bytes.value, egress) > Time{}
-    && m_conditions.latency(message.to, settings) > Time{};
+    && m_conditions.latency(message, settings) > Time{};
 }
 
 /// Its turn comes after those of all others that wait, but for those of lower priority.
@@ -117,8 +117,12 @@ void Nic::transmitAhead() {
 
 void Nic::transmitNext(Time at) {
     const Segment segment = takeSegment(at);
-    const Time duration = m_sending.of(
-        segment.bytes, m_conditions.settings(at).nodes[static_cast<std::size_t>(m_rank)].egress);
+    const MeasuredHops& measured = m_conditions.measured();
+    const MessageEvent& message = segment.packet->event;
+    const Time duration = measured.covers(message)
+        ? measured.transfer(message, segment.bytes)
+        : m_sending.of(segment.bytes,
+            m_conditions.settings(at).nodes[static_cast<std::size_t>(m_rank)].egress);
     m_sendBusy += duration;
     if (!segment.packet->dropped)
         m_wire.transmit(segment);
@@ -221,9 +225,12 @@ void Nic::schedule(Packet* packet, const Segment& segment, Time departure) {
     const auto& rates = m_conditions.settings(departure).nodes;
     const BytesPerSecond egress = rates[static_cast<std::size_t>(from)].egress;
     const BytesPerSecond ingress = rates[static_cast<std::size_t>(m_rank)].ingress;
-    const Time service = m_receiving.of(segment.bytes, ingress);
-    const Time out
-        = egress.value == ingress.value ? service : transferTime({segment.bytes}, egress);
+    const bool measured = m_conditions.measured().covers(packet->event);
+    const Time service = measured ? m_conditions.measured().transfer(packet->event, segment.bytes)
+                                  : m_receiving.of(segment.bytes, ingress);
+    const Time out = measured || egress.value == ingress.value
+        ? service
+        : transferTime({segment.bytes}, egress);
     const std::size_t place = takePlace();
     Arrival& arrival = m_arrivals[place];
     arrival.packet = packet;
@@ -338,6 +345,9 @@ Time Nic::earliestIdle(Time pumped) const {
 std::pair<Time, Time> Nic::earliestArrival(const Segment& segment) const {
     const Rank to = segment.packet->event.to;
     const Time firstBit = segment.start + leastLatency(m_rank, to);
+    if (const MeasuredHops& measured = m_conditions.measured();
+        measured.covers(segment.packet->event))
+        return {firstBit, firstBit + measured.transfer(segment.packet->event, segment.bytes)};
     return {firstBit, firstBit + transferTime({segment.bytes}, m_conditions.best(to).ingress)};
 }
 

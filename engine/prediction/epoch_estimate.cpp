@@ -3,6 +3,7 @@
 
 #include "engine/prediction/calibration_cache.h"
 #include "engine/record/rows.h"
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/network_as_measured.h"
 #include "engine/scenario/settings.h"
@@ -33,6 +34,18 @@ void countEagerSamples(
         for (double* seconds : {&epoch.computeSeconds, &epoch.communicationSeconds,
                  &epoch.latencySeconds, &epoch.waitSeconds, &epoch.epochSeconds})
             *seconds /= fraction;
+}
+
+void addPerStepValues(EpochEstimate& estimate, const ModelInput& input) {
+    const Scenario& scenario = input.scenario;
+    const auto steps = static_cast<double>(stepsPerEpoch(scenario, input.samples));
+    const double samplesPerStep
+        = static_cast<double>(scenario.cluster.workers) * scenario.training.batch;
+    if (steps > 0)
+        estimate.stepSeconds = estimate.epoch.epochSeconds / steps;
+    else if (estimate.samplesPerSecond > 0)
+        estimate.stepSeconds = samplesPerStep / estimate.samplesPerSecond;
+    estimate.scalingEfficiency = estimate.samplesPerSecond * input.computeSeconds / samplesPerStep;
 }
 
 } // namespace
@@ -83,28 +96,31 @@ EpochEstimate formulaEstimate(const ModelInput& input, const theory::ComputeDraw
     estimate.samplesPerSecond = estimate.formula.throughputSamplesPerS;
     if (isEager(scenario.architecture.kind))
         countEagerSamples(estimate, constants, scenario.training.epochBy);
+    for (std::string& warning : allreduceTableWarnings(scenario))
+        estimate.formula.notes.push_back(std::move(warning));
+    addPerStepValues(estimate, input);
     return estimate;
 }
 
 bool isQuickToSimulate(const Scenario& scenario) {
     constexpr int maxWorkers = 64;
-    constexpr double maxSegmentsPerStep = 5e5;
-    const int workers = scenario.cluster.workers;
-    if (workers > maxWorkers)
-        return false;
-    const theory::Prediction traffic
-        = theory::predict(scenario.architecture.kind, theory::constantsOf(scenario, 0, 1, {}));
-    const double bytes = std::max(traffic.bytesPerStepWorker, 2 * gradientBytes(scenario));
-    return workers * (traffic.messagesPerStepWorker + bytes / scenario.cluster.segmentBytes)
-        <= maxSegmentsPerStep;
+    constexpr double maxTransfersPerStep = 5e5;
+    return scenario.cluster.workers <= maxWorkers
+        && transfersPerStep(scenario) <= maxTransfersPerStep;
 }
 
 EpochEstimate estimateEpoch(const ModelInput& input, const std::function<bool()>& keepGoing) {
     EpochEstimate estimate = formulaEstimate(input);
+    if (estimate.source == EstimateSource::Formula || !isQuickToSimulate(input.scenario))
+        return estimate;
+    return simulatedEstimate(input, keepGoing);
+}
+
+EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<bool()>& keepGoing) {
+    EpochEstimate estimate = formulaEstimate(input);
     Scenario scenario = input.scenario;
     scenario.cluster.emulate = true;
-    if (estimate.source == EstimateSource::Formula || !isQuickToSimulate(scenario)
-        || !validate(scenario).empty())
+    if (!validate(scenario).empty())
         return estimate;
     EpochTime simulated;
     try {
@@ -119,6 +135,7 @@ EpochEstimate estimateEpoch(const ModelInput& input, const std::function<bool()>
         .waitSeconds = seconds * (1 - simulated.computeFraction - simulated.sendFraction),
         .epochSeconds = seconds};
     estimate.samplesPerSecond = simulated.samplesPerSecond;
+    addPerStepValues(estimate, input);
     return estimate;
 }
 

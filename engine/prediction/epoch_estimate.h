@@ -42,6 +42,8 @@ struct EpochEstimate {
     theory::Corrected epoch; ///< an epoch as it is trained, and its parts
     double wholeFactor = 1; ///< scales that to all samples; see engine/scenario/whole_epoch.h
     double samplesPerSecond = 0; ///< samples whose gradients are really computed
+    double stepSeconds = 0; ///< epoch time over the steps of a synchronous epoch
+    double scalingEfficiency = 0; ///< throughput over that of as many independent workers
     theory::Prediction formula; ///< whatever the source
 
     double wholeEpochSeconds() const { return epoch.epochSeconds * wholeFactor; }
@@ -54,6 +56,11 @@ bool isQuickToSimulate(const Scenario&);
 /// The formula's value if it covers the scenario, else the simulator's. Stays an approximation if
 /// the simulation would be slow, fails, or is cancelled by `keepGoing`.
 EpochEstimate estimateEpoch(const ModelInput&, const std::function<bool()>& keepGoing = {});
+
+/// The simulator's value, however long that takes; see transfersPerStep(). Falls back to the
+/// formula if the simulation fails or is cancelled.
+EpochEstimate simulatedEstimate(
+    const ModelInput& input, const std::function<bool()>& keepGoing = {});
 
 /// How much longer a run took than the model, as a fraction of the model's time.
 inline double deviationFromModel(double runSeconds, double modelSeconds) {

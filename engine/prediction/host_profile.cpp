@@ -40,6 +40,7 @@ Scenario emulatedEquivalent(const Scenario& native, const HostProfile& host) {
     const double workersPerCore = std::max(1.0, static_cast<double>(workers) / host.cores);
     Scenario model = withNetworkAsMeasured(native, costs.message, 8 / costs.byte);
     ClusterSettings& cluster = model.cluster;
+    cluster.segmentBytes = 1 << 20; // local sockets do not interleave small messages
     cluster.compute = {.kind = ComputeKind::Fixed, .seconds = workersPerCore * costs.gradient};
 
     // On one host the cores are the network. A step takes the longer of its total work per core and

@@ -10,7 +10,7 @@
 namespace ringside {
 
 RecordedData dataToRecord(const Scenario& scenario, bool trains) {
-    if (!trains && scenario.data.source != DataSource::Csv)
+    if (isTimingStudy(scenario) || (!trains && scenario.data.source != DataSource::Csv))
         return {};
     try {
         const nlohmann::ordered_json summary = describeData(scenario);

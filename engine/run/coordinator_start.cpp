@@ -29,6 +29,7 @@ int mostPeers(const std::vector<Link>& links, int nodes) {
 } // namespace
 
 void Coordinator::prepare() {
+    requireTrainable(m_scenario);
     constexpr int mostWorkers = 256;
     if (m_scenario.cluster.workers > mostWorkers)
         throw ScenarioError("cluster.workers",

@@ -38,14 +38,14 @@ inline constexpr Condition<Scenario> modelsMadeEqual{
     "Applies only when the model replicas are synchronized periodically."};
 inline constexpr Condition<Scenario> overlapping{
     isKind<ArchitectureKind::Ring, ArchitectureKind::Sharded, ArchitectureKind::P2p,
-        ArchitectureKind::Ps, ArchitectureKind::Gossip>,
-    "Applies only to the ring, fully sharded, peer-to-peer, synchronous parameter server and "
-    "gossip architectures."};
+        ArchitectureKind::Ps, ArchitectureKind::Gossip, ArchitectureKind::Hierarchical>,
+    "Applies only to the ring, hierarchical, fully sharded, peer-to-peer, synchronous parameter "
+    "server and gossip architectures."};
 inline constexpr Condition<Scenario> buckets{
     [](const Scenario& scenario) {
         return scenario.architecture.overlap == Overlap::WithinStep
-            && isKind<ArchitectureKind::Ring, ArchitectureKind::P2p, ArchitectureKind::Ps>(
-                scenario);
+            && isKind<ArchitectureKind::Ring, ArchitectureKind::P2p, ArchitectureKind::Ps,
+                ArchitectureKind::Hierarchical>(scenario);
     },
     "Applies only when communication overlaps computation within a step."};
 inline constexpr Condition<Scenario> acrossSteps{
@@ -125,6 +125,11 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
         "each bucket as [size, ready time]: [0.25, 0.5] holds 25 % of the gradient and is ready "
         "halfway through the computation.",
         {0, 1000}}
+        .with(when::buckets),
+    Field{"bucket_bytes", &ArchitectureSettings::bucketBytes, "Bucket size",
+        "Consecutive buckets are merged until they reach this size in 32-bit values, as with "
+        "bucket_cap_mb in PyTorch. Buckets are never split.",
+        positive(1e12, Unit::Bytes)}
         .with(when::buckets),
     Field{"units", &ArchitectureSettings::units, "Units",
         "A unit is a group of weights exchanged together, as in FSDP. Use one unit per layer, or "

@@ -54,6 +54,21 @@ std::vector<Bucket> listedBuckets(
     return buckets;
 }
 
+/// As in PyTorch's DDP, a bucket is closed once it has reached the size limit.
+std::vector<Bucket> mergedBuckets(const std::vector<Bucket>& parts, double fractionLimit) {
+    std::vector<Bucket> buckets;
+    for (const Bucket& part : parts) {
+        if (buckets.empty() || buckets.back().fraction >= fractionLimit * (1 - 1e-9))
+            buckets.emplace_back();
+        Bucket& open = buckets.back();
+        open.first = part.first;
+        open.count += part.count;
+        open.fraction += part.fraction;
+        open.ready = part.ready;
+    }
+    return buckets;
+}
+
 int layerAt(const std::vector<int>& widths, std::int64_t parameter) {
     int layer = 0;
     while (parameter >= parametersOf(widths, static_cast<std::size_t>(layer)))
@@ -68,7 +83,7 @@ std::vector<Bucket> bucketsOf(const Scenario& scenario) {
     const ArchitectureKind kind = scenario.architecture.kind;
     if (scenario.architecture.overlap != Overlap::WithinStep
         || (kind != ArchitectureKind::Ring && kind != ArchitectureKind::P2p
-            && kind != ArchitectureKind::Ps))
+            && kind != ArchitectureKind::Ps && kind != ArchitectureKind::Hierarchical))
         return {};
     const std::vector<int>& widths = scenario.model.layers;
     const Buckets& wanted = scenario.architecture.buckets;
@@ -77,6 +92,9 @@ std::vector<Bucket> bucketsOf(const Scenario& scenario) {
         ? layerBuckets(widths)
         : listedBuckets(
             wanted.listed.empty() ? equalBuckets(wanted.equal) : wanted.listed, parameters);
+    if (const std::optional<double> limit = scenario.architecture.bucketBytes)
+        buckets = mergedBuckets(
+            buckets, *limit / scenario.cluster.gradientBytes.value_or(gradientBytes(scenario)));
     for (Bucket& bucket : buckets)
         bucket.layer = layerAt(widths, std::min(bucket.first, parameters - 1));
     return buckets;

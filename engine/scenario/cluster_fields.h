@@ -18,10 +18,13 @@ inline constexpr Condition<Scenario> segmented{[](const Scenario& scenario) {
     "Applies only when the network is emulated and links are shared fairly."};
 inline constexpr Condition<Scenario> racks{
     [](const Scenario& scenario) { return spansRacks(scenario.architecture.kind); },
-    "Applies only to ring, hierarchical allreduce and local SGD."};
+    "Applies only to ring, tree and hierarchical allreduce, fully sharded training and local SGD."};
+inline constexpr Condition<Scenario> statedGradient{
+    [](const Scenario& scenario) { return scenario.cluster.gradientBytes.has_value(); },
+    "Applies only when the gradient size is set."};
 inline constexpr Condition<Scenario> severalRacks{
     [](const Scenario& scenario) {
-        return racks.of(scenario) && emulated.of(scenario) && scenario.cluster.racks > 1;
+        return racks.of(scenario) && emulated.of(scenario) && rackCount(scenario.cluster) > 1;
     },
     "Applies only when there are several racks and the network is emulated."};
 
@@ -36,6 +39,9 @@ inline constexpr Condition<ComputeSettings> perWorker{
     isTimed<ComputeKind::PerWorker>, "Applies only when each worker has its own compute time."};
 inline constexpr Condition<ComputeSettings> table{
     isTimed<ComputeKind::Table>, "Applies only when compute times are read from a table."};
+inline constexpr Condition<ComputeSettings> listedWorkers{
+    isTimed<ComputeKind::PerWorker, ComputeKind::Table>,
+    "Applies only when each worker has its own compute time."};
 inline constexpr Condition<ComputeSettings> uniform{
     isTimed<ComputeKind::Uniform>, "Applies only to uniformly distributed compute times."};
 inline constexpr Condition<ComputeSettings> aroundMean{
@@ -113,6 +119,9 @@ inline constexpr auto fieldTable<ComputeSettings> = std::tuple{
         "the run has more steps.",
         positive(longestSeconds, Unit::Seconds)}
         .of(when::table),
+    Field{"repeat_workers", &ComputeSettings::repeatWorkers, "Repeat for more workers",
+        "Allows any number of workers: after the last listed worker, the list starts again."}
+        .of(when::listedWorkers),
     Field{"low_s", &ComputeSettings::lowS, "Shortest",
         "Lower end of the uniform distribution of compute times.",
         {0, longestSeconds, Unit::Seconds}}
@@ -192,13 +201,22 @@ inline constexpr auto fieldTable<ClusterSettings> = std::tuple{
         .with(when::emulated),
     Field{"segment_bytes", &ClusterSettings::segmentBytes, "Segment",
         "Messages are split into segments (packets) of this size, so that concurrent messages can "
-        "take turns on a link.",
+        "take turns on a link. If not set, it is a sixteenth of the gradient as sent (or of one "
+        "server's shard), from 1448 bytes to 1 GB, which shares links as TCP does.",
         {1, 1e9, Unit::Bytes}}
         .with(when::segmented),
     Field{"gradient_bytes", &ClusterSettings::gradientBytes, "Gradient size",
         "Gradient size to assume in predictions and simulations, instead of the neural network's "
         "actual size.",
         positive(1e12, Unit::Bytes)},
+    Field{"gradient_bits", &ClusterSettings::gradientBits, "Bits per value",
+        "32 or 16. The gradient size refers to 32-bit values, so 16 halves all gradients and "
+        "weights.",
+        {16, 32}}
+        .with(when::statedGradient),
+    Field{"allreduce_table", &ClusterSettings::allreduceTable, "Measured allreduce times",
+        "An object with workers and rows of [bytes, seconds]. Ring allreduces take these times "
+        "instead of those given by bandwidth, latency and racks."},
     Field{"nodes", &ClusterSettings::nodes, "Node links",
         "Per-node overrides of bandwidth, latency, jitter and packet loss."}
         .with(when::emulated)
@@ -207,6 +225,11 @@ inline constexpr auto fieldTable<ClusterSettings> = std::tuple{
         "Number of racks. Workers are divided evenly, and links between racks have their own "
         "bandwidth and latency.",
         {1, mostWorkers}}
+        .with(when::racks),
+    Field{"gpus_per_node", &ClusterSettings::gpusPerNode, "GPUs per node",
+        "Workers per machine, instead of a number of racks. Each machine is modelled as a rack, so "
+        "its size stays the same when the number of workers changes.",
+        {1, mostWorkers, Unit::Workers}}
         .with(when::racks),
     Field{"between_racks", &ClusterSettings::betweenRacks},
     Field{"compute", &ClusterSettings::compute},

@@ -26,6 +26,11 @@ double average(const std::vector<double>& values) {
     return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
 }
 
+const std::vector<double>& timesOfWorker(const ComputeSettings& compute, Rank rank) {
+    return compute.table.at(
+        static_cast<std::size_t>(rank) % std::max<std::size_t>(1, compute.table.size()));
+}
+
 Random computeDraw(std::uint64_t seed, Rank rank, Step k) {
     return {
         seed, Purpose::Compute, static_cast<std::uint64_t>(rank), static_cast<std::uint64_t>(k)};
@@ -43,9 +48,9 @@ double distributionMean(const Scenario& scenario, Rank rank, double measuredSeco
     case ComputeKind::PerSample:
         return compute.seconds * scenario.training.batch;
     case ComputeKind::PerWorker:
-        return compute.perWorker.at(row);
+        return compute.perWorker.at(row % std::max<std::size_t>(1, compute.perWorker.size()));
     case ComputeKind::Table:
-        return average(compute.table.at(row));
+        return average(timesOfWorker(compute, rank));
     case ComputeKind::Uniform:
         return (compute.lowS + compute.highS) / 2;
     case ComputeKind::Exponential:
@@ -109,6 +114,12 @@ double ComputeTimes::meanSeconds() {
         return baseSeconds(0, 0);
     constexpr Step gradients = 1000;
     double sum = 0;
+    if (m_scenario.cluster.compute
+            .repeatWorkers) { // needs no draws, which are slow for many workers
+        for (Rank rank = 0; rank < m_scenario.cluster.workers; ++rank)
+            sum += distributionMean(m_scenario, rank, m_measuredSeconds);
+        return sum / m_scenario.cluster.workers;
+    }
     for (Rank rank = 0; rank < m_scenario.cluster.workers; ++rank)
         for (Step k = 0; k < gradients; ++k)
             sum += baseSeconds(rank, k);
@@ -120,7 +131,7 @@ double ComputeTimes::baseSeconds(Rank rank, Step k) const {
     Random random = computeDraw(m_scenario.seed, rank, k);
     switch (compute.kind) {
     case ComputeKind::Table: {
-        const std::vector<double>& row = compute.table.at(static_cast<std::size_t>(rank));
+        const std::vector<double>& row = timesOfWorker(compute, rank);
         return row[static_cast<std::size_t>(k) % row.size()];
     }
     case ComputeKind::Uniform:

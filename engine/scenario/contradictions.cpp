@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/fault_list.h"
 #include "engine/scenario/object_reader.h"
-#include "engine/scenario/sample_count.h"
 #include "engine/scenario/shard_map.h"
 #include "engine/scenario/validate.h"
 
@@ -16,10 +15,11 @@ void compareLists(FaultList& faults, const ComputeSettings& compute, int workers
     const bool perWorker = compute.kind == ComputeKind::PerWorker;
     const std::size_t given = perWorker ? compute.perWorker.size() : compute.table.size();
     if ((perWorker || compute.kind == ComputeKind::Table)
-        && given != static_cast<std::size_t>(workers))
+        && (compute.repeatWorkers ? given == 0 : given != static_cast<std::size_t>(workers)))
         faults.add("cluster.compute.seconds",
             std::string("must have one ") + (perWorker ? "time" : "row") + " for each of the "
-                + std::to_string(workers) + " workers, but has " + std::to_string(given));
+                + std::to_string(workers) + " workers, but has " + std::to_string(given)
+                + (given > 0 ? "; or set cluster.compute.repeat_workers to true" : ""));
     if (compute.kind == ComputeKind::Uniform && !(compute.highS >= compute.lowS))
         faults.add("cluster.compute.high_s",
             "must not be below low_s (" + numberText(compute.lowS) + " s)");
@@ -64,13 +64,24 @@ void compareNodes(FaultList& faults, const Scenario& scenario) {
 }
 
 void compareRacks(FaultList& faults, const Scenario& scenario) {
-    const int racks = scenario.cluster.racks, workers = scenario.cluster.workers;
+    const int racks = rackCount(scenario.cluster), workers = scenario.cluster.workers;
+    const std::optional<int> perNode = scenario.cluster.gpusPerNode;
+    if (perNode && scenario.cluster.racks > 1)
+        return faults.add(
+            "cluster.racks", "cannot be combined with cluster.gpus_per_node; choose one");
     if (racks == 1)
         return;
     if (!spansRacks(scenario.architecture.kind))
-        faults.add("cluster.racks",
-            "multiple racks are supported only with ring, hierarchical and local-sgd, not with "
+        faults.add(perNode ? "cluster.gpus_per_node" : "cluster.racks",
+            std::string(perNode ? "multi-GPU nodes" : "multiple racks")
+                + " are supported only with ring, hierarchical, tree, sharded and local-sgd, not "
+                  "with "
                 + std::string(textOf(scenario.architecture.kind)));
+    else if (perNode && workers % *perNode != 0)
+        faults.add("cluster.workers",
+            "must fill whole nodes of " + std::to_string(*perNode)
+                + " GPUs (cluster.gpus_per_node); use " + std::to_string((racks - 1) * *perNode)
+                + " or " + std::to_string(racks * *perNode));
     else if (workers % racks != 0)
         faults.add("cluster.racks",
             "must divide the number of workers: " + std::to_string(workers)
@@ -95,8 +106,8 @@ void comparePlacement(FaultList& faults, const Scenario& scenario) {
 /// A stated gradient is never cut into real frames, so it may be shared out in smaller
 /// segments.
 void compareSegments(FaultList& faults, const ClusterSettings& cluster) {
-    if (!cluster.gradientBytes)
-        faults.number("cluster.segment_bytes", cluster.segmentBytes, {1024, 1e9, Unit::Bytes});
+    if (!cluster.gradientBytes && cluster.segmentBytes)
+        faults.number("cluster.segment_bytes", *cluster.segmentBytes, {1024, 1e9, Unit::Bytes});
 }
 
 /// What the eager kinds cannot do together.
@@ -228,69 +239,12 @@ void compareData(FaultList& faults, const Scenario& scenario) {
         faults.add("training.batch",
             "this batch size needs " + std::to_string(perStep) + " samples per step with "
                 + std::to_string(scenario.cluster.workers) + " workers, but "
-                + std::string(textOf(scenario.data.source)) + " has only "
+                + (isTimingStudy(scenario)
+                        ? "data.samples is only "
+                        : std::string(textOf(scenario.data.source)) + " has only ")
                 + std::to_string(*samples) + "; the batch size can be at most "
-                + std::to_string(*samples / scenario.cluster.workers));
-}
-
-/// Generous length of a computation without stragglers: distributions are taken at ten times
-/// their mean.
-double longComputeSeconds(const ComputeSettings& compute, int batch) {
-    double longest = 0;
-    switch (compute.kind) {
-    case ComputeKind::Measured:
-        break;
-    case ComputeKind::Fixed:
-        return compute.seconds;
-    case ComputeKind::PerSample:
-        return compute.seconds * batch;
-    case ComputeKind::PerWorker:
-        return std::ranges::max(compute.perWorker);
-    case ComputeKind::Table:
-        for (const std::vector<double>& row : compute.table)
-            longest = std::max(longest, std::ranges::max(row));
-        break;
-    case ComputeKind::Uniform:
-        return compute.highS;
-    case ComputeKind::Exponential:
-    case ComputeKind::Lognormal:
-        return 10 * compute.meanS;
-    }
-    return longest;
-}
-
-double longStepSeconds(const Scenario& scenario) {
-    const ClusterSettings& cluster = scenario.cluster;
-    double seconds = longComputeSeconds(cluster.compute, scenario.training.batch);
-    for (const Straggler& straggler : cluster.stragglers)
-        seconds = seconds * std::max(1.0, straggler.factor) + straggler.delayS + straggler.maxS
-            + cluster.workers * straggler.stepS;
-    double bitsPerS = cluster.bandwidthBitsPerS;
-    double latency = cluster.latencyS;
-    for (const NodeOverride& node : cluster.nodes) {
-        bitsPerS = std::min(bitsPerS, node.bandwidthBitsPerS.value_or(bitsPerS));
-        latency = std::max(latency, node.latencyS.value_or(latency));
-    }
-    if (cluster.racks > 1) {
-        bitsPerS = std::min(bitsPerS, farBandwidth(scenario));
-        latency = std::max(latency, cluster.betweenRacks.latencyS);
-    }
-    const double nodes = cluster.workers + serverCount(scenario);
-    return seconds + scenario.architecture.updateS
-        + nodes * 2 * (8 * gradientBytes(scenario) / bitsPerS + latency);
-}
-
-/// Cluster time counts whole picoseconds in 64 bits, which end after 106 days.
-void compareDuration(FaultList& faults, const Scenario& scenario) {
-    constexpr double day = 86400;
-    constexpr double mostDays = 90;
-    const auto steps = static_cast<double>(totalSteps(scenario, assumedSampleCount(scenario)));
-    const double days = steps * longStepSeconds(scenario) / day;
-    if (!(days <= mostDays))
-        faults.add(scenario.training.steps ? "training.steps" : "training.epochs",
-            "would make the run last up to " + numberText(std::ceil(days))
-                + " days of emulated cluster time; at most " + numberText(mostDays)
-                + " days are supported. Use fewer steps, shorter compute times or faster links");
+                + std::to_string(*samples / scenario.cluster.workers)
+                + (isTimingStudy(scenario) ? "" : ". To study timing only, set data.samples"));
 }
 
 } // namespace
@@ -314,10 +268,8 @@ std::vector<Fault> contradictions(const Scenario& scenario) {
     for (const Fault& fault : faultContradictions(scenario))
         faults.add(fault.path, fault.sentence);
     std::vector<Fault> found = faults.take();
-    if (!found.empty())
-        return found;
-    compareDuration(faults, scenario);
-    return faults.take();
+    // A timing study may be predicted for any length; the simulator checks it again.
+    return found.empty() && !isTimingStudy(scenario) ? durationFaults(scenario) : found;
 }
 
 } // namespace ringside

@@ -41,9 +41,25 @@ Rank placeInSecond(Rank rank, int workers) {
     return workers % 2 == 0 ? workers - 1 - rank : (rank + workers - 1) % workers;
 }
 
+TreePlace placeInRack(int tree, Rank rank, int size, int racks) {
+    TreePlace place{rank - 1, {}};
+    if (rank % size == 0) {
+        place = treePlace(tree, rank / size, racks);
+        if (place.parent != noRank)
+            place.parent *= size;
+        for (Rank& child : place.children)
+            child *= size;
+    }
+    if ((rank + 1) % size != 0)
+        place.children.insert(std::ranges::upper_bound(place.children, rank), rank + 1);
+    return place;
+}
+
 } // namespace
 
-TreePlace treePlace(int tree, Rank rank, int workers) {
+TreePlace treePlace(int tree, Rank rank, int workers, int racks) {
+    if (racks > 1)
+        return placeInRack(tree, rank, workers / racks, racks);
     const Rank place = tree == 0 ? rank : placeInSecond(rank, workers);
     TreePlace found{parentOf(place, workers), childrenOf(place, workers)};
     if (tree == 0)
@@ -56,10 +72,10 @@ TreePlace treePlace(int tree, Rank rank, int workers) {
     return found;
 }
 
-int subtreeSize(int tree, Rank root, int workers) {
+int subtreeSize(int tree, Rank root, int workers, int racks) {
     int size = 1;
-    for (const Rank child : treePlace(tree, root, workers).children)
-        size += subtreeSize(tree, child, workers);
+    for (const Rank child : treePlace(tree, root, workers, racks).children)
+        size += subtreeSize(tree, child, workers, racks);
     return size;
 }
 

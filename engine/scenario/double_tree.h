@@ -12,12 +12,13 @@ namespace ringside {
 /// code; the idea: Sanders, Speck and Traeff, Parallel Computing 35, 2009.
 struct TreePlace {
     Rank parent = noRank; ///< noRank: it is the root
-    std::vector<Rank> children; ///< at most two, in rank order
+    std::vector<Rank> children; ///< in rank order: two at most, and one in the same rack
 };
-/// Where a worker stands in tree 0 or 1.
-TreePlace treePlace(int tree, Rank rank, int workers);
+/// A worker's position in tree 0 or 1. With several racks the trees connect the first worker of
+/// each rack, and the others form a chain below it, as NCCL's do within a node.
+TreePlace treePlace(int tree, Rank rank, int workers, int racks = 1);
 /// Workers whose gradients pass there on their way up, the own one included.
-int subtreeSize(int tree, Rank root, int workers);
+int subtreeSize(int tree, Rank root, int workers, int racks = 1);
 
 /// Equal pieces into which half a gradient of that size is cut.
 int piecesOf(double halfBytes, double pieceBytes);

@@ -122,6 +122,41 @@ void checkValue(
     faults.number(path + "[1]", clip.highS, range);
 }
 
+void readValue(ObjectReader& reader, std::string_view name, std::optional<AllreduceTable>& out) {
+    out.reset();
+    const json* value = reader.take(name);
+    if (!value || value->is_null())
+        return;
+    if (!value->contains("workers") || !value->contains("rows"))
+        return reader.fault(name,
+            R"(must be {"workers": N, "rows": [[bytes, seconds], ...]} or null, got )"
+                + shortText(*value));
+    ObjectReader inside = reader.inside(*value, name);
+    AllreduceTable& table = out.emplace();
+    inside.read("workers", table.workers);
+    readPairs(inside, "rows", "[bytes, seconds]", table.rows);
+    inside.finish();
+}
+
+Json jsonOf(const AllreduceTable& table) {
+    return {{"workers", table.workers}, {"rows", table.rows}};
+}
+
+void checkValue(
+    FaultList& faults, const std::string& path, const AllreduceTable& table, const Allowed&) {
+    faults.number(path + ".workers", table.workers, {2, 1e6, Unit::Workers});
+    const std::string rows = path + ".rows";
+    if (table.rows.empty())
+        faults.add(rows, "must have at least one row [bytes, seconds]");
+    checkPairs(
+        faults, rows, table.rows, {1, 1e13, Unit::Bytes}, {1e-9, longestSeconds, Unit::Seconds});
+    for (std::size_t i = 1; i < table.rows.size(); ++i)
+        if (table.rows[i].first <= table.rows[i - 1].first)
+            return faults.add(indexed(rows, i),
+                "must have more bytes than the row before it: sort the rows by size and list each "
+                "size once");
+}
+
 void readValue(ObjectReader& reader, std::string_view name, std::vector<int>& layers) {
     std::vector<double> widths(layers.begin(), layers.end());
     reader.read(name, widths);

@@ -109,6 +109,10 @@ inline constexpr auto fieldTable<DataSettings> = std::tuple{
         "fifth row for testing.",
         {1, 2}}
         .with(when::anyTable),
+    Field{"samples", &DataSettings::samples, "Dataset size",
+        "Number of training samples to assume instead of the dataset. This makes the scenario a "
+        "timing study, which can be predicted and simulated but not trained.",
+        {1, 1e12, Unit::Samples}},
 };
 
 template <>

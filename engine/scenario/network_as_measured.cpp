@@ -10,7 +10,9 @@ Scenario withNetworkAsMeasured(
     cluster.emulate = true;
     cluster.latencyS = latencyS;
     cluster.bandwidthBitsPerS = bandwidthBitsPerS;
-    cluster.segmentBytes = 1 << 20; // what a node sends at once without emulation
+    cluster.sharing = Sharing::Fair; // as TCP connections do
+    cluster.segmentBytes.reset();
+    cluster.allreduceTable.reset();
     cluster.nodes.clear();
     cluster.compute = {}; // it took what it takes
     return result;

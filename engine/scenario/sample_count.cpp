@@ -34,7 +34,7 @@ std::int64_t assumedSampleCount(const Scenario& scenario) {
 }
 
 void rememberSampleCount(const DataSettings& data, std::int64_t samples) {
-    if (data.path.empty() || samples <= 0)
+    if (data.path.empty() || data.samples || samples <= 0)
         return;
     const std::lock_guard lock(heard().mutex);
     heard().samples[data.path] = samples;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/scenario.h"
 
+#include "engine/scenario/compressed_size.h"
+
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 
 namespace ringside {
 
@@ -21,9 +24,36 @@ std::int64_t parameterCount(const std::vector<int>& layers) {
     return count;
 }
 
+std::optional<double> statedGradientBytes(const Scenario& scenario) {
+    const std::optional<double> bytes = scenario.cluster.gradientBytes;
+    return bytes ? std::optional(*bytes * scenario.cluster.gradientBits / 32) : std::nullopt;
+}
+
 double gradientBytes(const Scenario& scenario) {
-    return scenario.cluster.gradientBytes.value_or(
+    return statedGradientBytes(scenario).value_or(
         4.0 * static_cast<double>(parameterCount(scenario.model.layers)));
+}
+
+double segmentBytes(const Scenario& scenario) {
+    if (scenario.cluster.segmentBytes)
+        return *scenario.cluster.segmentBytes;
+    constexpr double tcpPayload = 1448, largest = 1e9;
+    // Rounding the shard up keeps the division exact, so that no tiny 17th segment remains.
+    const int shards = std::max(1, serverCount(scenario));
+    const double shard = scenario.cluster.gradientBytes
+        ? gradientBytes(scenario) * (1.0 / shards)
+        : 4 * std::ceil(gradientBytes(scenario) / 4 / shards);
+    return std::clamp(
+        std::ceil(compressedBytes(scenario.architecture, shard)) / 16, tcpPayload, largest);
+}
+
+bool isTimingStudy(const Scenario& scenario) {
+    return scenario.data.samples.has_value();
+}
+
+int rackCount(const ClusterSettings& cluster) {
+    return cluster.gpusPerNode ? (cluster.workers - 1) / std::max(1, *cluster.gpusPerNode) + 1
+                               : cluster.racks;
 }
 
 int serverCount(const Scenario& scenario) {
@@ -34,11 +64,12 @@ int serverCount(const Scenario& scenario) {
 
 bool spansRacks(ArchitectureKind kind) {
     return kind == ArchitectureKind::Ring || kind == ArchitectureKind::Hierarchical
-        || kind == ArchitectureKind::LocalSgd;
+        || kind == ArchitectureKind::LocalSgd || kind == ArchitectureKind::Tree
+        || kind == ArchitectureKind::Sharded;
 }
 
 int rackSize(const Scenario& scenario) {
-    const int workers = scenario.cluster.workers, racks = scenario.cluster.racks;
+    const int workers = scenario.cluster.workers, racks = rackCount(scenario.cluster);
     const bool several = spansRacks(scenario.architecture.kind) && workers % racks == 0;
     return std::max(1, several ? workers / racks : workers);
 }
@@ -87,6 +118,8 @@ bool outlivesWorkers(ArchitectureKind kind) {
 }
 
 std::optional<std::int64_t> knownSampleCount(const Scenario& scenario) {
+    if (scenario.data.samples)
+        return scenario.data.samples;
     switch (scenario.data.source) {
     case DataSource::FashionMini:
         return 5000;

@@ -117,6 +117,7 @@ struct ArchitectureSettings {
     Overlap overlap = Overlap::None; ///< gossip: its weights leave before it computes
     Transmit transmit = Transmit::InOrder; ///< overlap across steps
     Buckets buckets; ///< overlap within a step: what travels together
+    std::optional<double> bucketBytes; ///< consecutive buckets are merged up to this size
     Units units; ///< sharded, overlap across steps: what is computed and exchanged together
     bool reshardAfterForward = true; ///< sharded: throw away after the forward pass, gather again
     Compression compression = Compression::None; ///< ps, p2p, ring; not with overlap
@@ -162,6 +163,7 @@ struct ComputeSettings {
     double seconds = 0; ///< fixed: of a mini-batch; per_sample: of one sample
     std::vector<double> perWorker; ///< per_worker: seconds of each worker
     std::vector<std::vector<double>> table; ///< table: [worker][gradient], cyclic
+    bool repeatWorkers = false; ///< per_worker, table: worker i uses entry i mod size
     double lowS = 0, highS = 0; ///< uniform "low_s", "high_s"
     double meanS = 0; ///< exponential, lognormal "mean_s"
     double cv = 0; ///< lognormal: standard deviation / mean
@@ -199,16 +201,26 @@ struct BetweenRacks {
     bool operator==(const BetweenRacks&) const = default;
 };
 
+/// Measured allreduce times; see allreduce_table.h.
+struct AllreduceTable {
+    int workers = 0;
+    std::vector<std::pair<double, double>> rows; ///< (bytes, seconds), sorted by size
+    bool operator==(const AllreduceTable&) const = default;
+};
+
 struct ClusterSettings {
     int workers = 4;
     bool emulate = true;
     double bandwidthBitsPerS = 1e9;
     double latencyS = 1e-4;
     Sharing sharing = Sharing::Fair;
-    double segmentBytes = 262144;
+    std::optional<double> segmentBytes; ///< see segmentBytes()
     std::optional<double> gradientBytes; ///< overrides W in simulate and predict
+    int gradientBits = 32; ///< 16 halves gradientBytes
+    std::optional<AllreduceTable> allreduceTable;
     std::vector<NodeOverride> nodes;
-    int racks = 1; ///< R: ranks in R equal runs (ring, hierarchical, local-sgd)
+    int racks = 1; ///< R equal ranges of ranks; see rackCount() and spansRacks()
+    std::optional<int> gpusPerNode; ///< workers per rack; replaces racks
     BetweenRacks betweenRacks;
     ComputeSettings compute;
     std::vector<Straggler> stragglers;
@@ -237,6 +249,7 @@ struct DataSettings {
     double testFraction = 0.2;
     std::uint64_t splitSeed = 1;
     int reader = 2; ///< version of the table reader
+    std::optional<std::int64_t> samples; ///< replaces the data set in a timing study
     bool operator==(const DataSettings&) const = default;
 };
 
@@ -308,8 +321,16 @@ struct Scenario {
 
 /// Number of weights and biases of a network with these layer widths.
 std::int64_t parameterCount(const std::vector<int>& layers);
-/// W in bytes: gradient_bytes if given, else 4 a parameter.
+/// W in bytes: statedGradientBytes() if given, else 4 per parameter.
 double gradientBytes(const Scenario&);
+/// cluster.gradient_bytes at the precision of cluster.gradient_bits.
+std::optional<double> statedGradientBytes(const Scenario&);
+/// cluster.segment_bytes, or a sixteenth of the gradient as sent (with servers, of one shard).
+double segmentBytes(const Scenario&);
+/// Whether the scenario describes a workload by its sizes and times only, so that nothing trains.
+bool isTimingStudy(const Scenario&);
+/// cluster.racks, or the nodes that the workers need with cluster.gpus_per_node.
+int rackCount(const ClusterSettings&);
 /// Number of servers a run really starts: S for ps and ps-async, else 0.
 int serverCount(const Scenario&);
 /// Whether the kind can run in several racks: each worker sends to few others, always the same.

@@ -18,9 +18,9 @@ void compareOverlap(FaultList& faults, const ArchitectureSettings& architecture)
     const std::string word = '"' + std::string(textOf(architecture.overlap)) + '"';
     if (kind != ArchitectureKind::Ring && kind != ArchitectureKind::Sharded
         && kind != ArchitectureKind::P2p && kind != ArchitectureKind::Ps
-        && kind != ArchitectureKind::Gossip)
+        && kind != ArchitectureKind::Gossip && kind != ArchitectureKind::Hierarchical)
         faults.add("architecture.overlap",
-            word + " is available with ring, sharded, p2p, ps and gossip, not with "
+            word + " is available with ring, hierarchical, sharded, p2p, ps and gossip, not with "
                 + std::string(textOf(kind)));
     else if (architecture.overlap == Overlap::AcrossSteps && !stepsOverlap(architecture))
         faults.add("architecture.overlap",
@@ -101,6 +101,20 @@ void compareCompression(FaultList& faults, const ArchitectureSettings& a) {
             '"' + word + "\" cannot be combined with overlap; choose one");
 }
 
+void compareGradientBits(FaultList& faults, const Scenario& scenario) {
+    const int bits = scenario.cluster.gradientBits;
+    if (bits == 32)
+        return;
+    if (bits != 16)
+        faults.add("cluster.gradient_bits", "must be 16 or 32, got " + std::to_string(bits));
+    else if (!scenario.cluster.gradientBytes)
+        faults.add("cluster.gradient_bits",
+            "can be 16 only if cluster.gradient_bytes is set, because the MLP trains with 32 bits");
+    else if (scenario.architecture.compression != Compression::None)
+        faults.add("cluster.gradient_bits",
+            "16-bit gradients cannot be combined with compression; choose one");
+}
+
 } // namespace
 
 std::vector<Fault> sendingContradictions(const Scenario& scenario) {
@@ -109,6 +123,7 @@ std::vector<Fault> sendingContradictions(const Scenario& scenario) {
     compareTransmit(faults, scenario);
     compareUnits(faults, scenario);
     compareCompression(faults, scenario.architecture);
+    compareGradientBits(faults, scenario);
     return faults.take();
 }
 

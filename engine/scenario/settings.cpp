@@ -188,14 +188,25 @@ std::string allowedText(const Setting& setting) {
         text = "a string";
         break;
     case SettingType::List:
-        text = "a list";
+        text = setting.mayBeMissing ? "an object" : "a list";
         break;
     }
     return setting.mayBeMissing ? text + ", or null" : text;
 }
 
+Scenario withOneGpuPerNode(Scenario scenario) {
+    ClusterSettings& cluster = scenario.cluster;
+    if (std::exchange(cluster.gpusPerNode, std::nullopt)) {
+        cluster.bandwidthBitsPerS = cluster.betweenRacks.bandwidthBitsPerS;
+        cluster.latencyS = cluster.betweenRacks.latencyS;
+    }
+    return scenario;
+}
+
 Scenario withKind(Scenario scenario, ArchitectureKind kind) {
     scenario.architecture.kind = kind;
+    if (!spansRacks(kind) && rackCount(scenario.cluster) > 1)
+        scenario = withOneGpuPerNode(std::move(scenario));
     for (const Fault& fault : validate(scenario))
         if (const Setting* field = setting(fault.path);
             field && (!field->acts(scenario) || field->type == SettingType::Word))
@@ -206,6 +217,8 @@ Scenario withKind(Scenario scenario, ArchitectureKind kind) {
 Scenario withFittingRacks(Scenario scenario) {
     constexpr double slower = 10; // times: between racks that somebody has not set up himself
     ClusterSettings& cluster = scenario.cluster;
+    if (cluster.gpusPerNode)
+        return scenario;
     const bool isNew
         = scenario.architecture.kind == ArchitectureKind::Hierarchical && cluster.racks == 1;
     cluster.racks += isNew;
@@ -249,6 +262,12 @@ std::optional<Scenario> withArchitecture(const Scenario& scenario, ArchitectureK
         changed.architecture = ArchitectureSettings{};
         changed.architecture.kind = kind;
         changed.architecture.servers = scenario.architecture.servers;
+        if (isTimingStudy(scenario)) { // these describe the workload
+            changed.architecture.buckets = scenario.architecture.buckets;
+            changed.architecture.bucketBytes = scenario.architecture.bucketBytes;
+            changed.architecture.units = scenario.architecture.units;
+            changed.architecture.pieceBytes = scenario.architecture.pieceBytes;
+        }
     }
     return validate(changed).empty() ? std::optional(changed) : std::nullopt;
 }

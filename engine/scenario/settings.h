@@ -41,6 +41,8 @@ const std::vector<Setting>& settings();
 /// nullptr: no such path.
 const Setting* setting(std::string_view path);
 
+/// Replaces multi-GPU nodes by a flat network of the links between them.
+Scenario withOneGpuPerNode(Scenario);
 /// The same with another architecture. What only the one before could do is as usual, so that it
 /// can run.
 Scenario withKind(Scenario, ArchitectureKind);

@@ -70,11 +70,12 @@ std::vector<Link> neighbours(Rank workers) {
     return links;
 }
 
-std::vector<Link> trees(Rank workers) {
+std::vector<Link> trees(Rank workers, int racks) {
     std::vector<Link> links;
     for (const int tree : {0, 1})
         for (Rank rank = 0; rank < workers; ++rank)
-            if (const Rank parent = treePlace(tree, rank, workers).parent; parent != noRank) {
+            if (const Rank parent = treePlace(tree, rank, workers, racks).parent;
+                parent != noRank) {
                 links.push_back({rank, parent});
                 links.push_back({parent, rank});
             }
@@ -160,7 +161,7 @@ std::vector<Link> linksOf(const Scenario& scenario) {
         links = hypercube(workers);
         break;
     case Topology::Trees:
-        links = trees(workers);
+        links = trees(workers, workers / rackSize(scenario));
         break;
     case Topology::Racks:
         links = racks(scenario);

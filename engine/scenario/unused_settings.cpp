@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/unused_settings.h"
 
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/field_lookup.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/settings.h"
@@ -27,7 +28,7 @@ bool isTurnedOff(const Setting& field, const Scenario& scenario) {
             || isListedIn(field.path,
                 "architecture.placement architecture.overlap architecture.compression "
                 "architecture.on_death cluster.racks cluster.jitter_s cluster.loss "
-                "cluster.compute.kind data.deal"));
+                "cluster.compute.kind cluster.gradient_bits data.deal"));
 }
 
 /// Empty if the field has an effect.
@@ -50,6 +51,12 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
         || (field.path == "cluster.racks" && scenario.architecture.kind == ArchitectureKind::Ring);
     if (!scenario.cluster.emulate && isDelay)
         return "Applies only when cluster.emulate is true.";
+    const bool isLink = field.path.starts_with("cluster.between_racks.")
+        || isListedIn(field.path, "cluster.bandwidth_bits_per_s cluster.latency_s");
+    if (isLink && usesAllreduceTable(scenario) && !isEager(scenario.architecture.kind))
+        return "The measured allreduce times replace it.";
+    if (isTimingStudy(scenario) && field.path.starts_with("data.") && field.path != "data.samples")
+        return "No dataset is read while data.samples is set.";
     if (isCompute || field.acts(scenario)) // the reader rejects fields of another compute kind
         return {};
     return field.reason + (field.path == "data.path" ? " Set data.source to csv or idx." : "");
@@ -67,8 +74,18 @@ UnusedSettings::UnusedSettings(const std::vector<std::string>& assignments) {
 }
 
 void UnusedSettings::addFile(const Scenario& written) {
+    Scenario withLinks = written; // a file keeps its links for architectures that ignore the table
+    withLinks.cluster.allreduceTable.reset();
+    // A workload describes its parts for every architecture.
+    const auto isWorkloadPart = [&](const Setting& field) {
+        return isTimingStudy(written)
+            && isListedIn(field.path,
+                "architecture.buckets architecture.bucket_bytes architecture.units "
+                "architecture.piece_bytes");
+    };
     for (const Setting& field : settings())
-        if (!hasDefaultValue(field, written) && !whyUnused(field, written, {}).empty())
+        if (!hasDefaultValue(field, written) && !isWorkloadPart(field)
+            && !whyUnused(field, withLinks, {}).empty())
             m_given.insert(field.path);
     m_given.insert("changes");
 }
@@ -84,6 +101,8 @@ void UnusedSettings::addScenario(const Scenario& scenario, const ScenarioUse& us
 }
 
 void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
+    for (std::string& warning : allreduceTableWarnings(scenario))
+        m_tableWarnings.insert(std::move(warning));
     for (const Setting& field : settings()) {
         if (m_used.contains(field.path))
             continue;
@@ -102,7 +121,7 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
 }
 
 std::vector<std::string> UnusedSettings::warnings() const {
-    std::vector<std::string> texts;
+    std::vector<std::string> texts(m_tableWarnings.begin(), m_tableWarnings.end());
     for (const auto& [path, reason] : m_reasons)
         if (!m_used.contains(path))
             texts.push_back(path + " has no effect. " + reason);

@@ -28,13 +28,14 @@ public:
     void addFile(const Scenario& written);
     void addScenario(const Scenario& scenario, const ScenarioUse& use = {});
 
-    /// One text per field: "architecture.keep has no effect. Applies only to ...".
+    /// One text per field: "architecture.keep has no effect. Applies only to ...". Also
+    /// says where an allreduce table is extrapolated.
     std::vector<std::string> warnings() const;
 
 private:
     void check(const Scenario& scenario, const ScenarioUse& use);
 
-    std::set<std::string> m_given, m_used;
+    std::set<std::string> m_given, m_used, m_tableWarnings;
     std::map<std::string, std::string> m_reasons;
 };
 

@@ -12,6 +12,8 @@ std::vector<Fault> contradictions(const Scenario&);
 
 /// Of these, what concerns overlap, units and compression.
 std::vector<Fault> sendingContradictions(const Scenario&);
+/// Whether the run could outlast the range of cluster time.
+std::vector<Fault> durationFaults(const Scenario&);
 /// What concerns faults, jitter and loss.
 std::vector<Fault> faultContradictions(const Scenario&);
 /// And what concerns planned changes, when all else is well.

@@ -86,8 +86,7 @@ PlainRing::PlainRing(const Scenario& scenario, const RunPlan& plan, TraceSink& s
     , m_longChunks(parameterCount(scenario.model.layers) % m_size)
     , m_workers(static_cast<std::size_t>(m_size))
     , m_stretch(Time::fromPicoseconds((std::int64_t(1) << timeBits) - 1)) {
-    const Vector gradient(
-        {}, parameterCount(scenario.model.layers), scenario.cluster.gradientBytes);
+    const Vector gradient({}, parameterCount(scenario.model.layers), statedGradientBytes(scenario));
     m_longSize = gradient.share(0, m_size).size;
     m_shortSize = gradient.share(m_size - 1, m_size).size;
     const auto nic = nicSettings(scenario);
@@ -95,6 +94,13 @@ PlainRing::PlainRing(const Scenario& scenario, const RunPlan& plan, TraceSink& s
     for (Rank rank = 0; rank < m_size; ++rank) {
         const LinkRates from = link(rank), to = link(rank + 1 < m_size ? rank + 1 : 0);
         const auto wayOf = [&](Bytes size) {
+            MessageEvent chunk;
+            chunk.kind = MessageKind::Chunk;
+            chunk.bytes = size;
+            if (nic->measured.covers(chunk)) {
+                const Time hop = nic->measured.transfer(chunk, size.value);
+                return Way{hop, {}, hop, {}};
+            }
             const Time out = transferTime(size, from.egress), in = transferTime(size, to.ingress);
             return Way{out, std::max(from.latency, to.latency), in, std::max(Time{}, out - in)};
         };

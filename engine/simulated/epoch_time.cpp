@@ -4,8 +4,10 @@
 #include "engine/data/dataset.h"
 #include "engine/node/node.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
+#include "engine/theory/model.h"
 
 #include <algorithm>
 #include <cmath>
@@ -17,11 +19,9 @@ namespace {
 /// As many steps as have some 300,000 messages and segments: a fifth of a second.
 Step bearableSteps(const Scenario& scenario) {
     constexpr double mostTransfers = 3e5;
-    constexpr Step fewest = 8;
-    const auto workers = static_cast<double>(scenario.cluster.workers);
-    const double segments = gradientBytes(scenario) / scenario.cluster.segmentBytes;
-    return std::max(
-        fewest, static_cast<Step>(mostTransfers / (2 * workers * (workers + segments))));
+    const double transfers = transfersPerStep(scenario);
+    const Step fewest = transfers > 2 * mostTransfers ? 2 : 8;
+    return std::max(fewest, static_cast<Step>(mostTransfers / transfers));
 }
 
 RunResult finished(Scenario scenario, Step steps, const SimulateOptions& options) {
@@ -49,6 +49,15 @@ double secondsFromSteps(
 }
 
 } // namespace
+
+double transfersPerStep(const Scenario& scenario) {
+    const theory::Prediction traffic = theory::predict(scenario.architecture.kind,
+        theory::constantsOf(scenario, assumedSampleCount(scenario), 1, {}));
+    const double bytes = std::max(traffic.bytesPerStepWorker, 2 * gradientBytes(scenario));
+    const double segments
+        = scenario.cluster.sharing == Sharing::Fair ? bytes / segmentBytes(scenario) : 0;
+    return scenario.cluster.workers * (2 + traffic.messagesPerStepWorker + segments);
+}
 
 EpochTime simulatedEpochTime(const Scenario& scenario, double measuredSeconds,
     const std::function<bool()>& keepGoing, std::int64_t samples) {

@@ -15,6 +15,9 @@ struct EpochTime {
     double computeFraction = 0, sendFraction = 0; ///< of the mean worker's time
 };
 
+/// Roughly the messages and segments of one step, which determine the cost of simulating it.
+double transfersPerStep(const Scenario&);
+
 /// Simulates the whole run, so that the answer is what its record would say to the bit; of a long
 /// one only so many epochs, of a long epoch only so many steps, as take a fraction of a second.
 /// `measuredSeconds`: calibrated t_c, for compute kind "measured". Throws ScenarioError when the

@@ -6,6 +6,7 @@
 #include "engine/results/host.h"
 #include "engine/results/memory_estimate.h"
 #include "engine/results/run_journal.h"
+#include "engine/scenario/validate.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/overlap.h"
@@ -98,6 +99,11 @@ void requireSimulable(
     if (!scenario.cluster.emulate)
         throw ScenarioError(
             "cluster.emulate", "simulation requires an emulated network; set this field to true");
+    if (options.train)
+        requireTrainable(scenario);
+    if (auto faults = isTimingStudy(scenario) ? durationFaults(scenario) : std::vector<Fault>();
+        !faults.empty())
+        throw ScenarioError(std::move(faults));
     requireOneStep(scenario, plan.samples);
     requireMemory(scenario, plan.samples,
         options.train ? Execution::SimulatedTraining : Execution::TimingOnly);

@@ -14,7 +14,7 @@ AsyncShard::AsyncShard(Node& node, const Scenario& scenario, const RunPlan& plan
     , m_pushesOfRun(plan.steps * node.workers())
     , m_workers(static_cast<std::size_t>(node.workers())) {
     const auto shareOf = [&](std::vector<float>& all) {
-        return Vector(all, parameterCount(scenario.model.layers), scenario.cluster.gradientBytes)
+        return Vector(all, parameterCount(scenario.model.layers), statedGradientBytes(scenario))
             .share(index(), node.servers());
     };
     std::vector<float> all = trains ? firstWeights(scenario, plan) : std::vector<float>{};

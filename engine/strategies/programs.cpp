@@ -31,7 +31,7 @@ Task<> workerProgram(ArchitectureKind kind, Node& node, Replica& replica, Member
     case ArchitectureKind::Tree:
         return trainTree(node, replica);
     case ArchitectureKind::Hierarchical:
-        return trainHierarchical(node, replica);
+        return overlap ? trainRingOverlapped(node, replica) : trainHierarchical(node, replica);
     case ArchitectureKind::PsAsync:
         return trainPsAsync(node, replica, members);
     case ArchitectureKind::Gossip:

@@ -61,7 +61,7 @@ Replica::Replica(
     , m_train(std::move(train))
     , m_conditions(scenario, plan.measuredSeconds, node.rank(), plan.origin())
     , m_parameters(parameterCount(scenario.model.layers))
-    , m_statedBytes(scenario.cluster.gradientBytes)
+    , m_statedBytes(statedGradientBytes(scenario))
     , m_buckets(bucketsOf(scenario))
     , m_units(unitsOf(scenario))
     , m_shards(scenario) {

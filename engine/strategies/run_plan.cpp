@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/run_plan.h"
 
+#include "engine/scenario/allreduce_table.h"
 #include "engine/strategies/live_change.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace ringside {
@@ -42,6 +44,18 @@ RunPlan planOf(const Scenario& scenario, std::int64_t samples, double measuredSe
 }
 
 namespace {
+MeasuredHops measuredHops(const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    MeasuredHops hops{{}, cluster.workers};
+    if (!usesAllreduceTable(scenario))
+        return hops;
+    for (const double bytes : allreduceBuffers(scenario))
+        hops.buffers.push_back({4 * std::ceil(bytes / 4 / hops.workers),
+            allreduceSeconds(*cluster.allreduceTable, bytes, hops.workers)
+                / (2 * (hops.workers - 1))});
+    return hops;
+}
+
 /// Of the second interfaces: as the first, but for their links.
 std::shared_ptr<const NicSettings> betweenRacks(const Scenario& scenario, NicSettings settings) {
     const double bytesPerS = farBandwidth(scenario) / 8;
@@ -65,7 +79,8 @@ std::shared_ptr<const NicSettings> nicSettings(const Scenario& scenario) {
         return result;
     }
     settings.seed = scenario.seed;
-    settings.segmentBytes = cluster.sharing == Sharing::Fair ? cluster.segmentBytes : 0;
+    settings.segmentBytes = cluster.sharing == Sharing::Fair ? segmentBytes(scenario) : 0;
+    settings.measured = measuredHops(scenario);
     for (Rank rank = 0; rank < nodes; ++rank) {
         const NodeOverride link = linkOf(cluster, nodeName(rank, cluster.workers));
         const BytesPerSecond rate{*link.bandwidthBitsPerS / 8};

@@ -8,8 +8,11 @@ namespace ringside {
 namespace {
 Task<> exchangeRound(Node& node, Replica& replica, Step step, int k) {
     const Bucket& bucket = replica.buckets()[static_cast<std::size_t>(k)];
-    co_await ringAllreduce(
-        node, replica.gradient(bucket), {MessageKind::Chunk, step, 2 * k * node.workers()});
+    if (replica.settings().kind == ArchitectureKind::Hierarchical)
+        co_await hierarchicalAllreduce(node, replica.rackSize(), replica.gradient(bucket), step, k);
+    else
+        co_await ringAllreduce(
+            node, replica.gradient(bucket), {MessageKind::Chunk, step, 2 * k * node.workers()});
 }
 } // namespace
 

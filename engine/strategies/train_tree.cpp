@@ -9,7 +9,7 @@ Task<> trainTree(Node& node, Replica& replica) {
     for (Step step = 0; step < replica.steps(); ++step) {
         co_await node.compute(replica.gradientWork(step));
         replica.requireFinite(step);
-        co_await doubleTreeAllreduce(node, replica.gradient(), piece, step);
+        co_await doubleTreeAllreduce(node, replica.rackSize(), replica.gradient(), piece, step);
         replica.apply(replica.gradient().values(), step);
         co_await node.sendsDone();
         replica.done(step, node.rank() == 0);

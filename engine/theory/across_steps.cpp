@@ -19,6 +19,8 @@ struct Exchange {
     std::vector<double> segments; ///< bytes, of each time
     std::size_t next = 0; ///< segment
     int times = 0; ///< left
+    BytesPerSecond rate{};
+    Time latency{};
 };
 
 /// Around the ring: 2(w-1) times a chunk, each when the one before is in. Peer to peer: once, the
@@ -28,6 +30,13 @@ Exchange exchangeOf(ArchitectureKind kind, const Constants& c, const ModelUnit& 
     const double bytes = unit.fraction * c.modelBytes / (ring ? c.workers : 1);
     const int copies = ring ? 1 : c.workers - 1;
     Exchange exchange{.ready = ready, .segments = {}, .times = ring ? 2 * (c.workers - 1) : 1};
+    exchange.rate = {c.bandwidth};
+    exchange.latency = Time::fromSeconds(c.latency);
+    if (ring && (c.allreduceTable || c.racks > 1)) {
+        const RingHop hop = allreduceHop(c, unit.fraction * c.modelBytes);
+        exchange.rate = {bytes / hop.busy};
+        exchange.latency = Time::fromSeconds(hop.seconds() - hop.busy);
+    }
     constexpr double mostSegments = 1024; // of larger gradients they are counted in larger pieces
     const double most
         = std::max(c.segmentBytes > 0 ? c.segmentBytes : bytes, bytes * copies / mostSegments);
@@ -72,10 +81,9 @@ private:
         Exchange* const chosen = choose();
         if (!chosen)
             return false;
-        const Time latency = Time::fromSeconds(m_constants.latency);
+        const Time latency = chosen->latency;
         const Time start = std::max(m_now, chosen->ready);
-        m_now = start
-            + transferTime({chosen->segments[chosen->next]}, BytesPerSecond{m_constants.bandwidth});
+        m_now = start + transferTime({chosen->segments[chosen->next]}, chosen->rate);
         m_busy += m_now + latency - std::max(start, m_until);
         m_until = m_now + latency;
         if (++chosen->next < chosen->segments.size())

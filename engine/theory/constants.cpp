@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/equations.h"
 
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/compressed_size.h"
 #include "engine/scenario/shard_map.h"
 
@@ -56,9 +57,6 @@ std::vector<std::string> caveatsOf(const Scenario& scenario, bool drawn) {
         caveats.push_back("The formula ignores full rounds, which wait for all workers.");
     if (a.kind == ArchitectureKind::EagerQuorum && a.adaptEvery > 0)
         caveats.push_back("The quorum is adaptive; the formula uses its initial value.");
-    if (rackSize(scenario) < cluster.workers && a.overlap != Overlap::None)
-        caveats.push_back("The overlap formula assumes one rack, but this scenario has slow links "
-                          "between racks.");
     if (!cluster.emulate)
         caveats.push_back("The network is not emulated, so its real bandwidth and latency may "
                           "differ from the scenario's values, which the formula uses.");
@@ -90,7 +88,9 @@ Constants constantsOf(
     constants.pieceBytes = scenario.architecture.pieceBytes;
     constants.computeSeconds = computeSeconds;
     constants.updateSeconds = scenario.architecture.updateS;
-    constants.segmentBytes = cluster.sharing == Sharing::Fifo ? 0 : cluster.segmentBytes;
+    constants.segmentBytes = cluster.sharing == Sharing::Fifo ? 0 : segmentBytes(scenario);
+    if (usesAllreduceTable(scenario))
+        constants.allreduceTable = cluster.allreduceTable;
     constants.period = scenario.architecture.period;
     constants.overlap = scenario.architecture.overlap != Overlap::None;
     constants.firstLayersFirst = scenario.architecture.transmit == Transmit::FirstLayersFirst;

@@ -11,7 +11,7 @@ namespace {
 
 /// `exchanges` a step, of the delay that has gathered since the one before.
 void addHeadStart(Sum& sum, const Constants& c, double exchanges) {
-    if (!c.buckets.empty() || exchanges <= 0)
+    if (!c.buckets.empty() || c.allreduceTable || exchanges <= 0)
         return;
     const double got = ringHeadStart(c.workers, c.latency, oneSlowWorker(c) / exchanges);
     if (got > 0)
@@ -19,21 +19,6 @@ void addHeadStart(Sum& sum, const Constants& c, double exchanges) {
             "the ring forwards chunks while the straggler computes, which saves time h (at most "
             "w-2 latencies per step)",
             -exchanges * got);
-}
-
-/// Buckets cost their own latencies and hide behind the backward pass.
-void addOverlap(Sum& sum, ArchitectureKind kind, const Constants& c, double latencies) {
-    if (c.buckets.empty())
-        return;
-    const double more = static_cast<double>(c.buckets.size() - 1) * latencies;
-    if (more > 0)
-        sum.add(Part::Latency, "K (G-1) n alpha",
-            "each of the G buckets needs its own collective operation, which pays the latency n "
-            "times",
-            more * c.latency);
-    sum.add(Part::Communication, "-K h",
-        "overlapping communication with the backward pass saves time h per step",
-        -overlapped(kind, c).hidden);
 }
 
 void addServerTransfers(Sum& sum, const Constants& c) {
@@ -125,7 +110,8 @@ Corrected peerToPeer(const Constants& c) {
             (c.workers - 1) * (whole ? c.modelBytes : c.compressedBytes) / c.bandwidth);
         sum.add(Part::Latency, "K alpha", "messages are sent in parallel, so latency counts once",
             c.latency);
-        addOverlap(sum, ArchitectureKind::P2p, c, 1);
+        addOverlap(
+            sum, ArchitectureKind::P2p, c, (static_cast<double>(c.buckets.size()) - 1) * c.latency);
     }
     addLateness(sum, c);
     return sum.take();
@@ -160,7 +146,13 @@ Corrected ring(const Constants& c) {
     }
     if (c.workers > 1) {
         const double hops = 2.0 * (c.workers - 1);
-        if (c.racks > 1) {
+        const double whole = hops * allreduceHop(c, c.modelBytes).seconds();
+        const double exchange
+            = c.buckets.empty() ? whole : overlapped(ArchitectureKind::Ring, c).exchange;
+        if (c.allreduceTable) {
+            sum.add(Part::Communication, c.buckets.empty() ? "K T(W)" : "K sum T(bucket)",
+                measuredAllreduceMeaning, exchange);
+        } else if (c.racks > 1) {
             addRingOfRacks(sum, c, {hops, c.modelBytes / c.workers, "2 K (w-1)", "(W/w)"});
         } else {
             sum.add(Part::Communication, "2 K (w-1) W/(w B)",
@@ -168,7 +160,7 @@ Corrected ring(const Constants& c) {
                 hops * c.modelBytes / (c.workers * c.bandwidth));
             sum.add(Part::Latency, "2 K (w-1) alpha", "one latency per hop", hops * c.latency);
         }
-        addOverlap(sum, ArchitectureKind::Ring, c, hops);
+        addOverlap(sum, ArchitectureKind::Ring, c, c.allreduceTable ? 0 : exchange - whole);
     }
     addLateness(sum, c);
     addHeadStart(sum, c, 1);
@@ -233,7 +225,10 @@ Corrected localSgd(const Constants& c) {
     if (c.workers > 1 && c.stepsPerEpoch > 0) {
         const double hops
             = 2.0 * (c.workers - 1) * averagesPerEpoch(c) / static_cast<double>(c.stepsPerEpoch);
-        if (c.racks > 1) {
+        if (c.allreduceTable) {
+            sum.add(Part::Communication, "ceil(K/H) T(W)", measuredAllreduceMeaning,
+                hops * allreduceHop(c, c.modelBytes).seconds());
+        } else if (c.racks > 1) {
             addRingOfRacks(sum, c, {hops, c.modelBytes / c.workers, "2 ceil(K/H) (w-1)", "(W/w)"});
         } else {
             sum.add(Part::Communication, "2 ceil(K/H) (w-1) W/(w B)",

@@ -15,11 +15,28 @@ bool isNegligible(double seconds, ArchitectureKind kind, const Constants& c) {
     return seconds < coverageTolerance / 2 * stepSeconds(kind, c);
 }
 
+/// The mean hop of a ring through racks is exact only while its collectives follow each other
+/// closely. Otherwise each can be off by about the time that a chunk needs to cross one rack.
+bool coversRacks(ArchitectureKind kind, const Constants& c) {
+    if (kind == ArchitectureKind::Hierarchical || c.allreduceTable || c.racks == c.workers)
+        return true;
+    if (overlapsSteps(kind, c))
+        return false;
+    const bool sharded = kind == ArchitectureKind::Sharded;
+    if (!sharded && !c.overlap)
+        return true;
+    const double chunk = c.modelBytes / c.workers;
+    const double crossing = chunk / c.farBandwidth + c.farLatency
+        + (static_cast<double>(c.workers) / c.racks - 1) * (chunk / c.bandwidth + c.latency);
+    return isNegligible(crossing * (sharded ? 2 : 1), kind, c);
+}
+
 std::string_view clusterLimit(const Scenario& scenario, const Constants& c) {
     const ClusterSettings& cluster = scenario.cluster;
-    if (c.racks > 1 && c.overlap)
-        return "The formula does not cover communication overlap with several racks.";
-    if (!cluster.nodes.empty() || (c.racks > 1 && c.farBandwidth > c.bandwidth))
+    if (c.racks > 1 && !coversRacks(scenario.architecture.kind, c))
+        return "The formula does not cover workers in different racks finishing at different "
+               "times.";
+    if (!cluster.nodes.empty())
         return "The formula does not cover nodes with different links.";
     if (cluster.jitterS != 0 || cluster.loss != 0)
         return "The formula does not cover jitter or packet loss.";
@@ -31,6 +48,8 @@ std::string_view clusterLimit(const Scenario& scenario, const Constants& c) {
 }
 
 bool coversStragglers(ArchitectureKind kind, const Constants& c) {
+    if (kind == ArchitectureKind::Ring && c.allreduceTable && !c.overlap)
+        return true;
     if (c.overlap || c.racks > 1 || c.compressedBytes > 0)
         return false;
     if (kind == ArchitectureKind::Ring)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/equations.h"
+#include "engine/theory/sum.h"
 
 #include <algorithm>
 #include <bit>
@@ -52,6 +53,11 @@ Corrected eagerRound(ArchitectureKind kind, const Constants& c) {
         return result;
     }
     const double chunks = 2.0 * (c.workers - 1);
+    if (c.allreduceTable) {
+        add(result.communicationSeconds, "K T(W)", measuredAllreduceMeaning,
+            chunks * allreduceHop(c, c.modelBytes).seconds());
+        return result;
+    }
     add(result.communicationSeconds, "2 K (w-1) W/(w B)",
         "ring allreduce of the available gradients",
         chunks * c.modelBytes / (c.workers * c.bandwidth));

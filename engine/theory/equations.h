@@ -47,6 +47,18 @@ int powerOf(const Constants&);
 /// True if the exact statement for the parameter server holds (else its bandwidth bound is used).
 bool serverFormIsExact(const Constants&);
 
+/// The mean time of a hop of `bytes` around the ring of all workers, in the long run.
+struct RingHop {
+    double transfer = 0, latency = 0;
+    double busy = 0; ///< of the slowest link; never more than the hop
+    double seconds() const { return transfer + latency; }
+};
+RingHop ringHop(const Constants&, double bytes);
+/// One hop of a ring allreduce of that buffer, from the allreduce table if there is one.
+RingHop allreduceHop(const Constants&, double bufferBytes);
+/// One hierarchical allreduce of that buffer.
+double hierarchicalSeconds(const Constants&, double bufferBytes);
+
 /// With overlap: what the exchange of all buckets takes, and how much of it the backward pass
 /// hides; seconds of one step. Nothing without buckets.
 struct Overlapped {

@@ -28,6 +28,7 @@ struct Constants {
     int racks = 1; ///< R, of g = w/R workers each
     double farBandwidth = 0; ///< B', of one worker's link to other racks
     double farLatency = 0; ///< alpha', between racks
+    std::optional<AllreduceTable> allreduceTable; ///< replaces the links in ring allreduces
     double pieceBytes = 1e12; ///< tree: what of a half travels at once, at most
     double computeSeconds = 0; ///< t_c
     double updateSeconds = 0; ///< t_u

@@ -75,6 +75,9 @@ bool stepsDiffer(const Scenario& scenario) {
 }
 
 bool fitsRacks(const Scenario& scenario, int workers) {
+    if (const std::optional<int> perNode = scenario.cluster.gpusPerNode)
+        return workers <= *perNode
+            || (spansRacks(scenario.architecture.kind) && workers % *perNode == 0);
     const int racks = scenario.cluster.racks;
     return racks <= 1 || (spansRacks(scenario.architecture.kind) && workers % racks == 0);
 }
@@ -89,7 +92,7 @@ Scenario withWorkers(const Scenario& scenario, int workers) {
         straggler.count = std::min(straggler.count, workers);
     }
     const auto fit = [&](auto& times) {
-        if (!times.empty())
+        if (!times.empty() && !changed.cluster.compute.repeatWorkers)
             times.resize(static_cast<std::size_t>(workers), times.back());
     };
     fit(changed.cluster.compute.perWorker);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/equations.h"
+#include "engine/theory/sum.h"
 
 #include <algorithm>
 
@@ -14,7 +15,9 @@ double exchangeSeconds(ArchitectureKind kind, const Constants& c, double fractio
         return 0;
     if (kind == ArchitectureKind::P2p)
         return (c.workers - 1) * whole + c.latency;
-    return 2.0 * (c.workers - 1) * (whole / c.workers + c.latency);
+    if (kind == ArchitectureKind::Hierarchical)
+        return hierarchicalSeconds(c, fraction * c.modelBytes);
+    return 2.0 * (c.workers - 1) * allreduceHop(c, fraction * c.modelBytes).seconds();
 }
 
 /// When the last push of the share [first, end) of W is in at its server, if all workers push at
@@ -75,6 +78,19 @@ Overlapped overlapped(ArchitectureKind kind, const Constants& c) {
     }
     result.hidden = result.exchange - std::max(0.0, end - computing);
     return result;
+}
+
+void addOverlap(Sum& sum, ArchitectureKind kind, const Constants& c, double extraLatency) {
+    if (c.buckets.empty())
+        return;
+    if (constexpr double rounding = 1e-13; extraLatency > rounding)
+        sum.add(Part::Latency, "K (G-1) n alpha",
+            "each of the G buckets needs its own collective operation, which pays the latency n "
+            "times",
+            extraLatency);
+    sum.add(Part::Communication, "-K h",
+        "overlapping communication with the backward pass saves time h per step",
+        -overlapped(kind, c).hidden);
 }
 
 std::optional<double> overlapEfficiency(ArchitectureKind kind, const Constants& constants) {

@@ -40,6 +40,8 @@ double bytesPerStep(ArchitectureKind kind, const Constants& c) {
     case ArchitectureKind::Sharded:
         return shardedBytes(c);
     case ArchitectureKind::Tree: // who passes on in one tree is a leaf in the other
+        if (c.racks > 1 && c.racks < c.workers) // a rack's first worker also feeds its chain
+            return (std::min(c.racks, 4) / 2.0 + 1) * c.modelBytes;
         return c.workers > 1 ? std::min(c.workers, 4) * c.modelBytes / 2 : 0;
     case ArchitectureKind::Hierarchical:
     case ArchitectureKind::P2pSharded:
@@ -79,6 +81,9 @@ int sharesOf(ArchitectureKind kind, const Constants& c) {
 }
 
 double messagesPerStep(ArchitectureKind kind, const Constants& c) {
+    if (const int rack = c.workers / c.racks; kind == ArchitectureKind::Hierarchical)
+        return 2.0 * (rack + c.racks - 2)
+            * static_cast<double>(std::max<std::size_t>(1, c.buckets.size()));
     if (kind == ArchitectureKind::HalvingDoubling)
         return 2 * std::countr_zero(static_cast<unsigned>(powerOf(c))) + foldBytes(c);
     const auto parts = std::max<std::size_t>({1, c.buckets.size(), c.units.size()});
@@ -231,7 +236,7 @@ std::vector<std::string> notesOf(ArchitectureKind kind, const Constants& c) {
                   "worker, and the first step takes slightly longer than predicted."
                 : "The worker count is not a power of two. Traffic is shown for the busiest "
                   "worker, and the formula can be off by 25 %.");
-    if (kind == ArchitectureKind::Tree && c.workers > 2)
+    if (kind == ArchitectureKind::Tree && c.workers > 2 && c.racks == 1)
         notes.push_back(
             "The formula is accurate to about 20 %. It is exact when latency dominates, the worker "
             "count is a power of two, and each tree sends one chunk.");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exchanges over links that are not equally fast, and in pieces up and down trees.
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/double_tree.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
@@ -12,15 +13,33 @@ namespace ringside::theory {
 /// In the long run either the slow links are never idle, or each hop takes as long as all of a
 /// round trip do on average: the largest mean of a cycle of waits (Baccelli, Cohen, Olsder and
 /// Quadrat, Synchronization and Linearity, section 3.2).
-void addRingOfRacks(Sum& sum, const Constants& c, const Hops& hops) {
+RingHop ringHop(const Constants& c, double bytes) {
+    const double inside = c.racks < c.workers || c.racks == 1 ? bytes / c.bandwidth : 0;
+    if (c.racks == 1)
+        return {inside, c.latency, inside};
     const double far = static_cast<double>(c.racks) / c.workers; // share of the hops
-    const double slow = hops.bytes / c.farBandwidth;
-    const double transfer = (1 - far) * hops.bytes / c.bandwidth + far * slow;
-    const double latency = (1 - far) * c.latency + far * c.farLatency;
-    if (slow >= transfer + latency) {
-        sum.add(Part::Communication, hops.count + ' ' + hops.size + "/B'",
-            "the links between racks (bandwidth B') are the bottleneck for every chunk",
-            hops.perStep * slow);
+    const double between = bytes / c.farBandwidth;
+    const RingHop mean{(1 - far) * inside + far * between,
+        (1 - far) * c.latency + far * c.farLatency, std::max(inside, between)};
+    return mean.busy >= mean.seconds() ? RingHop{mean.busy, 0, mean.busy} : mean;
+}
+
+RingHop allreduceHop(const Constants& c, double bufferBytes) {
+    if (!c.allreduceTable || c.workers < 2)
+        return ringHop(c, bufferBytes / c.workers);
+    const double hop
+        = allreduceSeconds(*c.allreduceTable, bufferBytes, c.workers) / (2 * (c.workers - 1));
+    return {hop, 0, hop};
+}
+
+void addRingOfRacks(Sum& sum, const Constants& c, const Hops& hops) {
+    const auto [transfer, latency, busy] = ringHop(c, hops.bytes);
+    if (busy >= transfer + latency) {
+        const bool between = busy == hops.bytes / c.farBandwidth;
+        sum.add(Part::Communication, hops.count + ' ' + hops.size + (between ? "/B'" : "/B"),
+            between ? "the links between racks (bandwidth B') are the bottleneck for every chunk"
+                    : "the links within racks are the bottleneck for every chunk",
+            hops.perStep * busy);
         return;
     }
     sum.add(Part::Communication,
@@ -30,6 +49,15 @@ void addRingOfRacks(Sum& sum, const Constants& c, const Hops& hops) {
         hops.perStep * transfer);
     sum.add(Part::Latency, hops.count + " ((1-R/w) alpha + (R/w) alpha')", "one latency per hop",
         hops.perStep * latency);
+}
+
+double hierarchicalSeconds(const Constants& c, double bufferBytes) {
+    const int rackSize = c.workers / c.racks;
+    const double inside
+        = 2.0 * (rackSize - 1) * (bufferBytes / (rackSize * c.bandwidth) + c.latency);
+    return c.racks == 1 ? inside
+                        : inside
+            + 2.0 * (c.racks - 1) * (bufferBytes / (c.workers * c.farBandwidth) + c.farLatency);
 }
 
 Corrected hierarchical(const Constants& c) {
@@ -50,15 +78,40 @@ Corrected hierarchical(const Constants& c) {
         sum.add(Part::Latency, "2 K (R-1) alpha'", "one inter-rack latency per hop",
             between * c.farLatency);
     }
+    addOverlap(sum, ArchitectureKind::Hierarchical, c,
+        (static_cast<double>(c.buckets.size()) - 1) * hierarchicalSeconds(c, 0));
     addLateness(sum, c);
     return sum.take();
 }
+
+namespace {
+
+/// Trees between the racks, and a chain within each.
+void addTreesOfRacks(Sum& sum, const Constants& c) {
+    const int levels = std::bit_width(static_cast<unsigned>(c.racks - 1));
+    const int chain = c.workers / c.racks - 1;
+    const double piece = c.modelBytes / 2 / piecesOf(c.modelBytes / 2, c.pieceBytes);
+    sum.add(Part::Communication, "K max(min(R/2, 2) W/B', min(g-1, 2) W/B)",
+        "the busiest link limits the trees between the R racks or the chain of g workers in each",
+        c.modelBytes
+            * std::max(
+                std::min(c.racks, 4) / (2 * c.farBandwidth), std::min(chain, 2) / c.bandwidth));
+    sum.add(Part::Communication, "K (max(3 log2(R) - 5, 0)/B' + 2 (g-1)/B) W/(2 n)",
+        "pipeline fill: the first of n chunks crosses the whole tree",
+        piece * (std::max(3 * levels - 5, 0) / c.farBandwidth + 2 * chain / c.bandwidth));
+    sum.add(Part::Latency, "2 K (log2(R) alpha' + (g-1) alpha)",
+        "one latency per tree level, up and down", 2 * (levels * c.farLatency + chain * c.latency));
+}
+
+} // namespace
 
 /// Exact in the long run for one piece and a power of two from 4 on, where latencies are longer
 /// than transfers. In n pieces most links carry 2W, and the first piece has its whole way to go.
 Corrected doubleTree(const Constants& c) {
     Sum sum(c);
-    if (c.workers > 1) {
+    if (c.racks > 1) {
+        addTreesOfRacks(sum, c);
+    } else if (c.workers > 1) {
         const int levels = std::bit_width(static_cast<unsigned>(c.workers - 1));
         const double pieces = piecesOf(c.modelBytes / 2, c.pieceBytes);
         const char* const symbols[]{"K W/B", "3/2 K W/B", "2 K W/B"}; // of 2, 3 and more workers

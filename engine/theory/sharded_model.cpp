@@ -11,7 +11,7 @@ namespace {
 
 /// One half of a ring: w-1 chunks of a unit, one after the other.
 double collectiveSeconds(const Constants& c, const ModelUnit& unit) {
-    return (c.workers - 1) * (unit.fraction * c.modelBytes / (c.workers * c.bandwidth) + c.latency);
+    return (c.workers - 1) * ringHop(c, unit.fraction * c.modelBytes / c.workers).seconds();
 }
 
 /// Collectives of a step: each unit is gathered, its gradient is added up, and all but the last are
@@ -19,6 +19,18 @@ double collectiveSeconds(const Constants& c, const ModelUnit& unit) {
 double collectives(const Constants& c) {
     const auto units = static_cast<double>(c.units.size());
     return 2 * units + (c.reshards ? units - 1 : 0);
+}
+
+/// All hops of a step, added up.
+RingHop allHops(const Constants& c) {
+    RingHop sum;
+    for (const ModelUnit& unit : c.units) {
+        const int hops = (c.workers - 1) * (c.reshards && &unit != &c.units.back() ? 3 : 2);
+        const RingHop hop = ringHop(c, unit.fraction * c.modelBytes / c.workers);
+        sum.transfer += hops * hop.transfer;
+        sum.latency += hops * hop.latency;
+    }
+    return sum;
 }
 
 /// What travels around the ring in a step, in units of W.
@@ -133,8 +145,7 @@ Overlapped overlappedUnits(const Constants& c) {
     Overlapped result;
     if (c.workers < 2 || c.units.empty())
         return result;
-    result.exchange = gathered(c) * (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth)
-        + collectives(c) * (c.workers - 1) * c.latency;
+    result.exchange = allHops(c).seconds();
     const double computing = slowestSeconds(c);
     result.hidden = computing + result.exchange - UnitClock(c, computing).end();
     return result;
@@ -142,7 +153,17 @@ Overlapped overlappedUnits(const Constants& c) {
 
 Corrected shardedModel(const Constants& c) {
     Sum sum(c);
-    if (c.workers > 1 && !c.units.empty()) {
+    const bool exchanges = c.workers > 1 && !c.units.empty();
+    if (exchanges && c.racks > 1) {
+        const RingHop hops = allHops(c);
+        sum.add(Part::Communication, "K sum (w-1) t_hop",
+            "allgathers and reduce-scatters of all FSDP units; t_hop is the mean transfer time in "
+            "the ring through all racks",
+            hops.transfer);
+        if (hops.latency > 0)
+            sum.add(Part::Latency, "K sum (w-1) ((1-R/w) alpha + (R/w) alpha')",
+                "one latency per hop", hops.latency);
+    } else if (exchanges) {
         const double whole = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
         sum.add(Part::Communication, "K (w-1) W/(w B)",
             "forward pass: allgather of each FSDP unit's weights", whole);
@@ -155,12 +176,12 @@ Corrected shardedModel(const Constants& c) {
         sum.add(Part::Latency, c.reshards ? "K (3 G - 1) (w-1) alpha" : "2 K G (w-1) alpha",
             "one latency per hop for each of the G FSDP units",
             collectives(c) * (c.workers - 1) * c.latency);
-        if (c.overlap)
-            sum.add(Part::Communication, "-K h",
-                "overlapping communication with the forward and backward passes saves time h per "
-                "step",
-                -overlappedUnits(c).hidden);
     }
+    if (exchanges && c.overlap)
+        sum.add(Part::Communication, "-K h",
+            "overlapping communication with the forward and backward passes saves time h per "
+            "step",
+            -overlappedUnits(c).hidden);
     addLateness(sum, c);
     return sum.take();
 }

@@ -38,6 +38,11 @@ struct Hops {
 };
 void addRingOfRacks(Sum&, const Constants&, const Hops&);
 
+/// Buckets hide behind the backward pass, and add `extraLatency` seconds to one whole exchange.
+void addOverlap(Sum&, ArchitectureKind, const Constants&, double extraLatency);
+/// The symbol T(W) of the allreduce table.
+inline constexpr const char* measuredAllreduceMeaning
+    = "allreduce time T, interpolated from the measured table";
 /// Ring and peer to peer with steps that overlap.
 void addAcrossSteps(Sum&, ArchitectureKind, const Constants&);
 

@@ -12,6 +12,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <array>
+#include <cmath>
 #include <fstream>
 
 using namespace ringside;
@@ -49,7 +51,10 @@ Scenario randomScenario(QRandomGenerator& random) {
     cluster.racks = pick({1, 1, 2});
     cluster.bandwidthBitsPerS = pick({1e7, 1e8, 1e9});
     cluster.latencyS = pick({1e-5, 1e-4, 5e-3});
-    cluster.segmentBytes = pick({8192.0, 262144.0});
+    cluster.segmentBytes
+        = pick({std::optional(8192.0), std::optional(262144.0), std::optional<double>()});
+    if (random.bounded(5) == 0)
+        cluster.allreduceTable = AllreduceTable{4, {{1e3, 0.004}, {2e4, 0.002}, {4e4, 0.015}}};
     cluster.sharing = pick({Sharing::Fair, Sharing::Fifo});
     if (random.bounded(3) == 0)
         cluster.stragglers
@@ -92,11 +97,45 @@ private slots:
         QCOMPARE(wrong.size(), 0);
     }
 
-    void overlapAcrossRacksIsSimulated() {
+    void coveredRacksAgreeWithTheSimulator() {
+        QRandomGenerator random(2);
+        const auto logUniform = [&](double low, double high) {
+            return low * std::pow(high / low, random.generateDouble());
+        };
+        constexpr std::array kinds{
+            ArchitectureKind::Ring, ArchitectureKind::Sharded, ArchitectureKind::Hierarchical};
+        for (int checked = 0; checked < 150;) {
+            Scenario scenario = builtIn("resnet-50");
+            ClusterSettings& cluster = scenario.cluster;
+            scenario.architecture.kind = kinds.at(std::size_t(checked % 3));
+            scenario.architecture.overlap
+                = random.bounded(3) > 0 ? Overlap::WithinStep : Overlap::None;
+            const int perNode = random.bounded(1, 5);
+            cluster.gpusPerNode = perNode;
+            cluster.workers = perNode * random.bounded(2, 6);
+            cluster.bandwidthBitsPerS = logUniform(1e9, 1e12);
+            cluster.latencyS = logUniform(1e-6, 1e-3);
+            cluster.betweenRacks
+                = {logUniform(1e9, 1e11), logUniform(1e-6, 1e-2), random.bounded(2) == 0};
+            const ModelInput input = modelInput(
+                scenario, std::int64_t{5} * cluster.workers * scenario.training.batch, 0);
+            const EpochEstimate formula = formulaEstimate(input);
+            if (formula.source != EstimateSource::Formula)
+                continue;
+            ++checked;
+            const EpochEstimate simulated = simulatedEstimate(input);
+            QCOMPARE(simulated.source, EstimateSource::Simulation);
+            QVERIFY2(std::abs(simulated.stepSeconds / formula.stepSeconds - 1)
+                    < theory::coverageTolerance,
+                scenarioToText(scenario, -1).c_str());
+        }
+    }
+
+    void overlapAcrossStepsAndRacksIsSimulated() {
         Scenario scenario = builtIn("two-racks");
         scenario.architecture.kind = ArchitectureKind::Ring;
         QCOMPARE(estimate(scenario).source, EstimateSource::Formula);
-        scenario.architecture.overlap = Overlap::WithinStep;
+        scenario.architecture.overlap = Overlap::AcrossSteps;
         const EpochEstimate found = estimate(scenario);
         QCOMPARE(found.source, EstimateSource::Simulation);
         QVERIFY(found.formulaLimit.find("racks") != std::string_view::npos);

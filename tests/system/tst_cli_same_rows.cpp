@@ -212,6 +212,16 @@ void TestCliSameRows::runEqualsSimulation_data() {
                 {QString("architecture.kind=") + kind, "architecture.overlap=true",
                     "architecture.servers=2", "architecture.buckets=" + buckets,
                     "cluster.workers=3", buckets == "5" ? uneven : slow});
+    for (const QString& kind : {QString("hierarchical"), QString("sharded"), QString("tree")})
+        add(qPrintable(kind + " on three nodes"),
+            {"architecture.kind=" + kind, "cluster.workers=6", "cluster.gpus_per_node=2",
+                "cluster.segment_bytes=null", kind == "tree" ? slow : "architecture.overlap=true",
+                uneven});
+    for (const char* variant : {"kind=ring", "overlap=within_step", "overlap=across_steps",
+             "kind=local-sgd", "kind=eager-majority"})
+        add(qPrintable(QString("allreduce table, ") + variant),
+            {QString("architecture.") + variant, "cluster.segment_bytes=null", uneven,
+                R"(cluster.allreduce_table={"workers":4,"rows":[[3000,0.002],[60000,0.0001]]})"});
     for (const char* kind : {"ring", "p2p"})
         for (const char* transmit : {"in_order", "first_layers_first"})
             add(qPrintable(QString("%1 across steps, %2").arg(kind, transmit)),

@@ -136,18 +136,21 @@ QString rackPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
         return StageText::tr("computing");
     if (inside.delivered == inside.total && across.delivered == across.total)
         return StageText::tr("complete");
-    bool handingOut = false;
+    std::pair<int, int> furthest; // bucket, phase
     for (std::size_t i = 0; i < slice.messages.size(); ++i)
-        handingOut = handingOut
-            || (slice.messages[i].kind == MessageKind::Chunk && slice.messages[i].start <= frame.at
-                && index.sequence[i] >= index.members - 1);
-    if (handingOut) {
-        frame.step = StageText::tr("phase 3 of 3");
-        return StageText::tr("phase 3 of 3: allgather within each rack");
-    }
-    frame.step = across.started > 0 ? StageText::tr("phase 2 of 3") : StageText::tr("phase 1 of 3");
-    return across.started > 0 ? StageText::tr("phase 2 of 3: allreduce of each chunk across racks")
-                              : StageText::tr("phase 1 of 3: reduce-scatter within each rack");
+        if (const MessageEvent& message = slice.messages[i]; message.start <= frame.at)
+            furthest = std::max(furthest, {index.bucketOf(message), index.rackPhaseOf(message, i)});
+    const auto [bucket, phase] = furthest;
+    frame.step = phase == 0 ? StageText::tr("phase 1 of 3")
+        : phase == 1        ? StageText::tr("phase 2 of 3")
+                            : StageText::tr("phase 3 of 3");
+    const QString words = phase == 0
+        ? StageText::tr("phase 1 of 3: reduce-scatter within each rack")
+        : phase == 1 ? StageText::tr("phase 2 of 3: allreduce of each chunk across racks")
+                     : StageText::tr("phase 3 of 3: allgather within each rack");
+    return index.buckets == 1
+        ? words
+        : StageText::tr("bucket %1 of %2, %3").arg(bucket + 1).arg(index.buckets).arg(words);
 }
 
 QString localPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {

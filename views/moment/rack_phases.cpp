@@ -8,15 +8,14 @@ namespace ringside {
 /// A phase begins with the first message of its own: workers do not pass from one to the next
 /// together.
 std::optional<PhaseBar> phasesAt(const RoundSlice& slice, const SliceIndex& index, Time t) {
-    if (index.kind != ArchitectureKind::Hierarchical || index.racks < 2 || index.members < 2)
+    if (index.kind != ArchitectureKind::Hierarchical || index.racks < 2 || index.members < 2
+        || index.buckets > 1)
         return std::nullopt;
     std::array<Time, 3> begins{Time::max(), Time::max(), Time::max()};
     Time end;
     for (std::size_t i = 0; i < slice.messages.size(); ++i) {
         const MessageEvent& message = slice.messages[i];
-        const std::size_t phase = message.kind == MessageKind::Across ? 1
-            : index.sequence[i] >= index.members - 1                  ? 2
-                                                                      : 0;
+        const auto phase = static_cast<std::size_t>(index.rackPhaseOf(message, i));
         begins[phase] = std::min(begins[phase], message.start);
         end = std::max(end, message.delivered);
     }

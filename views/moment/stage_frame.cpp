@@ -148,24 +148,29 @@ void rackParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index
     const auto g = static_cast<std::size_t>(index.members);
     const auto& computed = index.computeEnd[static_cast<std::size_t>(node.rank)];
     const int own = computed && t >= *computed ? 1 : 0;
-    std::vector<double> sums(g, own);
-    double crossing = 0;
+    const auto buckets = static_cast<std::size_t>(index.buckets);
+    std::vector<double> sums(g * buckets, own), crossing(buckets);
     for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
         const MessageEvent& message = slice.messages[i];
         if (message.delivered > t || message.step != slice.round.step)
             continue;
+        const auto bucket = static_cast<std::size_t>(index.bucketOf(message));
         if (message.kind == MessageKind::Across) {
-            crossing += 0.5 / (index.racks - 1);
+            crossing[bucket] += 0.5 / (index.racks - 1);
             continue;
         }
-        double& sum = sums[static_cast<std::size_t>(partOf(message)) % g];
+        double& sum = sums[bucket * g + static_cast<std::size_t>(partOf(message)) % g];
         const bool finished = index.summed[i] == index.workers;
         sum = std::max<double>(sum, finished ? index.workers : index.summed[i] + own);
     }
-    double& between = sums[static_cast<std::size_t>(node.rank + 1) % g];
-    between += crossing * (index.workers - between);
-    for (const double sum : sums)
-        node.parts.push_back(sum / index.workers);
+    node.parts.assign(g, 0.0);
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+        if (i % g == static_cast<std::size_t>(node.rank + 1) % g)
+            sums[i] += crossing[i / g] * (index.workers - sums[i]);
+        node.parts[i % g] += sums[i];
+    }
+    for (double& part : node.parts)
+        part /= index.workers * index.buckets;
 }
 
 /// The finished halves of the double tree. A root has its sum when the last piece has come up.

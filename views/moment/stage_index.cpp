@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/moment/stage_index.h"
 
+#include "engine/scenario/buckets.h"
 #include "engine/scenario/double_tree.h"
 #include "engine/scenario/model_units.h"
 
@@ -60,9 +61,10 @@ int gradientsIn(const MessageEvent& message, int before, const SliceIndex& index
             return 0;
         return before < index.members - 1 ? before + 1 : index.contributors();
     case MessageKind::Across: // each adds what its rack has
+        before %= std::max(1, 2 * (index.racks - 1)); // within its bucket
         return before < index.racks - 1 ? (before + 1) * index.members : index.workers;
     case MessageKind::Upward:
-        return subtreeSize(treeOf(message), message.from, index.workers);
+        return subtreeSize(treeOf(message), message.from, index.workers, index.racks);
     case MessageKind::Downward:
     case MessageKind::Gathered:
         return index.workers;
@@ -82,7 +84,10 @@ double median(std::vector<double> values) {
 } // namespace
 
 bool handsOverResult(const MessageEvent& message) {
-    return message.part % partsOfGroup == partsOfGroup - 1;
+    // With many workers and buckets, the chunks of a synchronous step reach this number too.
+    const bool regroups
+        = message.kind == MessageKind::Average || message.kind == MessageKind::Partial;
+    return regroups && message.part % partsOfGroup == partsOfGroup - 1;
 }
 
 bool isRingPart(const MessageEvent& message) {
@@ -100,6 +105,7 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     , workers(scenario.cluster.workers)
     , servers(serverCount(scenario))
     , racks(workers / rackSize(scenario))
+    , buckets(std::max(1, static_cast<int>(bucketsOf(scenario).size())))
     , members(membersOf(slice, scenario))
     , sequence(slice.messages.size(), 0)
     , summed(slice.messages.size(), 0)

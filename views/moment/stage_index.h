@@ -16,7 +16,8 @@ inline constexpr std::int32_t partsOfGroup = 16384;
 
 /// The number of a message's part within its own group of workers.
 constexpr std::int32_t partOf(const MessageEvent& message) {
-    return message.part < 0 ? message.part : message.part % partsOfGroup;
+    return message.part < 0 || message.kind == MessageKind::Chunk ? message.part
+                                                                  : message.part % partsOfGroup;
 }
 /// Of the double tree's messages: in which of the two trees it travels.
 constexpr int treeOf(const MessageEvent& message) {
@@ -43,6 +44,7 @@ struct SliceIndex {
     int workers = 0;
     int servers = 0;
     int racks = 1;
+    int buckets = 1; ///< of a step
     /// Workers of one ring: those who send chunks where there are any, else all. After a death
     /// there are fewer, and in a hierarchical allreduce those of a rack.
     int members = 0;
@@ -70,6 +72,14 @@ struct SliceIndex {
     int unitOf(const MessageEvent& message) const {
         const int parts = kind == ArchitectureKind::Ring ? 2 * workers : 1;
         return units > 0 ? std::clamp(message.part / parts, 0, units - 1) : 0;
+    }
+    /// The bucket of a chunk in a ring or hierarchical allreduce.
+    int bucketOf(const MessageEvent& message) const {
+        return std::clamp(message.part / (2 * workers), 0, buckets - 1);
+    }
+    /// The phase, 0 to 2, of the slice's message `i` in a hierarchical allreduce.
+    int rackPhaseOf(const MessageEvent& message, std::size_t i) const {
+        return message.kind == MessageKind::Across ? 1 : sequence[i] >= members - 1 ? 2 : 0;
     }
     /// Whether a message carries the sum of all, where the stage tells it from the others.
     bool isFinished(std::size_t message) const {

@@ -292,10 +292,11 @@ QString messageLabel(const MessageEvent& message, const SliceIndex& index) {
     case MessageKind::Reduced:
         return QStringLiteral("c%1").arg(partOf(message));
     case MessageKind::Across: // a piece of the sender's share of the gradient
-        return QStringLiteral("c%1").arg(partOf(message) / (2 * std::max(1, index.racks)));
+        return QStringLiteral("c%1").arg(
+            message.part % (2 * index.workers) / (2 * std::max(1, index.racks)));
     case MessageKind::Upward:
         return QString::fromUtf8("Σ%1").arg(
-            subtreeSize(treeOf(message), message.from, index.workers));
+            subtreeSize(treeOf(message), message.from, index.workers, index.racks));
     case MessageKind::Downward:
         return QString::fromUtf8("Σ%1").arg(index.workers);
     case MessageKind::Mix:
