@@ -36,7 +36,8 @@ std::int64_t stampIn(const Letter& letter, std::size_t part) {
 // ---------------------------------------------------------------------------------
 
 Room::Room(std::vector<std::string> names, bool encrypted, Send send)
-    : m_send(std::move(send)) {
+    : m_send(std::move(send))
+    , m_probes(static_cast<int>(names.size())) {
     for (std::string& name : names)
         m_guests.push_back({.contact = {std::move(name), {}, 0}, .clock = {}, .inARow = 0});
     compareOnceMore();
@@ -58,7 +59,9 @@ bool Room::isCompared() const {
 
 void Room::lose(int machine) {
     guest(machine).lost = true;
-    if (m_trying == machine)
+    if (!m_known)
+        m_probes.remove(machine);
+    if (m_probing && m_probing->from == machine)
         tryNext();
     else
         goOn();
@@ -106,9 +109,10 @@ void Room::takeTrial(int machine, std::string_view text) {
         guest(machine).contact.port = content.at("port");
         return goOn();
     }
-    guest(machine).ways = content.at("ways").get<std::vector<TrialResult>>();
-    if (m_trying == machine)
-        tryNext();
+    if (!m_probing || m_probing->from != machine)
+        return;
+    m_probes.record(*m_probing, content.at("ways").get<std::vector<TrialResult>>());
+    tryNext();
 }
 
 /// One machine tries after the other, so that none disturbs another one's measurement.
@@ -116,20 +120,17 @@ void Room::goOn() {
     const auto isReady = [](const Guest& each) {
         return each.lost || (each.contact.port > 0 && each.inARow == 0 && each.clock.count() > 0);
     };
-    if (m_trying < 0 && std::ranges::all_of(m_guests, isReady))
+    if (!m_probing && !m_known && std::ranges::all_of(m_guests, isReady))
         tryNext();
 }
 
 void Room::tryNext() {
-    do
-        ++m_trying;
-    while (m_trying < count() && guest(m_trying).lost);
-    if (m_trying < count()) {
+    m_probing = m_probes.next();
+    if (m_probing) {
         nlohmann::json others = nlohmann::json::array();
-        for (int other = 0; other < count(); ++other)
-            if (other != m_trying && !guest(other).lost)
-                others.push_back(guest(other).contact);
-        return m_send(m_trying, trialLetter({{"others", others}}));
+        for (const int other : m_probing->to)
+            others.push_back(guest(other).contact);
+        return m_send(m_probing->from, trialLetter({{"others", others}}));
     }
     for (int machine = 0; machine < count(); ++machine)
         m_send(machine, trialLetter({{"over", true}}));
@@ -138,26 +139,20 @@ void Room::tryNext() {
 }
 
 void Room::findFaults() {
-    for (int from = 0; from < count(); ++from) {
-        std::size_t way = 0;
-        for (int to = 0; to < count() && way < guest(from).ways.size(); ++to) {
-            if (to == from || guest(to).lost)
-                continue;
-            if (const std::string& fault = guest(from).ways[way++].fault; !fault.empty())
-                m_fault += (m_fault.empty() ? "" : "; ") + guest(from).contact.name
-                    + " cannot reach " + guest(to).contact.name + " at " + fault;
-        }
-    }
+    for (const LinkProbes::Link& link : m_probes.links())
+        if (!link.result.fault.empty())
+            m_fault += (m_fault.empty() ? "" : "; ") + guest(link.from).contact.name
+                + " cannot reach " + guest(link.to).contact.name + " at " + link.result.fault;
 }
 
 std::string Room::summary() const {
     std::vector<TrialResult> ways;
+    for (const LinkProbes::Link& link : m_probes.links())
+        ways.push_back(link.result);
     std::int64_t band = 0;
-    for (const Guest& each : m_guests) {
-        ways.insert(ways.end(), each.ways.begin(), each.ways.end());
+    for (const Guest& each : m_guests)
         if (each.clock.count() > 0)
             band = std::max(band, each.clock.line().band);
-    }
     if (ways.empty())
         return {};
     const auto [nearest, farthest] = std::ranges::minmax(ways, {}, &TrialResult::latencyS);
@@ -181,13 +176,13 @@ void Room::describe(nlohmann::json& roster) const {
             machines[from]["clock_drift"] = line.drift;
             machines[from]["clock_band_s"] = static_cast<double>(line.band) * 1e-9;
         }
-        const std::vector<TrialResult>& ways = m_guests[from].ways;
-        for (std::size_t way = 0; way < ways.size() && ways.size() + 1 == m_guests.size(); ++way)
-            links.push_back({{"from_node", machines[from].at("first_node")},
-                {"to_node", machines[way < from ? way : way + 1].at("first_node")},
-                {"latency_s", ways[way].latencyS},
-                {"bandwidth_bits_per_s", ways[way].bandwidthBitsPerS}});
     }
+    const auto firstNode
+        = [&](int machine) { return machines[static_cast<std::size_t>(machine)].at("first_node"); };
+    for (const LinkProbes::Link& link : m_probes.links())
+        links.push_back({{"from_node", firstNode(link.from)}, {"to_node", firstNode(link.to)},
+            {"latency_s", link.result.latencyS},
+            {"bandwidth_bits_per_s", link.result.bandwidthBitsPerS}});
     roster["links"] = links;
 }
 

@@ -3,7 +3,7 @@
 
 #include "engine/hosts/clock_fit.h"
 #include "engine/hosts/letter.h"
-#include "engine/hosts/pair_trial.h"
+#include "engine/hosts/link_probes.h"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -50,7 +50,6 @@ private:
         ClockFit clock;
         int inARow = 0; ///< exchanges still to come at once
         std::int64_t askAt = 0; ///< ns
-        std::vector<TrialResult> ways = {}; ///< to the others, in their order
         bool lost = false;
     };
     Guest& guest(int machine) { return m_guests[static_cast<std::size_t>(machine)]; }
@@ -65,7 +64,8 @@ private:
 
     std::vector<Guest> m_guests;
     const Send m_send;
-    int m_trying = -1; ///< the machine that tries its ways now
+    LinkProbes m_probes;
+    std::optional<LinkProbes::Request> m_probing;
     bool m_known = false;
     std::string m_fault;
 };

@@ -1,6 +1,7 @@
 ringside_test(door)
 ringside_test(bounds)
 ringside_test(clock_fit)
+ringside_test(link_probes)
 ringside_test(lab SOURCES test_hosts.cpp ../system/command_line.cpp ../system/row_difference.cpp LINK engine-simulated Qt6::Core
   LABELS system TIMEOUT 600)
 add_dependencies(tst_lab command-line)

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/hosts/link_probes.h"
+
+#include <QTest>
+
+#include <functional>
+
+using namespace ringside;
+
+namespace {
+
+using Ends = std::pair<int, int>;
+using Attempts = std::map<Ends, int>;
+
+TrialResult normal() {
+    return {50e-6, 19e6, {}};
+}
+
+/// Answers every request with `measure`, which gets the link and the attempt number from 1.
+Attempts probeAll(LinkProbes& probes, const std::function<TrialResult(Ends, int)>& measure) {
+    Attempts attempts;
+    while (const auto request = probes.next()) {
+        std::vector<TrialResult> results;
+        for (const int to : request->to) {
+            const Ends ends{request->from, to};
+            results.push_back(measure(ends, ++attempts[ends]));
+        }
+        probes.record(*request, results);
+    }
+    return attempts;
+}
+
+} // namespace
+
+class TestLinkProbes : public QObject {
+    Q_OBJECT
+private slots:
+    void measuresEqualLinksOnce() {
+        LinkProbes probes(4);
+        const Attempts attempts = probeAll(probes, [](Ends, int) { return normal(); });
+        QCOMPARE(attempts.size(), 12U);
+        for (const auto& [ends, count] : attempts)
+            QCOMPARE(count, 1);
+    }
+
+    void replacesDisturbedMeasurements() {
+        for (const int machines : {2, 4}) {
+            LinkProbes probes(machines);
+            Attempts attempts = probeAll(probes, [](Ends ends, int attempt) {
+                if (attempt == 1 && ends == Ends{0, 1})
+                    return TrialResult{10e-3, 19e6, {}};
+                return attempt == 1 && ends == Ends{1, 0} ? TrialResult{50e-6, 13.9e6, {}}
+                                                          : normal();
+            });
+            QCOMPARE((attempts[{0, 1}]), 2);
+            for (const LinkProbes::Link& link : probes.links()) {
+                QCOMPARE(link.result.latencyS, normal().latencyS);
+                QCOMPARE(link.result.bandwidthBitsPerS, normal().bandwidthBitsPerS);
+            }
+        }
+    }
+
+    void keepsALinkThatIsReallySlow() {
+        LinkProbes probes(3);
+        Attempts attempts = probeAll(probes, [](Ends ends, int) {
+            return ends == Ends{2, 1} ? TrialResult{50e-6, 2e6, {}} : normal();
+        });
+        QCOMPARE((attempts[{2, 1}]), 2);
+        QCOMPARE(probes.links().back().result.bandwidthBitsPerS, 2e6);
+    }
+
+    void givesUpOnAnErraticLink() {
+        LinkProbes probes(3);
+        Attempts attempts = probeAll(probes, [](Ends ends, int attempt) {
+            return ends == Ends{0, 1} ? TrialResult{50e-6, 2e6 / attempt, {}} : normal();
+        });
+        QCOMPARE((attempts[{0, 1}]), LinkProbes::maxAttempts);
+        QCOMPARE(probes.links().front().result.bandwidthBitsPerS, 2e6);
+    }
+
+    void repeatsNothingAfterAFailureAndSkipsLostMachines() {
+        LinkProbes probes(4);
+        probes.remove(1);
+        const Attempts attempts = probeAll(probes, [](Ends ends, int) {
+            return ends == Ends{0, 2} ? TrialResult{.fault = "refused"} : normal();
+        });
+        QCOMPARE(attempts.size(), 6U);
+        for (const auto& [ends, count] : attempts)
+            QCOMPARE(count, 1);
+        QCOMPARE(probes.links().front().result.fault, "refused");
+    }
+};
+
+QTEST_APPLESS_MAIN(TestLinkProbes)
+#include "tst_link_probes.moc"
