@@ -8,7 +8,7 @@ import os
 import sys
 import time
 
-os.environ.update(OMP_NUM_THREADS="1", OPENBLAS_NUM_THREADS="1", GLOO_SOCKET_IFNAME="lo", MASTER_ADDR="127.0.0.1")
+os.environ.update(OMP_NUM_THREADS="1", OPENBLAS_NUM_THREADS="1", MKL_NUM_THREADS="1", GLOO_SOCKET_IFNAME="lo", MASTER_ADDR="127.0.0.1")
 import numpy
 import torch
 from torch import distributed, multiprocessing, nn
@@ -19,6 +19,17 @@ DATA = "/usr/share/datasets/fashion-mnist/train-%s-ubyte.gz"
 def idx(name, header, kind):
     with gzip.open(DATA % name) as file:
         return torch.from_numpy(numpy.frombuffer(file.read(), numpy.uint8)[header:].astype(kind))
+
+
+def blas():
+    """The library behind PyTorch's matrix products. The reference BLAS is ten times as slow, which would be unfair."""
+    if torch.backends.mkl.is_available():
+        return "MKL"
+    with open("/proc/self/maps") as maps:
+        loaded = maps.read()
+    if "/blas/libblas.so" in loaded:
+        sys.exit("PyTorch computes with Debian's reference BLAS: install libopenblas0-pthread")
+    return "OpenBLAS" if "openblas" in loaded else "an unknown BLAS"
 
 
 def network(layers):
@@ -54,11 +65,12 @@ def work(rank, workers, epochs, batch, layers, port):
         distributed.barrier()
         seconds.append(time.perf_counter() - begin)
     if rank == 0:
-        print(json.dumps({"version": torch.__version__, "epochs_s": seconds}), flush=True)
+        print(json.dumps({"version": torch.__version__, "blas": blas(), "epochs_s": seconds}), flush=True)
     distributed.destroy_process_group()
 
 
 if __name__ == "__main__":
     workers, epochs, batch = map(int, sys.argv[1:4])
+    blas()
     port = str(20000 + os.getpid() % 20000)
     multiprocessing.spawn(work, (workers, epochs, batch, json.loads(sys.argv[4]), port), nprocs=workers)

@@ -8,8 +8,9 @@
     tests/bench/peers/peers.py simulator [--rounds 5] [--workers 64,512]    simulated messages, against SimGrid
 
 Needs a build (build/release; --build names another) with the targets bench_allreduce and bench_simulator, and Debian's
-python3-torch, libopenblas0-pthread, dataset-fashion-mnist, libgloo-dev, libopenmpi-dev, openmpi-bin and
-libsimgrid-dev. A ratio above 1 says how many times as fast Ringside is: the median of the rounds' own ratios, with their
+dataset-fashion-mnist, libgloo-dev, libopenmpi-dev, openmpi-bin and libsimgrid-dev. Training runs against every PyTorch
+on PATH, such as Debian's python3-torch with libopenblas0-pthread, and against conda-forge's, which micromamba installs on
+first use; --python selects others. A ratio above 1 says how many times as fast Ringside is: the median of the rounds' own ratios, with their
 least and greatest. Seconds alone depend on who else uses the computer; ratios less so."""
 import argparse
 import json
@@ -22,6 +23,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent))
+from pytorch_installs import find_pytorch
 from ringside_runs import Runs, Table
 
 LAYERS, BATCH, EPOCHS = [784, 300, 100, 10], 100, 2
@@ -46,32 +48,28 @@ def computer():
     return f"{os.cpu_count()} x {model}, load {os.getloadavg()[0]:.1f}"
 
 
-def algebra():
-    """The library behind PyTorch's products. With Debian's reference BLAS it is ten times as slow."""
-    name = pathlib.Path("/etc/alternatives/libblas.so.3-x86_64-linux-gnu").resolve().parent.name
-    if "openblas" not in name:
-        sys.exit("PyTorch would compute with Debian's reference BLAS, which is not fair: install libopenblas0-pthread")
-    return name
-
-
 def training(options):
-    blas = algebra()
+    installs = find_pytorch(options.python) or sys.exit("No Python with PyTorch was found: install micromamba or pass --python.")
     runs = Runs(options.build / "bin/ringside-cli", {
         "architecture": {"kind": "ring"}, "cluster": {"emulate": False}, "data": {"source": "fashion-mnist"},
         "model": {"layers": LAYERS}, "training": {"batch": BATCH, "epochs": EPOCHS, "learning_rate": 0.1}})
-    theirs = [sys.executable, HERE / "data_parallel.py"]
-    table = Table("workers", "Ringside, s an epoch", "PyTorch, s an epoch", "times as fast", "processors busy (Ringside)")
+    table = Table("workers", "Ringside, s per epoch", *(f"PyTorch {install.version}" for install in installs),
+                  "times as fast as the fastest", "cores busy (Ringside)")
     for workers in options.workers or [1, 2, 4, 8]:
-        ours, others, busy = [], [], []
+        ours, busy, theirs = [], [], [[] for _ in installs]
         for _ in range(options.rounds):
             result = runs.measured({"cluster.workers": workers})
             ours.append(statistics.median(result["epoch_s"]))
             busy.append(result["processor_load"])
-            other = said([*theirs, str(workers), str(EPOCHS), str(BATCH), json.dumps(LAYERS)])
-            others.append(statistics.median(other["epochs_s"]))
-        table.row(workers, f"{statistics.median(ours):.2f}", f"{statistics.median(others):.2f}",
-                  spread([b / a for a, b in zip(ours, others)]), f"{statistics.median(busy):.2f}")
-    print(f"\nPyTorch {other['version']}, {blas}, gloo, one thread a worker; {LAYERS}, batch {BATCH}; {computer()}")
+            job = [HERE / "data_parallel.py", str(workers), str(EPOCHS), str(BATCH), json.dumps(LAYERS)]
+            reports = [said([install.python, *job]) for install in installs]
+            for times, report in zip(theirs, reports):
+                times.append(statistics.median(report["epochs_s"]))
+        fastest = min(theirs, key=statistics.median)
+        table.row(workers, *(f"{statistics.median(times):.2f}" for times in (ours, *theirs)),
+                  spread([b / a for a, b in zip(ours, fastest)]), f"{statistics.median(busy):.2f}")
+    versions = "; ".join(f"PyTorch {report['version']} with {report['blas']}" for report in reports)
+    print(f"\n{versions}; gloo, one thread per worker; {LAYERS}, batch {BATCH}; {computer()}")
 
 
 def against_gloo_and_mpi(options, workers, mpirun, hosts=(), ours={"": []}):
@@ -149,5 +147,6 @@ if __name__ == "__main__":
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--workers", type=lambda text: [int(word) for word in text.split(",")])
     parser.add_argument("--build", type=pathlib.Path, default=HERE.parents[2] / "build/release")
+    parser.add_argument("--python", action="append", help="a Python with PyTorch; can be repeated")
     chosen = parser.parse_args()
     {"training": training, "allreduce": allreduce, "hosts": hosts, "simulator": simulator}[chosen.what](chosen)
