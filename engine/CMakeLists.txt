@@ -2,7 +2,7 @@ foreach(room base coupling nn table data trace theory node collectives strategie
   add_subdirectory(${room})
 endforeach()
 add_compile_options($<$<CONFIG:Release>:-O1> ${RINGSIDE_WATCHED_LESS}) # what follows is not there for each message
-foreach(room scenario catalog results run hosts simulated prediction library export compare advice explain sweep fork lesson)
+foreach(room scenario catalog results run hosts simulated prediction library export compare advice explain sweep fork import lesson)
   add_subdirectory(${room})
   if(NOT room MATCHES "scenario|catalog") # these are compiled without what Qt asks for
     ringside_share_headers(engine-${room} engine-results ${PROJECT_SOURCE_DIR}/engine/scenario/json_text.h)

@@ -2,9 +2,12 @@
 // Lists the engine's English texts that the window translates, as lupdate reads them: the engine
 // itself knows nothing of translations. Run by the target update-translations.
 #include "engine/catalog/catalog.h"
+#include "engine/import/import_note.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/settings.h"
+#include "engine/scenario/workloads.h"
 #include "engine/sweep/sweep_plan.h"
 #include "engine/table/table_note.h"
 
@@ -67,12 +70,21 @@ int main(int, char** arguments) {
         words.insert({std::string(scenario.title), scenarioFromJson(scenario.text).notes});
     for (const BuiltInSweep& sweep : builtInSweeps())
         words.insert(sweepFromText(sweep.text).base.notes);
+    for (const Workload& workload : workloads())
+        words.emplace(workload.source);
+    for (const auto& links : {clusterNetworks(), interconnects()})
+        for (const LinkPreset& link : links)
+            words.emplace(link.source);
     write("ScenarioField", fields);
     write("Catalog", words);
     Texts tableNotes;
     for (int issue = 0; issue < int(TableIssue::Count); ++issue)
         tableNotes.insert(messagePattern(TableIssue(issue)));
     write("TableNote", tableNotes);
+    Texts importNotes;
+    for (int issue = 0; issue < int(ImportIssue::Count); ++issue)
+        importNotes.insert(messagePattern(ImportIssue(issue)));
+    write("ImportNote", importNotes);
     const auto terms = nlohmann::json::parse(
         std::ifstream(std::filesystem::path(arguments[1]) / "resources/glossary.json"));
     for (const auto& [term, definition] : terms.items()) {

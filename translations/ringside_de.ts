@@ -2,6 +2,45 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
+    <name>AdjustedSetup</name>
+    <message>
+        <source>This architecture does not support multi-GPU nodes, so each GPU gets its own network link.</source>
+        <translation>Diese Architektur unterstützt keine Knoten mit mehreren GPUs; jede GPU erhält daher einen eigenen Link.</translation>
+    </message>
+    <message>
+        <source>%1 workers do not fill whole nodes of %2 GPUs, so %3 are used.</source>
+        <translation>%1 Worker füllen keine ganzen Knoten mit %2 GPUs; verwendet werden daher %3.</translation>
+    </message>
+    <message>
+        <source>The number of racks is %1 instead of %2, to suit the architecture and the workers.</source>
+        <translation>Die Zahl der Racks ist %1 statt %2, passend zu Architektur und Workern.</translation>
+    </message>
+    <message>
+        <source>The measured allreduce times have no effect: they apply only to uncompressed ring allreduces.</source>
+        <translation>Die gemessenen Allreduce-Zeiten haben keine Wirkung: Sie gelten nur für ein Ring-Allreduce ohne Kompression.</translation>
+    </message>
+    <message>
+        <source>Allreduce times measured with %1 workers replace the network settings.</source>
+        <translation>Mit %1 Workern gemessene Allreduce-Zeiten ersetzen die Netzeinstellungen.</translation>
+    </message>
+    <message>
+        <source>Times for other worker counts are scaled and can be far off.</source>
+        <translation>Zeiten für andere Worker-Zahlen sind skaliert und können stark abweichen.</translation>
+    </message>
+    <message>
+        <source>An allreduce of %1 is below the table and takes its first time.</source>
+        <translation>Ein Allreduce von %1 liegt unterhalb der Tabelle und erhält deren erste Zeit.</translation>
+    </message>
+    <message>
+        <source>An allreduce of %1 is above the table, so its time is extrapolated.</source>
+        <translation>Ein Allreduce von %1 liegt oberhalb der Tabelle; die Zeit wird extrapoliert.</translation>
+    </message>
+    <message>
+        <source>The global batch (%1 × %2) exceeds the %3 samples, so epoch times assume a data set of %4 samples.</source>
+        <translation>Der globale Batch (%1 × %2) übersteigt die %3 Samples; die Epochenzeiten gelten daher für einen Datensatz mit %4 Samples.</translation>
+    </message>
+</context>
+<context>
     <name>AdviceText</name>
     <message>
         <source>the slow nodes</source>
@@ -687,6 +726,74 @@
         <source>Workers send the largest 1 % of gradient entries, cutting traffic per step from 1.75 to 0.14 × gradient size. The rest is added to the next gradient, so accuracy stays at 76.5 % (five seeds). Without &quot;Error feedback&quot; it falls to 68.9 %. Compressed gradients cannot be summed in transit, so the ring uses allgather. Error feedback: arXiv 1901.09847.</source>
         <translation>Jeder Worker sendet das größte 1 % seiner Gradienteneinträge: 0,14 × statt 1,75 × Gradientengröße pro Schritt. Das Residuum wird zum nächsten Gradienten addiert, die Genauigkeit bleibt bei 76,5 % (fünf Seeds). Ohne „Error Feedback“ fällt sie auf 68,9 %. Komprimierte Gradienten lassen sich unterwegs nicht summieren, daher nutzt der Ring Allgather. Error Feedback: arXiv 1901.09847.</translation>
     </message>
+    <message>
+        <source>A timing study on 8 nodes with 8 GPUs each: steps are simulated from published sizes and times, and nothing is trained. The Scaling page of What if compares networks and links to the sources.</source>
+        <translation>Eine Zeitstudie mit 8 Knoten zu je 8 GPUs: Die Schritte werden aus veröffentlichten Größen und Zeiten simuliert, trainiert wird nichts. Die Seite „Skalierung“ unter „Was wäre, wenn“ vergleicht Netze und verweist auf die Quellen.</translation>
+    </message>
+    <message>
+        <source>BERT-large on 64 GPUs (timing study)</source>
+        <translation>BERT-large auf 64 GPUs (Zeitstudie)</translation>
+    </message>
+    <message>
+        <source>Bandwidth (12 GB/s) and latency are the values of NCCL&apos;s cost model, not measurements (github.com/NVIDIA/nccl, src/graph).</source>
+        <translation>Bandbreite (12 GB/s) und Latenz stammen aus dem Kostenmodell von NCCL, nicht aus Messungen (github.com/NVIDIA/nccl, src/graph).</translation>
+    </message>
+    <message>
+        <source>Bandwidth: 94.1 % of the line rate, as TCP carries 1448 of a frame&apos;s 1538 bytes (wiki.td-er.nl, Ethernet payload datarates). Above 10 Gbit/s, TCP often achieves less. Latency: inferred from allreduce times at 40 Gbit/s (github.com/pytorch/gloo), assumed for other rates.</source>
+        <translation>Bandbreite: 94,1 % der Leitungsrate, da TCP 1448 der 1538 Bytes eines Frames nutzt (wiki.td-er.nl, Ethernet payload datarates). Über 10 Gbit/s erreicht TCP oft weniger. Latenz: aus Allreduce-Zeiten bei 40 Gbit/s abgeleitet (github.com/pytorch/gloo), für andere Raten angenommen.</translation>
+    </message>
+    <message>
+        <source>Bandwidth: NCCL reached 5.21 GB/s over TCP with 16 MiB buffers (github.com/NVIDIA/nccl/issues/450). Latency: assumed to be that of 40 Gbit/s Ethernet.</source>
+        <translation>Bandbreite: NCCL erreichte über TCP 5,21 GB/s mit Puffern von 16 MiB (github.com/NVIDIA/nccl/issues/450). Latenz: wie bei Ethernet mit 40 Gbit/s angenommen.</translation>
+    </message>
+    <message>
+        <source>Bandwidth: NCCL reached 96 GB/s with four adapters per node, or 24 GB/s each (github.com/NVIDIA/nccl-tests/issues/119). Latency: assumed from NCCL&apos;s cost model.</source>
+        <translation>Bandbreite: NCCL erreichte 96 GB/s mit vier Adaptern pro Knoten, also je 24 GB/s (github.com/NVIDIA/nccl-tests/issues/119). Latenz: nach dem Kostenmodell von NCCL angenommen.</translation>
+    </message>
+    <message>
+        <source>Bandwidth: NCCL reaches 230 GB/s (github.com/NVIDIA/nccl-tests/issues/149). Latency: assumed from NCCL&apos;s cost model.</source>
+        <translation>Bandbreite: NCCL erreicht 230 GB/s (github.com/NVIDIA/nccl-tests/issues/149). Latenz: nach dem Kostenmodell von NCCL angenommen.</translation>
+    </message>
+    <message>
+        <source>Bandwidth: NCCL&apos;s ring reaches 370 GB/s (github.com/NVIDIA/nccl-tests/issues/212). Latency: assumed from NCCL&apos;s cost model.</source>
+        <translation>Bandbreite: Der Ring von NCCL erreicht 370 GB/s (github.com/NVIDIA/nccl-tests/issues/212). Latenz: nach dem Kostenmodell von NCCL angenommen.</translation>
+    </message>
+    <message>
+        <source>GPT-2 on 64 GPUs (timing study)</source>
+        <translation>GPT-2 auf 64 GPUs (Zeitstudie)</translation>
+    </message>
+    <message>
+        <source>MPT-7B on 64 GPUs (timing study)</source>
+        <translation>MPT-7B auf 64 GPUs (Zeitstudie)</translation>
+    </message>
+    <message>
+        <source>Parameters and compute: 580 sequences/s of 128 tokens on one A100, mixed precision, batch 256 (github.com/NVIDIA/DeepLearningExamples). The data set size and equal buckets are assumed.</source>
+        <translation>Parameter und Rechenzeit: 580 Sequenzen/s zu 128 Tokens auf einer A100, Mixed Precision, Batchgröße 256 (github.com/NVIDIA/DeepLearningExamples). Die Datensatzgröße und gleich große Buckets sind Annahmen.</translation>
+    </message>
+    <message>
+        <source>Parameters, 10,643 tokens/s per H100 (bfloat16, 6 sequences of 2048 tokens) and 134 billion training tokens: github.com/mosaicml/llm-foundry. The compute time includes FSDP communication between 8 GPUs. Equal buckets are assumed.</source>
+        <translation>Parameter, 10.643 Tokens/s pro H100 (bfloat16, 6 Sequenzen zu 2048 Tokens) und 134 Milliarden Trainings-Tokens: github.com/mosaicml/llm-foundry. Die Rechenzeit enthält die FSDP-Kommunikation zwischen 8 GPUs. Gleich große Buckets sind eine Annahme.</translation>
+    </message>
+    <message>
+        <source>Parameters, 135 ms per step and OpenWebText&apos;s 9.04 billion tokens: github.com/karpathy/nanoGPT. One A100 and 12 sequences of 1024 tokens are inferred from its configuration. Equal buckets are assumed.</source>
+        <translation>Parameter, 135 ms pro Schritt und die 9,04 Milliarden Tokens von OpenWebText: github.com/karpathy/nanoGPT. Eine A100 und 12 Sequenzen zu 1024 Tokens sind aus der Konfiguration abgeleitet. Gleich große Buckets sind eine Annahme.</translation>
+    </message>
+    <message>
+        <source>Parameters: torchvision. Compute: 154 images/s on one P100, batch 64 (github.com/tensorflow/tensorflow, benchmarks of 2017). Data: ImageNet (github.com/tensorflow/models). Equal buckets are assumed.</source>
+        <translation>Parameter: torchvision. Rechenzeit: 154 Bilder/s auf einer P100, Batchgröße 64 (github.com/tensorflow/tensorflow, Benchmarks von 2017). Daten: ImageNet (github.com/tensorflow/models). Gleich große Buckets sind eine Annahme.</translation>
+    </message>
+    <message>
+        <source>Parameters: torchvision. Compute: 362.44 images/s on one V100, float32, batch 128 (github.com/Oneflow-Inc/DLPerf). Data: ImageNet (github.com/tensorflow/models). Equal buckets are assumed.</source>
+        <translation>Parameter: torchvision. Rechenzeit: 362,44 Bilder/s auf einer V100, float32, Batchgröße 128 (github.com/Oneflow-Inc/DLPerf). Daten: ImageNet (github.com/tensorflow/models). Gleich große Buckets sind eine Annahme.</translation>
+    </message>
+    <message>
+        <source>ResNet-50 on 64 GPUs (timing study)</source>
+        <translation>ResNet-50 auf 64 GPUs (Zeitstudie)</translation>
+    </message>
+    <message>
+        <source>VGG-16 on 64 GPUs (timing study)</source>
+        <translation>VGG-16 auf 64 GPUs (Zeitstudie)</translation>
+    </message>
 </context>
 <context>
     <name>ChartCatalog</name>
@@ -834,6 +941,10 @@
         <source>not an independent check: the prediction was calibrated on a plotted run</source>
         <translation>die Vorhersage ist an einem gezeigten Lauf kalibriert, also nicht unabhängig</translation>
     </message>
+    <message>
+        <source>A timing study trains nothing, so it has no accuracy or loss.</source>
+        <translation>Eine Zeitstudie trainiert nicht und hat daher weder Genauigkeit noch Loss.</translation>
+    </message>
 </context>
 <context>
     <name>Choices</name>
@@ -940,6 +1051,22 @@
     <message>
         <source>W%1 slow</source>
         <translation>W%1 langsam</translation>
+    </message>
+    <message>
+        <source>MLP (default scenario)</source>
+        <translation>MLP (Standardszenario)</translation>
+    </message>
+    <message>
+        <source>measured allreduce times</source>
+        <translation>Allreduce-Messung</translation>
+    </message>
+    <message>
+        <source>%1 gradient</source>
+        <translation>Gradient mit %1</translation>
+    </message>
+    <message>
+        <source>%1 samples, timing only</source>
+        <translation>%1 Samples, nur Zeiten</translation>
     </message>
 </context>
 <context>
@@ -2651,6 +2778,221 @@
     </message>
 </context>
 <context>
+    <name>ImportNote</name>
+    <message>
+        <source>%1 and %2 are both traces of rank %3. Select one file per rank, all from the same run.</source>
+        <translation>%1 und %2 sind beide Traces von Rank %3. Wählen Sie eine Datei pro Rank, alle aus demselben Lauf.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 come from different jobs: their world sizes, backends or bucket sizes differ.</source>
+        <translation>%1 und %2 stammen aus verschiedenen Jobs: Anzahl der Ranks, Backend oder Bucket-Größen unterscheiden sich.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 differ in their timestamps or step times. Check that they come from the same run.</source>
+        <translation>%1 und %2 haben unterschiedliche Zeitstempel oder Schrittzeiten. Prüfen Sie, ob sie aus demselben Lauf stammen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>%1 kann nicht gelesen werden: %2.</translation>
+    </message>
+    <message>
+        <source>%1 contains results of %2. Only allreduce times can be imported: run all_reduce_perf or osu_allreduce.</source>
+        <translation>%1 enthält Ergebnisse von %2. Nur Allreduce-Zeiten lassen sich importieren: Führen Sie all_reduce_perf oder osu_allreduce aus.</translation>
+    </message>
+    <message>
+        <source>%1 contains unsupported collectives: %2. Only DDP&apos;s allreduce can be replayed, not FSDP, ZeRO, or pipeline or expert parallelism.</source>
+        <translation>%1 enthält nicht unterstützte kollektive Operationen: %2. Nur das Allreduce von DDP lässt sich simulieren, nicht FSDP, ZeRO, Pipeline- oder Experten-Parallelismus.</translation>
+    </message>
+    <message>
+        <source>%1 does not state how many workers (ranks) were measured.</source>
+        <translation>%1 gibt nicht an, wie viele Worker (Ranks) gemessen wurden.</translation>
+    </message>
+    <message>
+        <source>%1 has NCCL calls but not their GPU kernels. Record with ProfilerActivity.CPU and ProfilerActivity.CUDA.</source>
+        <translation>%1 enthält NCCL-Aufrufe, aber nicht deren GPU-Kernel. Zeichnen Sie mit ProfilerActivity.CPU und ProfilerActivity.CUDA auf.</translation>
+    </message>
+    <message>
+        <source>%1 has allreduces among %2 of its %3 ranks. Process subgroups, as in tensor parallelism, are unsupported.</source>
+        <translation>%1 enthält Allreduces zwischen %2 seiner %3 Ranks. Untergruppen wie beim Tensor-Parallelismus werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>%1 has no complete row of results. Did the benchmark fail, or were its columns edited?</source>
+        <translation>%1 enthält keine vollständige Ergebniszeile. Ist der Benchmark fehlgeschlagen, oder wurden seine Spalten bearbeitet?</translation>
+    </message>
+    <message>
+        <source>%1 has no complete training step. Give the profiler a schedule, and call its step() after each training step.</source>
+        <translation>%1 enthält keinen vollständigen Trainingsschritt. Geben Sie dem Profiler einen schedule, und rufen Sie nach jedem Trainingsschritt step() auf.</translation>
+    </message>
+    <message>
+        <source>%1 has no gradient allreduce. Record a DistributedDataParallel job with at least 2 ranks.</source>
+        <translation>%1 enthält kein Allreduce von Gradienten. Zeichnen Sie einen DistributedDataParallel-Job mit mindestens 2 Ranks auf.</translation>
+    </message>
+    <message>
+        <source>%1 has too many measurements. Record a shorter run.</source>
+        <translation>%1 enthält zu viele Messungen. Zeichnen Sie einen kürzeren Lauf auf.</translation>
+    </message>
+    <message>
+        <source>%1 is a trace of rank %2, but the job has only %3 ranks.</source>
+        <translation>%1 ist ein Trace von Rank %2, aber der Job hat nur %3 Ranks.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: a value is too long or nested too deeply.</source>
+        <translation>%1 ist beschädigt: Ein Wert ist zu lang oder zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: invalid JSON at byte %2.</source>
+        <translation>%1 ist beschädigt: ungültiges JSON bei Byte %2.</translation>
+    </message>
+    <message>
+        <source>%1 is empty or truncated. Was it written and copied completely?</source>
+        <translation>%1 ist leer oder abgeschnitten. Wurde die Datei vollständig geschrieben und kopiert?</translation>
+    </message>
+    <message>
+        <source>%1 is missing the allreduce sizes. Record with record_shapes=True. PyTorch builds without Kineto, such as Debian&apos;s 1.13, omit them even then; the manual&apos;s import page has a workaround.</source>
+        <translation>In %1 fehlen die Allreduce-Größen. Zeichnen Sie mit record_shapes=True auf. PyTorch ohne Kineto, etwa Debians 1.13, lässt sie auch dann weg; die Import-Seite des Handbuchs zeigt eine Abhilfe.</translation>
+    </message>
+    <message>
+        <source>%1 is neither a PyTorch profiler trace nor the text output of all_reduce_perf or osu_allreduce.</source>
+        <translation>%1 ist weder ein Trace des PyTorch-Profilers noch die Textausgabe von all_reduce_perf oder osu_allreduce.</translation>
+    </message>
+    <message>
+        <source>%1 was measured with one worker, so it says nothing about the network. Use at least 2.</source>
+        <translation>%1 wurde mit einem Worker gemessen und sagt daher nichts über das Netzwerk aus. Verwenden Sie mindestens 2.</translation>
+    </message>
+    <message>
+        <source>%1: skipped incomplete or invalid rows, starting in line %2 (rows: %3).</source>
+        <translation>%1: Unvollständige oder ungültige Zeilen ab Zeile %2 wurden übersprungen (Anzahl: %3).</translation>
+    </message>
+    <message>
+        <source>%1: the benchmark reports wrong results, so its times may be invalid.</source>
+        <translation>%1: Der Benchmark meldet falsche Ergebnisse, daher können seine Zeiten ungültig sein.</translation>
+    </message>
+    <message>
+        <source>A batch size of %1 per worker is assumed. It does not affect the step time.</source>
+        <translation>Als Batchgröße werden %1 pro Worker angenommen. Das beeinflusst die Schrittzeit nicht.</translation>
+    </message>
+    <message>
+        <source>A training set of %1 samples is assumed (data.samples). It affects only the epoch time.</source>
+        <translation>Es werden %1 Trainings-Samples angenommen (data.samples). Das beeinflusst nur die Epochenzeit.</translation>
+    </message>
+    <message>
+        <source>All links have %1, fitted to the allreduce times in these traces. A latency of %2 is assumed.</source>
+        <translation>Alle Links haben %1, angepasst an die Allreduce-Zeiten dieser Traces. Als Latenz werden %2 angenommen.</translation>
+    </message>
+    <message>
+        <source>Allreduce times from %1 for %2 workers, from %3 to %4 (sizes: %5).</source>
+        <translation>Allreduce-Zeiten aus %1 für %2 Worker, von %3 bis %4 (Größen: %5).</translation>
+    </message>
+    <message>
+        <source>Architectures without a ring allreduce use %1 and a latency of %2, fitted to the first and last row.</source>
+        <translation>Architekturen ohne Ring-Allreduce verwenden %1 und eine Latenz von %2, angepasst an die erste und letzte Zeile.</translation>
+    </message>
+    <message>
+        <source>Collectives that carry no gradients (%1) count as compute time. They take %2 per step.</source>
+        <translation>Kollektive Operationen ohne Gradienten (%1) zählen als Rechenzeit. Sie dauern %2 pro Schritt.</translation>
+    </message>
+    <message>
+        <source>DDP job with %1 ranks (%2). Steps used: %3. Gradient as sent: %4. Buckets: %5.</source>
+        <translation>DDP-Job mit %1 Ranks (%2). Verwendete Schritte: %3. Gesendeter Gradient: %4. Buckets: %5.</translation>
+    </message>
+    <message>
+        <source>Each step accumulates the gradients of %1 batches.</source>
+        <translation>Jeder Schritt akkumuliert die Gradienten von %1 Batches.</translation>
+    </message>
+    <message>
+        <source>No step is complete on all ranks. Record the same steps on every rank.</source>
+        <translation>Kein Schritt ist auf allen Ranks vollständig. Zeichnen Sie auf jedem Rank dieselben Schritte auf.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 ranks were recorded; the others repeat their compute times. Waiting for them counts as communication, so the bandwidth may be too low.</source>
+        <translation>Nur %1 von %2 Ranks wurden aufgezeichnet; die übrigen wiederholen deren Rechenzeiten. Das Warten auf sie zählt als Kommunikation, daher kann die Bandbreite zu niedrig sein.</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 sizes are kept.</source>
+        <translation>Nur %1 der %2 Größen werden übernommen.</translation>
+    </message>
+    <message>
+        <source>Ring allreduces take their times from the table, so bandwidth and latency do not affect them.</source>
+        <translation>Die Zeiten des Ring-Allreduce stammen aus der Tabelle; Bandbreite und Latenz wirken sich darauf nicht aus.</translation>
+    </message>
+    <message>
+        <source>Skipped %1 of %2 steps: they are incomplete on some rank, start unevenly or have different buckets.</source>
+        <translation>%1 von %2 Schritten übersprungen: Sie sind auf einem Rank unvollständig, beginnen versetzt oder haben andere Buckets.</translation>
+    </message>
+    <message>
+        <source>Skipped because they are neither traces nor benchmarks: %1.</source>
+        <translation>Übersprungen, da weder Trace noch Benchmark: %1.</translation>
+    </message>
+    <message>
+        <source>Skipped the results of %1.</source>
+        <translation>Die Ergebnisse von %1 wurden übersprungen.</translation>
+    </message>
+    <message>
+        <source>Some sizes were measured more than once; their median time is used.</source>
+        <translation>Einige Größen wurden mehrfach gemessen; verwendet wird der Median ihrer Zeiten.</translation>
+    </message>
+    <message>
+        <source>Step time: measured %1, replayed %2 (error %3).</source>
+        <translation>Schrittzeit: gemessen %1, simuliert %2 (Abweichung %3).</translation>
+    </message>
+    <message>
+        <source>The batch size, %1 per worker, was inferred from the first layer&apos;s input.</source>
+        <translation>Die Batchgröße, %1 pro Worker, wurde aus der Eingabe der ersten Schicht abgeleitet.</translation>
+    </message>
+    <message>
+        <source>The folder %1 contains no profiler traces and no benchmark output.</source>
+        <translation>Der Ordner %1 enthält weder Profiler-Traces noch Benchmark-Ausgaben.</translation>
+    </message>
+    <message>
+        <source>The job has %1 ranks, and each needs a trace. Missing ranks: %2.</source>
+        <translation>Der Job hat %1 Ranks, und jeder braucht einen Trace. Fehlende Ranks: %2.</translation>
+    </message>
+    <message>
+        <source>The measurement has %1 workers, not %2. To predict another count, change cluster.workers.</source>
+        <translation>Die Messung hat %1 Worker, nicht %2. Um eine andere Anzahl vorherzusagen, ändern Sie cluster.workers.</translation>
+    </message>
+    <message>
+        <source>The ratio of busbw to algbw fits %1 to %2 workers; %3 are assumed.</source>
+        <translation>Das Verhältnis von busbw zu algbw passt zu %1 bis %2 Workern; angenommen werden %3.</translation>
+    </message>
+    <message>
+        <source>The replay is more than 10 % off, so predictions for this job are unreliable.</source>
+        <translation>Die Simulation weicht um mehr als 10 % ab, daher sind Vorhersagen für diesen Job unzuverlässig.</translation>
+    </message>
+    <message>
+        <source>The traces do not state the world size. It is assumed to be %1, with no rank missing.</source>
+        <translation>Die Traces nennen die Anzahl der Ranks nicht. Angenommen wird, dass es %1 sind und keiner fehlt.</translation>
+    </message>
+    <message>
+        <source>The traces name no data type, so 32-bit gradients are assumed.</source>
+        <translation>Die Traces nennen keinen Datentyp, daher werden 32-Bit-Gradienten angenommen.</translation>
+    </message>
+    <message>
+        <source>The worker count, %1, was inferred from the ratio of busbw to algbw.</source>
+        <translation>Die Worker-Anzahl, %1, wurde aus dem Verhältnis von busbw zu algbw abgeleitet.</translation>
+    </message>
+    <message>
+        <source>The worker count, %1, was taken from the command line in the file.</source>
+        <translation>Die Worker-Anzahl, %1, stammt aus der Befehlszeile in der Datei.</translation>
+    </message>
+    <message>
+        <source>The workload is a placeholder: a gradient of %1 and %2 of computation per step.</source>
+        <translation>Der Workload ist ein Platzhalter: ein Gradient von %1 und %2 Rechenzeit pro Schritt.</translation>
+    </message>
+    <message>
+        <source>There are results for several worker counts: %1. Choose one.</source>
+        <translation>Es gibt Ergebnisse für mehrere Worker-Anzahlen: %1. Wählen Sie eine aus.</translation>
+    </message>
+    <message>
+        <source>There are several data types or operations; only the rows for %1 are used.</source>
+        <translation>Es gibt mehrere Datentypen oder Operationen; nur die Zeilen für %1 werden verwendet.</translation>
+    </message>
+    <message>
+        <source>architecture.bucket_bytes can merge the recorded buckets, but cannot split them.</source>
+        <translation>architecture.bucket_bytes kann die aufgezeichneten Buckets zusammenfassen, aber nicht teilen.</translation>
+    </message>
+</context>
+<context>
     <name>Inspector</name>
     <message>
         <source>node</source>
@@ -2953,6 +3295,14 @@
     <message>
         <source>Most consecutive rounds missed by worker %1</source>
         <translation>Längste Folge verpasster Runden von Worker %1</translation>
+    </message>
+    <message>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Scaling efficiency</source>
+        <translation>Skalierungseffizienz</translation>
     </message>
 </context>
 <context>
@@ -3577,10 +3927,6 @@
         <translation>Verteiltes Training ausführen und visualisieren.</translation>
     </message>
     <message>
-        <source>Run file (.ringside), scenario (.json) or shared web page (.html) to open.</source>
-        <translation>Zu öffnende Datei: Lauf (.ringside), Szenario (.json) oder geteilte Webseite (.html).</translation>
-    </message>
-    <message>
         <source>Start the run immediately.</source>
         <translation>Den Lauf sofort starten.</translation>
     </message>
@@ -3615,6 +3961,10 @@
     <message>
         <source>Unknown language &quot;%1&quot;. Available: %2.</source>
         <translation>Unbekannte Sprache „%1“. Verfügbar: %2.</translation>
+    </message>
+    <message>
+        <source>Run file (.ringside), scenario (.json), shared web page (.html), allreduce benchmark or folder of profiler traces to open.</source>
+        <translation>Zu öffnende Datei: Laufdatei (.ringside), Szenario (.json), geteilte Webseite (.html), Allreduce-Benchmark oder Ordner mit Profiler-Traces.</translation>
     </message>
 </context>
 <context>
@@ -4053,6 +4403,10 @@
         <source>cluster time</source>
         <translation>Clusterzeit</translation>
     </message>
+    <message>
+        <source>%1 samples in %2</source>
+        <translation>%1 Samples in %2</translation>
+    </message>
 </context>
 <context>
     <name>RemarkText</name>
@@ -4324,6 +4678,69 @@
     <message>
         <source>The predicted epoch time varies as follows if compute time (t_c), bandwidth (B) or latency (alpha) is off by ±%1 %. %2.</source>
         <translation>Vorhergesagte Epochenzeit, wenn Rechenzeit (t_c), Bandbreite (B) oder Latenz (alpha) um %1 % abweicht: %2.</translation>
+    </message>
+</context>
+<context>
+    <name>Scaling</name>
+    <message>
+        <source>%1 (pending from %2)</source>
+        <translation>%1 (ab %2 ausstehend)</translation>
+    </message>
+    <message>
+        <source>%1 (approximate from %2)</source>
+        <translation>%1 (ab %2 genähert)</translation>
+    </message>
+    <message>
+        <source>samples/s</source>
+        <translation>Samples/s</translation>
+    </message>
+    <message>
+        <source>s per step</source>
+        <translation>s pro Schritt</translation>
+    </message>
+    <message>
+        <source>a step takes %1 with %2 and %3 with %4, or %5 times as long.</source>
+        <translation>Ein Schritt dauert %1 mit %2 und %3 mit %4, also %5-mal so lange.</translation>
+    </message>
+    <message>
+        <source>a step takes %1. A single node does not use the network.</source>
+        <translation>Ein Schritt dauert %1. Ein einzelner Knoten nutzt das Netz nicht.</translation>
+    </message>
+    <message>
+        <source>a step takes %1 with either network.</source>
+        <translation>Ein Schritt dauert mit beiden Netzen %1.</translation>
+    </message>
+    <message>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>Durchsatz</translation>
+    </message>
+    <message>
+        <source>Scaling efficiency</source>
+        <translation>Skalierungseffizienz</translation>
+    </message>
+    <message>
+        <source>workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>batch size %1 per worker</source>
+        <translation>Batchgröße %1 pro Worker</translation>
+    </message>
+    <message>
+        <source>GPUs per node: %1</source>
+        <translation>GPUs pro Knoten: %1</translation>
+    </message>
+    <message>
+        <source>%1-bit gradients</source>
+        <translation>%1-Bit-Gradienten</translation>
+    </message>
+    <message>
+        <source>timing estimates</source>
+        <translation>geschätzte Zeiten</translation>
     </message>
 </context>
 <context>
@@ -5248,10 +5665,6 @@
         <translation>Gilt nur mit Quorum-Allreduce.</translation>
     </message>
     <message>
-        <source>Applies only to ring, hierarchical allreduce and local SGD.</source>
-        <translation>Gilt nur mit Ring, hierarchischem Allreduce und lokalem SGD.</translation>
-    </message>
-    <message>
         <source>Applies only to the asynchronous parameter server.</source>
         <translation>Gilt nur mit dem asynchronen Parameter-Server.</translation>
     </message>
@@ -5306,10 +5719,6 @@
     <message>
         <source>Fraction of network packets that are lost, from 0 to 0.5. Each lost packet is retransmitted once.</source>
         <translation>Anteil verlorener Netzwerkpakete, von 0 bis 0,5. Jedes verlorene Paket wird einmal erneut gesendet.</translation>
-    </message>
-    <message>
-        <source>Messages are split into segments (packets) of this size, so that concurrent messages can take turns on a link.</source>
-        <translation>Nachrichten werden in Segmente (Pakete) dieser Größe geteilt, damit sich gleichzeitige Nachrichten auf einem Link abwechseln können.</translation>
     </message>
     <message>
         <source>Queued messages are sent in FIFO order or by priority. Priority goes to the first layers, because the next forward pass needs them first.</source>
@@ -5444,10 +5853,6 @@
         <translation>%1: von %2 auf %3</translation>
     </message>
     <message>
-        <source>Applies only to the ring, fully sharded, peer-to-peer, synchronous parameter server and gossip architectures.</source>
-        <translation>Gilt nur für die Architekturen Ring, Fully Sharded, Peer-to-Peer, synchroner Parameter-Server und Gossip.</translation>
-    </message>
-    <message>
         <source>Applies only to the synchronous parameter server.</source>
         <translation>Gilt nur mit dem synchronen Parameter-Server.</translation>
     </message>
@@ -5578,6 +5983,109 @@
     <message>
         <source>Version 1 repeats runs of earlier releases: numeric inputs, the label last, and every fifth row for testing.</source>
         <translation>Version 1 wiederholt Läufe früherer Releases: numerische Eingaben, das Label zuletzt und jede fünfte Zeile zum Testen.</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>actual size</source>
+        <translation>echte Größe</translation>
+    </message>
+    <message>
+        <source>Does not apply to a timing study.</source>
+        <translation>Gilt nicht für eine Zeitstudie.</translation>
+    </message>
+    <message>
+        <source>32 or 16. The gradient size refers to 32-bit values, so 16 halves all gradients and weights.</source>
+        <translation>32 oder 16. Die Gradientengröße bezieht sich auf 32-Bit-Werte; 16 halbiert also alle Gradienten und Gewichte.</translation>
+    </message>
+    <message>
+        <source>Allows any number of workers: after the last listed worker, the list starts again.</source>
+        <translation>Erlaubt beliebig viele Worker: Nach dem letzten aufgeführten Worker beginnt die Liste von vorn.</translation>
+    </message>
+    <message>
+        <source>An object with workers and rows of [bytes, seconds]. Ring allreduces take these times instead of those given by bandwidth, latency and racks.</source>
+        <translation>Ein Objekt mit workers und rows aus [Bytes, Sekunden]. Ring-Allreduces dauern so lange, unabhängig von Bandbreite, Latenz und Racks.</translation>
+    </message>
+    <message>
+        <source>Applies only to ring, tree and hierarchical allreduce, fully sharded training and local SGD.</source>
+        <translation>Gilt nur für Ring-, Baum- und hierarchisches Allreduce, Fully Sharded und Local SGD.</translation>
+    </message>
+    <message>
+        <source>Applies only to the ring, hierarchical, fully sharded, peer-to-peer, synchronous parameter server and gossip architectures.</source>
+        <translation>Gilt nur für die Architekturen Ring, hierarchisch, Fully Sharded, Peer-to-Peer, synchroner Parameterserver und Gossip.</translation>
+    </message>
+    <message>
+        <source>Applies only when the gradient size is set.</source>
+        <translation>Gilt nur, wenn die Gradientengröße angegeben ist.</translation>
+    </message>
+    <message>
+        <source>Bits per value</source>
+        <translation>Bits pro Wert</translation>
+    </message>
+    <message>
+        <source>Bucket size</source>
+        <translation>Bucket-Größe</translation>
+    </message>
+    <message>
+        <source>Consecutive buckets are merged until they reach this size in 32-bit values, as with bucket_cap_mb in PyTorch. Buckets are never split.</source>
+        <translation>Aufeinanderfolgende Buckets werden zusammengefasst, bis sie diese Größe in 32-Bit-Werten erreichen, wie mit bucket_cap_mb in PyTorch. Buckets werden nie geteilt.</translation>
+    </message>
+    <message>
+        <source>Dataset size</source>
+        <translation>Datensatzgröße</translation>
+    </message>
+    <message>
+        <source>GPUs per node</source>
+        <translation>GPUs pro Knoten</translation>
+    </message>
+    <message>
+        <source>Measured allreduce times</source>
+        <translation>Gemessene Allreduce-Zeiten</translation>
+    </message>
+    <message>
+        <source>Messages are split into segments (packets) of this size, so that concurrent messages can take turns on a link. If not set, it is a sixteenth of the gradient as sent (or of one server&apos;s shard), from 1448 bytes to 1 GB, which shares links as TCP does.</source>
+        <translation>Nachrichten werden in Segmente (Pakete) dieser Größe geteilt, damit sich gleichzeitige Nachrichten auf einem Link abwechseln. Ohne Angabe ist es ein Sechzehntel des gesendeten Gradienten (oder des Shards eines Servers), von 1448 Bytes bis 1 GB; so werden Links wie bei TCP geteilt.</translation>
+    </message>
+    <message>
+        <source>Number of training samples to assume instead of the dataset. This makes the scenario a timing study, which can be predicted and simulated but not trained.</source>
+        <translation>Angenommene Anzahl der Trainings-Samples anstelle des Datensatzes. Das Szenario wird dadurch zur Zeitstudie, die sich vorhersagen und simulieren, aber nicht trainieren lässt.</translation>
+    </message>
+    <message>
+        <source>Repeat for more workers</source>
+        <translation>Für weitere Worker wiederholen</translation>
+    </message>
+    <message>
+        <source>Workers per machine, instead of a number of racks. Each machine is modelled as a rack, so its size stays the same when the number of workers changes.</source>
+        <translation>Worker pro Rechner, anstelle einer Anzahl von Racks. Jeder Rechner wird als Rack modelliert, dessen Größe gleich bleibt, wenn sich die Anzahl der Worker ändert.</translation>
+    </message>
+</context>
+<context>
+    <name>ShortSimulation</name>
+    <message>
+        <source>workers from %1 to %2</source>
+        <translation>Worker von %1 auf %2</translation>
+    </message>
+    <message>
+        <source>buckets from %1 to %2</source>
+        <translation>Buckets von %1 auf %2</translation>
+    </message>
+    <message>
+        <source>steps from %1 to %2</source>
+        <translation>Schritte von %1 auf %2</translation>
+    </message>
+    <message>
+        <source>no planned faults or changes</source>
+        <translation>keine geplanten Störungen oder Änderungen</translation>
+    </message>
+    <message>
+        <source>The simulation was reduced to limit time and memory: %1.</source>
+        <translation>Die Simulation wurde verkleinert, um Zeit und Speicher zu begrenzen: %1.</translation>
+    </message>
+    <message>
+        <source>This changes the step time.</source>
+        <translation>Das ändert die Schrittzeit.</translation>
     </message>
 </context>
 <context>
@@ -7370,10 +7878,6 @@
         <translation>Die Formel stimmt auf etwa 20 %. Sie ist exakt, wenn die Latenz dominiert, die Worker-Zahl eine Zweierpotenz ist und jeder Baum einen Chunk sendet.</translation>
     </message>
     <message>
-        <source>The overlap formula assumes one rack, but this scenario has slow links between racks.</source>
-        <translation>Die Formel für Überlappung nimmt ein Rack an, aber dieses Szenario hat langsame Links zwischen Racks.</translation>
-    </message>
-    <message>
         <source>The quorum is adaptive; the formula uses its initial value.</source>
         <translation>Das Quorum ist adaptiv; die Formel nutzt den Anfangswert.</translation>
     </message>
@@ -7500,10 +8004,6 @@
     <message>
         <source>The formula does not cover communication overlap for parameter servers.</source>
         <translation>Die Formel gilt nicht für Überlappung mit einem Parameter-Server.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover communication overlap with several racks.</source>
-        <translation>Die Formel gilt nicht für Überlappung bei mehreren Racks.</translation>
     </message>
     <message>
         <source>The formula does not cover contention between the parameter servers.</source>
@@ -7764,6 +8264,22 @@
     <message>
         <source>w is not a power of two, so each extra worker sends its gradient to a partner and receives the sum</source>
         <translation>die Worker-Zahl ist keine Zweierpotenz, daher nimmt jeder überzählige Worker über einen Partner teil</translation>
+    </message>
+    <message>
+        <source>The formula does not cover workers in different racks finishing at different times.</source>
+        <translation>Die Formel erfasst nicht, dass Worker in verschiedenen Racks zu verschiedenen Zeiten fertig werden.</translation>
+    </message>
+    <message>
+        <source>allgathers and reduce-scatters of all FSDP units; t_hop is the mean transfer time in the ring through all racks</source>
+        <translation>Allgathers und Reduce-Scatters aller FSDP-Einheiten; t_hop ist die mittlere Übertragungszeit im Ring durch alle Racks</translation>
+    </message>
+    <message>
+        <source>the busiest link limits the trees between the R racks or the chain of g workers in each</source>
+        <translation>der am stärksten belastete Link begrenzt die Bäume zwischen den R Racks oder die Kette der g Worker in jedem Rack</translation>
+    </message>
+    <message>
+        <source>the links within racks are the bottleneck for every chunk</source>
+        <translation>die Links innerhalb der Racks sind für jeden Chunk der Engpass</translation>
     </message>
 </context>
 <context>
@@ -8353,6 +8869,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Rank by</source>
         <translation>Nach</translation>
+    </message>
+    <message>
+        <source>Each row changes one setting. This is a timing study: effects on accuracy are unknown.</source>
+        <translation>Eine Änderung pro Zeile. Dies ist eine Zeitstudie: Die Folgen für die Genauigkeit sind unbekannt.</translation>
     </message>
 </context>
 <context>
@@ -9143,6 +9663,21 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     </message>
 </context>
 <context>
+    <name>ringside::CurvesPage</name>
+    <message>
+        <source>Above %1 workers the global batch exceeds the data set. Increase its size to extend the curves.</source>
+        <translation>Über %1 Workern übersteigt der globale Batch den Datensatz. Ein größerer Datensatz verlängert die Kurven.</translation>
+    </message>
+    <message>
+        <source>Points are omitted where the architecture or worker count does not fit the nodes or racks.</source>
+        <translation>Punkte fehlen, wo Architektur oder Worker-Zahl nicht zu den Knoten oder Racks passen.</translation>
+    </message>
+    <message>
+        <source>Architectures without a ring allreduce use the network settings, not the measured times.</source>
+        <translation>Architekturen ohne Ring-Allreduce nutzen die Netzeinstellungen statt der gemessenen Zeiten.</translation>
+    </message>
+</context>
+<context>
     <name>ringside::DataExportForm</name>
     <message>
         <source>This run is too large to preview its rows.</source>
@@ -9264,6 +9799,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Test data for PyTorch</source>
         <translation>Testdaten für PyTorch</translation>
     </message>
+    <message>
+        <source>A timing study has no weights or test data.</source>
+        <translation>Eine Zeitstudie hat weder Gewichte noch Testdaten.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::Drawer</name>
@@ -9352,10 +9891,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Netz-Vorgabe</translation>
     </message>
     <message>
-        <source>Network preset …</source>
-        <translation>Netz-Vorgabe …</translation>
-    </message>
-    <message>
         <source>Batch size</source>
         <translation>Batchgröße</translation>
     </message>
@@ -9370,10 +9905,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Reset to the scenario</source>
         <translation>Zurück zum Szenario</translation>
-    </message>
-    <message>
-        <source>Applies only to parameter servers.</source>
-        <translation>Gilt nur mit Parameter-Servern.</translation>
     </message>
     <message>
         <source>Current stragglers: %1. Moving the slider replaces them with one straggler.</source>
@@ -9407,6 +9938,61 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>20 ms latency per link</source>
         <translation>20 ms Latenz pro Link</translation>
     </message>
+    <message>
+        <source>Workload</source>
+        <translation>Workload</translation>
+    </message>
+    <message>
+        <source>ResNet-50 on 64 GPUs: Ethernet or InfiniBand?</source>
+        <translation>ResNet-50 auf 64 GPUs: Ethernet oder InfiniBand?</translation>
+    </message>
+    <message>
+        <source>A 7B model on 1,024 GPUs</source>
+        <translation>Ein 7B-Modell auf 1.024 GPUs</translation>
+    </message>
+    <message>
+        <source>Overlap communication</source>
+        <translation>Überlappung</translation>
+    </message>
+    <message>
+        <source>16-bit gradients</source>
+        <translation>16-Bit-Gradienten</translation>
+    </message>
+    <message>
+        <source>GPUs per node</source>
+        <translation>GPUs pro Knoten</translation>
+    </message>
+    <message>
+        <source>Link inside a node</source>
+        <translation>Link im Knoten</translation>
+    </message>
+    <message>
+        <source>Inside a rack</source>
+        <translation>Im Rack</translation>
+    </message>
+    <message>
+        <source>Data set size</source>
+        <translation>Datensatzgröße</translation>
+    </message>
+    <message>
+        <source>Model: %1</source>
+        <translation>Modell: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::ExploreFooter</name>
+    <message>
+        <source>How far off is this?</source>
+        <translation>Wie genau ist das?</translation>
+    </message>
+    <message>
+        <source>Run it</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Use this scenario</source>
+        <translation>Szenario übernehmen</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ExploreWindow</name>
@@ -9415,16 +10001,8 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Gleichungen</translation>
     </message>
     <message>
-        <source>Run it</source>
-        <translation>Starten</translation>
-    </message>
-    <message>
         <source>predicted</source>
         <translation>vorhergesagt</translation>
-    </message>
-    <message>
-        <source>Use this scenario</source>
-        <translation>Szenario übernehmen</translation>
     </message>
     <message>
         <source>Only predictions are shown because the simulation failed: %1</source>
@@ -9445,6 +10023,18 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Before this change: %1 per epoch at %2</source>
         <translation>Vor dieser Änderung: %1 pro Epoche bei %2</translation>
+    </message>
+    <message>
+        <source>These are timing estimates. They say nothing about accuracy.</source>
+        <translation>Dies sind geschätzte Zeiten. Über den Lernerfolg sagen sie nichts aus.</translation>
+    </message>
+    <message>
+        <source>Real clusters are usually slower, especially with overlap.</source>
+        <translation>Echte Cluster sind meist langsamer, besonders mit Überlappung.</translation>
+    </message>
+    <message>
+        <source>These times come from formulas, because the scenario is too large to simulate here.</source>
+        <translation>Diese Zeiten stammen aus Formeln, da das Szenario für eine Simulation hier zu groß ist.</translation>
     </message>
 </context>
 <context>
@@ -9550,14 +10140,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Liste leeren</translation>
     </message>
     <message>
-        <source>Open a run or a scenario</source>
-        <translation>Lauf oder Szenario öffnen</translation>
-    </message>
-    <message>
-        <source>Runs, scenarios, tables and shared pages (*.ringside *.json *.csv *.html)</source>
-        <translation>Läufe, Szenarien, Tabellen und geteilte Seiten (*.ringside *.json *.csv *.html)</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
     </message>
@@ -9584,6 +10166,25 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)</source>
         <translation>Tabellen (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)</translation>
+    </message>
+    <message>
+        <source>Open a file</source>
+        <translation>Datei öffnen</translation>
+    </message>
+    <message>
+        <source>Supported files (*.ringside *.json *.csv *.html *.gz *.txt *.log *.out)</source>
+        <translation>Unterstützte Dateien (*.ringside *.json *.csv *.html *.gz *.txt *.log *.out)</translation>
+    </message>
+    <message>
+        <source>Profiler traces and benchmarks (*.json *.gz *.txt *.log *.out)</source>
+        <translation>Profiler-Traces und Benchmarks (*.json *.gz *.txt *.log *.out)</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::FileOpener</name>
+    <message>
+        <source>Only profiler traces and benchmarks can be opened together. Select one file.</source>
+        <translation>Nur Profiler-Traces und Benchmarks lassen sich gemeinsam öffnen. Wählen Sie eine Datei.</translation>
     </message>
 </context>
 <context>
@@ -9885,6 +10486,53 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>&amp;Keyboard shortcuts</source>
         <translation>&amp;Tastenkürzel</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::ImportPage</name>
+    <message>
+        <source>Keep my scenario and add only the table</source>
+        <translation>Mein Szenario behalten, nur die Tabelle ergänzen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Import the available ranks</source>
+        <translation>Vorhandene Ranks importieren</translation>
+    </message>
+    <message>
+        <source>Explore in What if</source>
+        <translation>In „Was wäre, wenn“ untersuchen</translation>
+    </message>
+    <message>
+        <source>Import measurements</source>
+        <translation>Messungen importieren</translation>
+    </message>
+    <message>
+        <source>Measured workers</source>
+        <translation>Gemessene Worker</translation>
+    </message>
+    <message>
+        <source>Reading the files...</source>
+        <translation>Dateien werden gelesen...</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>Es wurde nichts importiert.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Assumptions</source>
+        <translation>Annahmen</translation>
     </message>
 </context>
 <context>
@@ -10458,6 +11106,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Try again</source>
         <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The simulation is running.</source>
+        <translation>Die Simulation läuft.</translation>
     </message>
 </context>
 <context>
@@ -11101,6 +11753,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>The value was not changed. Enter a number with a suitable unit, such as %1.</source>
         <translation>Der Wert wurde nicht geändert. Geben Sie eine Zahl mit passender Einheit ein, etwa %1.</translation>
     </message>
+    <message>
+        <source>%1 is out of range, so the value was set to %2.</source>
+        <translation>%1 liegt außerhalb des Bereichs; der Wert wurde auf %2 gesetzt.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::OrderMenus</name>
@@ -11406,6 +12062,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>%1, exact value</source>
         <translation>%1, genauer Wert</translation>
     </message>
+    <message>
+        <source>Not changed. Enter a value from %1 to %2.</source>
+        <translation>Nicht geändert. Geben Sie einen Wert von %1 bis %2 ein.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::RaceClock</name>
@@ -11629,6 +12289,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>running, %1 %</source>
         <translation>läuft, %1 %</translation>
     </message>
+    <message>
+        <source>Only the timing is simulated.</source>
+        <translation>Nur die Zeiten werden simuliert.</translation>
+    </message>
+    <message>
+        <source>Each GPU gets its own network link, because not all of these architectures support multi-GPU nodes.</source>
+        <translation>Jede GPU erhält einen eigenen Link, da nicht alle diese Architekturen Knoten mit mehreren GPUs unterstützen.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::RecordTail</name>
@@ -11716,6 +12384,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Shows the run in the Run tab</source>
         <translation>Zeigt den Lauf im Tab „Lauf“</translation>
+    </message>
+    <message>
+        <source>predicted: too large to simulate</source>
+        <translation>vorhergesagt: zu groß für eine Simulation</translation>
+    </message>
+    <message>
+        <source>Simulate and animate: %1</source>
+        <translation>Simulieren und animieren: %1</translation>
     </message>
 </context>
 <context>
@@ -11862,6 +12538,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>t = %1 s; %2 s left</source>
         <translation>t = %1 s; noch %2 s</translation>
     </message>
+    <message>
+        <source>simulating</source>
+        <translation>Simulation läuft</translation>
+    </message>
 </context>
 <context>
     <name>ringside::RunControls</name>
@@ -11900,6 +12580,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Res&amp;ume training</source>
         <translation>Training f&amp;ortsetzen</translation>
+    </message>
+    <message>
+        <source>Reduced simulation</source>
+        <translation>Verkleinerte Simulation</translation>
     </message>
 </context>
 <context>
@@ -12017,6 +12701,57 @@ bei %2</translation>
     </message>
 </context>
 <context>
+    <name>ringside::ScalingPage</name>
+    <message>
+        <source>Network to compare with</source>
+        <translation>Netz für den Vergleich</translation>
+    </message>
+    <message>
+        <source>Sources of the presets</source>
+        <translation>Quellen der Vorgaben</translation>
+    </message>
+    <message>
+        <source>Simulated step</source>
+        <translation>Schritt, simuliert</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>Animate</source>
+        <translation>Animieren</translation>
+    </message>
+    <message>
+        <source>Animate network %1</source>
+        <translation>Netz %1 animieren</translation>
+    </message>
+    <message>
+        <source>Simulates a few steps and shows them in the Run tab</source>
+        <translation>Simuliert einige Schritte und zeigt sie im Tab „Lauf“</translation>
+    </message>
+    <message>
+        <source>too many messages</source>
+        <translation>zu aufwendig</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>pending …</source>
+        <translation>ausstehend …</translation>
+    </message>
+    <message>
+        <source>The batch size per worker is constant. Click a point to select it.</source>
+        <translation>Die Batchgröße pro Worker ist konstant. Ein Klick wählt einen Punkt aus.</translation>
+    </message>
+    <message>
+        <source>Only the first network uses the table, and only %1 workers were measured.</source>
+        <translation>Nur das erste Netz nutzt die Tabelle, und gemessen wurde nur mit %1 Workern.</translation>
+    </message>
+</context>
+<context>
     <name>ringside::ScalingRuns</name>
     <message>
         <source>The scenario is not valid with any of these worker counts.</source>
@@ -12072,6 +12807,10 @@ bei %2</translation>
     <message>
         <source>Runs each architecture in the chart at each worker count. A run lasts at most %1 epochs</source>
         <translation>Trainiert jede gezeigte Architektur mit jeder Worker-Anzahl für jeweils bis zu %1 Epochen</translation>
+    </message>
+    <message>
+        <source>A timing study cannot be trained. What if &gt; Scaling shows it with up to 1,024 workers.</source>
+        <translation>Eine Zeitstudie lässt sich nicht trainieren. „Was wäre, wenn“ &gt; „Skalierung“ zeigt sie mit bis zu 1.024 Workern.</translation>
     </message>
 </context>
 <context>
@@ -12331,6 +13070,10 @@ bei %2</translation>
         <source>Find a setting</source>
         <translation>Einstellung suchen</translation>
     </message>
+    <message>
+        <source>%1 per gradient. Run simulates the timing and trains nothing.</source>
+        <translation>%1 pro Gradient. „Start“ simuliert die Zeiten, ohne zu trainieren.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::SlowNodesBars</name>
@@ -12522,6 +13265,10 @@ bei %2</translation>
     <message>
         <source>accuracy %1 %</source>
         <translation>Genauigkeit %1 %</translation>
+    </message>
+    <message>
+        <source>Simulating the timing. Nothing is trained.</source>
+        <translation>Die Zeiten werden simuliert. Es wird nichts trainiert.</translation>
     </message>
 </context>
 <context>
@@ -13253,6 +14000,14 @@ bei %2</translation>
     <message>
         <source>Scenario from What if</source>
         <translation>Szenario aus „Was wäre, wenn“</translation>
+    </message>
+    <message>
+        <source>Scaling</source>
+        <translation>Skalierung</translation>
+    </message>
+    <message>
+        <source>A run is in progress. Stop it first.</source>
+        <translation>Ein Lauf ist aktiv. Stoppen Sie ihn zuerst.</translation>
     </message>
 </context>
 <context>

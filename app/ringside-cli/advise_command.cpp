@@ -5,6 +5,7 @@
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/advice/advice.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/scenario_json.h"
@@ -30,9 +31,10 @@ std::string remedyText(const Advised& row, const Setup& now) {
     case Remedy::Servers:
         return "Double the servers to " + std::to_string(scenario.architecture.servers);
     case Remedy::Bandwidth:
-        return "Double the bandwidth to " + bitRateText(scenario.cluster.bandwidthBitsPerS);
+        return "Double the bandwidth to "
+            + bitRateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
     case Remedy::Latency:
-        return "Halve the latency to " + timeText(scenario.cluster.latencyS);
+        return "Halve the latency to " + timeText(headlineSpeed(scenario.cluster).latencyS);
     case Remedy::SteadyLinks:
         return "Links without jitter or packet loss";
     case Remedy::Processors:
@@ -68,7 +70,8 @@ std::string changeText(double now, double then) {
 }
 
 nlohmann::ordered_json toJson(const Advice& advice, bool all) {
-    nlohmann::ordered_json json{{"kind", "simulated"}, {"epoch_s", advice.epochSeconds}};
+    nlohmann::ordered_json json{
+        {"kind", advice.simulated ? "simulated" : "predicted"}, {"epoch_s", advice.epochSeconds}};
     if (advice.goal)
         json["goal"] = {{"accuracy", advice.goal->accuracy}, {"cluster_s", advice.goal->seconds},
             {"epochs", advice.goal->epochs}};
@@ -78,7 +81,8 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
             continue;
         nlohmann::ordered_json one{{"remedy", remedyIds[static_cast<std::size_t>(row.remedy)]},
             {"architecture", wordOf(row.setup.scenario.architecture.kind)},
-            {"epoch_s", row.epochSeconds}, {"learns_alike", row.learnsAlike}};
+            {"epoch_s", row.epochSeconds}, {"learns_alike", row.learnsAlike},
+            {"source", advice.simulated && !row.predicted ? "simulated" : "predicted"}};
         if (advice.goal) {
             one["goal_s"] = row.goal ? nlohmann::ordered_json(row.goal->seconds) : nullptr;
             one["goal_epochs"] = row.goal ? nlohmann::ordered_json(row.goal->epochs) : nullptr;
@@ -108,8 +112,9 @@ std::string toText(const Advice& advice, bool all) {
     add("(no change)", advice.epochSeconds, "", advice.goal, true);
     for (const Advised& row : advice.rows)
         if (!row.behind || all)
-            add(remedyText(row, advice.setup), row.epochSeconds,
-                changeText(advice.epochSeconds, row.epochSeconds), row.goal, !row.hopeless);
+            add(remedyText(row, advice.setup) + (row.predicted ? " (predicted)" : ""),
+                row.epochSeconds, changeText(advice.epochSeconds, row.epochSeconds), row.goal,
+                !row.hopeless);
     return table.text()
         + "To keep the comparison fair, eager-SGD processes as many samples per epoch as "
           "synchronous SGD.\n";
@@ -130,12 +135,15 @@ int advise(const AdviseArguments& arguments) {
     Interruption interruption;
     const KeepGoing keepGoing = [&] { return !interruption.arrived(); };
     Advice advice = simulatedAdvice(setupOf(arguments.scenario, arguments.calibration), keepGoing);
-    if (arguments.accuracy)
+    if (arguments.accuracy && isTimingStudy(advice.setup.scenario))
+        say("warning: --accuracy has no effect, because a timing study is not trained.");
+    else if (arguments.accuracy)
         addGoal(advice, keepGoing);
     if (arguments.json)
         std::cout << jsonText(toJson(advice, arguments.all), 2) << std::endl;
     else
-        std::cout << toText(advice, arguments.all) << bestSentence(advice) << " (Simulated.)"
+        std::cout << toText(advice, arguments.all) << bestSentence(advice)
+                  << (advice.simulated ? " (Simulated.)" : " (Predicted: too large to simulate.)")
                   << std::endl;
     return exitCode::done;
 }

@@ -2,7 +2,10 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/quantity_text.h"
+#include "engine/scenario/workloads.h"
 
 #include <iostream>
 
@@ -45,17 +48,82 @@ std::string catalogTable() {
     return table.text() + '\n' + symbolLegend + '\n' + summaries;
 }
 
-int showCatalog(const bool& json) {
-    std::cout << (json ? catalogJson() : catalogTable()) << std::flush;
+nlohmann::ordered_json linksToJson(std::span<const LinkPreset> links) {
+    auto json = nlohmann::ordered_json::array();
+    for (const LinkPreset& link : links)
+        json.push_back({{"id", link.id}, {"name", link.name},
+            {"bandwidth_bits_per_s", link.speed.bandwidthBitsPerS},
+            {"latency_s", link.speed.latencyS}, {"source", link.source}});
+    return json;
+}
+
+std::string presetsJson() {
+    nlohmann::ordered_json json;
+    for (const Workload& workload : workloads())
+        json["workloads"].push_back(
+            {{"id", workload.id}, {"name", workload.name}, {"parameters", workload.parameters},
+                {"gradient_bytes", 4 * workload.parameters}, {"batch", workload.batch},
+                {"compute_s_per_sample", workload.secondsPerSample}, {"samples", workload.samples},
+                {"buckets", workload.parts}, {"source", workload.source}});
+    json["networks"] = linksToJson(clusterNetworks());
+    json["interconnects"] = linksToJson(interconnects());
+    return jsonText(json, 2) + '\n';
+}
+
+/// Consecutive presets with the same source share a line.
+template <typename Preset>
+std::string sourceLines(std::span<const Preset> presets) {
+    std::string text = "\n";
+    for (std::size_t i = 0; i < presets.size(); ++i) {
+        const bool shared = i + 1 < presets.size() && presets[i + 1].source == presets[i].source;
+        text += presets[i].id;
+        text += shared ? ", " : ": " + std::string(presets[i].source) + '\n';
+    }
+    return text;
+}
+
+std::string linkTable(const char* option, std::span<const LinkPreset> links) {
+    TextTable table({option, "name", "payload bandwidth", "latency"}, 2);
+    for (const LinkPreset& link : links)
+        table.add({std::string(link.id), std::string(link.name),
+            bitRateText(link.speed.bandwidthBitsPerS), timeText(link.speed.latencyS)});
+    return '\n' + table.text() + sourceLines(links);
+}
+
+std::string presetTables() {
+    TextTable table(
+        {"--workload", "name", "gradient", "batch", "compute per step", "samples", "buckets"}, 2);
+    for (const Workload& workload : workloads())
+        table.add({std::string(workload.id), std::string(workload.name),
+            byteText(4 * static_cast<double>(workload.parameters)), std::to_string(workload.batch),
+            timeText(workload.secondsPerSample * workload.batch), std::to_string(workload.samples),
+            std::to_string(workload.parts)});
+    return table.text() + sourceLines(workloads()) + linkTable("--network", clusterNetworks())
+        + linkTable("--interconnect", interconnects());
+}
+
+struct CatalogArguments {
+    bool presets = false;
+    bool json = false;
+};
+
+int showCatalog(const CatalogArguments& arguments) {
+    if (arguments.json)
+        std::cout << (arguments.presets ? presetsJson() : catalogJson());
+    else
+        std::cout << (arguments.presets ? "" : catalogTable() + '\n') << presetTables();
+    std::cout << std::flush;
     return exitCode::done;
 }
 
 } // namespace
 
 void addCatalogCommand(CLI::App& program, Chosen& chosen) {
-    const auto [command, json]
-        = addCommand(program, chosen, "catalog", "List the architectures", showCatalog);
-    command.add_flag("--json", json, "Print the list as JSON");
+    const auto [command, arguments] = addCommand(program, chosen, "catalog",
+        "List the architectures, and the workload and hardware presets", showCatalog);
+    command.add_flag("--presets", arguments.presets, "List only the presets, with their sources");
+    command.add_flag(
+        "--json", arguments.json, "Print the architectures as JSON, or with --presets the presets");
 }
 
 } // namespace ringside

@@ -5,6 +5,7 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/input_guard.h"
+#include "engine/import/import_files.h"
 #include "engine/scenario/nearest_name.h"
 
 #include <algorithm>
@@ -65,6 +66,22 @@ void protectInputArguments(const CLI::App& app) {
         protectInputArguments(*command);
 }
 
+/// A benchmark or trace would otherwise be read as a data table or an invalid scenario.
+void refuseMeasurementsAsScenario(const CLI::App& app) {
+    if (const CLI::Option* option = app.get_option_no_throw("SCENARIO"))
+        for (const std::string& path : option->results())
+            if (const auto format = ringside::importFormat(path);
+                format != ringside::ImportFormat::None)
+                throw ringside::ScenarioError("",
+                    path
+                        + (format == ringside::ImportFormat::Trace ? " is a profiler trace"
+                                                                   : " is benchmark output")
+                        + ". Convert it first with \"ringside-cli import FILES --to "
+                          "scenario.json\".");
+    for (const CLI::App* command : app.get_subcommands())
+        refuseMeasurementsAsScenario(*command);
+}
+
 /// The exit code, if all that was said could be written.
 int endOf(int code) {
     if (std::cout.flush())
@@ -101,13 +118,14 @@ int ringside::commandLine(int argc, char** argv) {
     program.require_subcommand(1);
     program.footer(footer);
     ringside::Chosen chosen;
-    for (const auto add : {ringside::addRunCommand, ringside::addJoinCommand,
-             ringside::addGatherCommand, ringside::addForkCommand, ringside::addSimulateCommand,
-             ringside::addPredictCommand, ringside::addCalibrateCommand,
-             ringside::addInspectCommand, ringside::addCompareCommand, ringside::addScenarioCommand,
-             ringside::addCatalogCommand, ringside::addExportCommand, ringside::addSweepCommand,
-             ringside::addExplainCommand, ringside::addReportCommand, ringside::addWhatIfCommand,
-             ringside::addAdviseCommand, ringside::addLessonCommand, ringside::addSystemCommand})
+    for (const auto add :
+        {ringside::addRunCommand, ringside::addJoinCommand, ringside::addGatherCommand,
+            ringside::addForkCommand, ringside::addSimulateCommand, ringside::addPredictCommand,
+            ringside::addCalibrateCommand, ringside::addInspectCommand, ringside::addCompareCommand,
+            ringside::addScenarioCommand, ringside::addCatalogCommand, ringside::addImportCommand,
+            ringside::addExportCommand, ringside::addSweepCommand, ringside::addExplainCommand,
+            ringside::addReportCommand, ringside::addWhatIfCommand, ringside::addAdviseCommand,
+            ringside::addLessonCommand, ringside::addSystemCommand})
         add(program, chosen);
     refuseEmptyWords(program);
     if (const auto code = readArguments(program, argc, argv))
@@ -115,6 +133,7 @@ int ringside::commandLine(int argc, char** argv) {
     try {
         enableInputGuard();
         protectInputArguments(program);
+        refuseMeasurementsAsScenario(program);
         return endOf(chosen());
     } catch (...) {
         return ringside::sayException();

@@ -44,6 +44,7 @@ void addCompareCommand(CLI::App&, Chosen&);
 void addScenarioCommand(CLI::App&, Chosen&);
 void addCatalogCommand(CLI::App&, Chosen&);
 void addSystemCommand(CLI::App&, Chosen&);
+void addImportCommand(CLI::App&, Chosen&);
 void addExportCommand(CLI::App&, Chosen&);
 void addCalibrateCommand(CLI::App&, Chosen&);
 void addSweepCommand(CLI::App&, Chosen&);

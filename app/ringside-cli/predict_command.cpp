@@ -9,11 +9,14 @@
 #include "engine/catalog/catalog.h"
 #include "engine/data/dataset.h"
 #include "engine/explain/calibration.h"
+#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/nearest_name.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workloads.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>
@@ -63,7 +66,8 @@ Json rowToJson(const PredictedRow& row, bool terms) {
     return {{"architecture", architecture(row.architecture).id}, {"workers", row.workers},
         {"printed", row.printed ? printedToJson(*row.printed, terms) : Json()},
         {"corrected", correctedToJson(row.corrected, terms)}, {"model", estimateToJson(row.model)},
-        {"throughput_samples_per_s", row.model.samplesPerSecond},
+        {"throughput_samples_per_s", row.model.samplesPerSecond}, {"step_s", row.model.stepSeconds},
+        {"scaling_efficiency", row.model.scalingEfficiency},
         {"bytes_per_step_worker", row.bytesPerStepWorker}, {"notes", row.notes}};
 }
 
@@ -172,7 +176,8 @@ std::string secondsCell(double seconds) {
 
 std::string predictionTable(const std::vector<PredictedRow>& rows) {
     TextTable table({"architecture", "workers", "published equation", "published, adapted",
-        "corrected", "simulated", "samples/s", "sent per worker per step"});
+        "corrected", "simulated", "samples/s", "sent per worker per step", "step time",
+        "scaling efficiency"});
     for (const PredictedRow& row : rows) {
         const bool reported = row.printed && row.printed->source == "reported";
         const std::string printed = row.printed ? secondsCell(row.printed->epochSeconds) : "-";
@@ -182,9 +187,54 @@ std::string predictionTable(const std::vector<PredictedRow>& rows) {
             row.model.source == EstimateSource::Simulation
                 ? secondsCell(row.model.epoch.epochSeconds)
                 : "-",
-            fixedText(row.model.samplesPerSecond, 0), byteText(row.bytesPerStepWorker)});
+            fixedText(row.model.samplesPerSecond, 0), byteText(row.bytesPerStepWorker),
+            timeText(row.model.stepSeconds), percentText(row.model.scalingEfficiency)});
     }
     return table.text();
+}
+
+/// Leaves out the published equations, which know neither overlap nor multi-GPU nodes.
+std::string timingStudyTable(const std::vector<PredictedRow>& rows) {
+    TextTable table({"architecture", "workers", "step time", "samples/s", "scaling efficiency",
+        "epoch time", "source"});
+    for (const PredictedRow& row : rows)
+        table.add({std::string(architecture(row.architecture).name), std::to_string(row.workers),
+            timeText(row.model.stepSeconds),
+            fixedText(row.model.samplesPerSecond, row.model.samplesPerSecond < 100 ? 2 : 0),
+            percentText(row.model.scalingEfficiency), timeText(row.model.epoch.epochSeconds),
+            std::string(estimateSourceId(row.model.source))});
+    return table.text();
+}
+
+std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) {
+    const ClusterSettings& cluster = scenario.cluster;
+    const Workload* workload = workloadOf(scenario);
+    const LinkSpeed speed = networkSpeed(cluster);
+    const LinkPreset* network = linkPresetOf(clusterNetworks(), speed);
+    return "Timing estimates" + (workload ? " for " + std::string(workload->name) : "") + ": "
+        + byteText(gradientBytes(scenario)) + " gradient, batch size "
+        + std::to_string(scenario.training.batch) + ", " + timeText(computeSeconds)
+        + " compute per step\nNetwork: "
+        + (usesAllreduceTable(scenario) ? "measured times for ring allreduces, otherwise " : "")
+        + (network ? std::string(network->name)
+                   : bitRateText(speed.bandwidthBitsPerS) + ", " + timeText(speed.latencyS))
+        + (cluster.gpusPerNode ? "; GPUs per node: " + std::to_string(*cluster.gpusPerNode) : "")
+        + "\nThe manual's validation page lists the errors against real systems.\n\n";
+}
+
+/// Reports requested rows that are missing because they do not fit the nodes or racks.
+void checkRackFit(const Scenario& scenario, std::size_t rows, std::size_t requested) {
+    const std::string kinds
+        = "an architecture that supports racks (ring, hierarchical, tree, sharded or local-sgd)";
+    const bool nodes = scenario.cluster.gpusPerNode.has_value();
+    const std::string remedy = nodes
+        ? "Use a worker count that fills whole nodes and " + kinds + ", or pass --gpus-per-node 1"
+        : "Use a worker count that is a multiple of the rack count, and " + kinds;
+    if (rows == 0)
+        throw ScenarioError(nodes ? "cluster.gpus_per_node" : "cluster.racks",
+            "does not fit any requested configuration. " + remedy);
+    if (nodes && rows < requested)
+        say("Configurations that do not fit the nodes are omitted. " + remedy + '.');
 }
 
 void addTerms(TextTable& table, const std::string& form, const std::vector<theory::Term>& terms) {
@@ -247,16 +297,21 @@ int predictScenario(const PredictArguments& arguments) {
         for (const int workers : counts)
             if (const auto variant = scalingVariant(scenario, kind, workers))
                 rows.push_back(predictedRow(*variant, samples, calibration));
-    if (rows.empty())
-        throw ScenarioError("cluster.racks",
-            "does not fit any requested configuration. Use a worker count that is a multiple of "
-            "the rack count, and an architecture that supports racks (ring, hierarchical or "
-            "local-sgd)");
+    const auto expectedKinds = arguments.kinds.empty()
+        ? static_cast<std::size_t>(std::ranges::count_if(kinds, spansRacks))
+        : kinds.size();
+    checkRackFit(scenario, rows.size(), expectedKinds * counts.size());
     if (arguments.json) {
         const theory::Constants constants = theory::constantsOf(
             withHostLink(theory::withWorkers(scenario, counts.front()), calibration), samples,
             time.seconds);
         std::cout << predictionText(rows, constants, time, arguments.terms) << std::flush;
+        return exitCode::done;
+    }
+    if (isTimingStudy(scenario)) {
+        std::cout << timingStudyHeading(scenario, time.seconds) << timingStudyTable(rows)
+                  << (arguments.terms ? termTables(rows) : "") << '\n'
+                  << noteLines(rows) << std::flush;
         return exitCode::done;
     }
     std::cout
@@ -282,7 +337,8 @@ int predictScenario(const PredictArguments& arguments) {
 
 void addPredictCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "predict",
-        "Predict epoch times from formulas. Shows both the equations published in arXiv 1909.02061 "
+        "Predict epoch time, step time, throughput and scaling efficiency from formulas. Shows "
+        "both the equations published in arXiv 1909.02061 "
         "and Ringside's corrected versions",
         predictScenario);
     arguments.scenario.addTo(command);

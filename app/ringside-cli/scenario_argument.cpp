@@ -126,6 +126,7 @@ void ScenarioArgument::addTo(CLI::App& command) {
         "Set a scenario field (workers=8, cluster.latency_s=250us); repeatable", "PATH=VALUE")
         ->allow_extra_args(false);
     m_table.addTo(command);
+    m_presets.addTo(command);
 }
 
 Scenario ScenarioArgument::loadForRecording(const ScenarioUse& use) const {
@@ -140,8 +141,8 @@ Scenario ScenarioArgument::loadForRecording(const ScenarioUse& use) const {
 Scenario ScenarioArgument::load(const ScenarioUse& use) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
     Scenario scenario = loadScenario(m_name, settings, m_table.task());
-    if (!settings.empty())
-        scenario = withWrittenSettings(scenario, settings);
+    if (!settings.empty() || !m_presets.empty())
+        scenario = withWrittenSettings(m_presets.appliedTo(scenario), settings);
     locateData(scenario.data, m_name);
     UnusedSettings unused(settings);
     if (const auto written = writtenScenario(m_name))

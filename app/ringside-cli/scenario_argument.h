@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/record/run_file.h"
 #include "engine/scenario/scenario.h"
@@ -46,6 +47,7 @@ private:
     std::string m_name;
     std::vector<std::string> m_settings;
     TableArguments m_table;
+    PresetArguments m_presets;
 };
 
 } // namespace ringside

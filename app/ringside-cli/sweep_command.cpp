@@ -4,6 +4,7 @@
 #include "app/ringside-cli/host_calibration.h"
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
 #include "app/ringside-cli/sweep_folder_checks.h"
@@ -11,6 +12,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
 #include "engine/base/side_by_side.h"
+#include "engine/data/dataset.h"
 #include "engine/node/node.h"
 #include "engine/record/log_ownership.h"
 #include "engine/record/new_run_file.h"
@@ -40,6 +42,7 @@ struct SweepArguments {
     std::vector<std::string> settings;
     std::vector<std::string> vary;
     TableArguments table;
+    PresetArguments presets;
     std::optional<int> repeat;
     std::string out;
     std::string calibration;
@@ -116,8 +119,11 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     SweepPlan plan = begun || sameBuiltIn
         ? stored
         : basePlan(arguments.base, settings, arguments.table.task());
-    if (!settings.empty())
-        plan.base = withWrittenSettings(plan.base, settings);
+    constexpr double formerDefaultSegment = 262144;
+    if (!plan.base.cluster.segmentBytes && stored.base.cluster.segmentBytes == formerDefaultSegment)
+        plan.base.cluster.segmentBytes = formerDefaultSegment;
+    if (!settings.empty() || !arguments.presets.empty())
+        plan.base = withWrittenSettings(arguments.presets.appliedTo(plan.base), settings);
     std::set<std::string> given;
     for (const std::string& text : arguments.vary) {
         SweepAxis axis = sweepAxis(text);
@@ -137,8 +143,10 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         // More repeats than there were: somebody has looked, and wants to know more.
         plan.looks = stored.looks + (plan.repeats > stored.repeats ? 1 : 0);
     }
-    plan.simulate = plan.simulate || arguments.simulate;
+    plan.simulate = plan.simulate || arguments.simulate || isTimingStudy(plan.base);
     plan.train = plan.simulate && (plan.train || arguments.train);
+    if (plan.train)
+        requireTrainable(plan.base);
     if (plan.axes.empty() && plan.repeats == 1 && resumes)
         throw ScenarioError("--resume",
             "resumes the sweep in " + arguments.out
@@ -340,6 +348,7 @@ void addSweepCommand(CLI::App& program, Chosen& chosen) {
         "PATH=VALUE")
         ->allow_extra_args(false);
     arguments.table.addTo(command);
+    arguments.presets.addTo(command);
     addValue(command, "--vary", arguments.vary,
         "Vary a scenario field over a list (cluster.workers=2,4,8) or a range "
         "(cluster.workers=2..8). Repeat the option to run every combination of several fields. The "

@@ -56,11 +56,11 @@ int whatIf(const WhatIfArguments& arguments) {
     const Setup question = setupOf(arguments.scenario, arguments.calibration);
     nlohmann::ordered_json rows = nlohmann::ordered_json::array();
     TextTable table({"node set to normal speed", "current epoch time", "new epoch time", "change"});
-    Step steps = 0;
+    WhatIf answer;
     for (const Rank node : nodesOf(question.scenario, arguments.normal)) {
-        const WhatIf answer = whatIfNormal(question.scenario, node, question.measuredSeconds,
-            [&] { return !interruption.arrived(); });
-        steps = answer.steps;
+        answer = whatIfNormal(
+            question.scenario, node, question.measuredSeconds,
+            [&] { return !interruption.arrived(); }, rows.empty() ? nullptr : &answer);
         const std::string name = nodeName(node, question.scenario.cluster.workers);
         rows.push_back({{"node", name}, {"epoch_s", answer.epochSeconds},
             {"normal_epoch_s", answer.normalEpochSeconds}, {"different", answer.different}});
@@ -69,10 +69,10 @@ int whatIf(const WhatIfArguments& arguments) {
     }
     if (arguments.json)
         std::cout << jsonText(
-            nlohmann::ordered_json{{"kind", "simulated"}, {"steps", steps}, {"rows", rows}}, 2)
-                  << '\n';
+            nlohmann::ordered_json{{"kind", "simulated"}, {"steps", answer.steps}, {"rows", rows}},
+            2) << '\n';
     else
-        std::cout << table.text() << "Each epoch time comes from a simulation of " << steps
+        std::cout << table.text() << "Each epoch time comes from a simulation of " << answer.steps
                   << " steps.\n";
     std::cout << std::flush;
     return exitCode::done;

@@ -4,6 +4,7 @@
 #include "engine/scenario/scenario_json.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/stall_meter.h"
+#include "views/window/file_opener.h"
 #include "views/window/main_window.h"
 #include "views/window/presentation.h"
 #include "views/words/window_language.h"
@@ -156,8 +157,10 @@ int main(int argc, char* argv[]) {
         window.resize(*options.size);
     if (!options.scenario.isEmpty() && !takeScenario(window, options.scenario))
         return wrongArguments;
-    if (!options.file.isEmpty())
+    if (!options.file.isEmpty() && options.run) // the session delays the run until the file is read
         window.session().open(options.file);
+    else if (!options.file.isEmpty())
+        window.part<FileOpener>().open({options.file});
     const Termination termination(window);
     window.show();
     if (options.present)

@@ -44,6 +44,7 @@ Advice adviceBy(const Setup& setup, const Seconds& secondsOf) {
 /// All links are as fast as a scenario can say; a node's own slow link stays.
 Setup withPerfectLinks(Setup setup) {
     ClusterSettings& cluster = setup.scenario.cluster;
+    cluster.allreduceTable.reset();
     cluster.bandwidthBitsPerS = 1e13;
     cluster.latencyS = cluster.jitterS = cluster.loss = 0;
     cluster.betweenRacks = {.bandwidthBitsPerS = 1e13, .latencyS = 0, .shared = false};
@@ -86,11 +87,25 @@ Advice predictedAdvice(const Setup& setup) {
     return adviceBy(setup, predictedSeconds);
 }
 
+bool isAffordableToSimulate(const Scenario& scenario) {
+    constexpr double maxTransfersPerStep = 3e6;
+    return transfersPerStep(scenario) <= maxTransfersPerStep;
+}
+
 Advice simulatedAdvice(const Setup& setup, const KeepGoing& keepGoing) {
+    const auto tooLarge = [](const Setup& one) {
+        return isTimingStudy(one.scenario) && !isAffordableToSimulate(one.scenario);
+    };
+    if (tooLarge(setup))
+        return predictedAdvice(setup);
     Advice advice = adviceBy(setup, [&](const Setup& one) {
-        return simulatedEpochTime(one.scenario, one.measuredSeconds, keepGoing).seconds;
+        return tooLarge(one)
+            ? predictedSeconds(one)
+            : simulatedEpochTime(one.scenario, one.measuredSeconds, keepGoing).seconds;
     });
     advice.simulated = true;
+    for (Advised& row : advice.rows)
+        row.predicted = tooLarge(row.setup);
     return advice;
 }
 

@@ -24,6 +24,7 @@ struct Advised : Remedied {
     /// Not trained for the goal: late gradients teach no more than fresh ones, and its epochs are
     /// no shorter than those of an architecture that waits for everybody.
     bool hopeless = false;
+    bool predicted = false; ///< by formula, in advice that is otherwise simulated
 };
 
 /// What is to be short: an epoch, or, because some changes need more epochs, the time to the goal.
@@ -45,10 +46,13 @@ void rankBy(Advice&, Ranking);
 
 using KeepGoing = std::function<bool()>;
 
+/// Whether a few steps can be simulated within seconds.
+bool isAffordableToSimulate(const Scenario&);
+
 /// By formula, at once: a few milliseconds. Plans of the scenario are taken as carried out.
 Advice predictedAdvice(const Setup&);
 /// By the simulator, so that a run of processes shows the same times; up to some seconds. Throws as
-/// simulatedEpochTime().
+/// simulatedEpochTime(). What is not affordable in a timing study is predicted instead.
 Advice simulatedAdvice(const Setup&, const KeepGoing& = {});
 /// Trains in virtual time to find the goal, and when the rows reach it, and ranks them by that.
 /// Leaves the goal out where there is no accuracy, and where that would take more than some

@@ -115,7 +115,7 @@ void addGoal(Advice& advice, const KeepGoing& keepGoing) {
     constexpr double mostWork = 5e9; // multiplications: a second or two
     const Scenario& scenario = advice.setup.scenario;
     const int epochs = std::clamp(scenario.training.epochs, fewestEpochs, mostEpochs);
-    if (isRegression(scenario) || workOf(scenario, epochs) > mostWork)
+    if (isTimingStudy(scenario) || isRegression(scenario) || workOf(scenario, epochs) > mostWork)
         return;
     const auto evaluations = trained(advice.setup, epochs, keepGoing);
     const auto goal = reached(evaluations, goalAccuracy(evaluations));

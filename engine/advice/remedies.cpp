@@ -3,6 +3,7 @@
 
 #include "engine/advice/what_if.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/equal_work.h"
 #include "engine/scenario/settings.h"
 #include "engine/theory/order_statistics.h"
@@ -17,8 +18,10 @@ void doubleServers(Setup& setup) {
 }
 
 void doubleBandwidth(Setup& setup) {
+    if (usesAllreduceTable(setup.scenario))
+        return;
     setup.scenario.cluster.bandwidthBitsPerS *= 2;
-    if (setup.scenario.cluster.racks > 1)
+    if (rackCount(setup.scenario.cluster) > 1)
         setup.scenario.cluster.betweenRacks.bandwidthBitsPerS *= 2;
     for (NodeOverride& node : setup.scenario.cluster.nodes)
         if (node.bandwidthBitsPerS)
@@ -26,8 +29,10 @@ void doubleBandwidth(Setup& setup) {
 }
 
 void halveLatency(Setup& setup) {
+    if (usesAllreduceTable(setup.scenario))
+        return;
     setup.scenario.cluster.latencyS /= 2;
-    if (setup.scenario.cluster.racks > 1)
+    if (rackCount(setup.scenario.cluster) > 1)
         setup.scenario.cluster.betweenRacks.latencyS /= 2;
     for (NodeOverride& node : setup.scenario.cluster.nodes)
         if (node.latencyS)
@@ -129,6 +134,10 @@ std::vector<Remedied> remediesOf(const Setup& setup) {
                     isSynchronous(now) && isSynchronous(other.kind)
                         && changed->architecture.compression
                             == setup.scenario.architecture.compression});
+    // Measured times and times from nominal links are not comparable.
+    if (usesAllreduceTable(setup.scenario))
+        std::erase_if(
+            remedies, [](const Remedied& row) { return !usesAllreduceTable(row.setup.scenario); });
     return remedies;
 }
 

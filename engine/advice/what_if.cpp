@@ -10,6 +10,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <utility>
 
 namespace ringside {
 
@@ -57,6 +58,18 @@ void normaliseStated(ComputeSettings& compute, std::size_t worker) {
             seconds *= others / own;
 }
 
+ComputeSettings withRowPerWorker(const ClusterSettings& cluster) {
+    ComputeSettings compute = cluster.compute;
+    const auto repeat = [&](auto& rows) {
+        const auto listed = std::exchange(rows, {});
+        for (int worker = 0; !listed.empty() && worker < cluster.workers; ++worker)
+            rows.push_back(listed[static_cast<std::size_t>(worker) % listed.size()]);
+    };
+    repeat(compute.perWorker);
+    repeat(compute.table);
+    return compute;
+}
+
 bool isDrawnForEverybody(const Straggler& straggler) {
     return straggler.kind == StragglerKind::VideoLike;
 }
@@ -86,11 +99,14 @@ bool slowsOneWorker(const Straggler& straggler) {
 /// Workers that the scenario makes slower than their median by stating their times.
 std::set<Rank> slowByStatedTime(const Scenario& scenario) {
     std::set<Rank> slow;
-    for (Rank worker = 0; worker < scenario.cluster.workers; ++worker) {
+    const ComputeSettings& stated = scenario.cluster.compute;
+    const auto rows = static_cast<Rank>(std::max(stated.perWorker.size(), stated.table.size()));
+    for (Rank worker = 0; worker < std::min(rows, scenario.cluster.workers); ++worker) {
         ComputeSettings compute = scenario.cluster.compute;
         normaliseStated(compute, static_cast<std::size_t>(worker));
         if (!(compute == scenario.cluster.compute))
-            slow.insert(worker);
+            for (Rank same = worker; same < scenario.cluster.workers; same += rows)
+                slow.insert(same);
     }
     return slow;
 }
@@ -137,7 +153,12 @@ Scenario withNormalNode(const Scenario& scenario, Rank node, double measuredSeco
     std::erase_if(stragglers, [&](const Straggler& straggler) {
         return straggler.kind == StragglerKind::Fixed && straggler.worker == node;
     });
-    normaliseStated(normal.cluster.compute, static_cast<std::size_t>(node));
+    // With repeat_workers, a row belongs to several workers; only this one may change.
+    const ComputeSettings expanded = withRowPerWorker(normal.cluster);
+    ComputeSettings faster = expanded;
+    normaliseStated(faster, static_cast<std::size_t>(node));
+    if (faster != expanded)
+        normal.cluster.compute = std::move(faster);
     const bool several = std::ranges::any_of(stragglers, [](const Straggler& straggler) {
         return straggler.kind != StragglerKind::Fixed && !isDrawnForEverybody(straggler);
     });
@@ -176,11 +197,12 @@ Rank onlySlowNode(const Scenario& scenario) {
 }
 
 WhatIf whatIfNormal(const Scenario& scenario, Rank node, double measuredSeconds,
-    const std::function<bool()>& keepGoing) {
+    const std::function<bool()>& keepGoing, const WhatIf* earlier) {
     Scenario now = scenario;
     std::erase_if(
         now.faults, [](const PlannedFault& fault) { return fault.action != FaultAction::Slow; });
-    const EpochTime before = simulatedEpochTime(now, measuredSeconds, keepGoing);
+    const EpochTime before = earlier ? EpochTime{earlier->epochSeconds, earlier->steps}
+                                     : simulatedEpochTime(now, measuredSeconds, keepGoing);
     const Scenario normal = withNormalNode(now, node, measuredSeconds, before.steps);
     WhatIf answer{before.seconds, before.seconds, before.steps, !(normal == now)};
     if (answer.different)

@@ -44,7 +44,8 @@ struct WhatIf {
 };
 
 /// Faults other than slow are left out both times. Throws as simulatedEpochTime().
-WhatIf whatIfNormal(
-    const Scenario&, Rank, double measuredSeconds, const std::function<bool()>& keepGoing = {});
+/// `earlier`, the answer for another node, saves simulating the unchanged scenario again.
+WhatIf whatIfNormal(const Scenario&, Rank, double measuredSeconds,
+    const std::function<bool()>& keepGoing = {}, const WhatIf* earlier = nullptr);
 
 } // namespace ringside

@@ -6,6 +6,7 @@
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/settings.h"
+#include "engine/scenario/workloads.h"
 
 #include <algorithm>
 #include <cctype>
@@ -132,7 +133,9 @@ std::vector<ScenarioDifference> scenarioDifferences(const Scenario& first, const
         if (setting.path == "name" || setting.path == "notes")
             continue;
         const auto valueIn = [&](const Scenario& scenario) {
-            return setting.acts(scenario) ? std::optional(setting.value(scenario)) : std::nullopt;
+            return setting.acts(scenario) && !isIrrelevantToTiming(setting.path, scenario)
+                ? std::optional(setting.value(scenario))
+                : std::nullopt;
         };
         const std::optional<Json> one = valueIn(first), other = valueIn(second);
         // What only one has is said if somebody has chosen it.

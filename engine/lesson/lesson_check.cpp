@@ -206,6 +206,8 @@ ProcessCheck checkWithProcesses(
     Rehearsal expected(lesson, drawn, simulated), real(lesson, drawn, simulated);
     ProcessCheck check;
     for (const LessonRun& made : lesson.runs) {
+        if (isTimingStudy(real.scenario(made.name)))
+            continue;
         real.replace(made.name, run(real.scenario(made.name)));
         ++check.runs;
     }

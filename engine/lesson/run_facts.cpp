@@ -71,9 +71,14 @@ RunFacts::RunFacts(const RunResult& result)
     , m_rounds(static_cast<double>(result.eager ? result.eager->rounds() : result.run.steps))
     , m_quorum(meanQuorum(result.eagerRounds))
     , m_onTime(roundsInTime(result)) {
-    const auto epochs = static_cast<double>(std::max<std::size_t>(1, result.epochs.size()));
+    auto epochs = static_cast<double>(std::max<std::size_t>(1, result.epochs.size()));
     for (const EpochRow& epoch : result.epochs)
         m_epochS += (epoch.end - epoch.begin).seconds() / epochs;
+    if (result.epochs.empty()
+        && runMetrics(result).epochSeconds > 0) { // extrapolated from its steps
+        m_epochS = runMetrics(result).epochSeconds;
+        epochs = m_clusterS / m_epochS;
+    }
     m_computeS = meanOfWorkers(result, [](const NodeAccount& account) {
         return account.compute.seconds();
     }) / epochs;
@@ -102,6 +107,11 @@ Quantity RunFacts::fact(std::string_view name) const {
 double RunFacts::number(std::string_view name) const {
     if (name == "epoch_s")
         return m_epochS;
+    if (name == "step_s")
+        return m_clusterS / m_rounds;
+    if (name == "efficiency")
+        return m_samplesProcessed / m_scenario.training.batch / m_scenario.cluster.workers
+            * m_batchS / m_clusterS;
     if (name == "compute_s")
         return m_computeS;
     if (name == "exchange_s")
@@ -133,8 +143,9 @@ double RunFacts::timeTo(double accuracy) const {
 }
 
 double RunFacts::byFormula(std::string_view name) const {
-    const theory::Prediction prediction = theory::predict(
-        m_scenario.architecture.kind, theory::constantsOf(m_scenario, m_samples, m_batchS));
+    theory::Constants constants = theory::constantsOf(m_scenario, m_samples, m_batchS);
+    constants.stepsPerEpoch = stepsPerEpoch(m_scenario, m_samples); // even if the run is shorter
+    const theory::Prediction prediction = theory::predict(m_scenario.architecture.kind, constants);
     const bool reported = name.starts_with(reportedPrefix);
     const double epoch
         = reported ? prediction.printed->epochSeconds : prediction.corrected.epochSeconds;
@@ -145,7 +156,7 @@ double RunFacts::byFormula(std::string_view name) const {
 
 Quantity factUnit(std::string_view fact) {
     return {1, fact.ends_with("_s") ? 1 : 0, fact == "sent" || fact == "memory" ? 1 : 0,
-        fact == "accuracy" ? 1 : 0};
+        fact == "accuracy" || fact == "efficiency" ? 1 : 0};
 }
 
 bool needsTraining(std::string_view fact) {
@@ -157,10 +168,12 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
     static const std::vector<std::string> names{"epoch_s", "compute_s", "exchange_s", "sent",
         "memory", "rounds", "accuracy", "predicted.epoch_s", "predicted.exchange_s",
         "reported.epoch_s", "reported.exchange_s", "to_72_s", "on_time.0", "streak.0", "quorum",
-        "samples"};
+        "samples", "step_s", "efficiency"};
     if (const int worker = workerIn(fact); worker >= 0)
         return worker < scenario.cluster.workers ? ""
                                                  : ofRun + "worker-" + std::to_string(worker) + '.';
+    if (needsTraining(fact) && isTimingStudy(scenario))
+        return ofRun + "accuracy because it is a timing study.";
     if (needsTraining(fact))
         return isRegression(scenario) ? ofRun + "accuracy because it trains a regression model."
                                       : "";

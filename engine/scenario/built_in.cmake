@@ -25,7 +25,12 @@ foreach(entry
     "fully-sharded|Fully sharded (ZeRO-3, FSDP)"
     "first-layers-first|Overlap with the next forward pass"
     "moving-quorum|Adaptive quorum"
-    "own-classes|Non-IID partition with one straggler")
+    "own-classes|Non-IID partition with one straggler"
+    "resnet-50|ResNet-50 on 64 GPUs (timing study)"
+    "vgg-16|VGG-16 on 64 GPUs (timing study)"
+    "bert-large|BERT-large on 64 GPUs (timing study)"
+    "gpt-2|GPT-2 on 64 GPUs (timing study)"
+    "mpt-7b|MPT-7B on 64 GPUs (timing study)")
   string(REPLACE "|" ";" parts "${entry}")
   list(GET parts 0 name)
   list(GET parts 1 title)

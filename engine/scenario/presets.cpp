@@ -22,8 +22,10 @@ Scenario withPreset(const Scenario& scenario, const NetworkPreset& preset) {
     ClusterSettings& cluster = result.cluster;
     cluster.emulate = true;
     cluster.nodes.clear();
-    cluster.bandwidthBitsPerS = preset.bandwidthBitsPerS;
-    cluster.latencyS = preset.latencyS;
+    const bool multiGpu = cluster.gpusPerNode.has_value();
+    (multiGpu ? cluster.betweenRacks.bandwidthBitsPerS : cluster.bandwidthBitsPerS)
+        = preset.bandwidthBitsPerS;
+    (multiGpu ? cluster.betweenRacks.latencyS : cluster.latencyS) = preset.latencyS;
     cluster.jitterS = preset.jitterS;
     cluster.loss = preset.loss;
     return result;

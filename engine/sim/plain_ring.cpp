@@ -46,8 +46,7 @@ bool isUndisturbed(const Scenario& scenario, const RunPlan& plan) {
     const ArchitectureSettings& how = scenario.architecture;
     return how.kind == ArchitectureKind::Ring && how.overlap == Overlap::None
         && how.compression == Compression::None && scenario.cluster.workers > 1
-        && rackSize(scenario) == scenario.cluster.workers && scenario.faults.empty()
-        && scenario.changes.empty() && plan.steps > 0 && !plan.start;
+        && scenario.faults.empty() && scenario.changes.empty() && plan.steps > 0 && !plan.start;
 }
 
 /// Messages take their time in full and in one piece.
@@ -90,9 +89,12 @@ PlainRing::PlainRing(const Scenario& scenario, const RunPlan& plan, TraceSink& s
     m_longSize = gradient.share(0, m_size).size;
     m_shortSize = gradient.share(m_size - 1, m_size).size;
     const auto nic = nicSettings(scenario);
-    const auto link = [&](Rank rank) { return nic->nodes[static_cast<std::size_t>(rank)]; };
+    const Rank rack = rackSize(scenario);
     for (Rank rank = 0; rank < m_size; ++rank) {
-        const LinkRates from = link(rank), to = link(rank + 1 < m_size ? rank + 1 : 0);
+        const bool leavesRack = nic->betweenRacks && (rank + 1) % rack == 0;
+        const std::vector<LinkRates>& links = (leavesRack ? nic->betweenRacks : nic)->nodes;
+        const LinkRates from = links[static_cast<std::size_t>(rank)],
+                        to = links[static_cast<std::size_t>((rank + 1) % m_size)];
         const auto wayOf = [&](Bytes size) {
             MessageEvent chunk;
             chunk.kind = MessageKind::Chunk;

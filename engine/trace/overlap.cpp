@@ -18,7 +18,12 @@ void OverlapMeter::message(const MessageEvent& message) {
     if (message.from < 0 || rank >= m_workers.size() || info(message.kind).control
         || message.delivered <= message.start)
         return;
-    m_workers[rank].sends.push_back({message.start, message.delivered});
+    // Merging keeps one interval per allreduce instead of thousands in a large ring.
+    std::vector<Interval>& sends = m_workers[rank].sends;
+    if (!sends.empty() && message.start >= sends.back().begin && message.start <= sends.back().end)
+        sends.back().end = std::max(sends.back().end, message.delivered);
+    else
+        sends.push_back({message.start, message.delivered});
 }
 
 void OverlapMeter::state(const StateEvent& event) {

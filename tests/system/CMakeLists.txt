@@ -46,3 +46,9 @@ if(NOT RINGSIDE_SANITIZE) # sanitizers do not start under its memory limits
   set_tests_properties(own_data PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
     "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
 endif()
+add_test(NAME real_clusters COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_real_clusters.py)
+set_tests_properties(real_clusters PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
+  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
+add_test(NAME import COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py)
+set_tests_properties(import PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
+  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")

@@ -143,6 +143,9 @@ void AdvicePanel::choose(Ranking ranking) {
 }
 
 QString AdvicePanel::howText() const {
+    if (isTimingStudy(m_advice.setup.scenario))
+        return tr("Each row changes one setting. This is a timing study: effects on accuracy are "
+                  "unknown.");
     const QString how = tr(
         "Each row changes one setting. Dashed bars are simulated; “Try it” starts a real run.");
     if (m_growing && m_wanted == Ranking::GoalTime)
@@ -167,6 +170,7 @@ void AdvicePanel::setAdvice(
     m_forecast = forecast;
     if (advice.goal)
         rankBy(m_advice, m_wanted);
+    m_goalChoice->setVisible(!isTimingStudy(advice.setup.scenario));
     m_goalChoice->setEnabled(advice.goal.has_value());
     m_goalChoice->setText(advice.goal
             ? tr("time to %1 accuracy").arg(shareText(advice.goal->accuracy))

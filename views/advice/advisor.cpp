@@ -42,6 +42,12 @@ void Advisor::ask(const Setup& setup) {
     m_pool.start([this, setup, generation] { answer(setup, generation); });
 }
 
+void Advisor::cancel() {
+    ++m_generation;
+    m_pool.clear();
+    m_busy = false;
+}
+
 /// `take` changes what is known, on the window's thread.
 template <typename Take>
 void Advisor::tell(int generation, Take take) {
@@ -68,7 +74,9 @@ void Advisor::answer(const Setup& setup, int generation) {
             m_fault.clear();
         });
         rest(keepGoing);
-        if (setup.scenario.cluster.workers <= mostSimulatedWorkers) {
+        if (isAffordableToSimulate(setup.scenario)
+            && (setup.scenario.cluster.workers <= mostSimulatedWorkers
+                || isTimingStudy(setup.scenario))) {
             Advice advice = simulatedAdvice(setup, keepGoing);
             tell(generation, [this, advice, slow = ringside::slowNodes(setup, keepGoing)] {
                 m_advice = advice;

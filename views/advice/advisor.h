@@ -22,6 +22,7 @@ public:
     ~Advisor() override;
 
     void ask(const Setup&);
+    void cancel();
     /// Of the newest set-up for which there is any; without rows before the first.
     const Advice& advice() const { return m_advice; }
     /// nullopt where nobody is slow, and until that is known.

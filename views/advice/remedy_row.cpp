@@ -153,6 +153,8 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     m_detail->setText(remedyDetail(row));
     m_bar->setAccessibleName(name);
     QStringList words{runs ? runsText(*runs, m_scenario) : QString(), goalText(row, advice)};
+    if (row.predicted)
+        words << tr("predicted: too large to simulate");
     words.removeAll(QString());
     const bool underWay = trial && trial->fault.isEmpty();
     const QString under = trial ? trialText(*trial) : words.join(QStringLiteral(", "));
@@ -174,6 +176,10 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
         m_record.isEmpty() ? tr(
             "Applies this change in a short training run with real processes. Takes a few seconds.")
                            : tr("Shows the run in the Run tab"));
+    if (isTimingStudy(m_scenario)) {
+        m_button->setToolTip(tr("Simulate and animate: %1").arg(name));
+        m_button->setAccessibleName(m_button->toolTip());
+    }
 }
 
 void RemedyBar::setValues(const Values& values, const Theme& theme) {

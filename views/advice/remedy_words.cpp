@@ -2,6 +2,7 @@
 #include "views/advice/remedy_words.h"
 
 #include "engine/advice/what_if.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/sample_count.h"
 #include "views/moment/stage_words.h"
 #include "views/words/catalog_words.h"
@@ -96,9 +97,9 @@ QString remedyDetail(const Advised& row) {
     case Remedy::Servers:
         return AdviceText::tr("%1 servers, one shard each").arg(scenario.architecture.servers);
     case Remedy::Bandwidth:
-        return rateText(scenario.cluster.bandwidthBitsPerS);
+        return rateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
     case Remedy::Latency:
-        return durationText(scenario.cluster.latencyS);
+        return durationText(headlineSpeed(scenario.cluster).latencyS);
     case Remedy::SteadyLinks:
         return AdviceText::tr("no jitter or packet loss");
     case Remedy::Processors:

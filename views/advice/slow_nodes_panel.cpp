@@ -54,7 +54,7 @@ void SlowNodesPanel::setSlowNodes(const std::optional<SlowNodes>& slow, const Sc
     m_bars->setSlowNodes(slow);
     const bool pending = !slow && !scenario.cluster.stragglers.empty();
     m_bars->setVisible(slow || pending); // keeps its space while a slider moves
-    m_button->setVisible(!pending);
+    m_button->setVisible(!pending && !(slow && isTimingStudy(scenario)));
     m_title->setText(slow ? tr("Time lost to %1").arg(slowNodesName(*slow, scenario))
                           : tr("What would a straggler cost?"));
     const Verdict verdict = slow

@@ -64,6 +64,10 @@ struct ChartCatalogText {
 };
 
 Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice) {
+    if ((kind == ChartKind::Accuracy || kind == ChartKind::Loss) && isTimingStudy(data.scenario))
+        return {.title = chartTitle(kind),
+            .emptyText = ChartCatalogText::tr(
+                "A timing study trains nothing, so it has no accuracy or loss.")};
     switch (kind) {
     case ChartKind::EpochTime:
         break;
@@ -128,8 +132,8 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
             : stragglerText(scenario));
     if (changed)
         stamps << changedText(data.store.changes(), scenario.cluster.workers);
-    stamps << layersText(scenario.model.layers)
-           << ChartCatalogText::tr("batch %1").arg(scenario.training.batch) << dataText(scenario);
+    stamps << modelText(scenario) << ChartCatalogText::tr("batch %1").arg(scenario.training.batch)
+           << dataText(scenario);
     if (shown)
         stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);
     else if (!ofRun) {

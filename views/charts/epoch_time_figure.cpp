@@ -16,7 +16,9 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cmath>
+#include <map>
 
 namespace ringside {
 
@@ -27,24 +29,29 @@ constexpr std::size_t curvesAlways = 3;
 /// What people know best, in the order in which the chart is filled up.
 constexpr std::array usualKinds{
     ArchitectureKind::Ring, ArchitectureKind::Ps, ArchitectureKind::P2p};
+constexpr std::array multiNodeKinds{
+    ArchitectureKind::Ring, ArchitectureKind::Hierarchical, ArchitectureKind::Sharded};
 
 struct EpochTimeFigureText {
     Q_DECLARE_TR_FUNCTIONS(EpochTimeFigure)
 };
 
-/// [workers - 1]
-std::vector<ComputeDraws> drawsUpTo(int workers, const Scenario& scenario, double computeS) {
-    std::vector<ComputeDraws> draws;
+/// By worker count: every count up to 32, and about 32 more in a larger cluster.
+std::map<int, ComputeDraws> drawsUpTo(int workers, const Scenario& scenario, double computeS) {
+    constexpr int dense = 32;
+    const int stride = int(std::bit_ceil(unsigned(workers))) / dense;
+    std::map<int, ComputeDraws> draws;
     for (int w = 1; w <= workers; ++w)
-        draws.push_back(computeDraws(scenario, w, computeS));
+        if (w <= dense || w % stride == 0 || w == workers)
+            draws[w] = computeDraws(scenario, w, computeS);
     return draws;
 }
 
 std::vector<ModelPoint> modelPoints(
-    const Modelled& model, ArchitectureKind kind, const std::vector<ComputeDraws>& draws) {
+    const Modelled& model, ArchitectureKind kind, const std::map<int, ComputeDraws>& draws) {
     std::vector<ModelPoint> points;
-    for (int w = 1; w <= std::ssize(draws); ++w)
-        if (const auto known = forecast(model, kind, w, &draws[std::size_t(w - 1)]);
+    for (const auto& [w, drawn] : draws)
+        if (const auto known = forecast(model, kind, w, &drawn);
             known && std::isfinite(known->epochSeconds))
             points.push_back({w, QPointF(w, known->epochSeconds), *known});
     return points;
@@ -76,7 +83,7 @@ QString modelLegend(const Modelled& model) {
 
 void addModelCurves(Figure& figure, const Modelled& model,
     const std::vector<ArchitectureKind>& kinds, int workers, bool equation) {
-    const std::vector<ComputeDraws> draws
+    const std::map<int, ComputeDraws> draws
         = drawsUpTo(workers, model.scenario, *model.computeSeconds);
     const auto samples = double(assumedSampleCount(model.scenario));
     bool fewerSamples = false;
@@ -90,7 +97,7 @@ void addModelCurves(Figure& figure, const Modelled& model,
             fewerSamples |= isEager(kind)
                 && point.forecast.samplesPerSecond * point.forecast.epochSeconds < 0.98 * samples;
         if (FigureSeries paper = printedSeries(kind, points);
-            chosen && equation && !paper.points.isEmpty()) {
+            chosen && equation && !isTimingStudy(model.scenario) && !paper.points.isEmpty()) {
             figure.series.insert(figure.series.begin(), std::move(paper));
             figure.legend.push_back({QStringLiteral("arXiv 1909.02061"), Qt::DotLine});
         }
@@ -212,6 +219,10 @@ void fitAxes(Figure& figure, int workers) {
         QStringLiteral("%.0f")};
     if (workers > 10) // 1, 4, 7 ...: whole numbers at every tick
         figure.x.high = 1 + std::ceil((workers - 1) / 3.0) * 3;
+    if (workers > 32) {
+        figure.x = niceAxis(0, workers, 6);
+        figure.x.title = EpochTimeFigureText::tr("workers");
+    }
     figure.y = niceAxis(0, highest > 0 ? highest * 1.02 : 1, 5);
     figure.y.title = EpochTimeFigureText::tr("s per epoch");
 }
@@ -240,7 +251,7 @@ std::vector<ArchitectureKind> relevantArchitectures(
     };
     std::ranges::stable_sort(kinds.begin() + 1, kinds.end(), std::greater(), lastRun);
     kinds.resize(std::min(kinds.size(), curvesAlways));
-    for (const ArchitectureKind kind : usualKinds)
+    for (const ArchitectureKind kind : scenario.cluster.gpusPerNode ? multiNodeKinds : usualKinds)
         if (kinds.size() < curvesAlways && std::ranges::find(kinds, kind) == kinds.end())
             kinds.push_back(kind);
     return kinds;
@@ -281,7 +292,7 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
             ? EpochTimeFigureText::tr("The curves appear after the first run, which measures how "
                                       "long a batch takes on this computer.")
             : EpochTimeFigureText::tr("The curves appear when this computer has been calibrated.");
-    else if (figure.series.size() == curves)
+    else if (figure.series.size() == curves && !isTimingStudy(scenario))
         figure.emptyText = EpochTimeFigureText::tr("Each run adds a point.");
     fitAxes(figure, workers);
     return figure;

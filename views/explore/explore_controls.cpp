@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/explore_controls.h"
 
-#include "engine/catalog/catalog.h"
+#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/settings.h"
+#include "engine/scenario/workloads.h"
 #include "views/explore/quantity_slider.h"
+#include "views/scenario/choice_list.h"
 #include "views/scenario/choices.h"
-#include "views/words/catalog_words.h"
 
+#include <QAbstractItemView>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -35,166 +40,299 @@ std::optional<double> slowFactorOf(const Scenario& scenario) {
 
 ExploreControls::ExploreControls(QWidget* parent)
     : QWidget(parent)
-    , m_kind(new ArchitectureBox)
-    , m_preset(new QComboBox)
-    , m_workers(new QuantitySlider(tr("Workers"), Unit::None, 1, 1024, Scale::Logarithmic))
-    , m_servers(new QuantitySlider(tr("Servers"), Unit::None, 1, 16, Scale::Linear))
-    , m_rate(
-          new QuantitySlider(tr("Bandwidth"), Unit::BitsPerSecond, 1e6, 1e12, Scale::Logarithmic))
-    , m_latency(new QuantitySlider(tr("Latency"), Unit::Seconds, 1e-6, 0.1, Scale::Logarithmic))
-    , m_batch(new QuantitySlider(tr("Batch size"), Unit::Samples, 1, 1000, Scale::Logarithmic))
-    , m_slow(new QuantitySlider(tr("Straggler slowdown"), Unit::None, 1, 10, Scale::Logarithmic))
-    , m_compute(new QuantitySlider(tr("Compute time"), Unit::Seconds, 1e-4, 10, Scale::Logarithmic))
-    , m_size(new QuantitySlider(tr("Gradient size"), Unit::Bytes, 1e3, 1e9, Scale::Logarithmic)) {
+    , m_kind(new ArchitectureBox) {
     setObjectName(QStringLiteral("ground"));
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(5);
-    m_preset->setAccessibleName(tr("Network preset"));
-    m_preset->addItem(tr("Network preset …"));
-    for (const Choice& choice : networkChoices())
-        m_preset->addItem(choice.text);
-    column->addWidget(makeExamples());
-    column->addWidget(m_kind);
-    add(column, m_workers);
-    add(column, m_servers);
-    column->addWidget(m_preset);
-    for (QuantitySlider* slider : {m_rate, m_latency, m_batch, m_slow, m_compute, m_size})
-        add(column, slider);
+    column->setContentsMargins(0, 0, 4, 0);
+    column->setSpacing(4);
+    addExamples();
+    m_workload = addList(tr("Workload"), workloadChoices(),
+        [this](const Choice* choice) { chooseWorkload(choice); });
+    addClusterControls();
+    addNetworkControls();
+    addWorkloadControls();
     auto* back = new QPushButton(tr("Reset to the scenario"));
+    connect(back, &QPushButton::clicked, this, [this] { begin(m_start); });
     column->addWidget(back);
+    column->addStretch();
     for (QComboBox* list : findChildren<QComboBox*>())
         list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    column->addStretch();
-    for (QuantitySlider* whole : {m_workers, m_batch, m_servers})
-        whole->setWhole();
-    m_slow->setPrefix(QString::fromUtf8("× "));
-    connect(m_compute, &QuantitySlider::moved, this, [this] {
-        m_startBatchSeconds = m_compute->value() / batchFactor();
-        take();
-    });
-    connect(back, &QPushButton::clicked, this, &ExploreControls::back);
-    connect(m_kind, &QComboBox::activated, this, [this] {
-        m_now.scenario = withKind(m_now.scenario, m_kind->kind());
-        showSetup();
-        emit architectureChosen(m_now.scenario.architecture.kind);
-        take();
-    });
-    connect(m_preset, &QComboBox::activated, this, [this](int index) {
-        if (index > 0)
-            networkChoices()[std::size_t(index - 1)].apply(m_now.scenario);
-        showSetup();
-        take();
-    });
 }
 
-QuantitySlider* ExploreControls::add(QVBoxLayout* column, QuantitySlider* slider) {
-    column->addWidget(slider);
-    if (slider != m_compute)
-        connect(slider, &QuantitySlider::moved, this, &ExploreControls::take);
+QuantitySlider* ExploreControls::addSlider(const QString& name, const char* path, double low,
+    double high, const std::function<void(double)>& edit) {
+    const Setting* field = setting(path);
+    const Allowed allowed = field ? field->allowed : Allowed{1, 1000};
+    const bool whole = field && field->type == SettingType::WholeNumber;
+    auto* slider = new QuantitySlider(
+        name, whole ? Unit::None : allowed.unit, low, high, Scale::Logarithmic);
+    slider->setLimits(allowed.open == Allowed::Open::Low ? low / 1000 : allowed.low, allowed.high);
+    if (whole)
+        slider->setWhole();
+    layout()->addWidget(slider);
+    connect(slider, &QuantitySlider::moved, this, [this, slider, edit] {
+        edit(slider->value());
+        apply();
+    });
     connect(slider, &QuantitySlider::held, this,
         [this, slider](bool on) { emit held(on ? slider->text() : QString()); });
     return slider;
 }
 
-void ExploreControls::begin(const Setup& setup) {
-    m_start = m_now = setup;
-    m_startBatchSeconds = setup.measuredSeconds;
-    showSetup();
-    take();
-}
-
-void ExploreControls::makeOneSlow() {
-    m_slow->setValue(2);
-    take();
-}
-
-/// Each example is the starting scenario with one slider moved.
-QComboBox* ExploreControls::makeExamples() {
+QComboBox* ExploreControls::addList(const QString& name, const std::vector<Choice>& choices,
+    const std::function<void(const Choice*)>& edit) {
     auto* list = new QComboBox;
-    list->setAccessibleName(tr("Example questions"));
-    list->addItems({tr("Example questions …"), tr("One worker is half as fast"),
-        tr("A tenth of the bandwidth"), tr("20 ms latency per link")});
-    connect(this, &ExploreControls::changed, list, [list] { list->setCurrentIndex(0); });
-    connect(list, &QComboBox::activated, this, [this, list](int index) {
-        if (index == 0)
-            return;
-        m_now = m_start;
-        m_startBatchSeconds = m_start.measuredSeconds;
-        showSetup();
-        if (index == 1)
-            m_slow->setValue(2);
-        else if (index == 2)
-            m_rate->setValue(m_rate->value() / 10);
-        else
-            m_latency->setValue(0.02);
-        take();
-        list->setCurrentIndex(index);
+    list->setAccessibleName(name);
+    list->setToolTip(name);
+    list->addItem(name + QStringLiteral(" …"));
+    addChoices(list, choices);
+    list->setMaxVisibleItems(list->count());
+    layout()->addWidget(list);
+    connect(list, &QComboBox::activated, this, [this, choices, edit](int index) {
+        edit(index > 0 ? &choices[std::size_t(index - 1)] : nullptr);
+        apply();
     });
     return list;
 }
 
-/// Stragglers of another kind stay until the slider is moved.
-std::vector<Straggler> ExploreControls::stragglersNow() const {
-    if (m_slow->value() == slowFactorOf(m_start.scenario).value_or(1))
-        return m_start.scenario.cluster.stragglers;
-    if (m_slow->value() <= 1)
-        return {};
-    Straggler slow;
-    slow.kind = StragglerKind::Fixed;
-    slow.worker = std::min(3, m_now.scenario.cluster.workers - 1);
-    slow.factor = m_slow->value();
-    return {slow};
+QCheckBox* ExploreControls::addSwitch(const QString& name, const std::function<void(bool)>& edit) {
+    auto* box = new QCheckBox(name);
+    layout()->addWidget(box);
+    connect(box, &QCheckBox::clicked, this, [this, edit](bool on) {
+        edit(on);
+        apply();
+    });
+    return box;
 }
 
-void ExploreControls::showSetup() {
-    const Scenario& scenario = m_now.scenario;
+void ExploreControls::addExamples() {
+    auto* list = new QComboBox;
+    list->setAccessibleName(tr("Example questions"));
+    list->addItems({tr("Example questions …"), tr("One worker is half as fast"),
+        tr("A tenth of the bandwidth"), tr("20 ms latency per link"),
+        tr("ResNet-50 on 64 GPUs: Ethernet or InfiniBand?"), tr("A 7B model on 1,024 GPUs")});
+    list->view()->setMinimumWidth(list->sizeHint().width());
+    layout()->addWidget(list);
+    connect(list, &QComboBox::activated, this, [this, list](int index) {
+        list->setCurrentIndex(0);
+        if (index > 0)
+            chooseExample(index);
+    });
+}
+
+void ExploreControls::addClusterControls() {
+    Scenario& scenario = m_requested.scenario;
+    layout()->addWidget(m_kind);
+    connect(m_kind, &QComboBox::activated, this, [this, &scenario] {
+        scenario.architecture.kind = m_kind->kind();
+        emit architectureChosen(m_kind->kind());
+        apply();
+    });
+    m_overlap = addSwitch(tr("Overlap communication"), [&scenario](bool on) {
+        scenario.architecture.overlap = on ? Overlap::WithinStep : Overlap::None;
+    });
+    m_halfPrecision = addSwitch(tr("16-bit gradients"), [this, &scenario](bool on) {
+        const double bytes = gradientBytes(scenario) * (on ? 0.5 : 2);
+        scenario.cluster.gradientBits = on ? 16 : 32;
+        setGradientBytes(bytes);
+    });
+    m_workers = addSlider(tr("Workers"), "cluster.workers", 1, 1024,
+        [&scenario](double count) { scenario.cluster.workers = int(count); });
+    m_servers = addSlider(tr("Servers"), "architecture.servers", 1, 64,
+        [&scenario](double count) { scenario.architecture.servers = int(count); });
+    m_gpus = addSlider(tr("GPUs per node"), "cluster.gpus_per_node", 1, 16,
+        [&scenario](double count) { scenario = withGpusPerNode(scenario, int(count)); });
+}
+
+void ExploreControls::addNetworkControls() {
+    const auto choose = [this](const Choice* choice) {
+        if (choice)
+            choice->apply(editedNetwork());
+    };
+    const auto setter = [this](double LinkSpeed::*member) {
+        return [this, member](double value) {
+            ClusterSettings& cluster = editedNetwork().cluster;
+            LinkSpeed speed = networkSpeed(cluster);
+            speed.*member = value;
+            setNetworkSpeed(cluster, speed);
+        };
+    };
+    m_interconnect = addList(tr("Link inside a node"), interconnectChoices(), choose);
+    m_localRate = addSlider(tr("Inside a rack"), "cluster.bandwidth_bits_per_s", 1e6, 1e13,
+        [this](double rate) { editedNetwork().cluster.bandwidthBitsPerS = rate; });
+    m_network = addList(tr("Network preset"), networkChoices(), choose);
+    m_rate = addSlider(tr("Bandwidth"), "cluster.bandwidth_bits_per_s", 1e6, 1e12,
+        setter(&LinkSpeed::bandwidthBitsPerS));
+    m_latency
+        = addSlider(tr("Latency"), "cluster.latency_s", 1e-6, 0.1, setter(&LinkSpeed::latencyS));
+}
+
+void ExploreControls::addWorkloadControls() {
+    m_batch = addSlider(tr("Batch size"), "training.batch", 1, 8192,
+        [this](double batch) { setBatch(int(batch)); });
+    m_size = addSlider(tr("Gradient size"), "cluster.gradient_bytes", 1e3, 1e11,
+        [this](double bytes) { setGradientBytes(bytes); });
+    m_compute = addSlider(tr("Compute time"), "cluster.compute.seconds", 1e-4, 100,
+        [this](double seconds) { setComputeSeconds(seconds); });
+    m_slow = addSlider(
+        tr("Straggler slowdown"), "", 1, 10, [this](double factor) { setSlowdown(factor); });
+    m_slow->setPrefix(QString::fromUtf8("× "));
+    m_samples = addSlider(tr("Data set size"), "data.samples", 1e3, 1e9,
+        [this](double samples) { m_requested.scenario.data.samples = std::int64_t(samples); });
+}
+
+void ExploreControls::begin(const Setup& setup) {
+    m_start = m_requested = m_computeBase = setup;
+    apply();
+}
+
+void ExploreControls::makeOneSlow() {
+    setSlowdown(2);
+    apply();
+}
+
+void ExploreControls::setWorkers(int workers) {
+    m_requested.scenario.cluster.workers = workers;
+    apply();
+}
+
+void ExploreControls::chooseExample(int index) {
+    enum Example : std::uint8_t { OneStraggler = 1, LowBandwidth, HighLatency, ResNet, LargeModel };
+    m_requested = m_computeBase = m_start;
+    ClusterSettings& cluster = m_requested.scenario.cluster;
+    const LinkSpeed speed = networkSpeed(cluster);
+    if (index == OneStraggler) {
+        setSlowdown(2);
+    } else if (index == LowBandwidth) {
+        setNetworkSpeed(cluster, {speed.bandwidthBitsPerS / 10, speed.latencyS});
+    } else if (index == HighLatency) {
+        setNetworkSpeed(cluster, {speed.bandwidthBitsPerS, 0.02});
+    } else {
+        const Workload& workload = workloadNamed(index == ResNet ? "resnet-50" : "mpt-7b");
+        m_requested = m_computeBase
+            = {workloadScenario(workload), workload.secondsPerSample * workload.batch};
+        if (index == LargeModel)
+            cluster.workers = 1024;
+    }
+    apply();
+    if (index >= ResNet)
+        emit networksCompared(QLatin1String(index == ResNet ? "infiniband-100" : "ethernet-100"));
+}
+
+/// Without a workload, the starting scenario returns.
+void ExploreControls::chooseWorkload(const Choice* workload) {
+    Scenario& scenario = m_requested.scenario;
+    if (workload) {
+        workload->apply(scenario);
+        m_requested.measuredSeconds = scenario.cluster.compute.seconds * scenario.training.batch;
+    } else if (workloadOf(scenario)) {
+        m_requested = m_start;
+    }
+    m_computeBase = m_requested;
+}
+
+/// Twice the samples take twice the time.
+void ExploreControls::setBatch(int batch) {
+    const double factor = double(batch) / m_computeBase.scenario.training.batch;
+    ComputeSettings& compute = m_requested.scenario.cluster.compute;
+    compute = m_computeBase.scenario.cluster.compute;
+    if (compute.kind != ComputeKind::PerSample)
+        multiplyTimes(compute, factor);
+    m_requested.scenario.training.batch = batch;
+    m_requested.measuredSeconds = m_computeBase.measuredSeconds * factor;
+}
+
+/// Differences between workers and steps keep their proportions.
+void ExploreControls::setComputeSeconds(double seconds) {
+    ComputeSettings& compute = m_requested.scenario.cluster.compute;
+    if (compute.kind == ComputeKind::Measured || compute.kind == ComputeKind::Fixed)
+        compute = {.kind = ComputeKind::Fixed, .seconds = seconds};
+    else
+        multiplyTimes(compute, seconds / m_requested.measuredSeconds);
+    m_requested.measuredSeconds = seconds;
+    m_computeBase = m_requested;
+}
+
+/// `bytes` is the size as sent. Segments and tree chunks follow, as with a workload preset.
+void ExploreControls::setGradientBytes(double bytes) {
+    ClusterSettings& cluster = m_requested.scenario.cluster;
+    const Scenario& start = m_start.scenario;
+    const bool original
+        = bytes == gradientBytes(start) && cluster.gradientBits == start.cluster.gradientBits;
+    cluster.gradientBytes
+        = original ? start.cluster.gradientBytes : bytes * 32 / cluster.gradientBits;
+    cluster.segmentBytes = original ? start.cluster.segmentBytes : std::nullopt;
+    m_requested.scenario.architecture.pieceBytes
+        = original ? start.architecture.pieceBytes : treeChunkBytes(bytes);
+}
+
+void ExploreControls::setSlowdown(double factor) {
+    std::vector<Straggler>& stragglers = m_requested.scenario.cluster.stragglers;
+    if (factor == slowFactorOf(m_start.scenario).value_or(1))
+        stragglers = m_start.scenario.cluster.stragglers;
+    else if (factor <= 1)
+        stragglers.clear();
+    else
+        stragglers = {{.worker = 3, .factor = factor}};
+}
+
+Scenario& ExploreControls::editedNetwork() {
+    ClusterSettings& cluster = m_requested.scenario.cluster;
+    cluster.racks = setup().scenario.cluster.racks;
+    cluster.betweenRacks = setup().scenario.cluster.betweenRacks;
+    return m_requested.scenario;
+}
+
+void ExploreControls::apply() {
+    m_adjusted = adjustedSetup(m_requested);
+    showCluster();
+    showWorkload();
+    emit changed();
+}
+
+void ExploreControls::showCluster() {
+    const Scenario& scenario = setup().scenario;
+    const ClusterSettings& cluster = scenario.cluster;
     m_kind->setKind(scenario.architecture.kind);
-    m_preset->setCurrentIndex(0);
-    m_workers->setValue(scenario.cluster.workers);
-    m_rate->setValue(scenario.cluster.bandwidthBitsPerS);
-    m_latency->setValue(scenario.cluster.latencyS);
-    m_size->setValue(gradientBytes(scenario));
-    m_compute->setValue(m_now.measuredSeconds);
-    m_batch->setValue(scenario.training.batch);
+    m_overlap->setChecked(scenario.architecture.overlap != Overlap::None);
+    m_overlap->setEnabled(setting("architecture.overlap")->acts(scenario)
+        && scenario.architecture.compression == Compression::None);
+    m_workers->setMultiple(cluster.gpusPerNode.value_or(1));
+    m_workers->setValue(cluster.workers);
     m_servers->setValue(scenario.architecture.servers);
+    m_servers->setVisible(serverCount(scenario) > 0);
+    m_gpus->setValue(cluster.gpusPerNode.value_or(1));
+    m_gpus->setVisible(spansRacks(scenario.architecture.kind));
+    m_interconnect->setCurrentIndex(matching(interconnectChoices(), scenario) + 1);
+    m_interconnect->setVisible(cluster.gpusPerNode.has_value());
+    m_localRate->setValue(cluster.bandwidthBitsPerS);
+    m_localRate->setVisible(cluster.racks > 1);
+    m_network->setCurrentIndex(matching(networkChoices(), scenario) + 1);
+    m_rate->setValue(networkSpeed(cluster).bandwidthBitsPerS);
+    m_latency->setValue(networkSpeed(cluster).latencyS);
+    for (QWidget* control : QWidgetList{m_interconnect, m_localRate, m_network, m_rate, m_latency})
+        control->setEnabled(!usesAllreduceTable(scenario));
+}
+
+void ExploreControls::showWorkload() {
+    const Scenario& scenario = setup().scenario;
+    const Workload* workload = workloadOf(scenario);
+    m_workload->setItemText(
+        0, workload ? tr("Reset to the scenario") : tr("Model: %1").arg(modelText(scenario)));
+    m_workload->setCurrentIndex(workload ? int(workload - workloads().data()) + 1 : 0);
+    m_halfPrecision->setChecked(scenario.cluster.gradientBits == 16);
+    m_halfPrecision->setEnabled(
+        m_halfPrecision->isChecked() || scenario.architecture.compression == Compression::None);
+    m_batch->setValue(scenario.training.batch);
+    m_size->setValue(gradientBytes(scenario));
+    m_compute->setValue(setup().measuredSeconds);
+    m_samples->setValue(double(assumedSampleCount(m_requested.scenario)));
     const auto slow = slowFactorOf(scenario);
     m_slow->setValue(slow.value_or(1));
     m_slow->setToolTip(slow
             ? tr("Slows one worker down by this factor. At × 1 there is no straggler.")
             : tr("Current stragglers: %1. Moving the slider replaces them with one straggler.")
                   .arg(stragglerText(scenario)));
-    const bool serves = architecture(scenario.architecture.kind).hasServers;
-    m_servers->setLocked(serves ? QString() : tr("Applies only to parameter servers."));
-}
-
-double ExploreControls::batchFactor() const {
-    return m_batch->value() / m_start.scenario.training.batch;
-}
-
-void ExploreControls::take() {
-    m_compute->setValue(m_startBatchSeconds * batchFactor()); // twice the samples, twice the time
-    Scenario& scenario = m_now.scenario;
-    const Scenario& start = m_start.scenario;
-    scenario.cluster.workers = int(m_workers->value());
-    scenario.cluster.bandwidthBitsPerS = m_rate->value();
-    scenario.cluster.latencyS = m_latency->value();
-    // What nobody has moved stays as the set-up has it, so that its measured runs stay, too.
-    scenario.cluster.gradientBytes = m_size->value() == gradientBytes(start)
-        ? start.cluster.gradientBytes
-        : std::optional(m_size->value());
-    scenario.cluster.compute = m_startBatchSeconds == m_start.measuredSeconds
-        ? start.cluster.compute
-        : ComputeSettings{.kind = ComputeKind::Fixed, .seconds = m_startBatchSeconds};
-    if (scenario.cluster.compute.kind != ComputeKind::PerSample)
-        multiplyTimes(scenario.cluster.compute, batchFactor());
-    scenario.cluster.stragglers = stragglersNow();
-    scenario.cluster.racks = std::max(scenario.cluster.racks, start.cluster.racks);
-    scenario = withKind(scenario, scenario.architecture.kind); // as many racks as it can have
-    scenario.training.batch = int(m_batch->value());
-    scenario.architecture.servers = int(m_servers->value());
-    m_now.measuredSeconds = m_compute->value();
-    emit changed();
 }
 
 } // namespace ringside

@@ -1,31 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/advice/remedies.h"
+#include "views/explore/adjusted_setup.h"
 #include "views/scenario/architecture_box.h"
+#include "views/scenario/choices.h"
 
 #include <QWidget>
 
+#include <functional>
 #include <vector>
 
-class QVBoxLayout;
+class QCheckBox;
 
 namespace ringside {
 
 class QuantitySlider;
 
-/// The set-up of the explorer: what a run would have, moved by sliders. Nothing runs.
+/// Edits a copy of the scenario with sliders and presets. Each control changes only its own fields,
+/// so values beyond a slider's range are kept.
 class ExploreControls : public QWidget {
     Q_OBJECT
 public:
     explicit ExploreControls(QWidget* parent = nullptr);
 
-    /// Begins anew from a set-up with this time of a batch.
+    /// `setup.measuredSeconds` is the time of a batch, stated or calibrated.
     void begin(const Setup& setup);
-    void back() { begin(m_start); }
-    /// Times are stated as soon as a slider has moved them.
-    const Setup& setup() const { return m_now; }
+    const Setup& setup() const { return m_adjusted.setup; }
+    const QStringList& notes() const { return m_adjusted.notes; }
     void makeOneSlow();
+    void setWorkers(int workers);
     void setTheme(const Theme& theme) { m_kind->setTheme(theme); }
 
 signals:
@@ -33,23 +36,44 @@ signals:
     void architectureChosen(ringside::ArchitectureKind kind);
     /// A knob is held: `value` is what it stood at; empty = it was let go.
     void held(const QString& value);
+    /// An example asks how the scenario's network compares with this preset.
+    void networksCompared(const QString& otherNetwork);
 
 private:
-    QuantitySlider* add(QVBoxLayout* column, QuantitySlider* slider);
-    QComboBox* makeExamples();
-    void showSetup();
-    void take();
-    std::vector<Straggler> stragglersNow() const;
-    /// How many times as large a batch is as at the start.
-    double batchFactor() const;
+    /// The handle spans `low` to `high`; whatever the field at `path` allows can be typed.
+    QuantitySlider* addSlider(const QString& name, const char* path, double low, double high,
+        const std::function<void(double)>& edit);
+    /// The first entry stands for values that match no choice.
+    QComboBox* addList(const QString& name, const std::vector<Choice>& choices,
+        const std::function<void(const Choice*)>& edit);
+    QCheckBox* addSwitch(const QString& name, const std::function<void(bool)>& edit);
+    void addExamples();
+    void addClusterControls();
+    void addNetworkControls();
+    void addWorkloadControls();
 
-    Setup m_start, m_now; ///< measuredSeconds: the time of a batch, stated or calibrated
+    void chooseExample(int index);
+    void chooseWorkload(const Choice* workload);
+    void setBatch(int batch);
+    void setComputeSeconds(double seconds);
+    void setGradientBytes(double bytes);
+    void setSlowdown(double factor);
+    /// The requested scenario with the racks that are shown, so that an edit reaches the link on
+    /// screen.
+    Scenario& editedNetwork();
+
+    void apply();
+    void showCluster();
+    void showWorkload();
+
+    Setup m_start, m_requested;
+    Setup m_computeBase; ///< compute times scale with the batch size from here
+    AdjustedSetup m_adjusted;
     ArchitectureBox* m_kind;
-    QComboBox* m_preset;
-    QuantitySlider *m_workers, *m_servers, *m_rate, *m_latency, *m_batch;
-    QuantitySlider* m_slow; ///< one worker takes this many times as long as the others
-    QuantitySlider *m_compute, *m_size;
-    double m_startBatchSeconds = 0; ///< what a batch of the start's size takes now
+    QComboBox *m_workload{}, *m_network{}, *m_interconnect{};
+    QCheckBox *m_overlap{}, *m_halfPrecision{};
+    QuantitySlider *m_workers{}, *m_servers{}, *m_gpus{}, *m_localRate{}, *m_rate{}, *m_latency{};
+    QuantitySlider *m_batch{}, *m_slow{}, *m_compute{}, *m_size{}, *m_samples{};
 };
 
 } // namespace ringside

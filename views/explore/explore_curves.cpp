@@ -62,10 +62,11 @@ namespace {
 ArchitectureKind fastestAt(const Scenario& scenario, double computeSeconds, double bytes) {
     Scenario here = scenario;
     here.cluster.gradientBytes = bytes;
+    here.cluster.gradientBits = 32;
     std::optional<ArchitectureKind> best;
     double least = 0;
     for (const Architecture& row : catalog()) {
-        if (!isSynchronous(row.kind) || (scenario.cluster.racks > 1 && !spansRacks(row.kind)))
+        if (!isSynchronous(row.kind) || (rackCount(scenario.cluster) > 1 && !spansRacks(row.kind)))
             continue;
         here.architecture.kind = row.kind;
         // Nothing is drawn: who is late costs synchronous kinds the same.
@@ -83,7 +84,8 @@ ArchitectureKind fastestAt(const Scenario& scenario, double computeSeconds, doub
 } // namespace
 
 std::vector<FastestBelow> fastestBySize(const Scenario& scenario, double computeSeconds) {
-    constexpr double smallest = 1e3, largest = 1e9, ratio = 1.6, exactness = 1.02;
+    constexpr double smallest = 1e3, ratio = 1.6, exactness = 1.02;
+    const double largest = std::max(1e9, gradientBytes(scenario));
     std::vector<FastestBelow> parts{{fastestAt(scenario, computeSeconds, smallest), std::nullopt}};
     for (double low = smallest; low < largest; low *= ratio) {
         const ArchitectureKind beyond = fastestAt(scenario, computeSeconds, low * ratio);

@@ -56,7 +56,8 @@ void addBefore(Figure& figure, ArchitectureKind kind, const std::vector<ExploreC
     const QString& value);
 
 /// For the scenario's number of workers: which synchronous architecture takes the shortest step at
-/// which size of the model, from 1 kB to 1 GB, smallest first. The last one has no upper end.
+/// which size of the model, from 1 kB to 1 GB or the scenario's size, smallest first. The last one
+/// has no upper end.
 struct FastestBelow {
     ArchitectureKind kind = ArchitectureKind::Ring;
     std::optional<double> bytes; ///< W up to which it wins

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/explore_simulations.h"
 
+#include "engine/advice/advice.h"
 #include "engine/base/usable_cores.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/sample_count.h"
@@ -21,7 +22,7 @@ constexpr int restMilliseconds = 120;
 /// itself is simulated.
 std::optional<double> formulaCheck(Scenario scenario, const std::function<bool()>& keepGoing) {
     scenario.cluster.emulate = true;
-    if (!validate(scenario).empty()
+    if (!validate(scenario).empty() || !isAffordableToSimulate(scenario)
         || formulaEstimate(modelInput(scenario, assumedSampleCount(scenario), 0)).source
             != EstimateSource::Formula)
         return std::nullopt;

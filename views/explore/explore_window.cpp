@@ -5,10 +5,10 @@
 #include "views/advice/advice_panel.h"
 #include "views/advice/remedy_words.h"
 #include "views/advice/slow_nodes_panel.h"
-#include "views/charts/run_figures.h"
-#include "views/explore/curve_choice.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/explore_controls.h"
+#include "views/explore/explore_footer.h"
+#include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/background_estimates.h"
 #include "views/widgets/plain_label.h"
@@ -16,9 +16,7 @@
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
-#include <QGridLayout>
 #include <QLabel>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -38,11 +36,9 @@ ExploreWindow::ExploreWindow(
     , m_advice(new AdvicePanel(measurements, m_trials))
     , m_epochs(makeChart())
     , m_slowNodes(new SlowNodesPanel)
-    , m_choice(new CurveChoice)
-    , m_crossover(new QLabel)
-    , m_badge(plainLabel({}, "badge", this))
-    , m_sentence(wrappedLabel({}, "plain", this))
-    , m_state(wrappedLabel({}, "secondary", this))
+    , m_curvesPage(new CurvesPage([this] { return makeChart(); }))
+    , m_notes(wrappedLabel({}, "value", this))
+    , m_footer(new ExploreFooter)
     , m_equations(new MarkupView) {
     setObjectName(QStringLiteral("explore"));
     auto* scroll = new QScrollArea; // a low screen has no room for all of them
@@ -52,9 +48,10 @@ ExploreWindow::ExploreWindow(
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    scroll->setMinimumWidth(240);
+    scroll->setMinimumWidth(250);
     m_pages->addWidget(makeAnswers());
-    m_pages->addWidget(makeCurves());
+    m_pages->addWidget(new QWidget); // see scalingPage()
+    m_pages->addWidget(m_curvesPage);
     m_equations->setAccessibleName(tr("Equations"));
     m_equations->setObjectName(QStringLiteral("paper"));
     m_equations->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -63,17 +60,20 @@ ExploreWindow::ExploreWindow(
     middle->setContentsMargins(10, 6, 10, 6);
     middle->setSpacing(10);
     middle->addWidget(scroll, 1);
-    middle->addWidget(m_pages, 4);
+    auto* results = new QVBoxLayout;
+    results->addWidget(m_notes);
+    results->addWidget(m_pages, 1);
+    middle->addLayout(results, 4);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addLayout(middle, 1);
-    column->addWidget(makeBottom());
+    column->addWidget(m_footer);
     connectParts();
 }
 
 ChartPanel* ExploreWindow::makeChart() {
-    auto* chart = new ChartPanel;
+    ChartPanel* chart = m_charts.emplace_back(new ChartPanel);
     chart->setTheme(m_theme);
     chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     connect(chart, &ChartPanel::dotActivated, this, [this](ArchitectureKind kind, double x) {
@@ -96,64 +96,41 @@ QWidget* ExploreWindow::makeAnswers() {
     return page;
 }
 
-QWidget* ExploreWindow::makeCurves() {
-    auto* page = new QWidget;
-    m_grid = new ChartGrid([this] {
-        ChartPanel* chart = makeChart();
-        connect(chart, &ChartPanel::curveHovered, this, &ExploreWindow::highlight);
-        connect(
-            chart, &ChartPanel::curveClicked, this, [this](std::optional<ArchitectureKind> kind) {
-                m_pinned = kind == m_pinned ? std::nullopt : kind;
-                highlight(kind);
-            });
-        return chart;
-    });
-    connect(m_grid, &ChartGrid::arranged, this, &ExploreWindow::drawCharts);
-    m_crossover->setWordWrap(true);
-    auto* grid = new QGridLayout(page);
-    grid->setContentsMargins({});
-    grid->addWidget(m_grid, 0, 0);
-    grid->addWidget(m_crossover, 1, 0);
-    grid->addWidget(m_choice, 0, 1, 2, 1);
-    grid->setRowStretch(0, 1);
-    grid->setColumnStretch(0, 1);
-    return page;
+ScalingPage& ExploreWindow::scalingPage() {
+    if (m_scaling)
+        return *m_scaling;
+    m_scaling = new ScalingPage([this] { return makeChart(); });
+    auto* holder = new QVBoxLayout(m_pages->widget(int(Page::Scaling)));
+    holder->setContentsMargins({});
+    holder->addWidget(m_scaling);
+    connect(m_scaling, &ScalingPage::otherNetworkChosen, this, &ExploreWindow::takeSetup);
+    connect(m_scaling, &ScalingPage::workersChosen, m_controls, &ExploreControls::setWorkers);
+    connect(m_scaling, &ScalingPage::animationWanted, this, &ExploreWindow::animate);
+    connect(m_scaling, &ScalingPage::sourcesWanted, this,
+        [this] { emit manualWanted(QStringLiteral("guide/real-clusters.md")); });
+    return *m_scaling;
 }
 
-QWidget* ExploreWindow::makeBottom() {
-    auto* bottom = new QWidget;
-    bottom->setObjectName(QStringLiteral("bottomBar"));
-    bottom->setAttribute(Qt::WA_StyledBackground);
-    auto* row = new QHBoxLayout(bottom);
-    row->setContentsMargins(10, 4, 10, 4);
-    auto* text = new QVBoxLayout;
-    text->setSpacing(0);
-    text->addWidget(m_sentence);
-    text->addWidget(m_state);
-    row->addWidget(m_badge, 0, Qt::AlignVCenter);
-    row->addLayout(text, 1);
-    for (const bool run : {false, true}) {
-        auto* button = new QPushButton(run ? tr("Run it") : tr("Use this scenario"));
-        button->setObjectName(run ? "run" : "");
-        button->setProperty("primary", run);
-        row->addWidget(button);
-        connect(button, &QPushButton::clicked, this, [this, run] {
-            Scenario explored = scenario();
-            explored.cluster.gradientBytes.reset(); // processes send the model's own gradient
-            emit adopted(explored, run);
-        });
-    }
-    return bottom;
+void ExploreWindow::animate(const Scenario& variant) {
+    emit animationWanted(animatedScenario({variant, m_controls->setup().measuredSeconds}));
 }
 
 void ExploreWindow::connectParts() {
     connect(m_controls, &ExploreControls::changed, this, &ExploreWindow::takeSetup);
     connect(m_controls, &ExploreControls::held, this, &ExploreWindow::holdKnob);
-    connect(m_controls, &ExploreControls::architectureChosen, this, [this](ArchitectureKind kind) {
-        auto shown = m_choice->shown();
-        shown.push_back(kind);
-        m_choice->setShown(shown);
+    connect(m_controls, &ExploreControls::architectureChosen, m_curvesPage,
+        &CurvesPage::addArchitecture);
+    connect(m_controls, &ExploreControls::networksCompared, this, [this](const QString& other) {
+        m_curvesPage->selectDefaults(scenario(), m_measurements);
+        scalingPage().setOtherNetwork(networkNamed(other.toStdString()));
+        shows(Page::Scaling) ? takeSetup() : emit scalingWanted();
     });
+    connect(m_footer, &ExploreFooter::adopted, this, [this](bool run) {
+        run&& isTimingStudy(scenario()) ? animate(scenario())
+                                        : emit adopted(Scenario(scenario()), run);
+    });
+    connect(m_footer, &ExploreFooter::validationWanted, this,
+        [this] { emit manualWanted(QStringLiteral("guide/validation.md")); });
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this,
         &ExploreWindow::refresh);
     connect(&m_simulations, &ExploreSimulations::changed, this, &ExploreWindow::redraw);
@@ -165,7 +142,9 @@ void ExploreWindow::connectParts() {
         emit recordKept();
     });
     connect(m_advice, &AdvicePanel::rankingChosen, this, &ExploreWindow::showState);
-    connect(m_advice, &AdvicePanel::tryWanted, &m_trials, &Trials::start);
+    connect(m_advice, &AdvicePanel::tryWanted, this, [this](const Scenario& variant) {
+        isTimingStudy(variant) ? animate(variant) : m_trials.start(variant);
+    });
     connect(m_advice, &AdvicePanel::openWanted, this, &ExploreWindow::openWanted);
     connect(m_slowNodes, &SlowNodesPanel::slowWanted, m_controls, &ExploreControls::makeOneSlow);
     connect(m_slowNodes, &SlowNodesPanel::tryWanted, this, [this] {
@@ -174,12 +153,11 @@ void ExploreWindow::connectParts() {
             if (row.remedy == Remedy::NormalNodes)
                 m_trials.start(row.setup.scenario);
     });
-    connect(m_choice, &CurveChoice::chosen, this, &ExploreWindow::drawCharts);
-    connect(m_choice, &CurveChoice::hovered, this, &ExploreWindow::highlight);
+    connect(m_curvesPage, &CurvesPage::selectionChanged, this, &ExploreWindow::drawCharts);
 }
 
 bool ExploreWindow::shows(Page page) const {
-    return !m_curves.empty() && m_pages->currentIndex() == int(page);
+    return m_hasScenario && m_pages->currentIndex() == int(page);
 }
 
 void ExploreWindow::setPage(Page page) {
@@ -187,23 +165,43 @@ void ExploreWindow::setPage(Page page) {
         return;
     m_pages->setCurrentIndex(int(page));
     if (page == Page::Curves)
-        m_grid->arrangeCharts();
-    startSimulations();
+        m_curvesPage->grid().arrangeCharts();
+    BackgroundEstimates::instance().cancel();
+    if (m_hasScenario && !isVisible()) {
+        computeCurves();
+        redraw();
+    }
     refresh();
 }
 
 void ExploreWindow::refresh() {
     const QWidget* area
         = parentWidget() ? parentWidget() : this; // visible while a chart is enlarged
-    if (!area->isVisible() || m_curves.empty())
+    if (!area->isVisible() || !m_hasScenario)
         return;
+    startSimulations();
     computeCurves();
     showAdvice();
     redraw();
 }
 
-/// The advice page has no use for the simulated points.
+/// Simulations of a large cluster would compete with the other tabs for many seconds.
+void ExploreWindow::hideEvent(QHideEvent*) {
+    if (!isTimingStudy(scenario()) || (parentWidget() && parentWidget()->isVisible()))
+        return;
+    m_adviceDue = m_adviceDue || m_advisor.busy();
+    m_advisor.cancel();
+    BackgroundEstimates::instance().cancel();
+}
+
+/// Starts only what the current page shows.
 void ExploreWindow::startSimulations() {
+    if (shows(Page::Scaling)) {
+        m_adviceDue = m_adviceDue || m_advisor.busy();
+        return m_advisor.cancel();
+    }
+    if (std::exchange(m_adviceDue, false))
+        m_advisor.ask(asked());
     if (!shows(Page::Advice) && std::exchange(m_simulationsDue, false))
         m_simulations.begin(scenario(), m_controls->setup().measuredSeconds);
 }
@@ -213,15 +211,9 @@ const Scenario& ExploreWindow::scenario() const {
 }
 
 void ExploreWindow::setScenario(const Scenario& scenario) {
-    m_hovered.reset();
-    m_pinned.reset();
     m_before.reset();
-    std::vector usual{scenario.architecture.kind};
-    for (const ArchitectureKind kind : relevantArchitectures(scenario, m_measurements))
-        if (usual.size() < 3 && kind != usual.front())
-            usual.push_back(kind);
-    m_choice->setUsual(usual);
-    m_choice->setShown(usual);
+    m_curvesPage->selectDefaults(scenario, m_measurements);
+    m_hasScenario = true;
     m_initial = scenario;
     m_controls->begin({scenario,
         modelled(scenario, m_measurements)
@@ -230,22 +222,13 @@ void ExploreWindow::setScenario(const Scenario& scenario) {
 
 void ExploreWindow::setTheme(const Theme& theme) {
     m_theme = theme;
-    for (ChartPanel* chart : charts())
-        if (chart)
-            chart->setTheme(theme);
+    for (ChartPanel* chart : m_charts)
+        chart->setTheme(theme);
     m_controls->setTheme(theme);
-    m_epochs->setTheme(theme);
-    m_choice->setTheme(theme);
+    m_curvesPage->setTheme(theme);
     m_advice->setTheme(theme);
     m_slowNodes->setTheme(theme);
     showEquations();
-}
-
-void ExploreWindow::highlight(std::optional<ArchitectureKind> hovered) {
-    const auto before = m_hovered ? m_hovered : m_pinned;
-    m_hovered = hovered;
-    if ((m_hovered ? m_hovered : m_pinned) != before)
-        drawCharts();
 }
 
 std::optional<HostProfile> ExploreWindow::host() const {
@@ -278,22 +261,25 @@ Scenario ExploreWindow::plotted() const {
 
 void ExploreWindow::computeCurves() {
     const double seconds = m_controls->setup().measuredSeconds;
-    m_curves = exploreCurves(plotted(), seconds, host());
-    if (!shows(Page::Curves))
-        return;
-    const QString best = bestSentence(plotted(), seconds, host());
-    m_crossover->setText((best.isEmpty() ? QString() : best + u'\n')
-        + crossoverSentence(scenario(), fastestBySize(scenario(), seconds)));
+    if (shows(Page::Scaling))
+        scalingPage().showSetup(asked());
+    else if (!shows(Page::Equations))
+        m_curves = exploreCurves(plotted(), seconds, host());
+    if (shows(Page::Curves))
+        m_curvesPage->showSummary(plotted(), seconds, host());
 }
 
 void ExploreWindow::takeSetup() {
     QElapsedTimer timer;
     timer.start();
-    computeCurves();
-    m_advisor.ask(asked());
+    BackgroundEstimates::instance().cancel();
+    m_notes->setText(m_controls->notes().join(u' '));
+    m_notes->setVisible(!m_controls->notes().isEmpty());
+    m_adviceDue = true;
     m_simulations.clear();
     m_simulationsDue = !host();
     startSimulations();
+    computeCurves();
     redraw();
     m_redrawMs = double(timer.nsecsElapsed()) / 1e6;
 }
@@ -321,15 +307,8 @@ void ExploreWindow::drawEpochs() {
 }
 
 void ExploreWindow::drawCharts() {
-    constexpr std::array quantities{ExploreQuantity::EpochTime, ExploreQuantity::Throughput,
-        ExploreQuantity::Traffic, ExploreQuantity::Parts};
-    ExploreLook look{m_choice->shown(), m_hovered ? m_hovered : m_pinned};
-    if (look.highlighted && !look.shows(*look.highlighted))
-        look.highlighted.reset();
-    for (std::size_t i = 0; i < charts().size(); ++i)
-        if (shows(Page::Curves) && charts()[i] && !charts()[i]->isHidden())
-            charts()[i]->setFigure(exploreFigure(
-                quantities[i], plotted(), m_curves, m_simulations.found(), m_measurements, look));
+    if (shows(Page::Curves))
+        m_curvesPage->draw(plotted(), m_curves, m_simulations.found(), m_measurements);
 }
 
 void ExploreWindow::redraw() {
@@ -355,28 +334,32 @@ void ExploreWindow::showAdvice() {
 }
 
 void ExploreWindow::showState() {
-    const Advice& advice = m_advisor.advice();
-    m_badge->setText(advice.simulated ? runKindText(RunKind::Simulated) : tr("predicted"));
-    m_sentence->setText(bestSentence(m_advice->advice()));
-    QString state = m_advisor.busy() || m_simulations.busy()
-        ? tr("Showing predictions until the simulation finishes …")
-        : tr(
-            "Curves come from formulas unless labelled otherwise. The listed times are simulated.");
+    const QString pending = tr("Showing predictions until the simulation finishes …");
+    if (shows(Page::Scaling))
+        return m_footer->setTexts(sourceText(scalingPage().curves()[0].selected.estimate.source),
+            tr("These are timing estimates. They say nothing about accuracy."),
+            scalingPage().pending()
+                ? pending
+                : tr("Real clusters are usually slower, especially with overlap."));
+    const bool simulated = m_advisor.advice().simulated;
+    QString state = m_advisor.busy() || m_simulations.busy() ? pending
+        : simulated
+        ? tr("Curves come from formulas unless labelled otherwise. The listed times are simulated.")
+        : tr("These times come from formulas, because the scenario is too large to simulate here.");
     const bool fromARun = scenario().cluster.compute.kind == ComputeKind::Measured
         && m_measurements.calibratedSeconds(scenario())
         && !m_measurements.isCalibratedAlone(scenario());
     if (m_before)
         state = tr("Before this change: %1 per epoch at %2")
                     .arg(durationText(m_before->epochSeconds), m_before->value);
-    else if (const QString error = globalBatchError(scenario()).answer; !error.isEmpty())
-        state = error;
     else if (!m_advisor.fault().isEmpty())
         state = tr("Only predictions are shown because the simulation failed: %1")
                     .arg(m_advisor.fault());
     else if (fromARun)
         state = tr("The prediction was calibrated on a plotted run, so it is not independent. "
                    "Calibrate it with a separate single-worker run.");
-    m_state->setText(state);
+    m_footer->setTexts(simulated ? runKindText(RunKind::Simulated) : tr("predicted"),
+        bestSentence(m_advice->advice()), state);
 }
 
 void ExploreWindow::showEquations() {

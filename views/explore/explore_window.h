@@ -3,7 +3,7 @@
 
 #include "views/advice/advisor.h"
 #include "views/advice/trials.h"
-#include "views/explore/chart_grid.h"
+#include "views/explore/curves_page.h"
 #include "views/explore/explore_simulations.h"
 #include "views/theme/theme.h"
 
@@ -19,9 +19,10 @@ namespace ringside {
 
 class AdvicePanel;
 class ChartPanel;
-class CurveChoice;
 class ExploreControls;
+class ExploreFooter;
 class MarkupView;
+class ScalingPage;
 class SlowNodesPanel;
 
 /// What if: sliders at the left; first the epoch of this set-up, what would help most, and its
@@ -31,7 +32,7 @@ class SlowNodesPanel;
 class ExploreWindow : public QWidget {
     Q_OBJECT
 public:
-    enum class Page { Advice, Curves, Equations };
+    enum class Page { Advice, Scaling, Curves, Equations };
 
     /// `coordinator`: the ringside-cli program; `runs`: the folder in which tried set-ups are kept.
     ExploreWindow(Measurements& measurements, const QString& coordinator, const QString& runs,
@@ -47,19 +48,25 @@ public:
     const ExploreSimulations& simulations() const { return m_simulations; }
     const Advisor& advisor() const { return m_advisor; }
     /// The charts of the Curves page; each is null until it is first shown.
-    std::array<ChartPanel*, 4> charts() const { return m_grid->charts(); }
+    std::array<ChartPanel*, 4> charts() const { return m_curvesPage->grid().charts(); }
 
 signals:
     /// The user wants the main window to have this set-up, and to run it at once or not.
     void adopted(const ringside::Scenario& scenario, bool run);
     /// The user wants the gap between the model and a measured run split into its parts.
     void explainWanted(ringside::ArchitectureKind kind, int workers);
+    /// The user wants this timing study simulated and shown in the Run tab.
+    void animationWanted(const ringside::Scenario& scenario);
+    void scalingWanted();
+    /// `page` is relative to resources/docs.
+    void manualWanted(const QString& page);
     void openWanted(const QString& record);
     /// The record of a tried set-up has been written to the folder of kept runs.
     void recordKept();
 
 protected:
     void showEvent(QShowEvent*) override { refresh(); }
+    void hideEvent(QHideEvent*) override;
 
 private:
     /// The set-up as it was when a knob was taken.
@@ -75,8 +82,9 @@ private:
     void startSimulations();
     ChartPanel* makeChart();
     QWidget* makeAnswers();
-    QWidget* makeCurves();
-    QWidget* makeBottom();
+    /// Created on first use.
+    ScalingPage& scalingPage();
+    void animate(const Scenario& variant);
     void connectParts();
     void takeSetup();
     void holdKnob(const QString& value);
@@ -85,7 +93,7 @@ private:
     void drawCharts();
     void showAdvice();
     void showState();
-    void highlight(std::optional<ArchitectureKind> hovered);
+
     void showEquations();
     Setup asked() const;
     /// The scenario of the charts: as in the advice, every architecture processes equal samples.
@@ -103,21 +111,19 @@ private:
     std::vector<ExploreCurve> m_curves;
     std::optional<Before> m_before;
     double m_redrawMs = 0;
-    bool m_simulationsDue = false;
+    bool m_simulationsDue = false, m_adviceDue = false, m_hasScenario = false;
     Scenario m_initial;
 
+    std::vector<ChartPanel*> m_charts; ///< of all pages
     ExploreControls* m_controls;
     QStackedWidget* m_pages;
     AdvicePanel* m_advice;
     ChartPanel* m_epochs;
     SlowNodesPanel* m_slowNodes;
-    CurveChoice* m_choice;
-    std::optional<ArchitectureKind> m_hovered, m_pinned; ///< whose curve stands out
-    ChartGrid* m_grid = nullptr;
-    QLabel* m_crossover;
-    QLabel* m_badge;
-    QLabel* m_sentence;
-    QLabel* m_state;
+    CurvesPage* m_curvesPage;
+    ScalingPage* m_scaling = nullptr;
+    QLabel* m_notes;
+    ExploreFooter* m_footer;
     MarkupView* m_equations;
 };
 

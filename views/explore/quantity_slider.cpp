@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/quantity_slider.h"
+#include "views/widgets/plain_label.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -40,6 +41,7 @@ QuantitySlider::QuantitySlider(
     , m_text(new SelectingLineEdit)
     , m_slider(new QSlider(Qt::Horizontal))
     , m_knobBefore(new QFrame(m_slider))
+    , m_error(wrappedLabel({}, "fault", this))
     , m_unit(unit)
     , m_low(low)
     , m_high(high)
@@ -61,6 +63,7 @@ QuantitySlider::QuantitySlider(
     grid->addWidget(label, 0, 0);
     grid->addWidget(m_text, 0, 1);
     grid->addWidget(m_slider, 1, 0, 1, 2);
+    grid->addWidget(m_error, 2, 0, 1, 2);
     m_slider->setRange(0, positions);
     m_slider->setPageStep(positions / 10);
     m_slider->setAccessibleName(name);
@@ -93,9 +96,14 @@ void QuantitySlider::takeText() {
         return;
     const auto typed = valueOf(m_text->text().remove(m_prefix.trimmed()), m_unit);
     const double before = m_value;
-    if (typed)
-        setValue(std::clamp(m_whole ? std::round(*typed) : *typed, m_low, m_high));
-    showValue();
+    if (typed && *typed >= m_minTyped && *typed <= m_maxTyped) {
+        setValue(m_whole ? std::round(*typed) : *typed);
+    } else {
+        showValue();
+        m_error->setText(tr("Not changed. Enter a value from %1 to %2.")
+                             .arg(unitText(m_minTyped, m_unit), unitText(m_maxTyped, m_unit)));
+        m_error->show();
+    }
     if (m_value != before)
         emit moved();
 }
@@ -123,7 +131,9 @@ double QuantitySlider::valueAt(int position) const {
     const double share = double(position) / positions;
     const double value = m_scale == Scale::Logarithmic ? m_low * std::pow(m_high / m_low, share)
                                                        : m_low + (m_high - m_low) * share;
-    return m_whole ? std::round(value) : rounded(value, 2); // a slider is no place for more
+    const int step = value > m_multiple ? m_multiple : 1;
+    return m_whole ? step * std::round(value / step)
+                   : rounded(value, 2); // a slider is no place for more
 }
 
 int QuantitySlider::positionOf(double value) const {
@@ -136,9 +146,15 @@ int QuantitySlider::positionOf(double value) const {
 
 void QuantitySlider::setValue(double value) {
     const QSignalBlocker blocker(m_slider);
-    m_slider->setValue(positionOf(value));
+    if (!m_slider->isSliderDown())
+        m_slider->setValue(positionOf(value));
     m_value = value; // as it is, not as the slider rounds it
     showValue();
+}
+
+void QuantitySlider::setLimits(double low, double high) {
+    m_minTyped = low;
+    m_maxTyped = high;
 }
 
 void QuantitySlider::setPrefix(const QString& prefix) {
@@ -146,16 +162,12 @@ void QuantitySlider::setPrefix(const QString& prefix) {
     showValue();
 }
 
-void QuantitySlider::setLocked(const QString& reason) {
-    setEnabled(reason.isEmpty());
-    setToolTip(reason);
-}
-
 QString QuantitySlider::text() const {
     return m_prefix + unitText(m_whole ? m_value : rounded(m_value, 3), m_unit);
 }
 
 void QuantitySlider::showValue() {
+    m_error->hide();
     m_text->setText(text());
     m_slider->setAccessibleDescription(text());
 }

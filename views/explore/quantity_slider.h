@@ -8,6 +8,7 @@
 #include <optional>
 
 class QFrame;
+class QLabel;
 class QLineEdit;
 class QSlider;
 
@@ -32,8 +33,11 @@ public:
     void setPrefix(const QString& prefix);
     /// Whole numbers only.
     void setWhole() { m_whole = true; }
-    /// Why the slider cannot act now, as its tool tip; empty = it can.
-    void setLocked(const QString& reason);
+    /// Above `step`, the handle stops only at its multiples.
+    void setMultiple(int step) { m_multiple = step; }
+    /// What can be typed; by default the range of the handle. Other values are rejected with a
+    /// message.
+    void setLimits(double low, double high);
 
 signals:
     /// The user has moved the handle, or typed a value.
@@ -56,10 +60,13 @@ private:
     QLineEdit* m_text;
     QSlider* m_slider;
     QFrame* m_knobBefore;
+    QLabel* m_error;
     std::optional<int> m_before; ///< position of the knob when it was taken
     QString m_prefix;
     Unit m_unit;
     double m_low, m_high;
+    double m_minTyped = m_low, m_maxTyped = m_high;
+    int m_multiple = 1;
     Scale m_scale;
     double m_value;
     bool m_whole = false;

@@ -73,6 +73,8 @@ bool isTensorExport(const QString& id) {
 
 TablePreview readTensorPreview(const QString& id, const QString& runFile) {
     const Scenario scenario = RunReader(runFile.toStdString()).scenario();
+    if (isTimingStudy(scenario))
+        return {{}, DataExportForm::tr("A timing study has no weights or test data.")};
     const std::vector<int>& layers = scenario.model.layers;
     FigureTable table{{DataExportForm::tr("Tensor"), DataExportForm::tr("Shape")}, {}};
     const QString matrix = QStringLiteral("%1 × %2");

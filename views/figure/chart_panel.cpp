@@ -256,6 +256,9 @@ bool ChartPanel::eventFilter(QObject* watched, QEvent* event) {
         hover({});
     if (event->type() == QEvent::MouseButtonRelease)
         emit curveClicked(curveAt(*m_chart, static_cast<QMouseEvent*>(event)->position()));
+    if (event->type() == QEvent::MouseButtonRelease)
+        if (const auto x = markerAt(*m_chart, static_cast<QMouseEvent*>(event)->position()))
+            emit markerClicked(*x);
     if (event->type() == QEvent::MouseButtonDblClick)
         if (const auto dot = measuredDotAt(*m_chart, static_cast<QMouseEvent*>(event)->position()))
             emit dotActivated(dot->architecture, dot->x);

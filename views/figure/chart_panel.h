@@ -65,6 +65,8 @@ signals:
     /// A measured dot was double-clicked: `x` is its position on the x axis.
     void dotActivated(ringside::ArchitectureKind architecture, double x);
 
+    /// A marker was clicked: `x` is its position on the x axis.
+    void markerClicked(double x);
     /// The pointer is over an architecture's curve or its name, or no longer over any.
     void curveHovered(std::optional<ringside::ArchitectureKind> architecture);
     /// A curve was clicked, or the ground beside them all.

@@ -114,6 +114,19 @@ std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& 
     return found;
 }
 
+std::optional<double> markerAt(const FigureChart& chart, const QPointF& position) {
+    double nearest = pointerReach;
+    std::optional<double> found;
+    for (const FigureSeries& series : chart.figure().series)
+        for (qsizetype i = 0; series.marker != Marker::None && i < series.points.size(); ++i)
+            if (const double distance = QLineF(chart.placeOf(series, i), position).length();
+                distance < nearest) {
+                nearest = distance;
+                found = series.points[i].x();
+            }
+    return found;
+}
+
 std::optional<ArchitectureKind> curveAt(const FigureChart& chart, const QPointF& position) {
     for (const PlacedEndLabel& label : placedEndLabels(chart))
         if (label.series->architecture && position.x() >= label.at.x() - 2

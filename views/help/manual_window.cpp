@@ -98,7 +98,11 @@ ManualWindow::ManualWindow(QWidget* parent)
         browser->find(search->text());
     });
     resize(fittedSize(*this, {980, 760}));
-    browser->setSource(QUrl(QStringLiteral("qrc:/ringside/docs/index.md")));
+    showPage(QStringLiteral("index.md"));
+}
+
+void ManualWindow::showPage(const QString& page) {
+    findChild<QTextBrowser*>()->setSource(QUrl(QStringLiteral("qrc:/ringside/docs/") + page));
 }
 
 } // namespace ringside

@@ -10,6 +10,8 @@ class ManualWindow : public QDialog {
     Q_OBJECT
 public:
     explicit ManualWindow(QWidget* parent = nullptr);
+    /// `page` is relative to resources/docs.
+    void showPage(const QString& page);
 };
 
 } // namespace ringside

@@ -165,6 +165,10 @@ QString factTitle(const std::string& fact) {
     const QString name = QString::fromStdString(fact), number = name.section('.', 1);
     if (name == QLatin1String("epoch_s"))
         return LessonText::tr("Epoch time");
+    if (name == QLatin1String("step_s"))
+        return LessonText::tr("Step time");
+    if (name == QLatin1String("efficiency"))
+        return LessonText::tr("Scaling efficiency");
     if (name == QLatin1String("exchange_s"))
         return LessonText::tr("Communication per epoch");
     if (name == QLatin1String("compute_s"))

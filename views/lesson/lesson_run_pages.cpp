@@ -121,10 +121,15 @@ void LessonWindow::connectPanels() {
 
 void LessonWindow::showRun() {
     showProgress(0.75);
-    headline(tr("Training is running."));
+    const bool simulated
+        = std::ranges::all_of(m_lesson->runs(Act::Question), [this](const std::string& run) {
+              return isTimingStudy(m_lesson->rehearsal().scenario(run));
+          });
+    headline(simulated ? tr("The simulation is running.") : tr("Training is running."));
     m_seconds = plainLabel({}, "number", this);
     m_pageWidget->layout()->addWidget(m_seconds);
-    m_note = wrappedLabel(tr("Starting worker processes …"), "lessonText", this);
+    m_note = wrappedLabel(
+        simulated ? QString() : tr("Starting worker processes …"), "lessonText", this);
     m_pageWidget->layout()->addWidget(m_note);
     const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
     if (m_place.prediction() && question.kind != QuestionKind::Order

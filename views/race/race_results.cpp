@@ -25,6 +25,9 @@ struct RaceText {
 QString finishText(const Racer& racer, const Racer& first, FinishLine line, double target) {
     if (racer.state != RacerState::Done)
         return racer.reason;
+    if (isTimingStudy(racer.scenario))
+        return RaceText::tr("%1 samples in %2")
+            .arg(countText(racer.samples), raceTimeText(racer.seconds));
     const bool loss = isRaceOfLoss(racer.scenario);
     const QString quality = racer.evaluations.empty()
         ? QStringLiteral("–")

@@ -64,7 +64,7 @@ void RaceRunner::start(
     if (running())
         return;
     ++m_generation;
-    m_mode = mode;
+    m_mode = isTimingStudy(scenario) ? RaceMode::Simulated : mode;
     m_scratch = std::make_unique<QTemporaryDir>(QDir::temp().filePath("ringside-compare-XXXXXX"));
     m_racers.clear();
     for (const ArchitectureKind kind : kinds) {
@@ -136,10 +136,11 @@ void RaceRunner::launch(std::size_t index) {
         if (!simulated)
             emit runSaved();
     });
-    process->start({QLatin1String(simulated ? "simulate" : "run"), file,
-                       QLatin1String(simulated ? "--train" : "--control"),
-                       QStringLiteral("--record"), racer.record},
-        simulated ? 0 : nicenessFor(racer.scenario));
+    QStringList arguments{QLatin1String(simulated ? "simulate" : "run"), file,
+        QStringLiteral("--record"), racer.record};
+    if (!isTimingStudy(racer.scenario))
+        arguments << QLatin1String(simulated ? "--train" : "--control");
+    process->start(arguments, simulated ? 0 : nicenessFor(racer.scenario));
 }
 
 void RaceRunner::readProgress(std::size_t index, const QJsonObject& line) {

@@ -10,6 +10,7 @@
 #include "views/race/race_results.h"
 #include "views/scenario/architecture_box.h"
 #include "views/scenario/forecast.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/plain_label.h"
 #include "views/words/catalog_words.h"
@@ -172,7 +173,18 @@ Scenario RaceWindow::nextScenario() const {
             if (const auto seconds = computeSecondsOf(scenario, m_measurements))
                 scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = *seconds};
     }
-    return scenario;
+    if (!isTimingStudy(scenario))
+        return scenario;
+    const bool flatten = scenario.cluster.gpusPerNode && rackCount(scenario.cluster) > 1
+        && !std::ranges::all_of(chosen(), spansRacks);
+    ShortSimulation simulation
+        = shortSimulation(flatten ? withOneGpuPerNode(scenario) : scenario, chosen());
+    QStringList notes{tr("Only the timing is simulated."), simulation.reduction};
+    if (flatten)
+        notes << tr("Each GPU gets its own network link, because not all of these architectures "
+                    "support multi-GPU nodes.");
+    simulation.scenario.notes = notes.join(u' ').simplified().toStdString();
+    return simulation.scenario;
 }
 
 void RaceWindow::resetLanes(std::size_t from) {
@@ -253,7 +265,11 @@ void RaceWindow::showSummary() {
             progress += racer.progress / double(racers.size());
         parts << capital(tr("running, %1 %").arg(int(100 * progress)));
     }
-    if (racers.empty() || m_runner.running())
+    if (const Scenario shown = racers.empty() ? nextScenario() : m_startedScenario;
+        isTimingStudy(shown))
+        parts << (m_runner.running() ? QString() : raceSummary(racers, m_details->finishLine(), 0))
+              << QString::fromStdString(shown.notes);
+    else if (racers.empty() || m_runner.running())
         parts << tr("Each architecture trains with the same initial weights, stragglers and "
                     "samples per epoch.");
     else
@@ -282,6 +298,7 @@ void RaceWindow::showCharts() {
         figure.stamps << mode;
         panel->setFigure(figure);
     };
+    m_quality->setVisible(!isTimingStudy(racers.empty() ? m_scenario : m_startedScenario));
     draw(m_waiting, raceWaitFigure(racers));
     draw(m_quality, raceQualityFigure(racers, m_details->finishLine(), m_details->target()));
 }

@@ -27,7 +27,7 @@ BackgroundEstimates::BackgroundEstimates(QObject* parent)
 }
 
 BackgroundEstimates::~BackgroundEstimates() {
-    m_closing = true;
+    m_cancelled = true;
     m_pool.waitForDone();
 }
 
@@ -36,13 +36,18 @@ std::optional<EpochEstimate> BackgroundEstimates::request(const ModelInput& inpu
         if (known == input)
             return estimate;
     if (m_blocking) {
-        store(input, estimateEpoch(input));
+        store(input, simulatedEstimate(input));
         return m_results.front().second;
     }
     if (m_running != input && std::ranges::find(m_waiting, input) == m_waiting.end())
         m_waiting.push_back(input);
     startNext();
     return std::nullopt;
+}
+
+void BackgroundEstimates::cancel() {
+    m_waiting.clear();
+    m_cancelled = true;
 }
 
 void BackgroundEstimates::store(const ModelInput& input, const EpochEstimate& estimate) {
@@ -60,12 +65,14 @@ void BackgroundEstimates::startNext() {
     const ModelInput input = std::move(*smallest);
     m_waiting.erase(smallest);
     m_running = input;
+    m_cancelled = false;
     m_pool.start([this, input] {
         yieldToTheWindow(5);
         const auto finish
-            = [this, input, estimate = estimateEpoch(input, [this] { return !m_closing; })] {
+            = [this, input, estimate = simulatedEstimate(input, [this] { return !m_cancelled; })] {
                   m_running.reset();
-                  store(input, estimate);
+                  if (!m_cancelled)
+                      store(input, estimate);
                   if (!m_notify.isActive())
                       m_notify.start();
                   startNext();

@@ -12,7 +12,7 @@
 
 namespace ringside {
 
-/// Runs the simulations behind estimateEpoch() off the GUI thread and caches their results.
+/// Runs simulatedEstimate() off the GUI thread and caches its results.
 class BackgroundEstimates : public QObject {
     Q_OBJECT
 public:
@@ -23,6 +23,8 @@ public:
     /// nullopt until the result is known. changed() then follows and drops all waiting requests, so
     /// that a slider leaves no backlog: ask again for what is still needed.
     std::optional<EpochEstimate> request(const ModelInput&);
+    /// Abandons the running simulation and those that wait. changed() follows if there were any.
+    void cancel();
     /// Makes request() wait for the result, for programs that draw without an event loop.
     void setBlocking(bool blocking) { m_blocking = blocking; }
 
@@ -38,7 +40,7 @@ private:
     std::vector<ModelInput> m_waiting;
     std::optional<ModelInput> m_running;
     bool m_blocking = false;
-    std::atomic<bool> m_closing = false;
+    std::atomic<bool> m_cancelled = false;
     QTimer m_notify;
     QThreadPool m_pool;
 };

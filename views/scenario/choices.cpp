@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/choices.h"
 
+#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/presets.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/workloads.h"
 #include "views/scenario/forecast.h"
 #include "views/words/number_text.h"
 
@@ -52,7 +56,9 @@ double feltDelay(const Scenario& scenario) {
     const ComputeSettings& compute = scenario.cluster.compute;
     if (compute.kind == ComputeKind::Fixed && compute.seconds > 0)
         return compute.seconds;
-    return 0.02;
+    return isTimingStudy(scenario) && compute.kind == ComputeKind::PerSample
+        ? compute.seconds * scenario.training.batch
+        : 0.02;
 }
 
 Choice modelChoice(const QString& name, const std::vector<int>& layers) {
@@ -63,7 +69,43 @@ Choice modelChoice(const QString& name, const std::vector<int>& layers) {
             }};
 }
 
+template <typename Preset>
+std::vector<Choice> presetChoices(
+    std::span<const Preset> presets, Scenario (*with)(Scenario, const Preset&)) {
+    std::vector<Choice> choices;
+    for (const Preset& preset : presets)
+        choices.push_back({QString::fromUtf8(preset.name),
+            [&preset, with](Scenario& scenario) { scenario = with(scenario, preset); },
+            QCoreApplication::translate("Catalog", std::string(preset.source).c_str())});
+    return choices;
+}
+
+/// The workloads, and a way back to a model that can be trained.
+std::vector<Choice> timingStudyModels() {
+    std::vector<Choice> choices = workloadChoices();
+    for (std::size_t i = 0; i < choices.size(); ++i)
+        choices[i].apply = [&workload = workloads()[i]](Scenario& scenario) {
+            if (workloadOf(scenario) != &workload) // keeps a changed batch size
+                scenario = withWorkload(scenario, workload);
+        };
+    choices.push_back({QCoreApplication::translate("Choices", "MLP (default scenario)"),
+        [](Scenario& scenario) { scenario = scenarioFromJson(builtInScenarios().front().text); }});
+    return choices;
+}
+
 } // namespace
+
+std::vector<Choice> clusterNetworkChoices() {
+    return presetChoices(clusterNetworks(), withNetwork);
+}
+
+std::vector<Choice> interconnectChoices() {
+    return presetChoices(interconnects(), withInterconnect);
+}
+
+std::vector<Choice> workloadChoices() {
+    return presetChoices(workloads(), withWorkload);
+}
 
 std::vector<Choice> networkChoices() {
     std::vector<Choice> choices;
@@ -71,6 +113,8 @@ std::vector<Choice> networkChoices() {
         choices.push_back(networkChoice(preset));
     choices.push_back({QCoreApplication::translate("Choices", "not emulated"),
         [](Scenario& scenario) { scenario.cluster.emulate = false; }});
+    for (Choice& choice : clusterNetworkChoices())
+        choices.push_back(std::move(choice));
     return choices;
 }
 
@@ -108,6 +152,8 @@ std::vector<Choice> stragglerChoices(const Scenario& scenario) {
 }
 
 std::vector<Choice> modelChoices(const Scenario& scenario) {
+    if (isTimingStudy(scenario))
+        return timingStudyModels();
     if (scenario.data.source == DataSource::FashionMini)
         return {modelChoice(QCoreApplication::translate("Choices", "small"), {196, 32, 10}),
             modelChoice(QCoreApplication::translate("Choices", "medium"), {196, 64, 10}),
@@ -146,9 +192,30 @@ int matching(const std::vector<Choice>& choices, const Scenario& scenario) {
     return -1;
 }
 
+QString networkName(const Scenario& scenario) {
+    if (usesAllreduceTable(scenario))
+        return QCoreApplication::translate("Choices", "measured allreduce times");
+    const LinkSpeed speed = networkSpeed(scenario.cluster);
+    const LinkPreset* preset = linkPresetOf(clusterNetworks(), speed);
+    return preset ? QString::fromUtf8(preset->name)
+                  : QStringLiteral("%1, %2").arg(
+                      rateText(speed.bandwidthBitsPerS), durationText(speed.latencyS));
+}
+
+QString modelText(const Scenario& scenario) {
+    if (const Workload* workload = workloadOf(scenario))
+        return QString::fromUtf8(workload->name);
+    return scenario.cluster.gradientBytes ? QCoreApplication::translate("Choices", "%1 gradient")
+                                                .arg(bytesText(gradientBytes(scenario)))
+                                          : layersText(scenario.model.layers);
+}
+
 QString networkText(const Scenario& scenario) {
     if (!scenario.cluster.emulate)
         return QCoreApplication::translate("Choices", "not emulated");
+    if (usesAllreduceTable(scenario)
+        || (scenario.cluster.gpusPerNode && rackCount(scenario.cluster) > 1))
+        return networkName(scenario);
     QString text = QStringLiteral("%1, %2").arg(
         rateText(scenario.cluster.bandwidthBitsPerS), durationText(scenario.cluster.latencyS));
     if (!scenario.cluster.nodes.empty())
@@ -197,6 +264,9 @@ QString ownDataText(const DataSettings& data) {
 } // namespace
 
 QString dataText(const Scenario& scenario) {
+    if (scenario.data.samples)
+        return QCoreApplication::translate("Choices", "%1 samples, timing only")
+            .arg(countText(*scenario.data.samples));
     const auto samples = heardSampleCount(scenario);
     const QString count = samples
         ? QCoreApplication::translate("Choices", ", %1").arg(countText(*samples))

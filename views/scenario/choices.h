@@ -14,10 +14,15 @@ namespace ringside {
 struct Choice {
     QString text;
     std::function<void(Scenario&)> apply;
+    QString source = {}; ///< of a preset's figures
 };
 
 /// Networks by name.
 std::vector<Choice> networkChoices();
+/// Ethernet and InfiniBand, which networkChoices() includes.
+std::vector<Choice> clusterNetworkChoices();
+std::vector<Choice> interconnectChoices();
+std::vector<Choice> workloadChoices();
 /// Who is late.
 std::vector<Choice> stragglerChoices(const Scenario& scenario);
 /// Networks of units that fit the scenario's images.
@@ -30,6 +35,10 @@ int matching(const std::vector<Choice>& choices, const Scenario& scenario);
 /// What the scenario has, in the words of the lists, also when it came from a file.
 QString networkText(const Scenario& scenario);
 QString stragglerText(const Scenario& scenario);
+/// The layer sizes; for a timing study, the workload or the gradient size.
+QString modelText(const Scenario& scenario);
+/// The name of the network preset, or else its bandwidth and latency.
+QString networkName(const Scenario& scenario);
 QString layersText(const std::vector<int>& layers);
 /// "Fashion-MNIST 14 × 14, 5,000 images".
 QString dataText(const Scenario& scenario);

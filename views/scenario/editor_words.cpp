@@ -101,6 +101,10 @@ constexpr PathText nones[]{
     {"architecture.activation_s", QT_TRANSLATE_NOOP("ScenarioField", "via messages")},
     {"architecture.outer.learning_rate", QT_TRANSLATE_NOOP("ScenarioField", "plain average")},
     {"cluster.gradient_bytes", QT_TRANSLATE_NOOP("ScenarioField", "model size")},
+    {"cluster.segment_bytes", QT_TRANSLATE_NOOP("ScenarioField", "automatic")},
+    {"cluster.gpus_per_node", QT_TRANSLATE_NOOP("ScenarioField", "not set")},
+    {"architecture.bucket_bytes", QT_TRANSLATE_NOOP("ScenarioField", "not set")},
+    {"data.samples", QT_TRANSLATE_NOOP("ScenarioField", "actual size")},
     {"data.header_line", QT_TRANSLATE_NOOP("ScenarioField", "automatic")},
     {"training.steps", QT_TRANSLATE_NOOP("ScenarioField", "set by epochs")},
 };
@@ -110,6 +114,7 @@ constexpr PathText examples[]{
     {"cluster.nodes", R"([{"node":"worker-2","bandwidth_bits_per_s":1e8}])"},
     {"cluster.compute.seconds", "[0.02, 0.02, 0.04]"},
     {"cluster.stragglers", R"([{"kind":"fixed","worker":1,"factor":2}])"},
+    {"cluster.allreduce_table", R"({"workers":8,"rows":[[1e6,0.001],[1e8,0.02]]})"},
     {"model.layers", "196-64-10"},
     {"data.path", "/home/me/mnist"},
     {"training.decay", "[[10, 0.1]]"},
@@ -118,11 +123,11 @@ constexpr PathText examples[]{
 };
 
 constexpr UsualRange usualRanges[]{
-    {"architecture.quorum", 1, 256},
+
     {"architecture.keep", 1e-6, 1, true},
     {"architecture.outer.learning_rate", 1e-3, 10},
-    {"cluster.workers", 1, 256},
-    {"cluster.bandwidth_bits_per_s", 1e6, 1e11, true},
+    {"architecture.bucket_bytes", 1, 1e12},
+    {"cluster.bandwidth_bits_per_s", 1e6, 1e13, true},
     {"cluster.latency_s", 1e-6, 0.1, true},
     {"cluster.gradient_bytes", 1, 1e12},
     {"cluster.compute.seconds", 1e-6, 10, true},

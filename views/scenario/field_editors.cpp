@@ -111,7 +111,7 @@ TextField textEditor(const Setting& setting) {
 TextField listEditor(const Setting& setting) {
     return {[&setting](const Scenario& scenario) {
                 const auto value = setting.value(scenario);
-                if (value.is_array() && value.empty())
+                if (value.is_null() || (value.is_array() && value.empty()))
                     return QString(); // shows the example
                 return QString::fromStdString(
                     value.is_string() ? value.get<std::string>() : jsonText(value));
@@ -119,8 +119,11 @@ TextField listEditor(const Setting& setting) {
         [&setting](Scenario& scenario, const QString& text) {
             try {
                 const std::string typed = text.trimmed().toStdString();
-                scenario
-                    = withSetting(scenario, setting.path + "=" + (typed.empty() ? "[]" : typed));
+                scenario = withSetting(scenario,
+                    setting.path + "="
+                        + (!typed.empty()              ? typed
+                                : setting.mayBeMissing ? "null"
+                                                       : "[]"));
             } catch (const ScenarioError& error) {
                 const Fault& fault = error.faults().front();
                 return QString::fromStdString(fault.path + ": " + fault.sentence);
@@ -160,6 +163,12 @@ TextField layersEditor() {
 } // namespace
 
 FieldEditorKind editorKind(const Setting& setting) {
+    if (setting.path == "cluster.gradient_bits")
+        return ChoiceField{{"32", "16"},
+            [](const Scenario& scenario) { return scenario.cluster.gradientBits == 16 ? 1 : 0; },
+            [](Scenario& scenario, int index) {
+                scenario.cluster.gradientBits = index == 1 ? 16 : 32;
+            }};
     switch (setting.type) {
     case SettingType::Number:
     case SettingType::WholeNumber:

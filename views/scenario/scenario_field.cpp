@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/scenario_field.h"
+#include "engine/scenario/workloads.h"
 
 #include <QCoreApplication>
 
@@ -53,6 +54,7 @@ constexpr Place places[]{
     {"cluster", network},
     {"cluster.compute", times},
     {"cluster.stragglers", times},
+    {"cluster.gradient_", model},
     {"model", model},
     {"data", model},
     {"training", QT_TRANSLATE_NOOP("ScenarioField", "Training")},
@@ -88,7 +90,13 @@ QString ScenarioField::tipText() const {
 }
 
 QString ScenarioField::reasonText() const {
-    return translated(setting.reason.c_str());
+    return setting.reason.empty()
+        ? QCoreApplication::translate("ScenarioField", "Does not apply to a timing study.")
+        : translated(setting.reason.c_str());
+}
+
+bool ScenarioField::isFor(const Scenario& scenario) const {
+    return setting.acts(scenario) && !isIrrelevantToTiming(path(), scenario);
 }
 
 QString ScenarioField::valueText(const Scenario& scenario) const {

@@ -62,7 +62,7 @@ struct ScenarioField {
     QString tipText() const;
     /// Why it does nothing: "Only with parameter servers."
     QString reasonText() const;
-    bool isFor(const Scenario& scenario) const { return setting.acts(scenario); }
+    bool isFor(const Scenario& scenario) const;
     /// The value in words.
     QString valueText(const Scenario& scenario) const;
     /// Whether name, path or explanation contain all words of `search`.

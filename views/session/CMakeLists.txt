@@ -1,3 +1,3 @@
 ringside_depends(engine/base engine/data engine/library engine/prediction engine/record engine/scenario
-  engine/trace views/moment views/widgets views/words)
+  engine/simulated engine/trace views/moment views/widgets views/words)
 ringside_room(LINK Qt6::Widgets nlohmann_json::nlohmann_json)

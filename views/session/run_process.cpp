@@ -48,7 +48,17 @@ void RunProcess::order(const QJsonObject& order) {
     m_call.write(QJsonDocument(order).toJson(QJsonDocument::Compact) + '\n');
 }
 
+void RunProcess::start(const QStringList& arguments, int niceness) {
+    m_simulates = arguments.value(0) == u"simulate";
+    m_call.start(arguments, niceness);
+}
+
 void RunProcess::stop(int patienceMs) {
+    if (m_simulates) {
+        if (!std::exchange(m_stopAsked, true))
+            m_call.interrupt();
+        return killWithin(patienceMs);
+    }
     if (!std::exchange(m_stopAsked, true))
         order({{QStringLiteral("do"), QStringLiteral("stop")}});
     m_patienceMs = patienceMs;

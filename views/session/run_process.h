@@ -25,7 +25,7 @@ public:
     /// Ends the process, if it has not ended.
     ~RunProcess() override;
 
-    void start(const QStringList& arguments, int niceness) { m_call.start(arguments, niceness); }
+    void start(const QStringList& arguments, int niceness);
     void setVariable(const QString& name, const QString& value) { m_call.setVariable(name, value); }
     bool isRunning() const { return m_call.running(); }
     void order(const QJsonObject& order);
@@ -50,6 +50,7 @@ private:
     QTimer m_kill;
     int m_patienceMs = 0;
     bool m_stopAsked = false;
+    bool m_simulates = false; ///< then it reads no commands
 };
 
 } // namespace ringside

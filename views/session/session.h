@@ -109,6 +109,8 @@ signals:
     void stateChanged();
     void warningChanged();
     void scenarioChanged();
+    /// A timing study is about to be simulated as `reduced`; see short_simulation.h.
+    void simulationReduced(const ringside::Scenario& reduced, const QString& explanation);
     /// What became of an order: `what` is its "do", `text` a sentence, `path` the field of a "set".
     void orderAnswered(
         bool accepted, const QString& what, const QString& text, const QString& path = {});

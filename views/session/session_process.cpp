@@ -5,6 +5,7 @@
 #include "engine/base/export_file.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/session/session_files.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 
 #include <QDir>
@@ -34,6 +35,12 @@ void Session::fork(const QStringList& arguments, const Scenario& scenario) {
 }
 
 void Session::begin(const QStringList& forkArguments) {
+    if (forkArguments.isEmpty() && needsSimulation(m_scenario))
+        if (const ShortSimulation simulation = shortSimulation(m_scenario);
+            !simulation.reduction.isEmpty()) {
+            emit simulationReduced(simulation.scenario, simulation.reduction);
+            setScenario(simulation.scenario);
+        }
     emit runLeaves();
     const int generation = ++m_generation;
     m_forking = !forkArguments.isEmpty();
@@ -57,7 +64,8 @@ void Session::begin(const QStringList& forkArguments) {
         const std::string failure = failureToWrite(file.toStdString(), scenarioToText(scenario));
         if (!failure.empty())
             return {{}, {}, QString::fromStdString(failure), {}};
-        return {file, record, {}, {QStringLiteral("run"), file}};
+        return {file, record, {},
+            {QLatin1String(needsSimulation(scenario) ? "simulate" : "run"), file}};
     };
     inBackground(this, prepare,
         [this, generation](const Prepared& prepared) { launch(generation, prepared); });
@@ -87,6 +95,9 @@ void Session::launch(int generation, const Prepared& prepared) {
         [tail = m_tail, generation, path = m_recordPath] { tail->follow(generation, path); });
     connect(m_process, &RunProcess::said, this, &Session::takeLine);
     connect(m_process, &RunProcess::ended, this, &Session::concludeProcess);
+    if (prepared.arguments.front() == u"simulate")
+        return m_process->start(
+            prepared.arguments + QStringList{QStringLiteral("--record"), m_recordPath}, 0);
     const QStringList elsewhere = m_machines.lend();
     if (!elsewhere.isEmpty())
         m_process->setVariable(JoinedMachines::codeVariable(), m_machines.code());
@@ -112,9 +123,10 @@ void Session::takeLine(const QJsonObject& line) {
 /// with the data and the calibration.
 void Session::watchRun() {
     constexpr int training = 3000, starting = 15000; // ms
-    m_watch.allow(m_state == SessionState::Starting && !m_held ? starting
-            : m_state == SessionState::Running && !m_paused    ? training
-                                                               : 0);
+    m_watch.allow(m_state == SessionState::Starting && !m_held && !needsSimulation(m_scenario)
+            ? starting
+            : m_state == SessionState::Running && !m_paused ? training
+                                                            : 0);
 }
 
 void Session::takeState(const QString& word) {

@@ -53,6 +53,10 @@ void NumberBox::readText() {
     if (text == shownText())
         return;
     const auto typed = valueTyped(text);
+    if (typed && bounded(*typed) != (m_field.whole ? std::round(*typed) : *typed))
+        QToolTip::showText(mapToGlobal(rect().bottomLeft()),
+            tr("%1 is out of range, so the value was set to %2.")
+                .arg(unitText(*typed, m_field.unit), unitText(bounded(*typed), m_field.unit)));
     if (typed)
         take(bounded(*typed));
     else if (m_field.whenNone && std::ranges::none_of(text, [](QChar c) { return c.isDigit(); }))

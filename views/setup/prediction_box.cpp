@@ -151,7 +151,8 @@ void PredictionBox::showParts(const Forecast& shown) {
     m_compute.show(known, shown.computeSeconds);
     m_network.show(known, shown.networkSeconds);
     m_wait.show(known && shown.waitSeconds > worthSaying * shown.epochSeconds, shown.waitSeconds);
-    m_printed.show(shown.printed.has_value(), shown.printed ? shown.printed->epochSeconds : 0);
+    m_printed.show(shown.printed && !isTimingStudy(m_model.scenario),
+        shown.printed ? shown.printed->epochSeconds : 0);
     if (!shown.printed)
         return;
     m_printed.name->setText(shown.printed->source == "reported" ? tr("per arXiv 1909.02061")

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/setup_bar.h"
 
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/settings.h"
 #include "views/scenario/architecture_box.h"
+#include "views/scenario/choice_list.h"
 #include "views/words/number_text.h"
 
 #include <QAbstractItemView>
@@ -41,6 +43,11 @@ public:
     }
 };
 
+/// Measured allreduce times replace the network.
+std::vector<Choice> selectableNetworks(const Scenario& scenario) {
+    return usesAllreduceTable(scenario) ? std::vector<Choice>() : networkChoices();
+}
+
 } // namespace
 
 SetupBar::SetupBar(QWidget* parent)
@@ -64,8 +71,9 @@ SetupBar::SetupBar(QWidget* parent)
     connect(m_workers, &QComboBox::activated, this, [this](int index) {
         submit(withWorkerCount(m_scenario, m_workers->itemData(index).toInt()));
     });
-    connect(m_network, &QComboBox::activated, this,
-        [this](int index) { submit(withChoice(m_scenario, networkChoices(), index)); });
+    connect(m_network, &QComboBox::activated, this, [this](int index) {
+        submit(withChoice(m_scenario, selectableNetworks(m_scenario), index));
+    });
     connect(m_stragglers, &QComboBox::activated, this,
         [this](int index) { submit(withChoice(m_scenario, stragglerChoices(m_scenario), index)); });
 }
@@ -81,11 +89,17 @@ void SetupBar::setScenario(const Scenario& scenario) {
     std::set<int> counts{24, 32, scenario.cluster.workers};
     for (int count = 1; count <= 16; ++count)
         counts.insert(count);
+    for (int count = 64; isTimingStudy(scenario) && count <= 1024; count *= 2)
+        counts.insert(count);
+    const int perNode = scenario.cluster.gpusPerNode.value_or(1);
+    std::erase_if(counts, [&](int count) {
+        return count > perNode && count % perNode != 0 && count != scenario.cluster.workers;
+    });
     m_workers->clear();
     for (const int count : counts)
         m_workers->addItem(workersText(count), count);
     m_workers->setCurrentIndex(m_workers->findData(scenario.cluster.workers));
-    fillChoices(m_network, networkChoices(), scenario, networkText(scenario));
+    fillChoices(m_network, selectableNetworks(scenario), scenario, networkText(scenario));
     fillChoices(m_stragglers, stragglerChoices(scenario), scenario, stragglerText(scenario));
 }
 
@@ -109,8 +123,7 @@ void SetupBar::setTheme(const Theme& theme) {
 void fillChoices(QComboBox* list, const std::vector<Choice>& choices, const Scenario& scenario,
     const QString& customText) {
     list->clear();
-    for (const Choice& choice : choices)
-        list->addItem(choice.text);
+    addChoices(list, choices);
     const int match = matching(choices, scenario);
     if (match < 0)
         list->addItem(customText);

@@ -141,9 +141,10 @@ void SetupPanel::makeFacts(QVBoxLayout* column) {
     row->addWidget(plainLabel(tr("Data"), "secondary", this));
     row->addWidget(m_data, 1);
     facts->addLayout(row);
-    for (const char* path : {"cluster.racks", "cluster.between_racks.bandwidth_bits_per_s",
-             "cluster.between_racks.shared", "architecture.piece_bytes", "training.epochs",
-             "training.learning_rate", "seed"})
+    for (const char* path :
+        {"cluster.racks", "cluster.gpus_per_node", "cluster.between_racks.bandwidth_bits_per_s",
+            "cluster.between_racks.shared", "architecture.piece_bytes", "training.epochs",
+            "training.steps", "training.learning_rate", "seed"})
         addFact(facts, path);
     column->addLayout(facts);
 }
@@ -190,8 +191,12 @@ void SetupPanel::openSearch(const QString& words) {
 namespace {
 /// What few architectures have stands here only with those.
 bool standsHere(const ScenarioField& field, const Scenario& scenario) {
-    const bool ofFew
-        = field.path().starts_with("architecture.") || field.path().starts_with("cluster.");
+    if (field.path() == (scenario.cluster.gpusPerNode ? "cluster.racks" : "cluster.gpus_per_node"))
+        return false;
+    if (field.path() == "training.steps")
+        return isTimingStudy(scenario);
+    const bool ofFew = isTimingStudy(scenario) || field.path().starts_with("architecture.")
+        || field.path().starts_with("cluster.");
     if (field.path() == "cluster.racks" && scenario.cluster.racks == 1
         && scenario.architecture.kind != ArchitectureKind::Hierarchical)
         return false;
@@ -260,14 +265,17 @@ void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measu
 void SetupPanel::showLists() {
     m_batch->setValues(batchChoices(m_scenario), m_scenario.training.batch);
     fillChoices(m_model, modelChoices(m_scenario), m_scenario,
-        tr("%1 (custom)").arg(layersText(m_scenario.model.layers)));
+        tr("%1 (custom)").arg(modelText(m_scenario)));
     setLocked(m_lockReason, m_live);
 }
 
 void SetupPanel::showFacts() {
-    m_modelSize->setText(tr("%1 parameters, %2 per gradient")
-                             .arg(countText(parameterCount(m_scenario.model.layers)),
-                                 bytesText(gradientBytes(m_scenario))));
+    m_modelSize->setText(m_scenario.cluster.gradientBytes
+            ? tr("%1 per gradient. Run simulates the timing and trains nothing.")
+                  .arg(bytesText(gradientBytes(m_scenario)))
+            : tr("%1 parameters, %2 per gradient")
+                  .arg(countText(parameterCount(m_scenario.model.layers)),
+                      bytesText(gradientBytes(m_scenario))));
     m_data->setText(dataText(m_scenario));
     showMore();
 }

@@ -112,7 +112,8 @@ bool placeInRacks(StageLayout& layout, const Scenario& scenario, CardStyle style
     const double k = layout.frameScale, bar = 66 * k;
     QRectF room = layout.body;
     layout.phases = {};
-    if (layout.topology == Topology::Racks && layout.rackSize > 1 && room.height() > 5 * bar) {
+    if (layout.topology == Topology::Racks && layout.rackSize > 1
+        && scenario.architecture.overlap == Overlap::None && room.height() > 5 * bar) {
         room.setBottom(room.bottom() - bar);
         layout.phases = QRectF(room.left(), room.bottom() + 8 * k, room.width(), bar - 8 * k);
     }
@@ -146,7 +147,7 @@ QLineF pathBetweenRacks(const StageLayout& layout, Link link) {
     const double middle = (layout.rackSize - 1) / 2.0;
     if (layout.racks.size() == 2) // both directions
         path.translate(aside * 17 * k);
-    if (layout.rackSize < 2 || layout.topology == Topology::Ring)
+    if (layout.rackSize < 2 || layout.topology != Topology::Racks)
         return path;
     if (!layout.sharedLinks)
         return path.translated(

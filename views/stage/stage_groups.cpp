@@ -56,6 +56,8 @@ void StagePainter::paintRacks(QPainter& painter) const {
         painter.setPen(Qt::NoPen);
         painter.setBrush(m_style.theme.soft(m_style.theme.track, 0.35));
         painter.drawRoundedRect(place.box, radius, radius);
+        if (place.head <= 0)
+            continue;
         painter.save();
         painter.setClipRect(head);
         painter.setBrush(m_style.theme.ink);

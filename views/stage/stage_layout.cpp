@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_layout.h"
+#include "views/stage/rack_grid.h"
 
 #include <algorithm>
 #include <array>
@@ -234,6 +235,8 @@ void placeNodes(StageLayout& layout, const Scenario& scenario, double largest) {
                 if (place(layout, scenario, choice.style, exponent))
                     return;
             }
+    if (layout.rackSize < layout.workers)
+        placeInRackGrid(layout);
 }
 
 /// Marks as large as cards allow, but on a ring no larger than the gaps they travel through.

@@ -217,13 +217,15 @@ SweepPlan SweepForm::written() const {
         plan.axes.push_back(sweepAxisOf(field.toStdString(), values));
     }
     plan.repeats = m_repeats->value();
-    plan.simulate = m_simulate->isChecked();
-    plan.train = plan.simulate && m_train->isChecked();
+    plan.simulate = m_simulate->isChecked() || isTimingStudy(m_base);
+    plan.train = plan.simulate && !isTimingStudy(m_base) && m_train->isChecked();
     return plan;
 }
 
 void SweepForm::check() {
     m_train->setEnabled(m_simulate->isChecked());
+    for (QCheckBox* box : {m_simulate, m_train})
+        box->setVisible(!isTimingStudy(m_base)); // always simulated, never trained
     m_baseName->setText(m_base.name.empty()
             ? tr("Based on the current scenario:")
             : tr("Based on the scenario %1:").arg(QString::fromStdString(m_base.name)));

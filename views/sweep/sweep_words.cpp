@@ -312,7 +312,9 @@ QString commonSetup(const SweepPlan& plan) {
     if (!varied("cluster.bandwidth") && !varied("cluster.latency"))
         words << networkText(plan.base);
     if (!varied("model"))
-        words << SweepText::tr("layer sizes %1").arg(layersText(plan.base.model.layers));
+        words << (plan.base.cluster.gradientBytes
+                ? modelText(plan.base)
+                : SweepText::tr("layer sizes %1").arg(layersText(plan.base.model.layers)));
     if (!varied("training.batch"))
         words << SweepText::tr("batch size %1").arg(plan.base.training.batch);
     if (!varied("training"))

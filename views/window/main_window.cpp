@@ -12,6 +12,7 @@
 #include "views/window/auto_calibration.h"
 #include "views/window/compare_tab.h"
 #include "views/window/exports.h"
+#include "views/window/file_opener.h"
 #include "views/window/focus_order.h"
 #include "views/window/forks.h"
 #include "views/window/kept_runs.h"
@@ -40,6 +41,8 @@
 #include <QMimeData>
 #include <QUrl>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace ringside {
 
@@ -128,7 +131,8 @@ void MainWindow::makeMenus() {
 void MainWindow::makeParts() {
     ChartColumn* charts = m_runPage->charts();
     StatusStrip* status = m_runPage->status();
-    new FileMenu(m_bench);
+    auto* opener = new FileOpener(m_bench);
+    new FileMenu(m_bench, opener);
     new TableImport(m_bench);
     new Exports(m_bench, charts);
     auto* live = new LiveChanges(m_bench);
@@ -152,6 +156,7 @@ void MainWindow::makeParts() {
     m_bench.menus.file->addAction(tr("&Quit"), this, &QWidget::close)
         ->setShortcut(QKeySequence::Quit);
 
+    connect(opener, &FileOpener::whatIfRequested, whatIf, &WhatIfTab::showExplore);
     connect(live, &LiveChanges::forkWanted, forks, &Forks::offer);
     connect(forks, &Forks::compareWanted, compare, &CompareTab::compare);
     connect(whatIf, &WhatIfTab::runKept, runs, &KeptRuns::refresh);
@@ -255,13 +260,16 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
     const QList<QUrl> urls = event->mimeData()->urls();
-    if (urls.size() == 1 && urls.front().isLocalFile())
+    if (!urls.isEmpty() && std::ranges::all_of(urls, &QUrl::isLocalFile))
         event->acceptProposedAction();
 }
 
 void MainWindow::dropEvent(QDropEvent* event) {
     event->acceptProposedAction();
-    m_bench.session.open(event->mimeData()->urls().front().toLocalFile());
+    QStringList paths;
+    for (const QUrl& url : event->mimeData()->urls())
+        paths << url.toLocalFile();
+    part<FileOpener>().open(paths);
 }
 
 } // namespace ringside

@@ -15,6 +15,7 @@
 #include "views/widgets/background.h"
 #include "views/widgets/save_dialog.h"
 #include "views/window/command_palette.h"
+#include "views/window/file_opener.h"
 #include "views/window/focus_order.h"
 #include "views/window/live_changes.h"
 #include "views/window/settings_dialog.h"
@@ -47,9 +48,10 @@ Page& openInDrawer(Drawer& drawer, int width) {
 
 } // namespace
 
-FileMenu::FileMenu(Workbench& bench)
+FileMenu::FileMenu(Workbench& bench, FileOpener* opener)
     : QObject(bench.window)
-    , m_bench(bench) {
+    , m_bench(bench)
+    , m_opener(opener) {
     QMenu* menu = bench.menus.file;
     QAction* open = menu->addAction(tr("&Open..."), this, &FileMenu::choose);
     open->setShortcut(QKeySequence::Open);
@@ -65,6 +67,7 @@ FileMenu::FileMenu(Workbench& bench)
     connect(&session, &Session::stateChanged, open,
         [open, &session] { open->setEnabled(session.state() == SessionState::Idle); });
     connect(&session, &Session::fileOpened, this, &FileMenu::remember);
+    connect(opener, &FileOpener::imported, this, &FileMenu::remember);
     connect(&session, &Session::fieldLeftOut, this, [this](const QString& field) {
         m_bench.say({tr("The field %1 is obsolete and was ignored.").arg(field)});
     });
@@ -97,7 +100,7 @@ void FileMenu::fillRecent() {
     const QStringList files = m_bench.settings.recentFiles();
     for (const QString& path : files) {
         QAction* action = m_recent->addAction(
-            QFileInfo(path).fileName(), this, [this, path] { m_bench.session.open(path); });
+            QFileInfo(path).fileName(), this, [this, path] { m_opener->open({path}); });
         action->setToolTip(path);
         action->setStatusTip(path);
     }
@@ -126,13 +129,14 @@ void FileMenu::greyMissing() {
 }
 
 void FileMenu::choose() {
-    auto* dialog = new QFileDialog(m_bench.window, tr("Open a run or a scenario"));
+    auto* dialog = new QFileDialog(m_bench.window, tr("Open a file"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    dialog->setFileMode(QFileDialog::ExistingFiles);
     dialog->setNameFilters(
-        {tr("Runs, scenarios, tables and shared pages (*.ringside *.json *.csv *.html)"),
+        {tr("Supported files (*.ringside *.json *.csv *.html *.gz *.txt *.log *.out)"),
+            tr("Profiler traces and benchmarks (*.json *.gz *.txt *.log *.out)"),
             tr("Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)"), tr("All files (*)")});
-    connect(dialog, &QFileDialog::fileSelected, &m_bench.session, &Session::open);
+    connect(dialog, &QFileDialog::filesSelected, m_opener, &FileOpener::open);
     dialog->open();
 }
 

@@ -5,6 +5,7 @@
 
 namespace ringside {
 
+class FileOpener;
 class LiveChanges;
 class MachinesWindow;
 class SetupPanel;
@@ -15,7 +16,7 @@ class SetupBar;
 class FileMenu : public QObject {
     Q_OBJECT
 public:
-    explicit FileMenu(Workbench& bench);
+    FileMenu(Workbench& bench, FileOpener* opener);
     /// Asks for the file to open.
     void choose();
 
@@ -28,6 +29,7 @@ private:
     void remember(const QString& path);
 
     Workbench& m_bench;
+    FileOpener* m_opener;
     QMenu* m_recent;
 };
 

@@ -3,6 +3,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "views/session/session.h"
+#include "views/session/short_simulation.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
 #include "views/words/number_text.h"
@@ -93,6 +94,7 @@ void RunBar::showProgress(const Session& session) {
         return setPrediction(m_predictedTime, m_predictionSource);
     if (store.rounds().empty() || !store.run()) {
         m_left->setText(session.state() == SessionState::Idle ? tr("no step was completed")
+                : needsSimulation(store.scenario())           ? tr("simulating")
                                                               : tr("starting the processes"));
         m_epoch->clear();
         m_bar->setValue(0);
@@ -102,7 +104,9 @@ void RunBar::showProgress(const Session& session) {
     const double share = index.progress();
     const auto epochs = Step(std::ceil(index.expectedEpochs()));
     const auto epoch = std::min<Step>(index.epochOf(store.rounds().back().step) + 1, epochs);
-    m_epoch->setText(tr("epoch %1 of %2").arg(epoch).arg(epochs));
+    m_epoch->setText(isTimingStudy(store.scenario())
+            ? unitText(double(store.rounds().size()), Unit::Steps)
+            : tr("epoch %1 of %2").arg(epoch).arg(epochs));
     m_bar->setValue(int(std::lround(share * barSteps)));
     if (session.state() == SessionState::Idle)
         m_left->setText(store.end() && store.end()->outcome == Outcome::Finished

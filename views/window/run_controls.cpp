@@ -31,6 +31,11 @@ RunControls::RunControls(Workbench& bench, RunBar* bar, const SetupPanel* setup)
     addPaces(menu->addMenu(tr("Tr&aining pace")));
     connect(bench.tabs, &MainTabs::currentChanged, this, &RunControls::refresh);
     connectBar();
+    connect(&session, &Session::simulationReduced, this,
+        [this](const Scenario& reduced, const QString& explanation) {
+            m_bench.setup.edit(reduced, tr("Reduced simulation"));
+            m_bench.say({explanation, true});
+        });
     connect(bench.navigator, &RunNavigator::grown, this, &RunControls::refresh);
     connect(&session.machines(), &JoinedMachines::changed, this, &RunControls::refresh);
 }

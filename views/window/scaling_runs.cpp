@@ -6,6 +6,7 @@
 #include "engine/scenario/sample_count.h"
 #include "views/charts/chart_column.h"
 #include "views/figure/figure_export.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/save_dialog.h"
 #include "views/window/auto_calibration.h"
 #include "views/words/catalog_words.h"
@@ -80,6 +81,9 @@ QToolButton* ScalingRuns::makeStepButton(int step, const QString& name) {
 }
 
 void ScalingRuns::start() {
+    if (needsSimulation(m_bench.session.scenario()))
+        return m_bench.say({tr("A timing study cannot be trained. What if > Scaling shows it with "
+                               "up to 1,024 workers.")});
     m_base = m_bench.session.scenario();
     m_kinds = m_charts->choice().architectures.value_or(
         relevantArchitectures(m_base, m_bench.measurements));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/status_strip.h"
 
+#include "views/session/short_simulation.h"
 #include "views/session/status_sentence.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
@@ -102,8 +103,9 @@ void StatusStrip::refresh() {
 void StatusStrip::showRun() {
     const RunStore& store = m_session.store();
     const bool idle = m_session.state() == SessionState::Idle;
-    m_badge->setText(
-        runKindText(store.run() ? store.run()->kind : kindOfProcesses(store.scenario())));
+    m_badge->setText(runKindText(store.run()    ? store.run()->kind
+            : needsSimulation(store.scenario()) ? RunKind::Simulated
+                                                : kindOfProcesses(store.scenario())));
     if (idle && !m_session.lostRecord().isEmpty())
         m_text = tr("%1 The partial run is saved.").arg(m_session.lostRecord());
     else if (idle && m_session.failed())
@@ -117,6 +119,8 @@ void StatusStrip::showRun() {
 }
 
 QString StatusStrip::startWords() const {
+    if (needsSimulation(m_session.scenario()))
+        return tr("Simulating the timing. Nothing is trained.");
     const auto& machines = m_session.machines().list();
     const auto away = std::ranges::count(machines, false, &GuestMachine::isHere);
     return m_session.machines().areLent() && away > 0

@@ -3,6 +3,7 @@
 
 #include "views/explain/residuals_window.h"
 #include "views/explore/explore_window.h"
+#include "views/help/manual_window.h"
 
 #include <QMenu>
 #include <QTabBar>
@@ -11,7 +12,7 @@
 namespace ringside {
 
 namespace {
-constexpr int adviceSubTab = 0, explainSubTab = 3;
+constexpr int adviceSubTab = 0, scalingSubTab = 1, explainSubTab = 4;
 } // namespace
 
 WhatIfTab::WhatIfTab(Workbench& bench)
@@ -21,8 +22,8 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     , m_pages(new QStackedWidget)
     , m_explorer(new LazyPage<ExploreWindow>([this] { return createExplorer(); }))
     , m_explanation(new LazyPage<ResidualsWindow>([this] { return createExplanation(); })) {
-    for (const QString& title :
-        {tr("What would help most"), tr("Curves"), tr("Equations"), tr("Explain a run")})
+    for (const QString& title : {tr("What would help most"), tr("Scaling"), tr("Curves"),
+             tr("Equations"), tr("Explain a run")})
         m_tabs->addTab(title);
     m_tabs->setAccessibleName(tr("What if"));
     m_tabs->setExpanding(false);
@@ -62,6 +63,9 @@ ExploreWindow* WhatIfTab::createExplorer() {
             m_bench.session.start();
         m_bench.tabs->select(Tab::Run);
     });
+    connect(page, &ExploreWindow::animationWanted, this, &WhatIfTab::animate);
+    connect(page, &ExploreWindow::manualWanted, this, &WhatIfTab::openManual);
+    connect(page, &ExploreWindow::scalingWanted, this, [this] { select(scalingSubTab); });
     connect(page, &ExploreWindow::explainWanted, this, &WhatIfTab::explainPoint);
     connect(page, &ExploreWindow::recordKept, this, &WhatIfTab::runKept);
     connect(page, &ExploreWindow::openWanted, &m_bench.session, &Session::open);
@@ -80,6 +84,24 @@ ResidualsWindow* WhatIfTab::createExplanation() {
             scenario ? advise(*scenario) : showExplore();
         });
     return page;
+}
+
+void WhatIfTab::animate(const Scenario& scenario) {
+    if (m_bench.session.state() != SessionState::Idle)
+        return m_bench.say({tr("A run is in progress. Stop it first.")});
+    m_bench.tabs->select(Tab::Run);
+    m_bench.setup.edit(scenario, tr("Scenario from What if"));
+    m_bench.session.start();
+    m_followed = m_bench.cluster().scenario; // the sliders stay where they are
+}
+
+void WhatIfTab::openManual(const QString& page) {
+    Drawer& drawer = m_bench.tabs->drawer();
+    auto* manual = drawer.findChild<ManualWindow*>();
+    if (!manual)
+        drawer.addPage(manual = new ManualWindow, 860);
+    manual->showPage(page);
+    drawer.open(manual);
 }
 
 void WhatIfTab::updatePage() {

@@ -20,7 +20,7 @@ class WhatIfTab : public QObject {
 public:
     explicit WhatIfTab(Workbench& bench);
 
-    /// Shows a sub-tab: 0 advice, 1 curves, 2 equations, 3 explanation.
+    /// Shows a sub-tab: 0 advice, 1 scaling, 2 curves, 3 equations, 4 explanation.
     void select(int index);
     /// Shows advice for the displayed run, or else for the current scenario.
     void showExplore();
@@ -37,6 +37,8 @@ private:
     ExploreWindow* createExplorer();
     ResidualsWindow* createExplanation();
     void updatePage();
+    void animate(const Scenario& scenario);
+    void openManual(const QString& page);
 
     Workbench& m_bench;
     std::optional<Scenario> m_followed; ///< the shared scenario when the sliders were last shown

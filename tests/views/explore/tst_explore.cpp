@@ -13,6 +13,7 @@
 
 #include <QComboBox>
 #include <QElapsedTimer>
+#include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QSlider>
@@ -116,10 +117,13 @@ private slots:
         };
         QCOMPARE(type(workers, "× 12.4"), 1);
         QCOMPARE(workers.value(), 12.0);
+        QCOMPARE(type(workers, "5000"), 0);
+        QCOMPARE(workers.value(), 12.0);
+        QVERIFY(!workers.findChild<QLabel*>("fault")->isHidden());
+        workers.setLimits(1, 8192);
         QCOMPARE(type(workers, "5000"), 1);
-        QCOMPARE(workers.value(), 1024.0);
         QCOMPARE(type(workers, "many"), 0);
-        QCOMPARE(workers.findChild<QLineEdit*>()->text(), QString("× 1024"));
+        QCOMPARE(workers.findChild<QLineEdit*>()->text(), QString("× 5000"));
         QCOMPARE(type(rate, "2.5 Gbit/s"), 1);
         QCOMPARE(rate.value(), 2.5e9);
     }

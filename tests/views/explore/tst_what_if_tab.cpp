@@ -1,15 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/buckets.h"
+#include "engine/scenario/settings.h"
+#include "engine/scenario/workloads.h"
+#include "views/charts/chart_catalog.h"
 #include "views/explain/residuals_window.h"
+#include "views/explore/explore_controls.h"
 #include "views/explore/explore_window.h"
+#include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
+#include "views/session/short_simulation.h"
+#include "views/stage/stage_layout.h"
 #include "views/window/main_window.h"
 #include "views/window/what_if_tab.h"
 
 #include <QComboBox>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QTabBar>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <cmath>
 
 using namespace ringside;
 
@@ -21,6 +33,21 @@ class TestWhatIfTab : public QObject {
 
     ExploreWindow* page() const { return m_window.findChild<ExploreWindow*>(); }
     void chooseExample(int index) const { emit page()->findChild<QComboBox*>()->activated(index); }
+
+    const ScalingPage& scaling() const { return *m_window.findChild<ScalingPage*>(); }
+    QString notes() const { return page()->findChild<ExploreControls*>()->notes().join(' '); }
+    void type(const QString& name, const QString& text) const {
+        for (QLineEdit* field : page()->findChildren<QLineEdit*>("quantity"))
+            if (field->accessibleName().startsWith(name)) {
+                field->selectAll();
+                QTest::keyClicks(field, text + '\r');
+            }
+    }
+    void showScaling(const Scenario& scenario) {
+        m_window.part<WhatIfTab>().advise(scenario);
+        m_window.part<WhatIfTab>().select(1);
+    }
+    static Scenario resNet() { return workloadScenario(workloadNamed("ResNet50")); }
 
 private slots:
     void initTestCase() {
@@ -81,8 +108,99 @@ private slots:
         QCOMPARE(page()->scenario().cluster.workers, 6);
     }
 
+    void builtInWorkloadsEqualTheirPresets() {
+        for (const Workload& workload : workloads()) {
+            const Scenario builtIn = workloadScenario(workload);
+            Scenario segmented = builtIn;
+            segmented.cluster.segmentBytes = 8192;
+            QCOMPARE(withWorkload(segmented, workload), builtIn);
+            QVERIFY(linkPresetOf(clusterNetworks(), networkSpeed(builtIn.cluster)));
+            for (const Architecture& row : catalog())
+                QVERIFY2(validate(withKind(builtIn, row.kind)).empty(), row.id.data());
+        }
+    }
+
+    void answersTheResNetQuestion() {
+        chooseExample(4);
+        QTRY_VERIFY(scaling().isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!scaling().pending(), 120000);
+        // On both networks, only the last of the four buckets is not overlapped.
+        const double bits = 32 * 25'557'032.0 / 4, compute = 128 * 2.759e-3;
+        const auto ringOf8
+            = [&](double rate, double latency) { return 14 * (bits / 8 / rate + latency); };
+        const std::array between{ringOf8(9.41e9, 44e-6), ringOf8(96e9, 4e-6)};
+        for (std::size_t i = 0; i < between.size(); ++i) {
+            const ScalingCurve& curve = scaling().curves()[i];
+            const double step = compute + ringOf8(1840e9, 1.9e-6) + between[i];
+            QCOMPARE(curve.selected.estimate.stepSeconds, step);
+            QCOMPARE(curve.selected.estimate.scalingEfficiency, compute / step);
+            QCOMPARE(curve.points.back().workers, 1024);
+        }
+        QVERIFY(comparisonSentence(scaling().curves()).contains("357 ms with InfiniBand"));
+    }
+
+    void keepsLargeValues() {
+        showScaling(m_window.session().scenario());
+        type("Workers", "64");
+        type("Batch size", "4096");
+        type("Gradient size", "260 GB");
+        type("Bandwidth", "3200 Gbit/s");
+        type("Latency", "0.5 us");
+        QVERIFY(notes().contains("global batch"));
+        const double compute = page()->scenario().cluster.compute.seconds;
+        QCOMPARE(page()->scenario().training.batch, 4096);
+        QCOMPARE(scaling().curves()[0].points.back().estimate.stepSeconds,
+            compute + 2 * 1023 * (260e9 / 1024 / 400e9 + 0.5e-6));
+    }
+
+    void reportsAdjustmentsAndTableLimits() {
+        Scenario scenario = withKind(resNet(), ArchitectureKind::Ring);
+        scenario.architecture.overlap = Overlap::None;
+        scenario.cluster.allreduceTable = AllreduceTable{8, {{1e6, 1e-3}}};
+        showScaling(scenario);
+        type("Workers", "20");
+        for (const char* part : {"16 are used", "scaled", "extrapolated"})
+            QVERIFY2(notes().contains(part), qPrintable(notes()));
+        QCOMPARE(
+            scaling().curves()[0].points.at(3).estimate.stepSeconds, 128 * 2.759e-3 + 0.102228128);
+    }
+
+    void boundsLargeAnimations() {
+        Scenario scenario = resNet();
+        QCOMPARE(shortSimulation(scenario).scenario, scenario);
+        scenario.cluster.workers = 1024;
+        QCOMPARE(layoutStage(scenario, {0, 0, 700, 350}, 1, false).cards.size(), std::size_t(1024));
+        const ShortSimulation merged = shortSimulation(scenario);
+        QCOMPARE(merged.scenario.cluster.workers, 1024);
+        QVERIFY(merged.reduction.contains("buckets from 4 to 1"));
+        const ShortSimulation ring = shortSimulation(withKind(scenario, ArchitectureKind::Ring));
+        QCOMPARE(ring.scenario.cluster.workers, 128); // 128 x 254 x 4 messages; 256 need 522,240
+        QCOMPARE(bucketsOf(ring.scenario).size(), std::size_t(4));
+        QVERIFY(ring.reduction.contains("to 128"));
+    }
+
+    void animatesAPointWithoutTraining() {
+        showScaling(resNet());
+        type("Workers", "16");
+        const double step = scaling().curves()[1].selected.estimate.stepSeconds;
+        for (QPushButton* button : scaling().findChildren<QPushButton*>())
+            if (button->accessibleName() == "Animate network 2")
+                button->click();
+        const Session& session = m_window.session();
+        QCOMPARE(m_window.tabs().current(), Tab::Run);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            session.state() == SessionState::Idle && session.store().end(), 120000);
+        QVERIFY(std::abs(session.store().now().seconds() / 5 / step - 1) < 1e-3);
+        const Figure loss = makeFigure(ChartKind::Loss,
+            {session.scenario(), session.store(), m_window.bench().measurements}, {});
+        QVERIFY(loss.isEmpty() && loss.stamps.contains("ResNet-50"));
+        QVERIFY(!loss.stamps.join(' ').contains("Fashion"));
+        m_window.tabs().select(Tab::WhatIf);
+        QCOMPARE(scaling().curves()[0].network, QString("Ethernet 10 Gbit/s"));
+    }
+
     void pagesFitWithoutNestedTabs() {
-        for (int index = 0; index < 4; ++index)
+        for (int index = 0; index < 5; ++index)
             m_window.part<WhatIfTab>().select(index);
         QVERIFY(m_window.findChild<ResidualsWindow*>()->text().contains("no run"));
         QVERIFY(!page()->findChild<QTabBar*>());

@@ -65,7 +65,7 @@ private slots:
     }
 
     void exportsChartsCreatedLater() {
-        m_window.part<WhatIfTab>().select(1);
+        m_window.part<WhatIfTab>().select(2);
         for (ChartPanel* chart : m_window.findChildren<ChartPanel*>())
             if (chart->isVisible())
                 emit chart->exportWanted();

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Run files of strangers: every text of theirs is shown, none is read as markup.
+#include "engine/base/export_file.h"
 #include "engine/record/recorder.h"
 #include "engine/scenario/scenario_json.h"
 #include "tests/views/widgets/bait.h"
 #include "views/window/compare_tab.h"
+#include "views/window/file_opener.h"
+#include "views/window/import_page.h"
 #include "views/window/main_window.h"
 #include "views/window/what_if_tab.h"
 
 #include <QAbstractScrollArea>
 #include <QMouseEvent>
 #include <QSignalSpy>
+#include <QSpinBox>
 #include <QTest>
 
 using namespace ringside;
@@ -99,6 +103,37 @@ private slots:
         QVERIFY(widgets > 100);
         QVERIFY(!m_bait.wasOpened());
     }
+    void importsTracesAndThenABenchmark() {
+        for (const char* name : {"rank-0.json", "rank-1.json", "rank-2.json", "old-rank-0.json"})
+            writeFile(m_folder.filePath(name).toStdString(), R"([
+                {"ph": "X", "name": "ProfilerStep#1", "ts": 0, "dur": 50000},
+                {"ph": "X", "name": "gloo:all_reduce", "ts": 30000, "dur": 20000,
+                 "args": {"Input Dims": [[1000]]}}])");
+        writeFile(m_folder.filePath("osu.txt").toStdString(),
+            "# OSU MPI Allreduce Latency Test\n4096 25.00\n");
+        MainWindow window(
+            {QStringLiteral("none"), m_folder.filePath("runs")}, m_folder.filePath("import.ini"));
+        window.show();
+        const ClusterSettings& cluster = window.session().scenario().cluster;
+        window.part<FileOpener>().open({m_folder.filePath("rank-1.json")});
+        QTRY_COMPARE(cluster.workers, 3);
+        auto* page = window.findChild<ImportPage*>();
+        QVERIFY(std::ranges::any_of(page->findChildren<QLabel*>(), [](const QLabel* label) {
+            return label->text().simplified().contains("measured 50 ms, replayed 50 ms");
+        }));
+
+        window.part<FileOpener>().open({m_folder.filePath("osu.txt")});
+        auto* workers = page->findChild<QSpinBox*>();
+        QTRY_VERIFY(workers->isVisible());
+        QTest::keyClicks(workers, "16");
+        QTest::keyClick(workers, Qt::Key_Return);
+        QTRY_VERIFY(cluster.allreduceTable);
+        QVERIFY(cluster.allreduceTable == AllreduceTable({16, {{4096, 25e-6}}}));
+        QVERIFY(cluster.gradientBytes == 4000);
+        emit page->whatIfRequested();
+        QVERIFY(window.tabs().current() == Tab::WhatIf);
+    }
+
     void labelsSayThatTheyArePlain() {
         MainWindow window(
             {QStringLiteral("none"), m_folder.filePath("runs")}, m_folder.filePath("labels.ini"));

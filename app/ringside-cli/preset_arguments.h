@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <string>
+
+namespace CLI {
+class App;
+}
+
+namespace ringside {
+
+/// --workload, --network, --interconnect and --gpus-per-node.
+class PresetArguments {
+public:
+    void addTo(CLI::App& command);
+    bool empty() const;
+    /// Does not validate the result, because --set may still change it.
+    Scenario appliedTo(Scenario scenario) const;
+
+private:
+    std::string m_workload, m_network, m_interconnect;
+    int m_gpusPerNode = 0;
+};
+
+} // namespace ringside

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/import/import.h"
+
+#include "engine/base/input_guard.h"
+#include "engine/base/shown_text.h"
+#include "engine/import/benchmark_table.h"
+#include "engine/import/import_files.h"
+#include "engine/import/job_model.h"
+#include "engine/node/node.h"
+#include "engine/scenario/quantity_text.h"
+#include "engine/simulated/simulate.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+
+namespace ringside {
+
+namespace {
+
+constexpr int maxScenarioWorkers = 4096;
+
+struct ImportedFiles {
+    std::vector<BenchmarkRun> benchmarks;
+    std::vector<RankSteps> traces;
+};
+
+ImportedFiles readFiles(
+    const std::vector<std::string>& files, const ImportOptions& options, ImportNotes& notes) {
+    ImportedFiles imported;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        protectInput(files[i], InputKind::Data);
+        std::error_code ignored;
+        const double size = std::max(1.0, double(std::filesystem::file_size(files[i], ignored)));
+        ChunkReader reader(files[i], [&](std::int64_t position) {
+            const double done = double(i) + std::clamp(double(position) / size, 0.0, 1.0);
+            if (options.progress && !options.progress(done / double(files.size())))
+                throw RunStopped();
+        });
+        if (startsAsJson(reader.chunk()))
+            imported.traces.push_back(rankSteps(readRankTrace(reader)));
+        else
+            std::ranges::move(
+                readBenchmarks(reader, notes), std::back_inserter(imported.benchmarks));
+    }
+    return imported;
+}
+
+/// Makes it a timing study with enough samples for any worker count. `batch` is 0 if unknown.
+void setSampleCounts(ImportResult& result, std::int64_t batch) {
+    Scenario& scenario = result.scenario;
+    if (batch > 0)
+        scenario.training.batch = int(std::min<std::int64_t>(batch, 1'000'000));
+    result.notes.push_back({batch > 0 ? ImportIssue::InferredBatch : ImportIssue::AssumedBatch,
+        {scenario.training.batch}});
+    if (scenario.data.samples)
+        return;
+    const std::int64_t samples = std::max<std::int64_t>(
+        1'000'000, std::int64_t(scenario.training.batch) * maxScenarioWorkers);
+    scenario.data = {};
+    scenario.model = {};
+    scenario.data.samples = samples;
+    result.notes.push_back({ImportIssue::AssumedSamples, {samples}});
+}
+
+ImportNote linkNote(ImportIssue issue, const ClusterSettings& cluster) {
+    return {issue,
+        {{cluster.bandwidthBitsPerS, Unit::BitsPerSecond}, {cluster.latencyS, Unit::Seconds}}};
+}
+
+void setPlaceholderWorkload(ImportResult& result, const AllreduceTable& table) {
+    ClusterSettings& cluster = result.scenario.cluster;
+    cluster.workers = std::min(table.workers, maxScenarioWorkers);
+    cluster.latencyS = table.rows.front().second / (2.0 * (cluster.workers - 1));
+    const auto [lastBytes, lastSeconds] = table.rows.back();
+    // The first time is latency only if its message is much smaller than the last.
+    fitRingLinks(
+        cluster, lastBytes, lastSeconds, 1, table.rows.front().first * 100 < lastBytes ? 0.9 : 0);
+    const double bytes = std::clamp(100e6, table.rows.front().first, lastBytes);
+    cluster.gradientBytes = bytes;
+    cluster.compute.kind = ComputeKind::Fixed;
+    cluster.compute.seconds = 0.1;
+    result.scenario.training.steps = cluster.workers > 64 ? 2 : 10;
+    result.notes.push_back(
+        {ImportIssue::Workload, {{bytes, Unit::Bytes}, {cluster.compute.seconds, Unit::Seconds}}});
+    result.notes.push_back(linkNote(ImportIssue::TableLinks, cluster));
+    setSampleCounts(result, 0);
+}
+
+void setJob(ImportResult& result, const TracedJob& job) {
+    Scenario& scenario = result.scenario;
+    const TracedStep& step = job.firstStep();
+    const std::optional<AllreduceTable> table = scenario.cluster.allreduceTable;
+    clearPlans(scenario);
+    scenario.cluster = jobCluster(job);
+    scenario.cluster.allreduceTable = table;
+    scenario.architecture = jobArchitecture(job);
+    scenario.training.steps = Step(job.steps.size());
+    setSampleCounts(result, std::int64_t(job.batch) * step.batches);
+    result.parameterBuckets = parameterBuckets(job);
+    ImportNotes& notes = result.notes;
+    notes.push_back({ImportIssue::Job,
+        {job.workers, job.backend, job.steps.size(), {job.gradientBytes(), Unit::Bytes},
+            step.buckets.size()}});
+    notes.push_back(linkNote(ImportIssue::FittedLinks, scenario.cluster));
+    if (step.elementBytes == 0)
+        notes.push_back({ImportIssue::AssumedType});
+    if (step.batches > 1)
+        notes.push_back({ImportIssue::Accumulation, {step.batches}});
+    if (!scenario.architecture.bucketBytes)
+        notes.push_back({ImportIssue::RecordedBuckets});
+}
+
+void requireValidImport(const Scenario& scenario) {
+    if (auto errors = validate(scenario); !errors.empty())
+        throw ScenarioError(std::move(errors));
+}
+
+void replayJob(ImportResult& result, const TracedJob& job, const ImportOptions& options) {
+    requireValidImport(result.scenario);
+    SimulateOptions simulation;
+    simulation.causes = false;
+    simulation.keepGoing = [&options] { return !options.progress || options.progress(1); };
+    const RunResult run = simulate(result.scenario, simulation);
+    if (run.end.outcome == Outcome::Stopped)
+        throw RunStopped();
+    if (run.end.outcome != Outcome::Finished)
+        throw Error("the replay did not finish: " + reasonOf(run));
+    JobReplay replay{job.workers, Step(job.steps.size()), {}, job.mean(&TracedStep::seconds),
+        run.end.cluster.seconds() / double(job.steps.size())};
+    for (const TracedGradient& bucket : job.firstStep().buckets)
+        replay.bucketBytes.push_back(bucket.bytes);
+    NoteArgument error((replay.error() < 0 ? '-' : '+') + percentText(std::abs(replay.error())));
+    error.isQuantity = true;
+    result.notes.push_back({ImportIssue::Replay,
+        {{replay.measuredSeconds, Unit::Seconds}, {replay.replayedSeconds, Unit::Seconds}, error}});
+    if (std::abs(replay.error()) > 0.1)
+        result.notes.push_back({ImportIssue::PoorReplay});
+    result.replay = std::move(replay);
+}
+
+/// The notes omit messages with paths, because scenarios are shared.
+void describeImport(ImportResult& result) {
+    Scenario& scenario = result.scenario;
+    const auto file = std::filesystem::absolute(result.files.front()).lexically_normal();
+    scenario.name
+        = shownText((result.files.size() > 1 ? file.parent_path().filename() : file.stem())
+                        .string()
+                        .substr(0, 100));
+    scenario.notes = "As imported:";
+    for (const ImportNote& note : result.notes)
+        if (note.issue < ImportIssue::DifferentRuns && note.issue != ImportIssue::SkippedFiles
+            && note.issue != ImportIssue::RecordedBuckets)
+            scenario.notes += ' ' + note.text();
+}
+
+} // namespace
+
+ImportResult importMeasurements(
+    const std::vector<std::string>& paths, const ImportOptions& options) {
+    ImportResult result;
+    result.scenario = options.base.value_or(Scenario());
+    result.files = importableFiles(paths, result.notes);
+    if (result.files.empty())
+        throw FileError("There are no files to import.");
+    ImportedFiles imported = readFiles(result.files, options, result.notes);
+    const bool hasTable = !imported.benchmarks.empty(), hasJob = !imported.traces.empty();
+    if (hasTable) {
+        const AllreduceTable table
+            = benchmarkTable(std::move(imported.benchmarks), options.workers, result.notes);
+        result.scenario.cluster.allreduceTable = table;
+        if (!hasJob && !options.base)
+            setPlaceholderWorkload(result, table);
+    }
+    if (hasJob) {
+        const TracedJob job = tracedJob(
+            std::move(imported.traces), options.workers, options.allowMissingRanks, result.notes);
+        if (!hasTable && options.workers > 0 && options.workers != job.workers)
+            throw ImportError(ImportIssue::OtherWorkerCount, {job.workers, options.workers});
+        setJob(result, job);
+        replayJob(result, job, options);
+    }
+    if (result.scenario.cluster.allreduceTable)
+        result.notes.push_back({ImportIssue::TableReplacesLinks});
+    std::ranges::stable_sort(result.notes, {}, &ImportNote::issue);
+    if (hasJob || !options.base)
+        describeImport(result);
+    requireValidImport(result.scenario);
+    return result;
+}
+
+} // namespace ringside

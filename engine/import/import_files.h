@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/import/import_note.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ringside {
+
+enum class ImportFormat : std::uint8_t { None, Trace, Benchmark };
+
+/// Whether the text starts with a JSON object or a list of objects.
+bool startsAsJson(std::string_view text);
+
+/// Judges a regular file by its first chunk. Anything else, or an unreadable file, is None.
+ImportFormat importFormat(const std::string& path);
+
+/// Replaces folders by the importable files in them, and sorts rank-2 before rank-10.
+std::vector<std::string> importableFiles(const std::vector<std::string>& paths, ImportNotes& notes);
+
+/// A trace, and those in its folder whose names are most like its own.
+std::vector<std::string> siblingTraces(const std::string& path);
+
+/// The rank of each trace, from its name or else from its position.
+std::vector<int> ranksFromNames(const std::vector<std::string>& paths);
+
+} // namespace ringside

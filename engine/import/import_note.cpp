@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/import/import_note.h"
+
+#include "engine/base/shown_text.h"
+#include "engine/scenario/quantity_text.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct ImportPattern {
+    ImportIssue issue;
+    const char* text;
+};
+
+constexpr ImportPattern importPatterns[]{
+    {ImportIssue::Job,
+        "DDP job with %1 ranks (%2). Steps used: %3. Gradient as sent: %4. Buckets: %5."},
+    {ImportIssue::Replay, "Step time: measured %1, replayed %2 (error %3)."},
+    {ImportIssue::Table, "Allreduce times from %1 for %2 workers, from %3 to %4 (sizes: %5)."},
+    {ImportIssue::FittedLinks,
+        "All links have %1, fitted to the allreduce times in these traces. A latency of %2 is "
+        "assumed."},
+    {ImportIssue::TableLinks,
+        "Architectures without a ring allreduce use %1 and a latency of %2, fitted to the first "
+        "and last row."},
+    {ImportIssue::TableReplacesLinks,
+        "Ring allreduces take their times from the table, so bandwidth and latency do not affect "
+        "them."},
+    {ImportIssue::Workload,
+        "The workload is a placeholder: a gradient of %1 and %2 of computation per step."},
+    {ImportIssue::InferredBatch,
+        "The batch size, %1 per worker, was inferred from the first layer's input."},
+    {ImportIssue::AssumedBatch,
+        "A batch size of %1 per worker is assumed. It does not affect the step time."},
+    {ImportIssue::AssumedSamples,
+        "A training set of %1 samples is assumed (data.samples). It affects only the epoch time."},
+    {ImportIssue::AssumedType, "The traces name no data type, so 32-bit gradients are assumed."},
+    {ImportIssue::Accumulation, "Each step accumulates the gradients of %1 batches."},
+    {ImportIssue::RecordedBuckets,
+        "architecture.bucket_bytes can merge the recorded buckets, but cannot split them."},
+    {ImportIssue::InferredWorkers,
+        "The worker count, %1, was inferred from the ratio of busbw to algbw."},
+    {ImportIssue::LauncherWorkers,
+        "The worker count, %1, was taken from the command line in the file."},
+    {ImportIssue::SkippedFiles, "Skipped because they are neither traces nor benchmarks: %1."},
+    {ImportIssue::PoorReplay,
+        "The replay is more than 10 % off, so predictions for this job are unreliable."},
+    {ImportIssue::AssumedWorkers,
+        "The traces do not state the world size. It is assumed to be %1, with no rank missing."},
+    {ImportIssue::GuessedWorkers,
+        "The ratio of busbw to algbw fits %1 to %2 workers; %3 are assumed."},
+    {ImportIssue::RepeatedRanks,
+        "Only %1 of %2 ranks were recorded; the others repeat their compute times. Waiting for "
+        "them counts as communication, so the bandwidth may be too low."},
+    {ImportIssue::SkippedSteps,
+        "Skipped %1 of %2 steps: they are incomplete on some rank, start unevenly or have "
+        "different buckets."},
+    {ImportIssue::MinorCollectives,
+        "Collectives that carry no gradients (%1) count as compute time. They take %2 per step."},
+    {ImportIssue::DifferentRuns,
+        "%1 and %2 differ in their timestamps or step times. Check that they come from the same "
+        "run."},
+    {ImportIssue::SkippedBenchmark, "Skipped the results of %1."},
+    {ImportIssue::SkippedRows,
+        "%1: skipped incomplete or invalid rows, starting in line %2 (rows: %3)."},
+    {ImportIssue::SeveralTypes,
+        "There are several data types or operations; only the rows for %1 are used."},
+    {ImportIssue::RepeatedSizes,
+        "Some sizes were measured more than once; their median time is used."},
+    {ImportIssue::ThinnedRows, "Only %1 of the %2 sizes are kept."},
+    {ImportIssue::WrongResults,
+        "%1: the benchmark reports wrong results, so its times may be invalid."},
+    {ImportIssue::Unreadable, "%1 cannot be read: %2."},
+    {ImportIssue::UnknownFormat,
+        "%1 is neither a PyTorch profiler trace nor the text output of all_reduce_perf or "
+        "osu_allreduce."},
+    {ImportIssue::EmptyFolder,
+        "The folder %1 contains no profiler traces and no benchmark output."},
+    {ImportIssue::Truncated, "%1 is empty or truncated. Was it written and copied completely?"},
+    {ImportIssue::BrokenJson, "%1 is damaged: invalid JSON at byte %2."},
+    {ImportIssue::Oversized, "%1 is damaged: a value is too long or nested too deeply."},
+    {ImportIssue::TooManyEvents, "%1 has too many measurements. Record a shorter run."},
+    {ImportIssue::OtherBenchmark,
+        "%1 contains results of %2. Only allreduce times can be imported: run all_reduce_perf or "
+        "osu_allreduce."},
+    {ImportIssue::NoRows,
+        "%1 has no complete row of results. Did the benchmark fail, or were its columns edited?"},
+    {ImportIssue::OneWorker,
+        "%1 was measured with one worker, so it says nothing about the network. Use at least 2."},
+    {ImportIssue::WorkersNeeded, "%1 does not state how many workers (ranks) were measured."},
+    {ImportIssue::SeveralWorkerCounts,
+        "There are results for several worker counts: %1. Choose one."},
+    {ImportIssue::OtherWorkerCount,
+        "The measurement has %1 workers, not %2. To predict another count, change "
+        "cluster.workers."},
+    {ImportIssue::MissingRanks, "The job has %1 ranks, and each needs a trace. Missing ranks: %2."},
+    {ImportIssue::DuplicateRank,
+        "%1 and %2 are both traces of rank %3. Select one file per rank, all from the same run."},
+    {ImportIssue::InvalidRank, "%1 is a trace of rank %2, but the job has only %3 ranks."},
+    {ImportIssue::MixedJobs,
+        "%1 and %2 come from different jobs: their world sizes, backends or bucket sizes differ."},
+    {ImportIssue::NoCommonSteps,
+        "No step is complete on all ranks. Record the same steps on every rank."},
+    {ImportIssue::NoSteps,
+        "%1 has no complete training step. Give the profiler a schedule, and call its step() after "
+        "each training step."},
+    {ImportIssue::NoAllreduce,
+        "%1 has no gradient allreduce. Record a DistributedDataParallel job with at least 2 "
+        "ranks."},
+    {ImportIssue::NoKernels,
+        "%1 has NCCL calls but not their GPU kernels. Record with ProfilerActivity.CPU and "
+        "ProfilerActivity.CUDA."},
+    {ImportIssue::MissingSizes,
+        "%1 is missing the allreduce sizes. Record with record_shapes=True. PyTorch builds without "
+        "Kineto, such as Debian's 1.13, omit them even then; the manual's import page has a "
+        "workaround."},
+    {ImportIssue::Unsupported,
+        "%1 contains unsupported collectives: %2. Only DDP's allreduce can be replayed, not FSDP, "
+        "ZeRO, or pipeline or expert parallelism."},
+    {ImportIssue::Subgroup,
+        "%1 has allreduces among %2 of its %3 ranks. Process subgroups, as in tensor parallelism, "
+        "are unsupported."},
+};
+static_assert(std::size(importPatterns) == std::size_t(ImportIssue::Count));
+
+} // namespace
+
+const char* messagePattern(ImportIssue issue) {
+    return std::ranges::find(importPatterns, issue, &ImportPattern::issue)->text;
+}
+
+NoteArgument::NoteArgument(const std::string& name)
+    : text(shownText(name)) { }
+
+NoteArgument::NoteArgument(double value, Unit unit)
+    : text(amountText(value, unit))
+    , isQuantity(true) { }
+
+std::string ImportNote::text(std::string_view pattern) const {
+    std::string result;
+    for (std::size_t i = 0; i < pattern.size(); ++i)
+        if (pattern[i] == '%' && i + 1 < pattern.size()
+            && std::size_t(pattern[i + 1] - '1') < arguments.size())
+            result += arguments[std::size_t(pattern[++i] - '1')].text;
+        else
+            result += pattern[i];
+    return result;
+}
+
+bool ImportError::needsWorkers() const {
+    return m_note.issue == ImportIssue::WorkersNeeded
+        || m_note.issue == ImportIssue::SeveralWorkerCounts
+        || m_note.issue == ImportIssue::OtherWorkerCount;
+}
+
+} // namespace ringside

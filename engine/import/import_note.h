@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/error.h"
+#include "engine/scenario/unit.h"
+
+#include <concepts>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace ringside {
+
+/// Results, then assumptions from FittedLinks, warnings from PoorReplay and errors from Unreadable.
+enum class ImportIssue : std::uint8_t {
+    Job,
+    Replay,
+    Table,
+    FittedLinks,
+    TableLinks,
+    TableReplacesLinks,
+    Workload,
+    InferredBatch,
+    AssumedBatch,
+    AssumedSamples,
+    AssumedType,
+    Accumulation,
+    RecordedBuckets,
+    InferredWorkers,
+    LauncherWorkers,
+    SkippedFiles,
+    PoorReplay,
+    AssumedWorkers,
+    GuessedWorkers,
+    RepeatedRanks,
+    SkippedSteps,
+    MinorCollectives,
+    DifferentRuns,
+    SkippedBenchmark,
+    SkippedRows,
+    SeveralTypes,
+    RepeatedSizes,
+    ThinnedRows,
+    WrongResults,
+    Unreadable,
+    UnknownFormat,
+    EmptyFolder,
+    Truncated,
+    BrokenJson,
+    Oversized,
+    TooManyEvents,
+    OtherBenchmark,
+    NoRows,
+    OneWorker,
+    WorkersNeeded,
+    SeveralWorkerCounts,
+    OtherWorkerCount,
+    MissingRanks,
+    DuplicateRank,
+    InvalidRank,
+    MixedJobs,
+    NoCommonSteps,
+    NoSteps,
+    NoAllreduce,
+    NoKernels,
+    MissingSizes,
+    Unsupported,
+    Subgroup,
+    Count
+};
+
+/// The English message, with placeholders %1 to %5.
+const char* messagePattern(ImportIssue issue);
+
+struct NoteArgument {
+    NoteArgument(const std::string& name);
+    NoteArgument(std::integral auto count)
+        : text(std::to_string(count)) { }
+    NoteArgument(double value, Unit unit);
+
+    std::string text;
+    bool isQuantity = false; ///< the GUI localizes its decimal point
+};
+
+/// A translatable message about an import.
+struct ImportNote {
+    ImportIssue issue;
+    std::vector<NoteArgument> arguments = {};
+
+    bool isWarning() const { return issue >= ImportIssue::PoorReplay; }
+    bool isAssumption() const { return issue >= ImportIssue::FittedLinks && !isWarning(); }
+    /// Fills in `pattern`, which may be a translation.
+    std::string text(std::string_view pattern) const;
+    std::string text() const { return text(messagePattern(issue)); }
+};
+using ImportNotes = std::vector<ImportNote>;
+
+class ImportError : public FileError {
+public:
+    explicit ImportError(ImportIssue issue, std::vector<NoteArgument> arguments = {})
+        : FileError(ImportNote{issue, arguments}.text())
+        , m_note{issue, std::move(arguments)} { }
+    const ImportNote& note() const { return m_note; }
+    /// Whether the right worker count would resolve it.
+    bool needsWorkers() const;
+
+private:
+    ImportNote m_note;
+};
+
+/// "a, b, c", shortened if there are many.
+template <typename Items>
+std::string shortList(const Items& items) {
+    std::string text;
+    int count = 0;
+    for (const auto& item : items) {
+        if (++count > 12)
+            return text + ", ...";
+        text += (count > 1 ? ", " : "") + NoteArgument(item).text;
+    }
+    return text;
+}
+
+} // namespace ringside

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <span>
+#include <string_view>
+
+namespace ringside {
+
+struct LinkSpeed {
+    double bandwidthBitsPerS = 0; ///< payload, in each direction
+    double latencyS = 0; ///< one way, including software
+    bool operator==(const LinkSpeed&) const = default;
+};
+
+/// A link of a real cluster.
+struct LinkPreset {
+    std::string_view id, name;
+    LinkSpeed speed;
+    std::string_view source; ///< of both figures, in English
+};
+
+/// Between nodes: Ethernet and InfiniBand.
+std::span<const LinkPreset> clusterNetworks();
+/// Between the GPUs of a node: PCIe and NVLink.
+std::span<const LinkPreset> interconnects();
+/// Both throw ScenarioError if there is none.
+const LinkPreset& networkNamed(std::string_view id);
+const LinkPreset& interconnectNamed(std::string_view id);
+/// The preset with that speed, or null.
+const LinkPreset* linkPresetOf(std::span<const LinkPreset> presets, const LinkSpeed& speed);
+
+/// Whether workers are grouped into nodes or racks, which have their own links inside.
+bool hasTwoLinkLevels(const ClusterSettings& cluster);
+/// The link between nodes or racks; in a flat cluster, every link.
+LinkSpeed networkSpeed(const ClusterSettings& cluster);
+/// The link to name in a summary: the network if there are several multi-GPU nodes, else the
+/// workers' own links.
+LinkSpeed headlineSpeed(const ClusterSettings& cluster);
+void setNetworkSpeed(ClusterSettings& cluster, const LinkSpeed& speed);
+
+/// Also removes jitter, packet loss and per-node links.
+Scenario withNetwork(Scenario scenario, const LinkPreset& network);
+Scenario withInterconnect(Scenario scenario, const LinkPreset& interconnect);
+/// Keeps the network. The GPUs of a new node share one network link and are connected by NVLink.
+Scenario withGpusPerNode(Scenario scenario, int gpus);
+
+} // namespace ringside

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+namespace ringside {
+
+/// A real model, described by published sizes and times. Ringside never trains it.
+struct Workload {
+    std::string_view id, name;
+    std::int64_t parameters = 0;
+    int batch = 0; ///< per GPU
+    double secondsPerSample = 0; ///< on one GPU
+    std::int64_t samples = 0; ///< in the training set
+    int parts = 0; ///< equal buckets, and as many FSDP units
+    std::string_view source; ///< of each figure, in English
+};
+
+std::span<const Workload> workloads();
+/// Throws ScenarioError if there is none.
+const Workload& workloadNamed(std::string_view id);
+
+/// A timing study of the workload, with the scenario's cluster and architecture.
+Scenario withWorkload(Scenario scenario, const Workload& workload);
+/// The workload whose gradient size and compute time the scenario has, or null.
+const Workload* workloadOf(const Scenario& scenario);
+/// The built-in scenario of the same name: the workload on 64 GPUs.
+Scenario workloadScenario(const Workload& workload);
+
+/// Whether the field describes the MLP, its data or its optimizer, while the scenario is a timing
+/// study of another model.
+bool isIrrelevantToTiming(std::string_view path, const Scenario& scenario);
+
+/// A chunk size that fills the trees' pipelines, with few enough messages to simulate.
+double treeChunkBytes(double gradientSize);
+/// `count` units with equal shares of the weights and the compute time.
+Units equalUnits(int count);
+
+} // namespace ringside

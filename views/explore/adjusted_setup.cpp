@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/explore/adjusted_setup.h"
+
+#include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/settings.h"
+#include "views/words/fault_text.h"
+#include "views/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct AdjustmentText {
+    Q_DECLARE_TR_FUNCTIONS(AdjustedSetup)
+};
+
+Scenario fittedToNodes(Scenario scenario, QStringList& notes) {
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (scenario.cluster.gpusPerNode && !spansRacks(kind)) {
+        scenario = withOneGpuPerNode(scenario);
+        notes << AdjustmentText::tr("This architecture does not support multi-GPU nodes, so each "
+                                    "GPU gets its own network link.");
+    }
+    int workers = scenario.cluster.workers;
+    if (const int perNode = scenario.cluster.gpusPerNode.value_or(1);
+        workers > perNode && workers % perNode != 0) {
+        workers -= workers % perNode;
+        notes << AdjustmentText::tr(
+            "%1 workers do not fill whole nodes of %2 GPUs, so %3 are used.")
+                     .arg(scenario.cluster.workers)
+                     .arg(perNode)
+                     .arg(workers);
+    }
+    Scenario fitted = withKind(theory::withWorkers(scenario, workers), kind);
+    if (isTimingStudy(scenario) && scenario.cluster.racks == 1) { // undoes withFittingRacks()
+        fitted.cluster.racks = 1;
+        fitted.cluster.betweenRacks = scenario.cluster.betweenRacks;
+    }
+    if (fitted.cluster.racks != scenario.cluster.racks)
+        notes << AdjustmentText::tr(
+            "The number of racks is %1 instead of %2, to suit the architecture and the workers.")
+                     .arg(fitted.cluster.racks)
+                     .arg(scenario.cluster.racks);
+    return scalingVariant(fitted, kind, workers).value_or(fitted);
+}
+
+QStringList tableWarnings(const Scenario& scenario) {
+    const std::optional<AllreduceTable>& table = scenario.cluster.allreduceTable;
+    if (!table)
+        return {};
+    const AllreduceTableLimits limits = allreduceTableLimits(scenario);
+    if (limits.unused)
+        return {AdjustmentText::tr("The measured allreduce times have no effect: they apply only "
+                                   "to uncompressed ring allreduces.")};
+    QStringList notes{
+        AdjustmentText::tr("Allreduce times measured with %1 workers replace the network settings.")
+            .arg(table->workers)};
+    if (limits.otherWorkerCount)
+        notes << AdjustmentText::tr("Times for other worker counts are scaled and can be far off.");
+    if (limits.bytesBelow)
+        notes << AdjustmentText::tr(
+            "An allreduce of %1 is below the table and takes its first time.")
+                     .arg(bytesText(*limits.bytesBelow));
+    if (limits.bytesAbove)
+        notes << AdjustmentText::tr(
+            "An allreduce of %1 is above the table, so its time is extrapolated.")
+                     .arg(bytesText(*limits.bytesAbove));
+    return notes;
+}
+
+} // namespace
+
+Scenario asTimingStudy(const Setup& setup) {
+    constexpr std::int64_t assumedSteps = 10;
+    Scenario scenario = setup.scenario;
+    const std::int64_t samples = assumedSampleCount(scenario),
+                       globalBatch
+        = std::int64_t(scenario.training.batch) * scenario.cluster.workers;
+    scenario.data = {.samples = samples < globalBatch ? assumedSteps * globalBatch : samples};
+    scenario.cluster.emulate = true;
+    if (scenario.cluster.compute.kind == ComputeKind::Measured)
+        scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = setup.measuredSeconds};
+    return scenario;
+}
+
+Scenario animatedScenario(const Setup& setup) {
+    Scenario scenario = asTimingStudy(setup);
+    clearPlans(scenario);
+    const bool local = scenario.architecture.kind == ArchitectureKind::LocalSgd;
+    scenario.training.steps = local ? 2 * scenario.architecture.period : 5;
+    return scenario;
+}
+
+AdjustedSetup adjustedSetup(const Setup& requested) {
+    AdjustedSetup result{requested, {}};
+    Scenario& scenario = result.setup.scenario;
+    scenario = fittedToNodes(scenario, result.notes);
+    const std::int64_t samples = assumedSampleCount(scenario);
+    const bool tooFewSamples = stepsPerEpoch(scenario, samples) < 1;
+    if (tooFewSamples || isTimingStudy(scenario) || scenario.cluster.gradientBytes)
+        scenario = asTimingStudy(result.setup);
+    if (tooFewSamples)
+        result.notes << AdjustmentText::tr("The global batch (%1 × %2) exceeds the %3 samples, so "
+                                           "epoch times assume a data set of %4 samples.")
+                            .arg(countText(scenario.cluster.workers),
+                                countText(scenario.training.batch), countText(samples),
+                                countText(assumedSampleCount(scenario)));
+    result.notes << tableWarnings(scenario);
+    if (const std::vector<Fault> errors = validate(scenario); !errors.empty())
+        result.notes << faultText(errors.front());
+    return result;
+}
+
+} // namespace ringside

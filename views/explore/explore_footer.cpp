@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/explore/explore_footer.h"
+
+#include "views/widgets/plain_label.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+
+namespace ringside {
+
+ExploreFooter::ExploreFooter()
+    : m_source(plainLabel({}, "badge", this))
+    , m_result(wrappedLabel({}, "plain", this))
+    , m_state(wrappedLabel({}, "secondary", this)) {
+    setObjectName(QStringLiteral("bottomBar"));
+    setAttribute(Qt::WA_StyledBackground);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(10, 4, 10, 4);
+    auto* text = new QVBoxLayout;
+    text->setSpacing(0);
+    text->addWidget(m_result);
+    text->addWidget(m_state);
+    row->addWidget(m_source, 0, Qt::AlignVCenter);
+    row->addLayout(text, 1);
+    auto* validation = new QPushButton(tr("How far off is this?"));
+    validation->setObjectName(QStringLiteral("link"));
+    connect(validation, &QPushButton::clicked, this, &ExploreFooter::validationWanted);
+    row->addWidget(validation);
+    for (const bool run : {false, true}) {
+        auto* button = new QPushButton(run ? tr("Run it") : tr("Use this scenario"));
+        button->setObjectName(run ? "run" : "");
+        button->setProperty("primary", run);
+        row->addWidget(button);
+        connect(button, &QPushButton::clicked, this, [this, run] { emit adopted(run); });
+    }
+}
+
+void ExploreFooter::setTexts(const QString& source, const QString& result, const QString& state) {
+    m_source->setText(source);
+    m_result->setText(result);
+    m_state->setText(state);
+}
+
+} // namespace ringside

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/session/short_simulation.h"
+
+#include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/buckets.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/settings.h"
+#include "engine/scenario/workloads.h"
+#include "engine/simulated/epoch_time.h"
+#include "views/words/number_text.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct ShortSimulationText {
+    Q_DECLARE_TR_FUNCTIONS(ShortSimulation)
+};
+
+/// The fraction of the budget that one step takes.
+double stepCost(const Scenario& scenario) {
+    constexpr double maxMessages = 3e5,
+                     maxTransfers = 1e7; // a message takes about 100 bytes on disk
+    Scenario unsegmented = scenario;
+    unsegmented.cluster.sharing = Sharing::Fifo;
+    return std::max(
+        transfersPerStep(unsegmented) / maxMessages, transfersPerStep(scenario) / maxTransfers);
+}
+
+double stepCost(const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
+    double cost = 0;
+    for (const ArchitectureKind kind : kinds)
+        cost = std::max(cost, stepCost(withArchitecture(scenario, kind).value_or(scenario)));
+    return kinds.empty() ? stepCost(scenario) : cost;
+}
+
+int gradientParts(const Scenario& scenario) {
+    return int(std::max(bucketsOf(scenario).size(), unitsOf(scenario).size()));
+}
+
+/// The scenario with few enough buckets or workers for one step.
+Scenario withAffordableStep(const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
+    Scenario reduced = scenario;
+    for (int parts = gradientParts(scenario) / 2; parts > 0 && stepCost(reduced, kinds) > 1;
+         parts /= 2) {
+        reduced.architecture.bucketBytes
+            = scenario.cluster.gradientBytes.value_or(gradientBytes(scenario)) / parts;
+        reduced.architecture.units = equalUnits(parts);
+    }
+    const int group = scenario.cluster.gpusPerNode.value_or(scenario.cluster.racks);
+    for (int workers = scenario.cluster.workers / 2; workers > 0 && stepCost(reduced, kinds) > 1;
+         workers /= 2) {
+        const int fitting = workers > group ? workers / group * group : workers;
+        reduced = scalingVariant(
+            theory::withWorkers(scenario, fitting), scenario.architecture.kind, fitting)
+                      .value_or(reduced);
+    }
+    return reduced;
+}
+
+} // namespace
+
+bool needsSimulation(const Scenario& scenario) {
+    return isTimingStudy(scenario) || scenario.cluster.gradientBytes;
+}
+
+ShortSimulation shortSimulation(
+    const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
+    if (!validate(scenario).empty())
+        return {scenario, {}};
+    Scenario reduced = withAffordableStep(scenario, kinds);
+    const bool sameStep = reduced == scenario;
+    const Step wanted = totalSteps(scenario, assumedSampleCount(scenario));
+    const Step steps = std::min(wanted, std::max<Step>(1, Step(1 / stepCost(reduced, kinds))));
+    QStringList changes;
+    const auto report = [&changes](const QString& text, std::int64_t from, std::int64_t to) {
+        if (from != to)
+            changes << text.arg(countText(from), countText(to));
+    };
+    report(ShortSimulationText::tr("workers from %1 to %2"), scenario.cluster.workers,
+        reduced.cluster.workers);
+    report(ShortSimulationText::tr("buckets from %1 to %2"), gradientParts(scenario),
+        gradientParts(reduced));
+    report(ShortSimulationText::tr("steps from %1 to %2"), wanted, steps);
+    if (changes.isEmpty())
+        return {scenario, {}};
+    reduced.training.steps = steps;
+    if (!validate(reduced).empty()) {
+        clearPlans(reduced);
+        changes << ShortSimulationText::tr("no planned faults or changes");
+    }
+    QString text
+        = ShortSimulationText::tr("The simulation was reduced to limit time and memory: %1.")
+              .arg(changes.join(QStringLiteral(", ")));
+    if (!sameStep)
+        text += u' ' + ShortSimulationText::tr("This changes the step time.");
+    reduced.notes = text.toStdString();
+    return {reduced, text};
+}
+
+} // namespace ringside

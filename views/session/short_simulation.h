@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <QString>
+
+#include <vector>
+
+namespace ringside {
+
+/// Whether the scenario states sizes that worker processes cannot train with.
+bool needsSimulation(const Scenario& scenario);
+
+struct ShortSimulation {
+    Scenario scenario;
+    QString reduction; ///< what was reduced, for the user; empty if nothing
+};
+
+/// The scenario within a budget of messages, so that it is recorded in seconds and can be animated.
+/// It loses steps first, then buckets or units, and workers only if that is not enough. With
+/// `kinds`, it fits under each of those architectures.
+ShortSimulation shortSimulation(
+    const Scenario& scenario, const std::vector<ArchitectureKind>& kinds = {});
+
+} // namespace ringside

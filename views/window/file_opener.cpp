@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/window/file_opener.h"
+
+#include "engine/import/import_files.h"
+#include "views/widgets/background.h"
+#include "views/window/import_page.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QMainWindow>
+
+#include <set>
+
+namespace ringside {
+
+namespace {
+
+struct ImportSelection {
+    std::vector<std::string> files; ///< empty if nothing can be imported
+    bool hasTraces = false;
+};
+
+ImportSelection importSelection(const QStringList& paths) {
+    ImportSelection selection;
+    for (const QString& path : paths)
+        selection.files.push_back(path.toStdString());
+    std::set<ImportFormat> formats;
+    try {
+        ImportNotes ignored;
+        for (const std::string& file : importableFiles(selection.files, ignored))
+            formats.insert(importFormat(file));
+    } catch (const FileError&) {
+        return {};
+    }
+    if (formats == std::set{ImportFormat::None})
+        return {};
+    selection.hasTraces = formats.contains(ImportFormat::Trace);
+    if (paths.size() == 1 && importFormat(selection.files.front()) == ImportFormat::Trace)
+        selection.files = siblingTraces(selection.files.front());
+    return selection;
+}
+
+} // namespace
+
+FileOpener::FileOpener(Workbench& bench)
+    : QObject(bench.window)
+    , m_bench(bench) { }
+
+void FileOpener::open(const QStringList& paths) {
+    if (paths.isEmpty())
+        return;
+    m_paths.clear();
+    for (const QString& path : paths)
+        m_paths << QDir::cleanPath(QFileInfo(path).absoluteFilePath());
+    if (m_page && !m_page->isHidden())
+        m_page->close();
+    if (paths.size() == 1 && paths.front().endsWith(QLatin1String(".ringside")))
+        return m_bench.session.open(paths.front());
+    inBackground(
+        this, [request = m_paths] { return importSelection(request); },
+        [this, request = m_paths](const ImportSelection& selection) {
+            Session& session = m_bench.session;
+            if (request != m_paths)
+                return;
+            if (selection.files.empty() && request.size() > 1)
+                return m_bench.say({tr("Only profiler traces and benchmarks can be opened "
+                                       "together. Select one file."),
+                    true});
+            if (selection.files.empty() || session.state() != SessionState::Idle)
+                return session.open(request.front()); // which refuses during a run
+            m_bench.tabs->drawer().open(&page());
+            page().start(selection.files, session.scenario(), !selection.hasTraces);
+        });
+}
+
+ImportPage& FileOpener::page() {
+    if (m_page)
+        return *m_page;
+    m_page = new ImportPage;
+    m_bench.tabs->drawer().addPage(m_page, 448);
+    connect(m_page, &ImportPage::imported, this, [this](const Scenario& scenario) {
+        m_bench.setup.edit(scenario, m_page->windowTitle());
+        if (m_paths.size() == 1)
+            emit imported(m_paths.front());
+    });
+    connect(m_page, &ImportPage::whatIfRequested, this, [this] {
+        m_page->close();
+        emit whatIfRequested();
+    });
+    connect(&m_bench.session, &Session::stateChanged, this, [this] {
+        if (m_bench.session.state() != SessionState::Idle && !m_page->isHidden())
+            m_page->close(); // an import must not edit a running scenario
+    });
+    return *m_page;
+}
+
+} // namespace ringside
