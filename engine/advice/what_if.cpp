@@ -60,10 +60,10 @@ void normaliseStated(ComputeSettings& compute, std::size_t worker) {
 
 ComputeSettings withRowPerWorker(const ClusterSettings& cluster) {
     ComputeSettings compute = cluster.compute;
-    const auto repeat = [&](auto& rows) {
-        const auto listed = std::exchange(rows, {});
+    const auto repeat = [&](auto& times) {
+        const auto listed = std::exchange(times, {});
         for (int worker = 0; !listed.empty() && worker < cluster.workers; ++worker)
-            rows.push_back(listed[static_cast<std::size_t>(worker) % listed.size()]);
+            times.push_back(listed[static_cast<std::size_t>(worker) % listed.size()]);
     };
     repeat(compute.perWorker);
     repeat(compute.table);
@@ -100,12 +100,12 @@ bool slowsOneWorker(const Straggler& straggler) {
 std::set<Rank> slowByStatedTime(const Scenario& scenario) {
     std::set<Rank> slow;
     const ComputeSettings& stated = scenario.cluster.compute;
-    const auto rows = static_cast<Rank>(std::max(stated.perWorker.size(), stated.table.size()));
-    for (Rank worker = 0; worker < std::min(rows, scenario.cluster.workers); ++worker) {
+    const auto listed = static_cast<Rank>(std::max(stated.perWorker.size(), stated.table.size()));
+    for (Rank worker = 0; worker < std::min(listed, scenario.cluster.workers); ++worker) {
         ComputeSettings compute = scenario.cluster.compute;
         normaliseStated(compute, static_cast<std::size_t>(worker));
         if (!(compute == scenario.cluster.compute))
-            for (Rank same = worker; same < scenario.cluster.workers; same += rows)
+            for (Rank same = worker; same < scenario.cluster.workers; same += listed)
                 slow.insert(same);
     }
     return slow;

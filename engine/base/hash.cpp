@@ -17,13 +17,19 @@ std::uint64_t mix(std::uint64_t lane, std::uint64_t word) {
 
 /// The lanes come and go by value, so that they stay in registers: the bytes could be their own.
 Fingerprint::Lanes Fingerprint::taken(const unsigned char* blocks, std::size_t count, Lanes lanes) {
+    const auto word = [&blocks](std::size_t index) {
+        std::uint64_t value = 0;
+        std::memcpy(&value, blocks + index * sizeof value, sizeof value);
+        return value;
+    };
+    auto [a, b, c, d] = lanes;
     for (; count > 0; --count, blocks += blockBytes) {
-        Lanes words;
-        std::memcpy(words.data(), blocks, blockBytes);
-        for (std::size_t i = 0; i < words.size(); ++i)
-            lanes[i] = mix(lanes[i], words[i]);
+        a = mix(a, word(0));
+        b = mix(b, word(1));
+        c = mix(c, word(2));
+        d = mix(d, word(3));
     }
-    return lanes;
+    return {a, b, c, d};
 }
 
 void Fingerprint::add(std::span<const float> values) {

@@ -196,6 +196,7 @@ void Dataset::gather(std::span<const std::uint32_t> indices, Rows& rows) const {
 }
 
 namespace {
+constexpr std::size_t cacheLineBytes = 64;
 /// What each byte stands for: dividing took longer than all else of a mini-batch's way here.
 const std::array<float, 256> shades = [] {
     std::array<float, 256> all{};
@@ -213,6 +214,9 @@ void Dataset::gather(std::span<const std::uint32_t> indices, std::span<float> in
     for (std::size_t row = 0; row < indices.size(); ++row) {
         const std::uint8_t* image = pixels.data() + indices[row] * width;
         float* target = inputs.data() + row * width;
+        if (row + 1 < indices.size()) // a shuffled sample is never in the cache
+            for (std::size_t i = 0; i < width; i += cacheLineBytes)
+                __builtin_prefetch(pixels.data() + indices[row + 1] * width + i);
         for (std::size_t i = 0; i < width; ++i)
             target[i] = shades[image[i]];
         labelsOut[row] = labels[indices[row]];

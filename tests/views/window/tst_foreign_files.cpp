@@ -104,11 +104,13 @@ private slots:
         QVERIFY(!m_bait.wasOpened());
     }
     void importsTracesAndThenABenchmark() {
+        // moc cannot parse a raw string that spans lines.
+        const std::string trace
+            = R"([{"ph": "X", "name": "ProfilerStep#1", "ts": 0, "dur": 50000},)"
+              R"({"ph": "X", "name": "gloo:all_reduce", "ts": 30000, "dur": 20000,)"
+              R"("args": {"Input Dims": [[1000]]}}])";
         for (const char* name : {"rank-0.json", "rank-1.json", "rank-2.json", "old-rank-0.json"})
-            writeFile(m_folder.filePath(name).toStdString(), R"([
-                {"ph": "X", "name": "ProfilerStep#1", "ts": 0, "dur": 50000},
-                {"ph": "X", "name": "gloo:all_reduce", "ts": 30000, "dur": 20000,
-                 "args": {"Input Dims": [[1000]]}}])");
+            writeFile(m_folder.filePath(name).toStdString(), trace);
         writeFile(m_folder.filePath("osu.txt").toStdString(),
             "# OSU MPI Allreduce Latency Test\n4096 25.00\n");
         MainWindow window(
