@@ -33,6 +33,7 @@ using Json = nlohmann::ordered_json;
 /// The formulas for the scenario's steps, and the model's estimate of an epoch.
 struct PredictedRow : theory::Prediction {
     EpochEstimate model;
+    bool overlaps = false;
 };
 
 Json termsToJson(const std::vector<theory::Term>& terms) {
@@ -148,6 +149,7 @@ PredictedRow predictedRow(
     PredictedRow row{theory::predict(variant.architecture.kind,
                          theory::constantsOf(input.scenario, samples, input.computeSeconds)),
         estimateEpoch(input)};
+    row.overlaps = variant.architecture.overlap != Overlap::None;
     if (!row.model.formulaLimit.empty())
         row.notes.insert(row.notes.begin(), std::string(row.model.formulaLimit));
     return row;
@@ -196,29 +198,34 @@ std::string predictionTable(const std::vector<PredictedRow>& rows) {
 /// Leaves out the published equations, which know neither overlap nor multi-GPU nodes.
 std::string timingStudyTable(const std::vector<PredictedRow>& rows) {
     TextTable table({"architecture", "workers", "step time", "samples/s", "scaling efficiency",
-        "epoch time", "source"});
+        "epoch time", "overlap", "source"});
     for (const PredictedRow& row : rows)
         table.add({std::string(architecture(row.architecture).name), std::to_string(row.workers),
             timeText(row.model.stepSeconds),
             fixedText(row.model.samplesPerSecond, row.model.samplesPerSecond < 100 ? 2 : 0),
             percentText(row.model.scalingEfficiency), timeText(row.model.epoch.epochSeconds),
-            std::string(estimateSourceId(row.model.source))});
+            row.overlaps ? "yes" : "no", std::string(estimateSourceId(row.model.source))});
     return table.text();
 }
 
 std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) {
     const ClusterSettings& cluster = scenario.cluster;
     const Workload* workload = workloadOf(scenario);
-    const LinkSpeed speed = networkSpeed(cluster);
-    const LinkPreset* network = linkPresetOf(clusterNetworks(), speed);
+    const auto linkText = [](std::span<const LinkPreset> presets, const LinkSpeed& speed) {
+        const LinkPreset* preset = linkPresetOf(presets, speed);
+        return preset ? std::string(preset->name)
+                      : bitRateText(speed.bandwidthBitsPerS) + ", " + timeText(speed.latencyS);
+    };
     return "Timing estimates" + (workload ? " for " + std::string(workload->name) : "") + ": "
         + byteText(gradientBytes(scenario)) + " gradient, batch size "
         + std::to_string(scenario.training.batch) + ", " + timeText(computeSeconds)
         + " compute per step\nNetwork: "
-        + (usesAllreduceTable(scenario) ? "measured times for ring allreduces, otherwise " : "")
-        + (network ? std::string(network->name)
-                   : bitRateText(speed.bandwidthBitsPerS) + ", " + timeText(speed.latencyS))
-        + (cluster.gpusPerNode ? "; GPUs per node: " + std::to_string(*cluster.gpusPerNode) : "")
+        + (cluster.allreduceTable ? "measured times for ring allreduces, otherwise " : "")
+        + linkText(clusterNetworks(), networkSpeed(cluster))
+        + (cluster.gpusPerNode
+                ? "; " + std::to_string(*cluster.gpusPerNode) + " GPUs per node, linked by "
+                    + linkText(interconnects(), {cluster.bandwidthBitsPerS, cluster.latencyS})
+                : "")
         + "\nThe manual's validation page lists the errors against real systems.\n\n";
 }
 
@@ -232,7 +239,10 @@ void checkRackFit(const Scenario& scenario, std::size_t rows, std::size_t reques
         : "Use a worker count that is a multiple of the rack count, and " + kinds;
     if (rows == 0)
         throw ScenarioError(nodes ? "cluster.gpus_per_node" : "cluster.racks",
-            "does not fit any requested configuration. " + remedy);
+            (nodes ? "the scenario has nodes of " + std::to_string(*scenario.cluster.gpusPerNode)
+                        + " GPUs, which fit no requested configuration. "
+                   : "does not fit any requested configuration. ")
+                + remedy);
     if (nodes && rows < requested)
         say("Configurations that do not fit the nodes are omitted. " + remedy + '.');
 }

@@ -3,7 +3,6 @@
 
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
-#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/workloads.h"
 
@@ -42,7 +41,7 @@ Scenario PresetArguments::appliedTo(Scenario scenario) const {
                 "--interconnect", "needs nodes with several GPUs; add --gpus-per-node");
         scenario = withInterconnect(scenario, link);
     }
-    if (!(m_network.empty() && m_interconnect.empty()) && usesAllreduceTable(scenario))
+    if (!(m_network.empty() && m_interconnect.empty()) && scenario.cluster.allreduceTable)
         say("warning: link presets have no effect on ring allreduces unless "
             "cluster.allreduce_table is set to null.");
     return scenario;

@@ -59,7 +59,7 @@ void allowDocumentUpdate(const std::string& path) {
 }
 
 std::string inputConflict(const std::string& output) {
-    constexpr const char* names[]{"training data", "run file", "input file"};
+    constexpr const char* names[]{"input data", "run file", "input file"};
     InputRegistry& registry = inputRegistry();
     if (std::error_code ignored; !registry.enabled || !std::filesystem::exists(output, ignored))
         return {};

@@ -34,7 +34,8 @@ std::vector<float> recoveredWeights(const std::string& runFile, const RunResult&
 std::vector<float> finalWeights(const std::string& runFile, const RunResult& run) {
     if (run.evaluations.empty())
         throw FileError(runFile + " contains no weights: "
-            + (run.run.kind == RunKind::Simulated && run.end.outcome == Outcome::Finished
+            + (isTimingStudy(run.scenario) ? "a timing study is not trained."
+                    : run.run.kind == RunKind::Simulated && run.end.outcome == Outcome::Finished
                     ? "it was simulated without training. Simulate it again with --train."
                     : "the run did not reach its first evaluation."));
     std::vector<float> weights

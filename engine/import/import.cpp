@@ -90,10 +90,8 @@ void setPlaceholderWorkload(ImportResult& result, const AllreduceTable& table) {
 void setJob(ImportResult& result, const TracedJob& job) {
     Scenario& scenario = result.scenario;
     const TracedStep& step = job.firstStep();
-    const std::optional<AllreduceTable> table = scenario.cluster.allreduceTable;
     clearPlans(scenario);
     scenario.cluster = jobCluster(job);
-    scenario.cluster.allreduceTable = table;
     scenario.architecture = jobArchitecture(job);
     scenario.training.steps = Step(job.steps.size());
     setSampleCounts(result, std::int64_t(job.batch) * step.batches);
@@ -177,8 +175,11 @@ ImportResult importMeasurements(
             std::move(imported.traces), options.workers, options.allowMissingRanks, result.notes);
         if (!hasTable && options.workers > 0 && options.workers != job.workers)
             throw ImportError(ImportIssue::OtherWorkerCount, {job.workers, options.workers});
+        // The table may be from another cluster, so the replay must not use it.
+        const std::optional<AllreduceTable> table = result.scenario.cluster.allreduceTable;
         setJob(result, job);
         replayJob(result, job, options);
+        result.scenario.cluster.allreduceTable = table;
     }
     if (result.scenario.cluster.allreduceTable)
         result.notes.push_back({ImportIssue::TableReplacesLinks});

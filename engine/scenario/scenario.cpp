@@ -43,8 +43,13 @@ double segmentBytes(const Scenario& scenario) {
     const double shard = scenario.cluster.gradientBytes
         ? gradientBytes(scenario) * (1.0 / shards)
         : 4 * std::ceil(gradientBytes(scenario) / 4 / shards);
+    // Halves of halves exceed a multiple of the segment by a few values. Such a remainder would
+    // wait behind the next message, and the delays would build up from step to step.
+    const double slack = scenario.architecture.kind == ArchitectureKind::HalvingDoubling
+        ? 4.0 * scenario.cluster.workers
+        : 0;
     return std::clamp(
-        std::ceil(compressedBytes(scenario.architecture, shard)) / 16, tcpPayload, largest);
+        std::ceil(compressedBytes(scenario.architecture, shard)) / 16 + slack, tcpPayload, largest);
 }
 
 bool isTimingStudy(const Scenario& scenario) {

@@ -2,6 +2,7 @@
 #include "engine/scenario/unused_settings.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/buckets.h"
 #include "engine/scenario/field_lookup.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/settings.h"
@@ -62,6 +63,25 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
     return field.reason + (field.path == "data.path" ? " Set data.source to csv or idx." : "");
 }
 
+/// Empty unless a field given on the command line does less than its name suggests.
+std::string caveat(const std::string& path, const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    if (cluster.gpusPerNode && rackCount(cluster) > 1 && !usesAllreduceTable(scenario)
+        && isListedIn(path, "cluster.bandwidth_bits_per_s cluster.latency_s"))
+        return path + " applies to the links within a node. For the network between nodes, use "
+            + "--network or cluster.between_racks." + path.substr(path.find('.') + 1) + '.';
+    if (path == "training.batch" && isTimingStudy(scenario)
+        && cluster.compute.kind != ComputeKind::PerSample)
+        return "training.batch does not change this scenario's compute time, so the throughput "
+               "is only right if you also change cluster.compute.";
+    if (const std::optional<double> limit = scenario.architecture.bucketBytes; limit
+        && path == "architecture.bucket_bytes" && !bucketsOf(scenario).empty()
+        && std::ranges::min(allreduceBuffers(scenario)) * 32 / cluster.gradientBits > 2 * *limit)
+        return path + " is much smaller than the buckets, which are never split. Set "
+            + "architecture.buckets to a larger count instead.";
+    return {};
+}
+
 } // namespace
 
 UnusedSettings::UnusedSettings(const std::vector<std::string>& assignments) {
@@ -71,6 +91,7 @@ UnusedSettings::UnusedSettings(const std::vector<std::string>& assignments) {
             || assignment.find('{') != assignment.npos) // else short for its kind
             m_given.insert(path);
     }
+    m_assigned = m_given;
 }
 
 void UnusedSettings::addFile(const Scenario& written) {
@@ -101,8 +122,16 @@ void UnusedSettings::addScenario(const Scenario& scenario, const ScenarioUse& us
 }
 
 void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
+    m_tableUsed = m_tableUsed || usesAllreduceTable(scenario);
+    const bool tableUnused = allreduceTableLimits(scenario).unused;
     for (std::string& warning : allreduceTableWarnings(scenario))
-        m_tableWarnings.insert(std::move(warning));
+        if (!tableUnused)
+            m_caveats.insert(std::move(warning));
+        else if (m_tableUnused.empty())
+            m_tableUnused = std::move(warning);
+    for (const std::string& path : m_assigned)
+        if (std::string warning = caveat(path, scenario); !warning.empty())
+            m_caveats.insert(std::move(warning));
     for (const Setting& field : settings()) {
         if (m_used.contains(field.path))
             continue;
@@ -121,7 +150,11 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
 }
 
 std::vector<std::string> UnusedSettings::warnings() const {
-    std::vector<std::string> texts(m_tableWarnings.begin(), m_tableWarnings.end());
+    std::vector<std::string> texts(m_caveats.begin(), m_caveats.end());
+    if (!m_tableUnused.empty())
+        texts.push_back(m_tableUsed ? "cluster.allreduce_table has no effect on the configurations "
+                                      "without an uncompressed ring allreduce of all workers."
+                                    : m_tableUnused);
     for (const auto& [path, reason] : m_reasons)
         if (!m_used.contains(path))
             texts.push_back(path + " has no effect. " + reason);

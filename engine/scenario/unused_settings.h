@@ -29,13 +29,16 @@ public:
     void addScenario(const Scenario& scenario, const ScenarioUse& use = {});
 
     /// One text per field: "architecture.keep has no effect. Applies only to ...". Also
-    /// says where an allreduce table is extrapolated.
+    /// says where an allreduce table is extrapolated, and where a setting does less than expected.
     std::vector<std::string> warnings() const;
 
 private:
     void check(const Scenario& scenario, const ScenarioUse& use);
 
-    std::set<std::string> m_given, m_used, m_tableWarnings;
+    std::set<std::string> m_given, m_used, m_caveats;
+    std::set<std::string> m_assigned; ///< those of m_given that are not from the file
+    std::string m_tableUnused; ///< why the first configuration that ignores the table does so
+    bool m_tableUsed = false;
     std::map<std::string, std::string> m_reasons;
 };
 

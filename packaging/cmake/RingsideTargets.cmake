@@ -160,6 +160,11 @@ function(ringside_test name)
   set_tests_properties(${name} PROPERTIES TIMEOUT ${TEST_TIMEOUT} COST ${TEST_TIMEOUT} LABELS "${TEST_LABELS}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
 endfunction()
 
+# For a test that compares local runs with runs over machines, which do not use AVX-512 by default.
+function(ringside_test_without_avx512 name)
+  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GLIBC_TUNABLES=glibc.cpu.hwcaps=-AVX512F)
+endfunction()
+
 # ringside_fixture(NAME SOURCES... LINK LIBS...): what several tests need, as a library.
 function(ringside_fixture name)
   cmake_parse_arguments(FIXTURE "" "" "LINK" ${ARGN})

@@ -5,3 +5,4 @@ ringside_test(link_probes)
 ringside_test(lab SOURCES test_hosts.cpp ../system/command_line.cpp ../system/row_difference.cpp LINK engine-simulated Qt6::Core
   LABELS system TIMEOUT 600)
 add_dependencies(tst_lab command-line)
+ringside_test_without_avx512(lab)

@@ -24,12 +24,12 @@ Rules projectRules() {
                  "engine/library", "engine/lesson", "views", "app"}},
             {"zmq", {"engine/hosts", "engine/process"}}, {"Eigen/", {"engine/nn"}},
             {"sqlite3", {"engine/record", "engine/library", "engine/fork"}},
-            {"zlib", {"engine/data"}}, {"utf8proc", {"engine/base"}},
+            {"zlib", {"engine/data", "engine/import"}}, {"utf8proc", {"engine/base"}},
             {"nlohmann/",
                 {"engine/prediction", "engine/scenario", "engine/process", "engine/record",
                     "engine/results", "engine/library", "engine/compare", "engine/export",
                     "engine/run", "engine/hosts", "engine/explain", "engine/sweep", "engine/lesson",
-                    "engine/table", "engine/data", "views", "app"}},
+                    "engine/table", "engine/data", "engine/import", "views", "app"}},
             {"CLI/", {"app"}}}};
     const QRegularExpression depends(R"(ringside_depends\(([^)]*)\))");
     for (const SourceFile& file : sourceFiles({"engine", "views", "app"}, {"CMakeLists.txt"}))

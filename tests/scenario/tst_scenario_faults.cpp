@@ -164,7 +164,7 @@ private slots:
         QCOMPARE(faultOf({"architecture.kind=ps", overlap}), QString());
         QVERIFY(faultOf({"architecture.kind=recursive-doubling", overlap})
                     .startsWith("architecture.overlap: \"within_step\" is available with ring, "
-                                "sharded, p2p, ps and gossip"));
+                                "hierarchical, sharded, p2p, ps and gossip"));
         const char* across = "architecture.overlap=across_steps";
         QCOMPARE(faultOf({"architecture.transmit=first_layers_first", across}), QString());
         QVERIFY(faultOf({"architecture.kind=ps", across})

@@ -47,6 +47,8 @@ Scenario randomRing(std::uint64_t seed) {
     ClusterSettings& cluster = scenario.cluster;
     cluster.workers = 2 + static_cast<int>(random.below(seed == 50 ? 100 : 8));
     cluster.sharing = random.below(2) == 0 ? Sharing::Fair : Sharing::Fifo;
+    if (seed % 8 != 0) // automatic segments split the chunks of a small ring
+        cluster.segmentBytes = 262144;
     cluster.latencyS = oneOf({0, 1e-6, 1e-4, 0.02});
     cluster.bandwidthBitsPerS = oneOf({1e7, 1e9, 1e11});
     if (random.below(2) == 0)

@@ -105,6 +105,7 @@ private slots:
             Scenario scenario = scenarioFor(ArchitectureKind::Tree, 1 << levels);
             scenario.cluster.gradientBytes = 40000;
             scenario.architecture.pieceBytes = 1e9;
+            scenario.cluster.segmentBytes = 1e9; // the formula is for whole pieces
             QVERIFY(close(steadyStep(scenario), formula(scenario)));
             const double first = 0.01 + 2 * levels * 1e-4 + (2 * levels - 1) * 40000 / 1.25e8;
             QVERIFY(close(simulated(scenario, 1).seconds, first));
@@ -115,6 +116,7 @@ private slots:
             for (const double bytes : {4e4, 3e5, 4e6}) {
                 Scenario scenario = scenarioFor(ArchitectureKind::Tree, workers);
                 scenario.cluster.gradientBytes = bytes;
+                scenario.cluster.segmentBytes = 1e9;
                 scenario.cluster.compute.seconds = 1e-6;
                 const double ratio = steadyStep(scenario) / formula(scenario);
                 QVERIFY2(ratio > 0.85 && ratio < 1.15,

@@ -31,6 +31,7 @@ if(TARGET ringside)
   endforeach()
   ringside_test(machines_window SOURCES command_line.cpp row_difference.cpp LINK views-window LABELS system TIMEOUT 600)
   add_dependencies(tst_machines_window command-line)
+  ringside_test_without_avx512(machines_window)
   foreach(name death_on_screen live train_on window_full_disk)
     ringside_test(${name} LINK views-window recorded-run LABELS system TIMEOUT 600)
     add_dependencies(tst_${name} command-line)
@@ -52,3 +53,4 @@ set_tests_properties(real_clusters PROPERTIES TIMEOUT 600 LABELS system ENVIRONM
 add_test(NAME import COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py)
 set_tests_properties(import PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
   "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
+ringside_test_without_avx512(cli_machines)

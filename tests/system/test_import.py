@@ -222,7 +222,8 @@ class ImportTest(unittest.TestCase):
             for command in "predict", "whatif", "advise":
                 self.call(command, "s.json")
             self.call("sweep", "s.json", "--simulate", "--vary", "workers=2,5", "--out", f"sweep{index}")
-        self.close(report["replay"]["replayed_step_s"], 0.063 + 95e-6 + 3905e-6 / 255, 1e-5)
+        self.close(report["replay"]["replayed_step_s"], Job().step_seconds())
+        self.close(self.step_seconds(), 0.063 + 95e-6 + 3905e-6 / 255, 1e-5)
         for path in "b.txt", "job/rank-0.json":
             self.assertIn("ringside-cli import", self.call("simulate", path, code=2).stderr)
             before = Path(path).read_bytes()

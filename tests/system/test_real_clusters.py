@@ -38,7 +38,8 @@ class RealClustersTest(unittest.TestCase):
     def assert_step(self, expected, *arguments, **fields):
         """The simulator and the formula both give this step time."""
         self.assertAlmostEqual(self.step(*arguments, **fields), expected, places=8)
-        row = json.loads(self.cli("predict", "s.json", "--json").stdout)["rows"][0]
+        kind = json.loads(Path("s.json").read_text())["architecture"]["kind"]
+        row = json.loads(self.cli("predict", "s.json", "--kind", kind, "--json").stdout)["rows"][0]
         self.assertAlmostEqual(row["step_s"], expected, places=8)
 
     def test_default_segment_is_a_sixteenth_of_a_shard_as_sent(self):
@@ -49,6 +50,21 @@ class RealClustersTest(unittest.TestCase):
                          for value in (None, segment, 1.7e-1 * segment)]
                 self.assertEqual(times[0], times[1])
                 self.assertNotEqual(times[0], times[2])
+
+    def test_default_segment_does_not_slow_halving_doubling(self):
+        for workers in (4, 8, 16):
+            times = [self.step("halving-doubling", steps=300, workers=workers, segment_bytes=size)
+                     for size in (None, 1e9)]
+            self.assertAlmostEqual(times[0], times[1], places=8)
+
+    def test_surprising_settings_are_reported(self):
+        def warnings(*settings):
+            return self.cli("predict", *settings, "--kind", "ring").stderr
+
+        self.assertIn("--network", warnings("resnet-50", "--set", "bandwidth=25Gbit/s"))
+        self.assertIn("never split", warnings("resnet-50", "--set", "bucket_bytes=1MiB"))
+        self.assertEqual(warnings("resnet-50", "--set", "batch=64", "--set", "bucket_bytes=50MiB"), "")
+        self.assertIn("compute time", warnings(write_scenario(data={"samples": 10 ** 6}), "--set", "batch=64"))
 
     def test_parameter_server_matches_gloo_on_shaped_tcp(self):
         measured = 1.026  # 6 workers, 20 Mbit/s; see resources/docs/guide/validation.md for the method

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/scaling_page.h"
 
-#include "engine/advice/advice.h"
+#include "engine/simulated/epoch_time.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/choice_list.h"
@@ -100,7 +100,9 @@ void ScalingPage::showRow(const Row& row, const ScalingCurve& curve) {
     for (std::size_t i = 0; i < row.values.size(); ++i)
         row.values[i]->setText(prefix + scalingValueText(scalingQuantities[i], estimate));
     m_pending = m_pending || std::ranges::any_of(curve.points, &ScalingPoint::pending);
-    if (!isAffordableToSimulate(curve.input.scenario)) {
+    // The selected point may take half a minute, which is enough for FSDP on 1,024 workers.
+    constexpr double maxTransfersPerStep = 3e7;
+    if (transfersPerStep(curve.input.scenario) > maxTransfersPerStep) {
         row.simulated->setText(tr("too many messages"));
     } else if (const auto simulated = BackgroundEstimates::instance().request(curve.input)) {
         row.simulated->setText(simulated->source == EstimateSource::Simulation

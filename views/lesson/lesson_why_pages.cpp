@@ -121,7 +121,8 @@ void LessonWindow::addControls() {
     auto* controls = new LessonControls(m_wanted, m_compared->controls());
     connect(controls, &LessonControls::edited, this, &LessonWindow::tryScenario);
     m_pageWidget->layout()->addWidget(controls);
-    quietButton(tr("Run with real processes"), [this] { runWanted(); });
+    if (!isTimingStudy(m_wanted))
+        quietButton(tr("Run with real processes"), [this] { runWanted(); });
 }
 
 void LessonWindow::showTries() {

@@ -183,7 +183,8 @@ std::vector<int> batchChoices(const Scenario& scenario) {
 }
 
 int matching(const std::vector<Choice>& choices, const Scenario& scenario) {
-    for (std::size_t i = 0; i < choices.size(); ++i) {
+    // With racks, a preset for the links within them can match as well as one for the uplinks.
+    for (std::size_t i = choices.size(); i-- > 0;) {
         Scenario changed = scenario;
         choices[i].apply(changed);
         if (changed == scenario)

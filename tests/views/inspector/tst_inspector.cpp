@@ -57,6 +57,7 @@ private slots:
         bench.store.append(death);
         RoundSlice slice = bench.store.slice(3);
         slice.states[1] = {{1, round.begin - ms(1), NodeState::Finished, 2}};
+        slice.messages[0].kind = MessageKind::Partial;
         slice.messages[0].part = partsOfGroup + 1; // of the group that is left
         const InspectorPage page = inspect(Selected::ofNode(1), bench.store, slice);
         for (const char* words :

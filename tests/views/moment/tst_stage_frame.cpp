@@ -187,8 +187,10 @@ private slots:
 
     void partsCountWithinTheGroupOfSurvivors() {
         static_assert(partsOfGroup == Group::partsOfGroup);
-        const RoundSlice before = ringRound({0.020, 0.020, 0.020, 0.030});
-        const Scenario scenario = syntheticScenario(ArchitectureKind::Ring, 4);
+        RoundSlice before = ringRound({0.020, 0.020, 0.020, 0.030});
+        for (MessageEvent& message : before.messages)
+            message.kind = MessageKind::Average; // a synchronous ring has no survivors
+        const Scenario scenario = syntheticScenario(ArchitectureKind::LocalSgd, 4);
         RoundSlice later = before;
         for (MessageEvent& message : later.messages)
             message.part += 2 * partsOfGroup; // two have died, one after the other

@@ -136,7 +136,8 @@ private slots:
         const WindowTexts texts(QStringLiteral("de"));
         QStringList missing;
         const auto look = [&](const char* text) {
-            if (*text && texts.texts.translate("ScenarioField", text).isEmpty())
+            const bool isNumber = QByteArray(text).toInt() != 0;
+            if (*text && !isNumber && texts.texts.translate("ScenarioField", text).isEmpty())
                 missing << QString::fromUtf8(text);
         };
         for (const ScenarioField& field : scenarioFields()) {
