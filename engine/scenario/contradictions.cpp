@@ -44,6 +44,8 @@ void compareStraggler(
 }
 
 void compareNodes(FaultList& faults, const Scenario& scenario) {
+    if (scenario.cluster.nodes.empty())
+        return;
     const int workers = scenario.cluster.workers;
     const Rank nodes = workers + serverCount(scenario);
     std::vector<std::string> names;

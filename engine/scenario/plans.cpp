@@ -21,6 +21,8 @@ bool ofLink(FaultAction action) {
 struct Names {
     std::vector<std::string> all; ///< by rank
     explicit Names(const Scenario& scenario) {
+        if (scenario.faults.empty() && scenario.changes.empty())
+            return; // nothing will be looked up, and curves validate many large scenarios
         const int nodes = scenario.cluster.workers + serverCount(scenario);
         for (Rank rank = 0; rank < nodes; ++rank)
             all.push_back(nodeName(rank, scenario.cluster.workers));

@@ -31,7 +31,14 @@ double expectedOrderStatistic(const Quantile& quantile, int k, int n) {
 
 ComputeDraws computeDraws(const Scenario& scenario, double measuredSeconds, Step steps) {
     constexpr Step most = 2000;
-    const Step count = stepsDiffer(scenario) ? std::clamp<Step>(steps, 1, most) : 1;
+    Step count = stepsDiffer(scenario) ? std::clamp<Step>(steps, 1, most) : 1;
+    // A table with rows of equal length repeats, so further steps add nothing.
+    const auto& table = scenario.cluster.compute.table;
+    if (scenario.cluster.compute.kind == ComputeKind::Table && scenario.cluster.stragglers.empty()
+        && !table.empty() && std::ranges::all_of(table, [&](const std::vector<double>& row) {
+               return row.size() == table.front().size();
+           }))
+        count = std::clamp<Step>(static_cast<Step>(table.front().size()), 1, count);
     ComputeTimes times(scenario, measuredSeconds);
     const auto workers = static_cast<std::size_t>(scenario.cluster.workers);
     ComputeDraws means{std::vector<double>(workers), std::vector<double>(workers)};

@@ -45,7 +45,7 @@ public:
     using QWidget::QWidget;
     void setSlowNodes(const std::optional<SlowNodes>& slow);
     void setTheme(const Theme& theme);
-    QSize minimumSizeHint() const override { return {300, 8 * fontInfo().pixelSize()}; }
+    QSize minimumSizeHint() const override { return {280, 8 * fontInfo().pixelSize()}; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
