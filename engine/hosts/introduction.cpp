@@ -2,6 +2,7 @@
 #include "engine/hosts/introduction.h"
 
 #include "engine/base/error.h"
+#include "engine/hosts/arithmetic.h"
 #include "engine/hosts/maths_build.h"
 #include "engine/nn/mlp.h"
 #include "engine/results/host.h"
@@ -35,19 +36,42 @@ std::string harmless(std::string words) {
     return words.substr(0, longest);
 }
 
+/// Why the C libraries of the two may give different results; empty if they agree.
+std::string arithmeticDifference(const Introduction& machine, const Introduction& coordinator) {
+    const bool hasFingerprints = !machine.arithmetic.empty() && !coordinator.arithmetic.empty();
+    // In a baseline run, a better processor starts its nodes without fused multiply-add. The
+    // fingerprint that it took with that instruction does not describe those nodes.
+    const bool switchesVariants = coordinator.maths == "baseline" && machine.maths != "baseline";
+    if (hasFingerprints && !switchesVariants) {
+        if (machine.arithmetic == coordinator.arithmetic)
+            return {};
+        return "the mathematical functions of " + machine.name + " (glibc " + machine.library
+            + ") round differently from the coordinator's (glibc " + coordinator.library
+            + "), so results would not be bit-identical";
+    }
+    if (machine.library == coordinator.library)
+        return {};
+    return machine.name + " has glibc " + machine.library + ", but the coordinator has "
+        + coordinator.library + ", so results may not be bit-identical"
+        + (hasFingerprints ? ". To compare their arithmetic instead, join with "
+                             "GLIBC_TUNABLES=glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F"
+                           : "");
+}
+
 } // namespace
 
 Introduction introduceThisMachine(const std::string& version) {
     return {version, hostsProtocol, machineName(), usableCores(),
         static_cast<int>(std::thread::hardware_concurrency()), thisHost(version).processor,
-        std::string(nn::mathsVariant()), gnu_get_libc_version(), RINGSIDE_EIGEN_VERSION};
+        std::string(nn::mathsVariant()), gnu_get_libc_version(), RINGSIDE_EIGEN_VERSION,
+        arithmeticFingerprint()};
 }
 
 std::string toJson(const Introduction& machine) {
     return jsonText(nlohmann::json{{"version", machine.version}, {"protocol", machine.protocol},
         {"name", machine.name}, {"cores", machine.cores}, {"all_cores", machine.allCores},
         {"processor", machine.processor}, {"maths", machine.maths}, {"library", machine.library},
-        {"eigen", machine.eigen}});
+        {"eigen", machine.eigen}, {"arithmetic", machine.arithmetic}});
 }
 
 Introduction introductionFromJson(std::string_view text) {
@@ -57,7 +81,7 @@ Introduction introductionFromJson(std::string_view text) {
         const auto word = [&](const char* field) { return harmless(object.value(field, "")); };
         return {harmless(object.at("version")), object.at("protocol"), harmless(object.at("name")),
             std::clamp(object.value("cores", 1), 1, mostCores), object.value("all_cores", 1),
-            word("processor"), word("maths"), word("library"), word("eigen")};
+            word("processor"), word("maths"), word("library"), word("eigen"), word("arithmetic")};
     } catch (const nlohmann::json::exception&) {
         throw Error("received a malformed handshake from a machine");
     }
@@ -76,9 +100,8 @@ std::string refusalOf(const Introduction& machine, const Introduction& coordinat
         return "the processor of " + machine.name + " supports instruction sets up to "
             + machine.maths + ", but the run uses " + coordinator.maths
             + ". All machines must use the same one: start the run with --maths " + machine.maths;
-    if (machine.library != coordinator.library)
-        return machine.name + " has glibc " + machine.library + ", but the coordinator has "
-            + coordinator.library + ", so results may not be bit-identical";
+    if (std::string difference = arithmeticDifference(machine, coordinator); !difference.empty())
+        return difference;
     if (!machine.eigen.empty()
         && machine.eigen != coordinator.eigen) // older builds do not report it
         return machine.name + " has a Ringside built with Eigen " + machine.eigen

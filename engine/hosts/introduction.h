@@ -17,8 +17,9 @@ struct Introduction {
     int allCores = 0; ///< of those that it has
     std::string processor;
     std::string maths; ///< the best build of engine/nn that it has
-    std::string library; ///< version of glibc, whose exp and log differ in their last bits
+    std::string library; ///< version of glibc; compared only if the fingerprints cannot be
     std::string eigen; ///< version of Eigen; 3.4 and 5.0 round differently
+    std::string arithmetic; ///< see arithmeticFingerprint(); older builds do not report it
 };
 
 Introduction introduceThisMachine(const std::string& version);

@@ -1,4 +1,5 @@
 ringside_test(door)
+ringside_test(arithmetic)
 ringside_test(bounds)
 ringside_test(clock_fit)
 ringside_test(link_probes)
