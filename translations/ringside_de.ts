@@ -4315,6 +4315,292 @@
     </message>
 </context>
 <context>
+    <name>Playground</name>
+    <message>
+        <source>The browser ran out of memory. Use fewer workers or epochs, or the desktop program.</source>
+        <translation>Dem Browser fehlt Speicher. Wählen Sie weniger Worker oder Epochen, oder nutzen Sie das Desktop-Programm.</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>Your scenario</source>
+        <translation>Ihr Szenario</translation>
+    </message>
+    <message>
+        <source>Architecture</source>
+        <translation>Architektur</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>Stragglers</source>
+        <translation>Straggler</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>Bandbreite</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latenz</translation>
+    </message>
+    <message>
+        <source>There is no lesson named %1.</source>
+        <translation>Es gibt keine Lektion namens %1.</translation>
+    </message>
+    <message>
+        <source>Playground</source>
+        <translation>Playground</translation>
+    </message>
+    <message>
+        <source>Playground or lesson</source>
+        <translation>Playground oder Lektion</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>Lektionen</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Sprache</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>Szenario</translation>
+    </message>
+    <message>
+        <source>Train</source>
+        <translation>Trainieren</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Training …</source>
+        <translation>Training …</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
+    </message>
+    <message>
+        <source>Keep this scenario as A and change a copy, B</source>
+        <translation>Dieses Szenario als A behalten und eine Kopie B ändern</translation>
+    </message>
+    <message>
+        <source>Files and more</source>
+        <translation>Dateien und mehr</translation>
+    </message>
+    <message>
+        <source>Open a scenario file</source>
+        <translation>Szenariodatei öffnen</translation>
+    </message>
+    <message>
+        <source>Copy the link</source>
+        <translation>Link kopieren</translation>
+    </message>
+    <message>
+        <source>Set any field, such as training.epochs=5</source>
+        <translation>Beliebiges Feld setzen, etwa training.epochs=5</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Setzen</translation>
+    </message>
+    <message>
+        <source>Animation as SVG</source>
+        <translation>Animation als SVG</translation>
+    </message>
+    <message>
+        <source>Timeline as SVG</source>
+        <translation>Zeitleiste als SVG</translation>
+    </message>
+    <message>
+        <source>Save as SVG</source>
+        <translation>Als SVG speichern</translation>
+    </message>
+    <message>
+        <source>Epochs as CSV</source>
+        <translation>Epochen als CSV</translation>
+    </message>
+    <message>
+        <source>Nodes as CSV</source>
+        <translation>Knoten als CSV</translation>
+    </message>
+    <message>
+        <source>Epoch time vs. workers</source>
+        <translation>Epochenzeit vs. Worker</translation>
+    </message>
+    <message>
+        <source>workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>formula</source>
+        <translation>Formel</translation>
+    </message>
+    <message>
+        <source>this run</source>
+        <translation>dieser Lauf</translation>
+    </message>
+    <message>
+        <source>%1 was not opened.</source>
+        <translation>%1 wurde nicht geöffnet.</translation>
+    </message>
+    <message>
+        <source>The scenario in this link cannot be shown.</source>
+        <translation>Das Szenario in diesem Link kann nicht angezeigt werden.</translation>
+    </message>
+    <message>
+        <source>The scenario is unchanged.</source>
+        <translation>Das Szenario bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>Simulating the lesson&apos;s runs …</source>
+        <translation>Die Läufe der Lektion werden simuliert …</translation>
+    </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
+    </message>
+    <message>
+        <source>Change this run in the playground</source>
+        <translation>Diesen Lauf im Playground ändern</translation>
+    </message>
+    <message>
+        <source>This browser keeps your answers to all lessons. The file that you save contains them all.</source>
+        <translation>Dieser Browser speichert Ihre Antworten zu allen Lektionen. Die Datei, die Sie speichern, enthält sie alle.</translation>
+    </message>
+    <message>
+        <source>Delete my answers</source>
+        <translation>Meine Antworten löschen</translation>
+    </message>
+    <message>
+        <source>Delete the answers to all lessons from this browser?</source>
+        <translation>Die Antworten zu allen Lektionen aus diesem Browser löschen?</translation>
+    </message>
+    <message>
+        <source>The simulation stopped unexpectedly. Try a smaller scenario.</source>
+        <translation>Die Simulation wurde unerwartet beendet. Versuchen Sie ein kleineres Szenario.</translation>
+    </message>
+    <message>
+        <source>Ringside %1 is free software under the GNU General Public License, version 3 or later. This page runs its engine in your browser and makes no network requests. The images are from Fashion-MNIST (Zalando SE, MIT licence).</source>
+        <translation>Ringside %1 ist freie Software unter der GNU General Public License, Version 3 oder neuer. Diese Seite führt die Engine in Ihrem Browser aus und greift nicht auf das Netz zu. Die Bilder stammen aus Fashion-MNIST (Zalando SE, MIT-Lizenz).</translation>
+    </message>
+    <message>
+        <source>Licences</source>
+        <translation>Lizenzen</translation>
+    </message>
+    <message>
+        <source>This run has %1 steps, but the playground can record only %2. Use fewer epochs or workers, or the desktop program.</source>
+        <translation>Dieser Lauf hat %1 Schritte, der Playground kann aber nur %2 aufzeichnen. Wählen Sie weniger Epochen oder Worker, oder nutzen Sie das Desktop-Programm.</translation>
+    </message>
+    <message>
+        <source>The run ended early: %1.</source>
+        <translation>Der Lauf endete vorzeitig: %1.</translation>
+    </message>
+    <message>
+        <source>An epoch takes %1; the formula predicts %2.</source>
+        <translation>Eine Epoche dauert %1; die Formel sagt %2 voraus.</translation>
+    </message>
+    <message>
+        <source>An epoch takes %1; no formula covers this scenario.</source>
+        <translation>Eine Epoche dauert %1; für dieses Szenario gilt keine Formel.</translation>
+    </message>
+    <message>
+        <source>Workers wait %1 of the time.</source>
+        <translation>Die Worker warten %1 der Zeit.</translation>
+    </message>
+    <message>
+        <source>%1 of the contributions have no fresh gradient.</source>
+        <translation>%1 der Beiträge enthalten keinen frischen Gradienten.</translation>
+    </message>
+    <message>
+        <source>Test accuracy: %1.</source>
+        <translation>Testgenauigkeit: %1.</translation>
+    </message>
+    <message>
+        <source>Trained with real gradients; the times are simulated.</source>
+        <translation>Mit echten Gradienten trainiert; die Zeiten sind simuliert.</translation>
+    </message>
+    <message>
+        <source>Times of the first %1 of %2 steps.</source>
+        <translation>Zeiten der ersten %1 von %2 Schritten.</translation>
+    </message>
+    <message>
+        <source>Times of all %1 steps.</source>
+        <translation>Zeiten aller %1 Schritte.</translation>
+    </message>
+    <message>
+        <source>A timing study is not trained.</source>
+        <translation>Eine Zeitstudie wird nicht trainiert.</translation>
+    </message>
+    <message>
+        <source>Press Train to see the accuracy.</source>
+        <translation>„Trainieren“ zeigt die Genauigkeit.</translation>
+    </message>
+    <message>
+        <source>The desktop program can run this scenario.</source>
+        <translation>Das Desktop-Programm kann dieses Szenario ausführen.</translation>
+    </message>
+    <message>
+        <source>The playground has only fashion-mini, spiral and hyperplane.</source>
+        <translation>Der Playground enthält nur fashion-mini, spiral und hyperplane.</translation>
+    </message>
+    <message>
+        <source>The playground simulates times and cannot measure them.</source>
+        <translation>Der Playground simuliert Zeiten und kann sie nicht messen.</translation>
+    </message>
+    <message>
+        <source>The playground shows at most %1 workers.</source>
+        <translation>Der Playground zeigt höchstens %1 Worker.</translation>
+    </message>
+    <message>
+        <source>A step has too many segments for the playground.</source>
+        <translation>Ein Schritt hat zu viele Segmente für den Playground.</translation>
+    </message>
+    <message>
+        <source>Edit:</source>
+        <translation>Ändern:</translation>
+    </message>
+    <message>
+        <source>An epoch processes only %1 of the samples.</source>
+        <translation>Eine Epoche verarbeitet nur %1 der Samples.</translation>
+    </message>
+    <message>
+        <source>sum over the simulated steps</source>
+        <translation>Summe der simulierten Schritte</translation>
+    </message>
+    <message>
+        <source>%1 is too large for a scenario file (limit: 1 MiB).</source>
+        <translation>%1 ist zu groß für eine Szenariodatei (Grenze: 1 MiB).</translation>
+    </message>
+    <message>
+        <source>Times of the first %1 steps.</source>
+        <translation>Zeiten der ersten %1 Schritte.</translation>
+    </message>
+    <message>
+        <source>A step has %1 messages, but the playground shows at most %2. Try fewer workers.</source>
+        <translation>Ein Schritt hat %1 Nachrichten, aber der Playground zeigt höchstens %2. Versuchen Sie es mit weniger Workern.</translation>
+    </message>
+</context>
+<context>
+    <name>PlaygroundText</name>
+    <message>
+        <source>The run ended before its first step: %1</source>
+        <translation>Der Lauf endete vor dem ersten Schritt: %1</translation>
+    </message>
+</context>
+<context>
     <name>PredictionBox</name>
     <message>
         <source>The prediction is for the full data set. A run skips the incomplete last batch (%1 of the samples).</source>
@@ -10595,6 +10881,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>%1 was rejected because its floating-point results may differ. That machine has glibc %2, but this computer has %3. Use the same version on both.</source>
         <translation>%1 wurde abgewiesen: Dort läuft glibc %2, hier %3, daher können Gleitkommaergebnisse abweichen. Verwenden Sie dieselbe Version.</translation>
+    </message>
+    <message>
+        <source>%1 was rejected because its mathematical functions (glibc %2) round differently from this computer&apos;s (glibc %3).</source>
+        <translation>%1 wurde abgewiesen, weil seine mathematischen Funktionen (glibc %2) anders runden als die dieses Rechners (glibc %3).</translation>
     </message>
 </context>
 <context>

@@ -48,6 +48,10 @@ std::optional<double> cgroupCpuQuota(
     return tightest;
 }
 
+bool canStartThreads() {
+    return true;
+}
+
 int usableCores() {
     static const int cores = countUsableCores();
     return cores;

@@ -327,4 +327,10 @@ void Recorder::tellUnjoined(const DatabaseError& error) {
     m_unjoined = reasonOf(error);
 }
 
+std::unique_ptr<RunSink> openSimulationRecord(
+    const std::string& path, const Scenario& scenario, const HostRow& host) {
+    return std::make_unique<Recorder>(
+        path, scenario, host, RecorderOptions{.mostPending = 500'000, .patient = true});
+}
+
 } // namespace ringside

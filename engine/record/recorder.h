@@ -4,6 +4,7 @@
 #include "engine/record/database.h"
 #include "engine/record/held_space.h"
 #include "engine/record/row_writer.h"
+#include "engine/record/run_sink.h"
 
 #include <algorithm>
 #include <atomic>
@@ -40,7 +41,7 @@ struct RecorderOptions {
 /// every 50 ms. Calls return at once and come from one thread.
 /// A write failure (disk full, I/O error) does not throw: it stops writing, keeps what is committed
 /// readable, and is told by failure().
-class Recorder : public TraceSink {
+class Recorder : public RunSink {
 public:
     /// Throws FileError when the file cannot be made.
     Recorder(const std::string& path, const Scenario&, const HostRow&, const RecorderOptions& = {});
@@ -56,21 +57,23 @@ public:
     void contribution(const ContributionEvent& event) override { add(event, true); }
     void memory(const MemoryEvent&) override;
     using TraceSink::drift;
-    void drift(const DriftEvent& event) { add(event, true); }
-    void run(const RunRow& row) { add(row); }
+    void drift(const DriftEvent& event) override { add(event, true); }
+    void run(const RunRow& row) override { add(row); }
     void machine(const MachineRow& row) { add(row); } ///< replaces the one with its first node
     void machineLink(const MachineLinkRow& row) { add(row); }
-    void round(const RoundRow& row) { add(row, true); }
-    void epoch(const EpochRow& row) { add(row); }
-    void evaluation(const EvaluationRow& row) { add(row); }
-    void account(const NodeAccount&); ///< replaces the node's row
+    void round(const RoundRow& row) override { add(row, true); }
+    void epoch(const EpochRow& row) override { add(row); }
+    void evaluation(const EvaluationRow& row) override { add(row); }
+    void account(const NodeAccount&) override; ///< replaces the node's row
     void note(const NoteRow&);
-    void dataset(RecordedData data);
-    void finalWeights(std::vector<float> weights);
-    void checkpoint(const CheckpointRow& row) { add(row, true); } ///< replaces that of its round
+    void dataset(RecordedData data) override;
+    void finalWeights(std::vector<float> weights) override;
+    void checkpoint(const CheckpointRow& row) override {
+        add(row, true);
+    } ///< replaces that of its round
     /// Writes what is left and makes the file one file; nothing may come after it.
-    void finish(const EndRow&);
-    std::string failure(); ///< a sentence, empty while all is well
+    void finish(const EndRow&) override;
+    std::string failure() override; ///< a sentence, empty while all is well
     /// Processor seconds of the thread that writes, so far.
     double writerSeconds() const { return m_writerSeconds; }
     /// Wall seconds of the commit that took longest so far.

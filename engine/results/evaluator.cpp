@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/evaluator.h"
 
+#include "engine/base/usable_cores.h"
 #include "engine/strategies/replica.h"
 
 #include <sys/resource.h>
@@ -18,7 +19,8 @@ constexpr int slice = 250; // samples at a time
 Evaluator::Evaluator(const Scenario& scenario, std::shared_ptr<const Dataset> test)
     : m_scenario(scenario)
     , m_test(std::move(test)) {
-    m_thread = std::thread([this] { work(); });
+    if (canStartThreads()) // otherwise wait() does all the work
+        m_thread = std::thread([this] { work(); });
 }
 
 Evaluator::~Evaluator() {
@@ -27,7 +29,8 @@ Evaluator::~Evaluator() {
         m_quit = m_givesWay = true;
     }
     m_changed.notify_all();
-    m_thread.join();
+    if (m_thread.joinable())
+        m_thread.join();
 }
 
 void Evaluator::request(Request request) {

@@ -26,7 +26,7 @@ std::string sha256Of(const std::vector<float>& weights) {
 }
 
 RunJournal::RunJournal(const Scenario& scenario, const RunPlan& plan,
-    std::shared_ptr<const Dataset> test, Recorder* recorder)
+    std::shared_ptr<const Dataset> test, RunSink* recorder)
     : m_scenario(scenario)
     , m_plan(plan)
     , m_recorder(recorder)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/record/recorder.h"
+#include "engine/record/run_sink.h"
 #include "engine/results/drift_book.h"
 #include "engine/results/evaluator.h"
 #include "engine/results/result.h"
@@ -25,7 +25,7 @@ std::string sha256Of(const std::vector<float>& weights);
 class RunJournal final : public TraceSink {
 public:
     /// `test` null: nothing is evaluated.
-    RunJournal(const Scenario&, const RunPlan&, std::shared_ptr<const Dataset> test, Recorder*);
+    RunJournal(const Scenario&, const RunPlan&, std::shared_ptr<const Dataset> test, RunSink*);
 
     void message(const MessageEvent&) override;
     void state(const StateEvent&) override;
@@ -87,7 +87,7 @@ private:
 
     Scenario m_scenario;
     RunPlan m_plan;
-    Recorder* m_recorder;
+    RunSink* m_recorder;
     RunResult* m_gathered = nullptr;
     RoundBook m_rounds;
     UpdateBook m_updateBook; ///< ps-async: its epochs are counted in updates

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/record/recorder.h"
 #include "engine/results/fork_start.h"
 #include "engine/run/live_control.h"
 #include "engine/run/row_order.h"

@@ -137,10 +137,9 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
     result.run.calibrationSource = scenario.cluster.compute.kind == ComputeKind::Measured
         ? options.calibrationSource
         : "stated in the scenario";
-    std::unique_ptr<Recorder> recorder;
+    std::unique_ptr<RunSink> recorder;
     if (!options.recordPath.empty()) {
-        recorder = std::make_unique<Recorder>(options.recordPath, scenario, result.host,
-            RecorderOptions{.mostPending = 500'000, .patient = true});
+        recorder = openSimulationRecord(options.recordPath, scenario, result.host);
         recorder->run(result.run);
         if (plan.start)
             recorder->checkpoint(checkpointOf(*plan.start));

@@ -23,7 +23,7 @@ function learningChart(width, height) {
   const values = curves.flatMap(curve => curve.points.map(point => point[1]));
   if (!values.length) return pen; // the run was never tested
   colour = lead.colours;
-  const [low, high] = learningRange(values), end = lead.length, y = axes(pen, area, low, high, lead.accuracy ? ' %' : '');
+  const [low, high] = learningRange(values), end = Math.max(...runs.map(run => run.length)), y = axes(pen, area, low, high, lead.accuracy ? ' %' : '');
   const x = s => area.left + s / end * (area.right - area.left);
   for (const tick of ticksOf(0, end, 4)) pen.text(decimal(tick) + ' s', x(tick), area.bottom + 11, 11, colour.secondary, false, 'center');
   for (const { run, points } of curves.filter(curve => curve.points.length)) {

@@ -71,3 +71,7 @@ function inflate(source, size) {
   }
   return out;
 }
+
+const packed = document.getElementById('ringside-rounds').textContent.trim().split(' ');
+const bytes = Uint8Array.from(atob(packed[1]), letter => letter.charCodeAt(0));
+const page = JSON.parse(new TextDecoder().decode(inflate(bytes, +packed[0])));

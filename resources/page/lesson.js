@@ -2,8 +2,8 @@
 // A lesson, page by page: words and answers beside the player. All that it says was worked out by the program that wrote
 // the page, once for each set of numbers that a student can have; this only chooses and compares.
 
-const { lesson } = page;
-const words = $('words'), given = {}, followed = new Set(); // answers by act; clues that were looked at
+const { lesson, host } = page; // only the playground has a host, which simulates on demand and stores the answers
+const words = $('words'), given = host ? host.given : {}, followed = new Set(); // answers by act; clues that were looked at
 let mine = lesson.variants[0], step = 0, panel = '';
 const steps = [['Situation', showSituation], ['Question', () => showQuestion('Question')], ['Question', showComparison], ['Why', showWhy],
   ['Flip', showFlip], ['Transfer', () => showQuestion('Transfer')]];
@@ -19,6 +19,7 @@ function turn(to) {
   });
   words.textContent = '';
   showStep(mine.acts[name]);
+  if (host) host.save(step);
 }
 /** Somebody has turned the page: reading begins at its head. */
 function go(to) {
@@ -66,7 +67,7 @@ function showQuestion(name) {
     notice('');
   });
   if (chart && question.kind !== 'curve') words.insertBefore(words.querySelector('.chart'), field.nextSibling);
-  if (last && act.tries) addTries(act.tries);
+  if (last && act.tries) addTries(act.tries, name);
   if (last && given[name] !== undefined) return showVerdict(act, field);
   if (!last) add(words, 'p', say['then-run'], { class: 'quiet' });
   ways(last ? say.answer : say.commit, () => {
@@ -148,29 +149,32 @@ function showWhy(act) {
 function showFlip(act) {
   texts(act.texts);
   present(act.picture);
-  if (act.tries) addTries(act.tries);
+  if (act.tries) addTries(act.tries, 'Flip');
   ways(say.next);
 }
 
-/** Settings to change, and a chart of what came of them: all combinations were simulated before. */
-function addTries({ controls, tries, chart }) {
+/** Settings to change, and a chart of their results. Without a host, all combinations were simulated in advance. */
+function addTries({ controls, tries, chart }, act) {
   const fields = add(words, 'div', '', { class: 'fields' }), columns = [...chart.columns], most = 6;
   const draw = () => redraw(columns.map(() => null));
+  const showTry = found => {
+    if (typeof found === 'string') return notice(say['no-run']);
+    const [number, value, label] = found;
+    notice(`${label.replace(/\n/g, ', ')}: ${amount(value, chart.unit)}`);
+    if (!columns.some(column => column.label === label)) columns.push({ label, known: value, result: null, drawn: false });
+    if (columns.length > most) columns.splice(1, 1);
+    shown.high = Math.max(...columns.map(column => column.known)) * 1.15;
+    draw();
+    presentRun(number);
+  };
   const lists = controls.map(({ name, words: choices, start }) => {
     const label = add(fields, 'label', name), list = add(fields, 'select');
     label.htmlFor = list.id = 'try-' + fields.children.length;
     choices.forEach(choice => list.add(new Option(choice)));
     list.selectedIndex = start;
     list.onchange = () => {
-      const found = tries[lists.reduce((place, { selectedIndex, length }) => place * length + selectedIndex, 0)];
-      if (typeof found === 'string') return notice(say['no-run']);
-      const [number, value, label] = found;
-      notice(`${label.replace(/\n/g, ', ')}: ${amount(value, chart.unit)}`);
-      if (!columns.some(column => column.label === label)) columns.push({ label, known: value, result: null, drawn: false });
-      if (columns.length > most) columns.splice(1, 1);
-      shown.high = Math.max(...columns.map(column => column.known)) * 1.15;
-      draw();
-      presentRun(number);
+      const combination = lists.reduce((place, { selectedIndex, length }) => place * length + selectedIndex, 0);
+      if (host) host.simulate(act, combination).then(found => fields.isConnected && showTry(found)); else showTry(tries[combination]);
     };
     return list;
   });
@@ -196,13 +200,14 @@ function idField(parent, key, text) {
   const label = add(parent, 'label', text), input = add(parent, 'input', '', { id: 'student-' + key, autocomplete: 'off' });
   label.htmlFor = input.id;
   input.value = student[key];
-  input.oninput = () => { student[key] = input.value.trim(); };
+  input.oninput = () => { student[key] = input.value.trim(); if (host) host.save(step); };
   return input;
 }
 /** True when the student has other numbers than before: what was answered to the last question was about those. */
 function takeStudent(id) {
   const before = mine;
   student.id = id.trim();
+  if (host) return host.takeStudent();
   mine = lesson.variants[variantOf(student.id)];
   if (mine === before) return false;
   delete given.Transfer;
@@ -226,9 +231,9 @@ function showHandIn() {
   Object.assign(copy, { readOnly: true, hidden: true });
   copy.setAttribute('aria-label', say['hand-in']);
   words.append(copy);
-  add(words, 'p', say['not-kept'], { class: 'quiet' });
+  add(words, 'p', host && host.keepsAnswers ? say.kept : say['not-kept'], { class: 'quiet' });
   const other = add(words, 'label', say['other-lessons'] + ' ', { class: 'quiet' }), files = add(other, 'input', '', { type: 'file', multiple: '' });
-  files.onchange = () => [...files.files].forEach(file => file.text().then(takeBook).then(() => notice(say.taken), () => notice(fill(say['not-taken'], file.name))));
+  files.onchange = () => [...files.files].forEach(file => file.text().then(takeBook).then(() => { if (host) host.save(step); notice(say.taken); }, () => notice(fill(say['not-taken'], file.name))));
 }
 
 // ---- pictures -------------------------------------------------------------------------------------
@@ -300,7 +305,7 @@ function lookAt(name) {
 begin(() => {
   words.hidden = false;
   setTheme();
-  turn(0);
+  turn(host ? host.step : 0);
 });
 
 // For tests.

@@ -32,8 +32,8 @@ function sha256(text) {
 const plainId = id => id.replace(/[ \t\n\v\f\r]/g, '').replace(/[A-Z]/g, letter => letter.toLowerCase());
 /** Place of a student's numbers among the lesson's variants; without an id those of a class. */
 function variantOf(id) {
-  return lesson.drawn.reduce((place, { name, count }) => {
-    const key = sha256(`${lesson.name}/${name}/${plainId(id)}`).slice(0, 8);
+  return page.lesson.drawn.reduce((place, { name, count }) => {
+    const key = sha256(`${page.lesson.name}/${name}/${plainId(id)}`).slice(0, 8);
     return place * count + (plainId(id) ? key.reduce((rest, byte) => (rest * 256 + byte) % count, 0) : 0);
   }, 0);
 }

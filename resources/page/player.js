@@ -45,7 +45,7 @@ const address = () => `#round=${lead.rounds[index].number + 1}&t=${+(moment * 1e
 function rest() {
   tell();
   markMoment();
-  if (!page.lesson) try { history.replaceState(null, '', address()); } catch (error) { /* some frames forbid it */ }
+  if (!page.lesson && !page.host) try { history.replaceState(null, '', address()); } catch (error) { /* some frames forbid it */ }
 }
 
 // ---- moving ---------------------------------------------------------------------------------------
@@ -101,7 +101,9 @@ function stepEpoch(direction) {
   play(false);
   const { number } = lead.rounds[index], begins = [0, ...lead.ends];
   const next = direction > 0 ? begins.find(begin => begin > number) : begins.filter(begin => begin < number || (begin === number && moment > 0)).pop();
-  if (next !== undefined) show(lead.nearest(next), 0);
+  if (next === undefined) return;
+  const nearest = lead.nearest(next); // the epoch's first step may be omitted
+  show(direction > 0 && lead.rounds[nearest].number < next ? nearest + 1 : nearest, 0);
 }
 function showTime(time) {
   play(false);

@@ -161,9 +161,6 @@ function clockOf(round) {
   return round.clock;
 }
 
-const packed = $('ringside-rounds').textContent.trim().split(' ');
-const bytes = Uint8Array.from(atob(packed[1]), letter => letter.charCodeAt(0));
-const page = JSON.parse(new TextDecoder().decode(inflate(bytes, +packed[0])));
 const say = page.text, recorded = page.runs.map((data, place) => new Run(data, place));
 /** Those on screen: side by side, or in a lesson one after the other. */
 let runs = page.lesson ? recorded.slice(0, 1) : recorded;

@@ -153,6 +153,8 @@ function paintTaken(pen, index, width) {
     if (first + i === index) pen.fill(box(x - cellSize / 2, 0, cellSize, lead.workers * cellSize, 4), colour.track);
     for (let node = 0; node < cells.length / 2; ++node)
       paintCell(pen, x, (node + 0.5) * cellSize, cellSize, cells[2 * node], parseInt(cells[2 * node + 1], 36));
+    if (i && number > shown[i - 1].number + 1) // steps are omitted here
+      pen.stroke(line(x - cellSize / 2, 0, x - cellSize / 2, lead.workers * cellSize + 4), colour.text, 1, '2 2');
     if ((number + 1) % 5 === 0 || first + i === index)
       pen.text(String(number + 1), x, lead.workers * cellSize + 11, 11, first + i === index ? colour.text : colour.secondary, first + i === index, 'center');
   }

@@ -181,7 +181,7 @@ void IncludeRules::noVagueFolder() {
             root + top, QDir::Dirs | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
         while (folders.hasNext()) {
             const QString folder = folders.next();
-            QVERIFY2(!isVague(folder), qPrintable(folder));
+            QVERIFY2(folder.contains("/node_modules/") || !isVague(folder), qPrintable(folder));
         }
     }
 }

@@ -131,7 +131,8 @@ class RealClustersTest(unittest.TestCase):
             result = train(architecture, racks=4, between_racks={"bandwidth_bits_per_s": 1e6})
             self.assertAlmostEqual(result["evaluations"][-1]["test_loss"], flat, places=5)
             with contextlib.closing(sqlite3.connect("r.ringside")) as run:
-                sent = run.execute("SELECT sum(bytes) FROM message WHERE sender / 3 <> receiver / 3 GROUP BY sender / 3")
+                sent = run.execute(
+                    "SELECT sum(bytes) FROM message WHERE sender / 3 <> receiver / 3 GROUP BY sender / 3")
                 busy = 8 * max(sent)[0] / 1e6
             self.assertTrue(busy <= result["cluster_s"] < 1.5 * busy, (architecture, busy, result["cluster_s"]))
 

@@ -5,6 +5,7 @@
 #include "tests/views/timeline/timeline_bench.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
+#include "views/theme/palette.h"
 
 #include <QApplication>
 #include <QDir>
@@ -70,7 +71,7 @@ void saveStages(const QString& folder) {
                     RunNavigator navigator(store, &player);
                     PlaybackBar bar(&navigator);
                     bar.setTheme(dark ? Theme::darkTheme() : Theme::light());
-                    bar.setPalette((dark ? Theme::darkTheme() : Theme::light()).palette());
+                    bar.setPalette(paletteOf(dark ? Theme::darkTheme() : Theme::light()));
                     bar.resize(1000, 92);
                     saveScreenshot(bar, folder + "/stage-" + name + QStringLiteral("-bar"));
                 }

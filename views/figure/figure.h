@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "views/figure/figure_axis.h"
 
 #include <QByteArray>
 #include <QList>
@@ -46,21 +47,6 @@ struct FigureSeries {
     MarkerFilling filling = MarkerFilling::Full;
     QList<QPointF> singles; ///< what a mean is made of: small dots, on screen only
     bool operator==(const FigureSeries&) const = default;
-};
-
-struct FigureAxis {
-    QString title; ///< what and unit, at the axis' end
-    double low = 0, high = 1, step = 1;
-    QString format; ///< printf format of the labels, "%.0f s"
-    double base = 0; ///< above 1: positions are exponents of this base and labels show base^x
-    QStringList names = {}; ///< of the positions 0, 1, 2 ... where they are no numbers
-    double room = 0; ///< of low and high that is beyond the first and the last tick
-    /// The value that stands at a position: the position itself, or base^position.
-    double valueAt(double position) const;
-    /// Label of a position. With a base, values from 10,000 and below 0.001 have an SI prefix, set
-    /// before the format's unit: "%.0f B" gives "100 kB".
-    QString labelAt(double position) const;
-    bool operator==(const FigureAxis&) const = default;
 };
 
 /// Look of a piece of a bar. Pieces are told apart by pattern, lightness and letter, never by hue.
@@ -164,13 +150,6 @@ struct Figure {
     bool operator==(const Figure&) const = default;
 };
 
-/// An axis from a round number below `low` to one above `high`, with at most `ticks` steps.
-FigureAxis niceAxis(double low, double high, int ticks);
-/// An axis of powers of `base` (> 1) that holds the values `low` to `high` (> 0), with at most
-/// `ticks` steps of whole exponents.
-FigureAxis powerAxis(double low, double high, double base, int ticks);
-/// An axis on which each name has its place: 0, 1, 2 ..., with room at both ends.
-FigureAxis namedAxis(const QStringList& names);
 /// At most `limit` points: the smallest and largest y of each column, in order. Keeps every spike.
 QList<QPointF> decimated(const QList<QPointF>& points, int limit);
 /// The parts of a polyline inside the axes' box, one list a part.

@@ -3,6 +3,7 @@
 #include "views/hall/lecture.h"
 #include "views/lesson/run_panels.h"
 
+#include "views/lesson/answer_picture.h"
 #include <QGuiApplication>
 #include <QLocale>
 #include <QPainter>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/lesson/answer_picture.h"
+#include "views/lesson/answer_data.h"
 #include "views/lesson/prepared_lesson.h"
 
 namespace ringside {

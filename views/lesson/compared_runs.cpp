@@ -4,7 +4,9 @@
 #include "engine/base/error.h"
 #include "engine/simulated/simulate.h"
 #include "views/lesson/answer_columns.h"
-#include "views/lesson/lesson_controls.h"
+#include "views/scenario/choices.h"
+#include "views/scenario/scenario_field.h"
+#include "views/words/catalog_words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -110,6 +112,18 @@ void ComparedRuns::add(const Scenario& scenario, const RunFacts& facts, bool rea
     if (columns.size() > own + mostTries)
         columns.erase(columns.begin() + std::ptrdiff_t(own));
     raise(value);
+}
+
+QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths) {
+    QStringList words;
+    for (const std::string& path : paths)
+        if (path == "architecture.kind")
+            words += architectureShortName(scenario.architecture.kind);
+        else if (path == "cluster.stragglers")
+            words += stragglerText(scenario);
+        else if (const ScenarioField* field = scenarioField(QString::fromStdString(path)))
+            words += field->valueText(scenario);
+    return words.join('\n');
 }
 
 Try simulatedTry(const Scenario& scenario, bool train) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/lesson/answer_picture.h"
+#include "views/lesson/answer_data.h"
 #include "views/lesson/prepared_lesson.h"
 
 namespace ringside {
@@ -42,6 +42,9 @@ private:
     AnswerPicture m_picture;
     double m_highest = 0;
 };
+
+/// The values of these settings, a line each.
+QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths);
 
 /// The simulator's answer to a try.
 struct Try {

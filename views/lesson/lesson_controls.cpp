@@ -72,16 +72,4 @@ void LessonControls::take(const Scenario& scenario) {
     emit edited(m_scenario);
 }
 
-QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths) {
-    QStringList words;
-    for (const std::string& path : paths)
-        if (path == "architecture.kind")
-            words += architectureShortName(scenario.architecture.kind);
-        else if (path == "cluster.stragglers")
-            words += stragglerText(scenario);
-        else if (const ScenarioField* field = scenarioField(QString::fromStdString(path)))
-            words += field->valueText(scenario);
-    return words.join('\n');
-}
-
 } // namespace ringside

@@ -33,7 +33,4 @@ private:
     std::vector<FieldEditor*> m_editors;
 };
 
-/// The values of these settings, a line each.
-QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths);
-
 } // namespace ringside

@@ -5,6 +5,7 @@
 #include "engine/scenario/json_text.h"
 #include "views/lessonpage/lesson_parts.h"
 #include "views/page/page_facts.h"
+#include "views/page/page_packing.h"
 #include "views/page/page_still.h"
 #include "views/page/page_text.h"
 
@@ -27,20 +28,12 @@ Json variantsOf(const Lesson& lesson, PlayedRuns& runs, PageValues& values, doub
     const auto records = std::make_shared<SimulatedRecords>();
     for (const DrawnValues& drawn : all) {
         PreparedLesson prepared(lesson, drawn, records);
-        variants.push_back(lessonWords(prepared, runs));
+        variants.push_back(lessonWords(prepared, runs, TryResults::Included));
         if (!values.contains("still"))
             values["still"] = stillOf(prepared);
         done = double(variants.size()) / double(all.size());
     }
     return variants;
-}
-
-Json lessonJson(const Lesson& lesson) {
-    Json drawn = Json::array();
-    for (const DrawnValue& value : lesson.drawn)
-        drawn.push_back({{"name", value.name}, {"count", value.values.size()}});
-    return {{"name", lesson.name}, {"sha256", lesson.sha256}, {"drawn", drawn},
-        {"version", QCoreApplication::applicationVersion().toStdString()}};
 }
 
 } // namespace
@@ -55,7 +48,7 @@ std::string lessonPageText(const Lesson& lesson, const std::function<bool(double
     Json json = lessonJson(lesson);
     json["variants"] = variantsOf(lesson, runs, values, done);
     json["places"] = runs.addTo(content);
-    values["data"] = content.packed(",\"lesson\":" + jsonText(json));
+    values["data"] = packedText(content.json(",\"lesson\":" + jsonText(json)));
     const PageForm form{"lesson.html", {"lesson.css"},
         {"lesson_chart.js", "lesson_answers.js", "lesson_hand_in.js", "lesson.js"},
         runs.architectures()};

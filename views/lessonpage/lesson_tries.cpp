@@ -4,7 +4,6 @@
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/lesson/compared_runs.h"
-#include "views/lesson/lesson_controls.h"
 #include "views/lessonpage/lesson_parts.h"
 #include "views/scenario/choices.h"
 #include "views/scenario/scenario_field.h"
@@ -103,7 +102,7 @@ Json tryOf(const std::vector<std::vector<Choice>>& choices, std::size_t number,
     const ComparedRuns& settings, PlayedRuns& runs) {
     try {
         const Scenario scenario = combined(settings.scenario(), choices, number);
-        const PlayedRuns::Try& tried = runs.tried(scenario);
+        const PlayedRuns::Try& tried = runs.tried(scenario, settings.trains());
         if (!tried.fault.isEmpty())
             return tried.fault.toStdString();
         return Json::array({tried.number, tried.facts.fact(settings.fact()).value,
@@ -130,7 +129,15 @@ std::vector<Json> valuesToTry(std::vector<Json> inLesson) {
     return values;
 }
 
-Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs) {
+Json simulateTry(PreparedLesson& lesson, Act act, std::size_t number, PlayedRuns& runs) {
+    const ComparedRuns settings(lesson, act, act != Act::Transfer);
+    std::vector<std::vector<Choice>> choices;
+    for (const std::string& path : settings.controls())
+        choices.push_back(choicesOf(lesson, path, settings.scenario()));
+    return tryOf(choices, number, settings, runs);
+}
+
+Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs, TryResults results) {
     const ComparedRuns settings(lesson, act, act != Act::Transfer);
     if (settings.controls().empty())
         return nullptr;
@@ -146,7 +153,7 @@ Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs) {
             {"start", std::max(0, matching(choices.back(), settings.scenario()))}});
         count *= choices.back().size();
     }
-    for (std::size_t number = 0; number < count; ++number)
+    for (std::size_t number = 0; results == TryResults::Included && number < count; ++number)
         tries.push_back(tryOf(choices, number, settings, runs));
     return {{"controls", controls}, {"tries", tries}, {"chart", chartJson(settings.picture(), {})}};
 }

@@ -2,6 +2,8 @@
 #include "views/lesson/answer_columns.h"
 #include "views/lessonpage/lesson_parts.h"
 
+#include <QCoreApplication>
+
 #include <limits>
 
 namespace ringside {
@@ -106,7 +108,15 @@ std::map<std::string, std::size_t> shownRuns(PreparedLesson& lesson) {
 
 } // namespace
 
-Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs) {
+Json lessonJson(const Lesson& lesson) {
+    Json drawn = Json::array();
+    for (const DrawnValue& value : lesson.drawn)
+        drawn.push_back({{"name", value.name}, {"count", value.values.size()}});
+    return {{"name", lesson.name}, {"sha256", lesson.sha256}, {"drawn", drawn},
+        {"version", QCoreApplication::applicationVersion().toStdString()}};
+}
+
+Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs, TryResults results) {
     Json acts = Json::object(), numbers = Json::object();
     const std::map<std::string, std::size_t> shown = shownRuns(lesson);
     for (const LessonRun& run : lesson.lesson().runs) // the first one gives the page its hue
@@ -117,7 +127,7 @@ Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs) {
         Json json = actJson(lesson, act);
         if (const auto& question = lesson.lesson().act(act).question)
             json["question"] = questionJson(lesson, *question);
-        if (Json tries = triesOf(lesson, act, runs); !tries.is_null())
+        if (Json tries = triesOf(lesson, act, runs, results); !tries.is_null())
             json["tries"] = std::move(tries);
         acts[std::string(actNames.at(std::size_t(act)))] = std::move(json);
     }

@@ -54,11 +54,20 @@ std::vector<std::size_t> PlayedRuns::addTo(PageContent& page) const {
     return places;
 }
 
-const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario) {
-    const auto [place, fresh] = m_tries.try_emplace(scenarioToText(scenario, -1));
+std::vector<std::string> PlayedRuns::scenarios() const {
+    std::vector<std::string> texts(m_runs.size());
+    for (const auto& [run, number] : m_numbers)
+        texts[std::size_t(number)] = run.first;
+    return texts;
+}
+
+const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train) {
+    const auto [place, fresh]
+        = m_tries.try_emplace((train ? "trained " : "") + scenarioToText(scenario, -1));
     if (!fresh)
         return place->second;
     SimulateOptions options;
+    options.train = train;
     options.recordPath
         = m_folder.filePath(QString::number(m_tries.size()) + QStringLiteral(".ringside"))
               .toStdString();

@@ -27,11 +27,13 @@ public:
         QString fault; ///< why there is no such run; empty: there is
     };
     /// What comes of a scenario that somebody may try; only its first round is kept.
-    const Try& tried(const Scenario& scenario);
+    const Try& tried(const Scenario& scenario, bool train);
 
     /// Puts all into the page, those that are alike beside each other: so they pack to a third.
     /// Gives the place of each by its number.
     std::vector<std::size_t> addTo(PageContent& page) const;
+    /// The scenario of each run as JSON text, by number.
+    std::vector<std::string> scenarios() const;
     /// In the order of the page's hues.
     const std::vector<ArchitectureKind>& architectures() const { return m_architectures; }
 

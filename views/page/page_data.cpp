@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_data.h"
 
+#include "engine/library/measurement.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/sample_count.h"
@@ -9,12 +10,11 @@
 #include "views/moment/change_words.h"
 #include "views/moment/stage_words.h"
 #include "views/page/page_choice.h"
-#include "views/scenario/forecast.h"
-#include "views/session/measurements.h"
-#include "views/stage/memory_bar.h"
+#include "views/page/page_packing.h"
+#include "views/scenario/source_text.h"
+#include "views/stage/stage_captions.h"
 #include "views/stage/stage_facts.h"
 #include "views/stage/stage_layout.h"
-#include "views/stage/stage_painter.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
@@ -103,14 +103,6 @@ Json textsData(const Texts& texts) {
     return list;
 }
 
-/// Unpacked size, a space, raw deflate in base64.
-std::string packed(const std::string& data) {
-    constexpr qsizetype head = 4 + 2, tail = 4; // Qt's length and zlib's header; its checksum
-    const QByteArray deflated = qCompress(QByteArray::fromStdString(data), 9);
-    return std::to_string(data.size()) + ' '
-        + deflated.mid(head, deflated.size() - head - tail).toBase64().toStdString();
-}
-
 /// How much has been kept, packed and not. Pieces are packed by themselves to count them: what one
 /// could share with those before it lies out of deflate's sight.
 class PageRoom {
@@ -129,7 +121,7 @@ public:
 
 private:
     void count() {
-        m_packed += double(packed(m_pending).size());
+        m_packed += double(packedText(m_pending).size());
         m_pending.clear();
     }
     double m_share, m_bytes = 0, m_packed = 0;
@@ -237,7 +229,7 @@ Json epochEnds(const PageRun& run) {
 /// The model's epoch; 0 seconds if there is none, or the run was changed by hand.
 EpochEstimate estimateOf(const PageRun& run) {
     const RunStore& store = run.store;
-    const auto input = store.run() && !wasChangedByHand(store)
+    const auto input = store.run() && !changedByHand(run.scenario(), store.changes())
         ? modelInputOfRun(run.scenario(), *store.run(), store.host())
         : std::nullopt;
     if (input && store.run()->kind == RunKind::Simulated
@@ -318,9 +310,9 @@ void PageContent::add(const std::string& run, std::size_t hue) {
     m_runs += comma + run;
 }
 
-std::string PageContent::packed(const std::string& more) const {
-    return ringside::packed("{\"text\":" + m_text + ",\"hues\":[" + m_hues + "],\"runs\":[" + m_runs
-        + ']' + more + '}');
+std::string PageContent::json(const std::string& more) const {
+    return "{\"text\":" + m_text + ",\"hues\":[" + m_hues + "],\"runs\":[" + m_runs + ']' + more
+        + '}';
 }
 
 } // namespace ringside

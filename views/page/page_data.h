@@ -25,9 +25,8 @@ public:
     explicit PageContent(const PagePhrases&);
     /// `hue`: as in PageForm.
     void add(const std::string& run, std::size_t hue);
-    /// Its text: unpacked size, a space, raw deflate in base64. `more`: members of the JSON object,
-    /// each behind a comma.
-    std::string packed(const std::string& more = {}) const;
+    /// `more`: further members of the JSON object, each after a comma.
+    std::string json(const std::string& more = {}) const;
 
 private:
     std::string m_text, m_hues, m_runs;

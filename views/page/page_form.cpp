@@ -2,8 +2,8 @@
 #include "views/page/page_form.h"
 
 #include "engine/base/error.h"
+#include "views/page/page_colors.h"
 #include "views/page/page_text.h"
-#include "views/theme/theme.h"
 
 #include <QCryptographicHash>
 #include <QFile>
@@ -37,36 +37,11 @@ std::string hashOf(const std::string& text) {
     return "sha256-" + hash.toBase64().toStdString();
 }
 
-/// The window's colours as variables of the style sheet.
-std::string colours(const Theme& theme, const std::vector<ArchitectureKind>& hues) {
-    std::string text = theme.dark ? "color-scheme: dark;" : "color-scheme: light;";
-    const auto add = [&](const std::string& name, const QColor& colour) {
-        text += " --" + name + ": " + colour.name().toStdString() + ';';
-    };
-    const std::pair<const char*, QColor> shared[]{{"window", theme.window}, {"panel", theme.panel},
-        {"border", theme.border}, {"text", theme.text}, {"secondary", theme.secondary},
-        {"track", theme.track}, {"ink", theme.ink}, {"culprit", theme.culprit},
-        {"culprit-ink", theme.legible(theme.culprit, 4.5)}, {"grid", theme.grid}};
-    for (const auto& [name, colour] : shared)
-        add(name, colour);
-    for (std::size_t i = 0; i < hues.size(); ++i)
-        add("hue-" + std::to_string(i), theme.hue(hues[i]));
-    add("button", theme.legible(theme.hue(hues.front()), 3.5));
-    return text;
-}
-
 std::string styleOf(const PageForm& form) {
-    const std::vector<ArchitectureKind>& hues = form.hues;
-    std::string classes, own;
-    for (const std::string& style : form.styles)
-        own += resource(style);
-    for (std::size_t i = 0; i < hues.size(); ++i)
-        classes
-            += ".run-" + std::to_string(i) + " { --hue: var(--hue-" + std::to_string(i) + "); }\n";
-    return filled(resource("style.css"),
-               {{"light", colours(Theme::light(), hues)},
-                   {"dark", colours(Theme::darkTheme(), hues)}, {"hues", classes}})
-        + own;
+    std::string style = filled(resource("style.css"), pageColors(form.hues));
+    for (const std::string& own : form.styles)
+        style += resource(own);
+    return style;
 }
 
 std::string scriptOf(const PageForm& form) {

@@ -6,6 +6,7 @@
 #include "views/page/page_data.h"
 #include "views/page/page_facts.h"
 #include "views/page/page_form.h"
+#include "views/page/page_packing.h"
 #include "views/page/page_still.h"
 #include "views/page/page_text.h"
 #include "views/words/catalog_words.h"
@@ -83,7 +84,7 @@ void addRuns(PageValues& values, const PagePhrases& phrases, const PageRequest& 
         content.add(one.json, i);
         addRun(values, runs[i], one.rounds, runs.size() == 1, !request.title.isEmpty());
     }
-    values["data"] = content.packed();
+    values["data"] = packedText(content.json());
 }
 
 void addFrame(PageValues& values, const PageRequest& request, const std::vector<PageRun>& runs) {

@@ -81,13 +81,6 @@ Forecast forecast(const ModelInput& input, const ComputeDraws* draws) {
     return result;
 }
 
-QString sourceText(EstimateSource source) {
-    if (source == EstimateSource::Approximation)
-        return QCoreApplication::translate("Forecast", "approximate");
-    return source == EstimateSource::Formula ? QCoreApplication::translate("Forecast", "predicted")
-                                             : QCoreApplication::translate("Forecast", "simulated");
-}
-
 QString deviationPercent(double runSeconds, double modelSeconds) {
     const double percent = std::round(1000 * deviationFromModel(runSeconds, modelSeconds)) / 10;
     return QStringLiteral("%1%2 %").arg(

@@ -5,6 +5,7 @@
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/scenario.h"
 
+#include "views/scenario/source_text.h"
 #include <optional>
 #include <vector>
 
@@ -56,8 +57,6 @@ std::optional<Forecast> forecast(
     const Modelled& model, ArchitectureKind kind, int workers, const ComputeDraws* draws = nullptr);
 Forecast forecast(const ModelInput& input, const ComputeDraws* draws = nullptr);
 
-/// "predicted", "simulated" or "approximate", translated.
-QString sourceText(EstimateSource source);
 /// "+30.1 %"; see deviationFromModel().
 QString deviationPercent(double runSeconds, double modelSeconds);
 

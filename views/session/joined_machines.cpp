@@ -55,7 +55,12 @@ QString refusalText(const QJsonObject& guest, const QJsonObject& host) {
                        "that machine join, restart Ringside on this computer with this environment "
                        "variable: GLIBC_TUNABLES=glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F"),
             "maths");
-    if (differs("library"))
+    const bool hasFingerprint = !word(guest, "arithmetic").isEmpty();
+    if (hasFingerprint && differs("arithmetic"))
+        return say(JoinedMachines::tr("%1 was rejected because its mathematical functions (glibc "
+                                      "%2) round differently from this computer's (glibc %3)."),
+            "library");
+    if (differs("library") && (!hasFingerprint || word(host, "maths") == builds.first()))
         return say(
             JoinedMachines::tr(
                 "%1 was rejected because its floating-point results may differ. That machine has "

@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/memory_bar.h"
 
-#include "engine/scenario/compute_times.h"
-#include "engine/theory/model.h"
-#include "views/moment/stage_words.h"
 #include "views/theme/patterns.h"
 
 #include <QFontMetricsF>
-#include <QLocale>
 #include <QPolygonF>
 
 #include <algorithm>
@@ -38,10 +34,6 @@ void fill(QPainter& painter, const StageStyle& style, const QRectF& box, MemoryL
         {x + 3.4 * k, box.top() - 5 * k}, {x, box.top() - 0.5 * k}}));
 }
 
-QString inModels(double value) {
-    return StageText::tr("%1 ×").arg(QLocale().toString(value, 'f', value < 0.2 ? 3 : 2));
-}
-
 } // namespace
 
 void paintMemoryBar(
@@ -70,29 +62,6 @@ void paintMemoryBar(
             QPointF(box.left() + scale, box.bottom() + 2 * style.scale));
     fill(painter, style, QRectF(box.left() + holding.most * scale, box.top(), 0, box.height()),
         MemoryLook::Most);
-}
-
-double mostHeld(const Scenario& scenario, ArchitectureKind kind) {
-    const theory::Constants constants
-        = theory::constantsOf(scenario, 0, ComputeTimes(scenario, 0).meanSeconds(), {});
-    return theory::memoryOf(kind, constants).peakBytes / constants.modelBytes;
-}
-
-std::vector<MemoryRow> memoryRows(const Scenario& scenario) {
-    if (scenario.architecture.kind != ArchitectureKind::Sharded)
-        return {};
-    const std::vector<ModelUnit> units = unitsOf(scenario);
-    const double workers = scenario.cluster.workers;
-    const bool momentum = scenario.training.momentum != 0;
-    const double largest = std::ranges::max(units, {}, &ModelUnit::fraction).fraction;
-    return {{MemoryLook::Own,
-                momentum ? StageText::tr("own shard, with momentum") : StageText::tr("own shard"),
-                inModels((momentum ? 2 : 1) / workers)},
-        {MemoryLook::Weights, StageText::tr("gathered weights of one layer"),
-            inModels(largest * (1 - 1 / workers))},
-        {MemoryLook::Gradient, StageText::tr("gradient of one layer"), inModels(largest)},
-        {MemoryLook::Most, StageText::tr("peak memory"),
-            inModels(mostHeld(scenario, ArchitectureKind::Sharded))}};
 }
 
 double memoryKeyHeight(const StageStyle& style, const std::vector<MemoryRow>& rows) {

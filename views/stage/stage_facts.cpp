@@ -6,7 +6,7 @@
 #include "views/moment/holdings.h"
 #include "views/moment/left_overs.h"
 #include "views/moment/stage_words.h"
-#include "views/stage/memory_bar.h"
+#include "views/stage/stage_captions.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 

@@ -2,7 +2,6 @@
 // What holds workers together on the stage: racks, and the two trees of a double tree.
 #include "views/stage/stage_painter.h"
 
-#include "engine/theory/model.h"
 #include "views/moment/stage_words.h"
 #include "views/theme/patterns.h"
 #include "views/words/number_text.h"
@@ -14,39 +13,6 @@
 #include <cmath>
 
 namespace ringside {
-
-namespace {
-double flatRingSeconds(Scenario scenario) {
-    scenario.architecture.kind = ArchitectureKind::Ring;
-    return theory::stepSeconds(ArchitectureKind::Ring, theory::constantsOf(scenario, 0, 0, {}));
-}
-} // namespace
-
-RackWords rackWords(const Scenario& scenario) {
-    const BetweenRacks& link = scenario.cluster.betweenRacks;
-    const int size = rackSize(scenario);
-    if (size == scenario.cluster.workers || !scenario.cluster.emulate)
-        return {};
-    const bool divided = link.shared && farBandwidth(scenario) < link.bandwidthBitsPerS;
-    return {StageText::tr("%1 in rack").arg(rateText(scenario.cluster.bandwidthBitsPerS)),
-        rateText(link.bandwidthBitsPerS),
-        divided ? StageText::tr("%1 workers share a rack's link: %2 each")
-                      .arg(size)
-                      .arg(rateText(farBandwidth(scenario)).replace(u' ', QChar(QChar::Nbsp)))
-            : link.shared ? StageText::tr("one link per rack")
-                          : StageText::tr("one link per worker"),
-        flatRingSeconds(scenario)};
-}
-
-std::array<QString, 5> phaseWords() {
-    return {StageText::tr("1 reduce-scatter"), StageText::tr("2 across racks"),
-        StageText::tr("3 allgather"), StageText::tr("hierarchical"), StageText::tr("flat ring")};
-}
-
-std::array<QString, 2> treeHeadings() {
-    return {
-        StageText::tr("First half of the gradient"), StageText::tr("Second half of the gradient")};
-}
 
 void StagePainter::paintRacks(QPainter& painter) const {
     const double k = m_frame.scale, radius = 7 * k;

@@ -23,17 +23,6 @@ struct StageCaption {
     QString pointer; ///< the number on the ring
 };
 
-/// How fast links are, where workers stand in several racks.
-struct RackWords {
-    QString inside, between, note;
-    double flatRing = 0; ///< predicted seconds of the same exchange around one ring
-};
-RackWords rackWords(const Scenario&);
-/// Of the bar of a hierarchical exchange: its three phases, itself, and the flat ring under it.
-std::array<QString, 5> phaseWords();
-/// Above the two trees of a double tree.
-std::array<QString, 2> treeHeadings();
-
 /// Draws the stage on any paint device: a widget, a picture, paper. Two layers: the ground depends
 /// on scenario, size and theme alone; the rest on the moment.
 class StagePainter {

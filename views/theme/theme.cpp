@@ -115,31 +115,4 @@ QColor Theme::legible(const QColor& colour, double ratio) const {
     return end;
 }
 
-QPalette Theme::palette() const {
-    QPalette palette(panel, window);
-    palette.setColor(QPalette::Window, window);
-    palette.setColor(QPalette::WindowText, text);
-    palette.setColor(QPalette::Base, panel);
-    palette.setColor(QPalette::AlternateBase, soft(track, 0.5));
-    palette.setColor(QPalette::Text, text);
-    palette.setColor(QPalette::PlaceholderText, secondary);
-    palette.setColor(QPalette::Button, panel);
-    palette.setColor(QPalette::ButtonText, text);
-    palette.setColor(QPalette::BrightText, panel);
-    palette.setColor(QPalette::ToolTipBase, panel);
-    palette.setColor(QPalette::ToolTipText, text);
-    palette.setColor(QPalette::Highlight, legible(QColor(0x0072B2), 4.5));
-    palette.setColor(QPalette::HighlightedText, panel);
-    palette.setColor(QPalette::Link, legible(QColor(0x0072B2), 4.5));
-    palette.setColor(QPalette::LinkVisited, legible(QColor(0x0072B2), 4.5));
-    palette.setColor(QPalette::Light, soft(track, 0.6));
-    palette.setColor(QPalette::Midlight, track);
-    palette.setColor(QPalette::Mid, border);
-    palette.setColor(QPalette::Dark, secondary);
-    palette.setColor(QPalette::Shadow, border);
-    for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
-        palette.setColor(QPalette::Disabled, role, mix(secondary, panel, 0.35));
-    return palette;
-}
-
 } // namespace ringside

@@ -4,7 +4,6 @@
 #include "engine/scenario/scenario.h"
 
 #include <QColor>
-#include <QPalette>
 
 #include <map>
 
@@ -27,7 +26,6 @@ struct Theme {
 
     static Theme light();
     static Theme darkTheme();
-    QPalette palette() const;
     /// The architecture's hue; on light grounds pale hues come as their darker twin.
     QColor hue(ArchitectureKind) const;
     /// `colour` mixed into the panel's: 0 = panel, 1 = colour. For soft fills.

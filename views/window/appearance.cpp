@@ -2,6 +2,7 @@
 #include "views/window/appearance.h"
 
 #include "views/theme/desktop_scheme.h"
+#include "views/theme/palette.h"
 #include "views/theme/window_style.h"
 
 #include <QActionGroup>
@@ -69,7 +70,7 @@ void Appearance::refresh() {
     m_theme = dark ? Theme::darkTheme() : Theme::light();
     m_theme.ownHues = m_settings.hues();
     m_ready = true;
-    QApplication::setPalette(m_theme.palette());
+    QApplication::setPalette(paletteOf(m_theme));
     m_window->setStyleSheet(windowStyleSheet(m_theme, accent(), m_scale));
     emit changed();
 }

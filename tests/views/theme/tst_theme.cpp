@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/theme/palette.h"
 #include "views/theme/patterns.h"
 
 #include <QImage>
@@ -116,9 +117,9 @@ private slots:
 
     void paletteFollowsTheTheme() {
         const Theme theme = Theme::darkTheme();
-        QCOMPARE(theme.palette().color(QPalette::Window), theme.window);
-        QVERIFY(contrast(theme.palette().color(QPalette::HighlightedText),
-                    theme.palette().color(QPalette::Highlight))
+        QCOMPARE(paletteOf(theme).color(QPalette::Window), theme.window);
+        QVERIFY(contrast(paletteOf(theme).color(QPalette::HighlightedText),
+                    paletteOf(theme).color(QPalette::Highlight))
             >= 4.5);
     }
 };

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/ringside-web/qt/qt_string.h"
+
+#include <cstdint>
+#include <map>
+
+class QLocale {
+public:
+    enum Language : std::uint8_t { C, English, German };
+
+    QLocale();
+    QLocale(Language language)
+        : m_language(language) { }
+    static void setDefault(const QLocale& locale);
+
+    Language language() const { return m_language; }
+    QString decimalPoint() const { return m_language == German ? "," : "."; }
+    QString toString(double value, char format = 'g', int precision = 6) const {
+        return localized(QString::number(value, format, precision));
+    }
+    QString toString(std::integral auto value) const { return localized(QString::number(value)); }
+    QString formattedDataSize(qint64 bytes) const { return toString(bytes) + " bytes"; }
+
+private:
+    QString localized(const QString& number) const;
+    Language m_language;
+};
+
+class QCoreApplication {
+public:
+    /// Singular and plural forms by context and source text, separated by "\n".
+    using Translations = std::map<std::string, std::vector<std::string>>;
+    static void setTranslations(Translations translations);
+    static QString translate(
+        const char* context, const char* text, const char* comment = nullptr, int count = -1);
+    static QString applicationVersion();
+};
+
+#define QT_TRANSLATE_NOOP(context, text) text
+#define QT_TRANSLATE_N_NOOP(context, text) text
+#define Q_DECLARE_TR_FUNCTIONS(context)                                                            \
+public:                                                                                            \
+    static QString tr(const char* text, const char* comment = nullptr, int count = -1) {           \
+        return QCoreApplication::translate(#context, text, comment, count);                        \
+    }                                                                                              \
+                                                                                                   \
+private:

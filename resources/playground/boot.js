@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+/// <reference path="types.d.ts" />
+// Starts the engine, fills in the page's text, and runs the page that the address names:
+// #scenario=...&compare=...&lesson=...&lang=...
+
+/** @param {string} id */
+const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
+const pageAddress = new URLSearchParams(location.hash.slice(1));
+
+/** @param {string} text empty to hide it */
+function showError(text) {
+  element('error').textContent = text;
+  element('error').hidden = !text;
+}
+
+/** @type {Shell['navigate']} */
+function navigate(changes) {
+  const target = new URLSearchParams(pageAddress);
+  for (const [key, value] of Object.entries(changes)) if (value === null) target.delete(key); else target.set(key, value);
+  location.hash = target.toString();
+}
+
+/** @returns {Promise<WebAssembly.Module>} */
+async function compileEngine() {
+  const text = atob(element('engine-module').textContent ?? ''), bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; ++i) bytes[i] = text.charCodeAt(i);
+  const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'));
+  return WebAssembly.compile(await new Response(stream).arrayBuffer());
+}
+
+/**
+ * Adds a template to the page, with each {{name}} replaced by its phrase as plain text.
+ * @param {string} id
+ * @param {Record<string, string>} phrases
+ */
+function addTemplate(id, phrases) {
+  const { content } = /** @type {HTMLTemplateElement} */ (element(id)), walker = document.createTreeWalker(content);
+  while (walker.nextNode()) {
+    const node = walker.currentNode;
+    for (const part of node instanceof Element ? [...node.attributes] : [node])
+      if (part.nodeValue?.includes('{{')) part.nodeValue = part.nodeValue.replace(/{{(.+?)}}/g, (_, name) => phrases[name]);
+  }
+  element(id).before(content);
+}
+
+/**
+ * @param {{name: string, title: string}[]} lessons
+ * @param {string} language
+ */
+function connectNavigation(lessons, language) {
+  const pages = /** @type {HTMLSelectElement} */ (element('pages')), languages = /** @type {HTMLSelectElement} */ (element('languages'));
+  lessons.forEach(({ name, title }, i) => pages.lastElementChild?.append(new Option(`${i + 1}. ${title}`, name)));
+  pages.value = pageAddress.get('lesson') ?? '';
+  languages.value = language;
+  pages.onchange = () => navigate({ lesson: pages.value || null });
+  languages.onchange = () => navigate({ lang: languages.value });
+  addEventListener('hashchange', () => location.reload());
+}
+
+/**
+ * @param {Shell} shell
+ * @param {Record<string, string>} text
+ * @returns {Promise<object>} the player's data
+ */
+async function loadLab(shell, text) {
+  const fallback = 'first-run';
+  for (const scenario of [pageAddress.get('scenario') ?? fallback, pageAddress.get('compare')])
+    if (scenario !== null)
+      await shell.loadSlot({ scenario }).then(slot => shell.slots.push(slot), error => showError(`${text['bad-link']} ${error.message}`));
+  if (!shell.slots.length) shell.slots.push(await shell.loadSlot({ scenario: fallback }));
+  addTemplate('lab-page', text);
+  const { run } = shell.slots[0];
+  return { text, hues: [run.hue], runs: [run.page], host: {} };
+}
+
+/**
+ * @param {Shell} shell
+ * @param {Record<string, string>} text
+ * @param {string} name
+ * @returns {Promise<object>} the player's data
+ */
+async function loadLesson(shell, text, name) {
+  element('loading').textContent = text.preparing;
+  const content = await shell.engine.ask({ op: 'lesson', name, student: shell.stored.student.id });
+  const hues = content.hues.map((/** @type {number} */ hue) => content.palette[hue]);
+  document.body.className = `lesson run-${content.palette[0]}`;
+  document.title = `${content.title} – Ringside`;
+  addTemplate('lesson-page', text);
+  return { ...content, text, hues, lesson: { ...content.lesson, places: content.places } };
+}
+
+/**
+ * @param {(page: object, shell: Shell) => void} runLab the player with the scripts of lab/
+ * @param {(page: object, shell: Shell) => void} runLesson the player with the lesson's scripts
+ */
+async function boot(runLab, runLesson) {
+  /** @type {Record<string, object>} */
+  const catalogs = JSON.parse(element('catalogs').textContent ?? '');
+  const language = [pageAddress.get('lang') ?? '', ...navigator.languages].map(code => code.slice(0, 2)).find(code => code in catalogs) ?? 'en';
+  document.documentElement.lang = language;
+  const module = await compileEngine().catch(() => null);
+  if (!module) {
+    element('loading').hidden = true;
+    element('old-browser').hidden = false;
+    return;
+  }
+  const source = URL.createObjectURL(new Blob([element('engine-worker').textContent ?? ''], { type: 'text/javascript' }));
+  const startEngine = () => new EngineWorker(source, { module, language, catalog: JSON.stringify(catalogs[language]) });
+  const engine = startEngine(), stored = loadAnswers();
+  stored.student.id ||= pageAddress.get('student') ?? '';
+  /** @type {Shell} */
+  const shell = {
+    engine, startEngine, address: pageAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
+    async loadSlot(request) {
+      const scenario = await engine.ask({ op: 'edit', ...request });
+      return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, effort: 'quick' }), effort: 'quick' };
+    },
+  };
+  try {
+    const { text, lessons, version } = await engine.ask({ op: 'frame' }), lesson = pageAddress.get('lesson');
+    EngineWorker.crashText = text.crashed;
+    text['about-playground'] = text['about-playground'].replace('%1', version);
+    addTemplate('page-header', text);
+    addTemplate('page-footer', text);
+    connectNavigation(lessons, language);
+    const page = await (lesson ? loadLesson(shell, text, lesson) : loadLab(shell, text));
+    element('loading').hidden = true;
+    (lesson ? runLesson : runLab)(page, shell);
+    requestAnimationFrame(() => performance.mark('first-picture'));
+  } catch (error) {
+    element('loading').hidden = true;
+    showError(/** @type {Error} */ (error).message);
+  }
+}

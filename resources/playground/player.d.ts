@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the playground uses of the player in resources/page. Both share one function scope with `page` and `shell`.
+/// <reference path="types.d.ts" />
+
+declare const shell: Shell;
+declare const page: { hues: number[]; host: object; lesson: any; links: string[] };
+declare const say: Record<string, string>;
+
+declare class SvgPen {
+  constructor(width: number, height: number);
+  root: SVGSVGElement;
+  fill(path: string, colour: string): void;
+  stroke(path: string, colour: string, width?: number, dash?: string): void;
+  text(text: string, x: number, y: number, size: number, colour: string, bold?: boolean, align?: string): void;
+}
+declare class Run {
+  constructor(data: RunData, place: number);
+  place: number; hue: number; short: string; length: number; count: number; epochs: unknown[]; accuracy: boolean; handsIn: boolean;
+  colours: Record<string, string>;
+  rounds: { number: number; begin: number; length: number }[];
+  roundAt(index: number): object;
+}
+declare class Stage {
+  constructor(run: Run, card: Node);
+  card: HTMLElement;
+  take(run: Run): void;
+  print(): [HTMLElement, SvgPen];
+}
+type Area = { left: number; right: number; top: number; bottom: number };
+type Chart = (width: number, height: number) => SvgPen;
+
+declare let runs: Run[], lead: Run, index: number, moment: number, lanes: unknown, learning: unknown, playing: boolean;
+declare let colour: Record<string, string>, book: Entry[];
+declare const recorded: Run[], stages: Stage[], calm: MediaQueryList, font: string, student: StoredAnswers['student'];
+declare const learningChart: Chart, epochChart: Chart, workersChart: Chart;
+
+declare function $(id: string): HTMLElement;
+declare function fill(text: string, ...values: unknown[]): string;
+declare function setText(element: Element, text: string): void;
+declare function begin(start: () => void): void;
+declare function setTheme(): void;
+declare function play(on: boolean): void;
+declare function show(index: number, moment: number): void;
+declare function openingMoment(): number;
+declare function putChart(id: string, make: Chart, height: number): SvgPen;
+declare function axes(pen: SvgPen, area: Area, low: number, high: number, unit: string): (value: number) => number;
+declare function ticksOf(low: number, high: number, count: number): number[];
+declare function widthOf(text: string, size: number, bold: boolean): number;
+declare function line(x1: number, y1: number, x2: number, y2: number): string;
+declare function poly(points: number[][]): string;
+declare function disc(x: number, y: number, radius: number): string;
+declare function box(x: number, y: number, width: number, height: number): string;
+declare function timelineHeight(): number;
+declare function paintTimeline(pen: SvgPen, index: number, width: number): unknown;
+declare function saveText(name: string, text: string, type: string): void;
+declare function variantOf(id: string): number;
+declare function notice(text: string): void;

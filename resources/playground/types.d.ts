@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The engine's answers (views/playground), and what boot.js hands to the two kinds of page.
+
+interface Control { id: string; label: string; slider: boolean; options: string[]; index: number; text: string }
+interface EditedScenario { link: string; file: string; name: string; notes: string; trainable: boolean; controls: Control[] }
+interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
+interface RunAnswer {
+  page: RunData; hue: number; complete: boolean; summary: string; extent: string;
+  curve: [number, number, boolean][]; point: [number, number]; epochs: string[]; nodes: string[];
+}
+interface Slot { scenario: EditedScenario; run: RunAnswer; effort: 'quick' | 'full' | 'train' }
+interface LessonRuns { runs: RunData[]; hues: number[]; palette: number[]; places: number[]; links: string[] }
+interface Entry { lesson: string; act: string }
+interface StoredAnswers {
+  student: { id: string; name: string };
+  book: Entry[];
+  lessons: Record<string, { sha256: string; variant: number; step: number; given: Record<string, unknown> }>;
+}
+interface Engine {
+  ask(request: object, onProgress?: (done: number) => void): Promise<any>;
+  cancel(): void;
+}
+interface Shell {
+  engine: Engine;
+  startEngine(): Engine;
+  address: URLSearchParams;
+  navigate(changes: Record<string, string | null>): void;
+  showError(text: string): void;
+  loadSlot(request: object): Promise<Slot>;
+  slots: Slot[];
+  stored: StoredAnswers;
+  /** Returns false if the browser does not allow storage. */
+  store(answers: StoredAnswers | null): boolean;
+  loadAnswers(): StoredAnswers;
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The WebAssembly engine against the native programs.
+import assert from 'node:assert/strict';
+import { Buffer } from 'node:buffer';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { inflateRawSync } from 'node:zlib';
+import { Tab, cli, launch, scratch } from './browser.mjs';
+
+let browser;
+const tabs = {};
+before(async () => {
+  browser = await launch();
+  for (const language of ['en', 'de']) tabs[language] = await Tab.open(browser, `lang=${language}`);
+});
+after(() => browser.close());
+
+/** The data block of an exported page. */
+function exportedData(file) {
+  const packed = /id="ringside-rounds">\d+ ([^<]*)/.exec(readFileSync(join(scratch, file), 'utf8'))[1];
+  return JSON.parse(inflateRawSync(Buffer.from(packed, 'base64')), (key, value) => (Object.is(value, -0) ? 0 : value));
+}
+
+/** Arithmetic on weights rounds differently, and the rest describes the machine. */
+const withoutWeights = result => JSON.parse(JSON.stringify(result, (key, value) =>
+  (/loss|accuracy|spread|norm|drift|sha256|wall_s|maths_variant|^model$/.test(key) ? undefined : value)));
+
+/** The steps with their texts in place of indices, which depend on the steps that were kept. */
+function spelledOut({ rounds, words, looks }, count) {
+  return rounds.slice(0, count).map(row => row.map((part, column) => {
+    if (column === 4) return part.map((list, i) => (i === 3 ? list.map(word => words[word]) : list));
+    if (column === 6) return [part[0], part[1], part[2].map(look => looks[look].map((word, i) => (i < 7 ? words[word] : word)))];
+    if (column === 7) return part.map(([time, word]) => [time, words[word]]);
+    return column === 11 ? words[part] : part;
+  }));
+}
+
+async function compareWithNative(name, file, language) {
+  writeFileSync(join(scratch, `${name}.json`), file);
+  const native = JSON.parse(cli('simulate', `${name}.json`, '--train', '--json', '--record', `${name}.ringside`));
+  const { result, page } = await tabs[language].ask({ op: 'run', scenario: file, effort: 'train', compared: true });
+  assert.deepEqual(withoutWeights(result), withoutWeights(native), name);
+  assert.ok(Math.abs(result.evaluations.at(-1).test_loss / native.evaluations.at(-1).test_loss - 1) < 0.01, name);
+  const count = Math.min(10, page.rounds.length);
+  cli('export', `${name}.ringside`, '--what', 'page', '--rounds', `1..${count}`, '--lang', language, '--to', `${name}.html`);
+  const exported = exportedData(`${name}.html`).runs[0];
+  assert.deepEqual(spelledOut(page, count), spelledOut(exported, count), name);
+  for (const key of ['layouts', 'traffic', 'links', 'memory', 'epochs', 'totals', 'marks', 'name']) assert.deepEqual(page[key], exported[key], `${name}: ${key}`);
+}
+
+async function edited(scenario, ...changes) {
+  let answer = { link: scenario };
+  for (const change of changes) answer = await tabs.en.ask({ op: 'edit', scenario: answer.link, ...change });
+  return answer;
+}
+
+test('every architecture has the native times and animation', async () => {
+  const { controls } = await edited('first-run', {}), { options } = controls.find(control => control.id === 'architecture');
+  assert.equal(options.length, JSON.parse(cli('catalog', '--json')).length);
+  for (const index of options.keys()) {
+    const { file } = await edited('first-run', { control: 'architecture', index }, { control: 'stragglers', index: 3 }, { set: 'epochs=2' });
+    await compareWithNative(`architecture-${index}`, file, index % 2 ? 'de' : 'en');
+  }
+});
+
+test('racks, compression, random times and faults equal the native ones', async () => {
+  for (const name of ['two-racks', 'top-k', 'video-like', 'fully-sharded', 'first-layers-first', 'spiral'])
+    await compareWithNative(name, (await edited(name, { set: 'steps=12' })).file, 'en');
+  const faults = 'faults=[{"at":{"step":2},"node":"worker-1","action":"kill"},{"at":{"step":6},"node":"worker-1","action":"restart"}]';
+  const { file } = await edited('first-run', ...['architecture.kind=eager-majority', 'on_death=continue', 'steps=20', 'jitter_s=0.001', faults].map(set => ({ set })));
+  await compareWithNative('faults', file, 'de');
+});
+
+test('a lesson has the text, checksum and experiment results of its exported page', async () => {
+  for (const [name, language] of [['one-server', 'de'], ['mlp-to-resnet', 'en']]) {
+    cli('lesson', 'page', name, '--lang', language, '--to', 'lesson.html');
+    const exported = exportedData('lesson.html').lesson, { lesson } = await tabs[language].ask({ op: 'lesson', name, student: '' });
+    const acts = ({ variants }) => JSON.parse(JSON.stringify(variants[0].acts, (key, value) => (key === 'tries' && Array.isArray(value) ? [] : value)));
+    assert.equal(lesson.sha256, exported.sha256);
+    assert.deepEqual(acts(lesson), acts(exported));
+    for (const [act, { tries }] of Object.entries(exported.variants[0].acts).filter(([, part]) => part.tries))
+      for (const number of [0, tries.tries.length - 1]) {
+        const live = (await tabs[language].ask({ op: 'try', act, number })).try;
+        assert.deepEqual(live.slice(1), tries.tries[number].slice(1), `${name} ${act} ${number}`);
+      }
+  }
+});
+
+test('every lesson and its experiments run', async () => {
+  const { lessons } = await tabs.en.ask({ op: 'frame' });
+  assert.ok(lessons.length >= 17);
+  for (const { name } of lessons) {
+    const { lesson, runs } = await tabs.en.ask({ op: 'lesson', name, student: 's123' });
+    assert.ok(runs.length > 0, name);
+    for (const [act, { tries }] of Object.entries(lesson.variants[0].acts)) {
+      if (!tries) continue;
+      const number = tries.controls.reduce((place, { words, start }) => place * words.length + start, 0);
+      const [, value] = (await tabs.en.ask({ op: 'try', act, number })).try;
+      // Null means that the run never reaches the accuracy.
+      assert.ok(value === null || (Number.isFinite(value) && value >= 0), `${name}: ${value}`);
+    }
+  }
+  assert.deepEqual([...tabs.en.problems, ...tabs.de.problems], []);
+});

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The playground as a user operates it.
+import assert from 'node:assert/strict';
+import { Buffer } from 'node:buffer';
+import { statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, afterEach, before, test } from 'node:test';
+import { Tab, cli, launch, pageFile, scratch } from './browser.mjs';
+
+let browser, tab;
+before(async () => { browser = await launch(); });
+afterEach(async () => {
+  assert.deepEqual(tab.problems, []);
+  await tab.page.close();
+});
+after(() => browser.close());
+
+const savedScenario = async name => JSON.parse(await tab.download('#save', name));
+async function openFile(name, content) {
+  writeFileSync(join(scratch, name), content);
+  await (await tab.page.$('#file')).uploadFile(join(scratch, name));
+}
+
+test('trains, cancels, and exports what it shows', async () => {
+  assert.ok(statSync(pageFile).size < 4e6);
+  tab = await Tab.open(browser);
+  assert.equal(await tab.text('.stamp'), 'simulated');
+  await tab.setField('epochs=1500');
+  await tab.waitForText('#summary', 'of 75,000 steps');
+  await tab.page.click('#train');
+  await tab.page.waitForSelector('#progress[value]');
+  await tab.page.click('#train');
+  await tab.page.waitForSelector('#progress[hidden]');
+  assert.doesNotMatch(await tab.text('#summary'), /Test accuracy/);
+  await tab.setField('epochs=5');
+  await tab.waitForText('#summary', 'all 250 steps');
+  await tab.page.click('#train');
+  await tab.waitForText('#summary', 'Test accuracy: 7');
+  const rows = (await tab.download('#csv-epochs', 'epochs.csv')).trim().split('\r\n').map(line => line.split(','));
+  const native = JSON.parse(cli('simulate', 'first-run', '--set', 'epochs=5', '--json'));
+  assert.deepEqual(rows.slice(1).map(row => +row[rows[0].indexOf('epoch_s')]), native.epoch_s);
+  for (const [button, name] of [['#svg-animation', 'animation'], ['#svg-timeline', 'timeline'], ['figure:has(#scaling) button', 'scaling']]) {
+    const shapes = await tab.page.evaluate(text => new globalThis.DOMParser().parseFromString(text, 'image/svg+xml').querySelectorAll('svg path').length,
+      await tab.download(button, `${name}.svg`));
+    assert.ok(shapes > 10, name);
+  }
+});
+
+test('compares two scenarios and keeps both in the link', async () => {
+  tab = await Tab.open(browser);
+  await tab.choose('#control-stragglers', '× 2');
+  await tab.waitForText('#summary', 'takes 2.');
+  await tab.page.click('#compare');
+  await tab.choose('#control-architecture', 'solo');
+  await tab.waitForText('#summary p:last-child', 'no fresh gradient');
+  await tab.page.waitForSelector('#hand-in:not([hidden])');
+  assert.match(await tab.download('#svg-timeline', 'timeline.svg'), /A: Ring.*B: Solo/s);
+  await tab.page.focus('#control-workers');
+  await tab.page.keyboard.press('ArrowRight');
+  await tab.page.waitForFunction(() => decodeURIComponent(globalThis.location.hash).includes('"workers":5'));
+  await tab.reloadedBy(() => tab.choose('#languages', 'Deutsch'));
+  assert.equal(await tab.text('.stamp'), 'simuliert');
+  assert.equal((await tab.page.$$('.stage')).length, 2);
+  const { architecture, cluster } = await savedScenario('first-run.json');
+  assert.deepEqual([architecture.kind, cluster.workers, cluster.stragglers[0].factor], ['eager-solo', 5, 2]);
+  assert.match(await tab.text('#summary p'), /^A: Eine Epoche dauert 2,/);
+});
+
+test('exchanges scenario files with the desktop program', async () => {
+  tab = await Tab.open(browser);
+  const text = cli('scenario', 'show', 'two-racks', '--set', 'name=<b>größe</b>', '--set', 'notes=<img src=x> {{train}}');
+  await openFile('notepad.json', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le'));
+  await tab.waitForText('#notes', '<img src=x> {{train}}');
+  writeFileSync(join(scratch, 'back.json'), await tab.download('#save', '-b-gr-e-b-.json'));
+  assert.equal(cli('scenario', 'show', 'back.json'), text);
+});
+
+test('explains broken and oversized scenarios and keeps the current one', async () => {
+  tab = await Tab.open(browser, 'scenario=%7B%22cluster');
+  assert.match(await tab.text('#error'), /^The scenario in this link cannot be shown/);
+  for (const [content, message] of [['{"ringside": 1, "cluster": {"workerz": 4}}', 'workerz'], ['not json', 'broken.json was not opened'],
+    [cli('scenario', 'show', 'first-run', '--set', 'workers=100'), 'at most 64 workers'], [cli('scenario', 'show', 'fashion-full'), 'fashion-mini'],
+    [' '.repeat(2 << 20), 'too large'], ['['.repeat(100000), 'broken.json was not opened'], [cli('scenario', 'show', 'mpt-7b'), 'messages']]) {
+    await openFile('broken.json', content);
+    await tab.waitForText('#error', message);
+  }
+  await tab.setField('epochs=10000');
+  await tab.waitForText('#summary', '500,000');
+  await tab.page.click('#train');
+  await tab.waitForText('#error', 'can record only');
+  assert.equal((await savedScenario('first-run.json')).cluster.workers, 4);
+});
+
+test('fits a phone', async () => {
+  for (const hash of ['lang=de&compare=two-racks', 'lang=de&lesson=one-server']) {
+    await tab?.page.close().catch(() => {});
+    tab = await Tab.open(browser, hash, { width: 390, height: 844 });
+    assert.ok(await tab.page.evaluate(() => globalThis.document.documentElement.scrollWidth <= globalThis.innerWidth), hash);
+    assert.equal(await tab.text('#error'), '');
+  }
+});
+
+test('a lesson survives reloads and its hand-in gets full marks', async () => {
+  tab = await Tab.open(browser, 'lesson=mlp-to-resnet');
+  const next = () => tab.page.click('#words .first');
+  await tab.page.type('#student-id', 's4711');
+  await tab.reloadedBy(() => tab.page.keyboard.press('Tab'));
+  await next();
+  await tab.page.click('#words .option:nth-child(2)');
+  await next();
+  await tab.reloadedBy(() => tab.page.evaluate(() => { globalThis.location.reload(); }));
+  assert.match(await tab.text('#words h2'), /You predicted 1\.9.s; the actual time was 1\.9.s/);
+  while (!await tab.page.$('#words .fields select')) await next();
+  await tab.choose('#words .fields select', '96');
+  await tab.waitForText('#words .told[role]', '357 ms');
+  await next();
+  // Ring allreduce of 102 MB among 8 workers at 9.41 Gbit/s, after 2.759 ms of compute per sample.
+  const batch = +/128 to (\d+)/.exec(await tab.text('#words h2'))[1];
+  assert.notEqual(batch, 32);
+  await tab.page.type('#words .number input', (batch * 2.759e-3 + 1.75 * 102.2e6 * 8 / 9.41e9).toFixed(3));
+  await next();
+  await tab.reloadedBy(() => tab.page.evaluate(() => { globalThis.location.reload(); }));
+  assert.equal(await tab.text('#words .told'), 'Correct.');
+  writeFileSync(join(scratch, 's4711.answers'), await tab.download('#words h3 ~ .on button', 's4711.answers'));
+  const [header, row] = cli('lesson', 'grade', 's4711.answers').trim().split(/\r?\n/).map(line => line.split(','));
+  const cell = name => row[header.indexOf(name)];
+  assert.deepEqual(['student', 'points', 'of'].map(cell), ['s4711', '3', '3']);
+  await tab.reloadedBy(() => tab.page.click('#explore'));
+  await tab.waitForText('#summary', 'timing study');
+});

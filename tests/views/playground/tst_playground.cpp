@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/scenario_json.h"
+#include "views/playground/playground.h"
+#include "views/playground/playground_controls.h"
+#include "views/playground/playground_scenario.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+using namespace ringside;
+using Json = nlohmann::json;
+
+class TestPlayground : public QObject {
+    Q_OBJECT
+
+    Json ask(const Json& request) { return Json::parse(m_playground.answer(request.dump())); }
+    Playground m_playground;
+
+private slots:
+    void offersEveryArchitecture() {
+        const Scenario start = scenarioFromLink("first-run");
+        for (std::size_t index = 0; index < catalog().size(); ++index) {
+            const Scenario scenario = withControl(start, "architecture", index);
+            QVERIFY(scenario.architecture.kind == catalog()[index].kind);
+            const Json run
+                = ask({{"op", "run"}, {"scenario", scenarioLink(scenario)}, {"effort", "quick"}});
+            QVERIFY2(!run.contains("error"), run.dump().c_str());
+            QVERIFY(!run["page"]["rounds"].empty());
+        }
+    }
+
+    void anySequenceOfChoicesIsValidAndSurvivesTheLink() {
+        QRandomGenerator random(1);
+        Scenario scenario = scenarioFromLink("first-run");
+        for (int change = 0; change < 1500; ++change) {
+            const Json controls = controlsJson(scenario);
+            const Json& control = controls[random.bounded(quint32(controls.size()))];
+            const Scenario changed = withControl(
+                scenario, control["id"], random.bounded(quint32(control["options"].size())));
+            const std::vector<Fault> errors = validate(changed);
+            QVERIFY2(errors.empty(),
+                errors.empty() ? "" : (errors[0].sentence + scenarioToText(changed, -1)).c_str());
+            QVERIFY(scenarioFromLink(scenarioLink(changed)) == changed);
+            scenario = changed;
+        }
+    }
+
+    void ringFollowsItsClosedForm() {
+        const Json run = ask({{"op", "run"}, {"scenario", "first-run"}, {"effort", "full"}});
+        const double epoch = 50 * (0.02 + 6 * (1e-4 + 53032.0 / 4 * 8 / 100e6));
+        QVERIFY(std::abs(run["point"][1].get<double>() / epoch - 1) < 1e-3);
+        QVERIFY(std::abs(run["curve"][3][1].get<double>() / epoch - 1) < 1e-3);
+        QVERIFY(!run.contains("result"));
+    }
+
+    void trainingReportsProgress() {
+        std::vector<double> reported;
+        m_playground.setProgress([&](double done) { reported.push_back(done); });
+        const Json run = ask({{"op", "run"}, {"scenario", "first-run"}, {"effort", "train"}});
+        m_playground.setProgress({});
+        QVERIFY(run["result"]["evaluations"].back()["test_accuracy"].get<double>() > 0.78);
+        QVERIFY(reported.size() > 3 && std::ranges::is_sorted(reported) && reported.back() <= 1);
+    }
+
+    void countsTheStepsThatRan() {
+        Scenario scenario = scenarioFromLink("first-run");
+        for (const char* setting : {"architecture.kind=eager-solo", "epoch_by=samples",
+                 R"(stragglers=[{"kind":"fixed","worker":3,"factor":4}])"})
+            scenario = withSetting(scenario, setting);
+        const Json run
+            = ask({{"op", "run"}, {"scenario", scenarioLink(scenario)}, {"effort", "full"}});
+        const int steps = run.at("page").at("count");
+        QVERIFY(steps > 1000 && run["complete"] == true);
+        const QString extent = QString::fromStdString(run["extent"]).remove(u',');
+        QVERIFY2(extent.contains(QStringLiteral("all %1 steps").arg(steps)), qPrintable(extent));
+    }
+
+    void runShorterThanAnEpochHasARow() {
+        const Json run = ask({{"op", "run"}, {"scenario", "resnet-50"}, {"effort", "quick"}});
+        QCOMPARE(run["epochs"].size(), 2);
+        const QStringList cells = QString::fromStdString(run["epochs"][1]).split(u',');
+        QVERIFY(cells[3].isEmpty());
+        QVERIFY(std::abs(cells[4].toDouble() / cells[5].toDouble() - 1) < 0.01);
+    }
+
+    void errorsNameTheirCause() {
+        const std::pair<Json, const char*> cases[]{
+            {{{"op", "edit"}, {"scenario", "first-run"}, {"set", "workers=65"}}, "64 workers"},
+            {{{"op", "edit"}, {"scenario", "our-own-room"}}, "cannot measure"},
+            {{{"op", "edit"}, {"scenario", "fashion-full"}}, "only fashion-mini"},
+            {{{"op", "edit"}, {"scenario", "resnet-50"}, {"set", "segment_bytes=1024"}},
+                "segments"},
+            {{{"op", "run"}, {"scenario", "resnet-50"}, {"effort", "train"}}, "timing study"},
+            {{{"op", "lesson"}, {"name", "nothing"}, {"student", ""}}, "no lesson named nothing"}};
+        for (const auto& [request, part] : cases) {
+            const std::string error = ask(request).value("error", "");
+            QVERIFY2(error.find(part) != error.npos, (request.dump() + ": " + error).c_str());
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPlayground)
+#include "tst_playground.moc"

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/playground/playground.h"
+
+#include "engine/scenario/scenario_json.h"
+#include "views/page/page_colors.h"
+#include "views/playground/playground_controls.h"
+#include "views/playground/playground_phrases.h"
+#include "views/playground/playground_scenario.h"
+#include "views/words/catalog_words.h"
+#include "views/words/fault_text.h"
+
+#include <new>
+
+namespace ringside {
+
+namespace {
+
+using Json = nlohmann::json;
+
+Json frameJson() {
+    Json frame{{"version", QCoreApplication::applicationVersion().toStdString()}};
+    for (const auto& [name, phrase] : playgroundPhrases())
+        frame["text"][name] = phrase.toStdString();
+    for (const BuiltInLesson& lesson : builtInLessons())
+        frame["lessons"].push_back(
+            {{"name", lesson.name}, {"title", titleOf(lesson, lessonLanguage().toStdString())}});
+    return frame;
+}
+
+Json editedJson(const Json& request) {
+    Scenario scenario = scenarioFromLink(request.at("scenario"));
+    if (request.contains("control"))
+        scenario = withControl(scenario, request.at("control"), request.at("index"));
+    if (request.contains("set"))
+        scenario = withoutStaleNotes(
+            withSetting(scenario, request.at("set").get<std::string>()), scenario);
+    requirePlayable(scenario);
+    return {{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},
+        {"name", scenario.name}, {"notes", notesText(scenario).toStdString()},
+        {"trainable", !isTimingStudy(scenario)}, {"controls", controlsJson(scenario)}};
+}
+
+std::string errorAnswer(const QString& text) {
+    return jsonText(Json{{"error", text.toStdString()}});
+}
+
+} // namespace
+
+std::string Playground::answer(const std::string& request) {
+    try {
+        return dispatch(Json::parse(request));
+    } catch (const ScenarioError& error) {
+        QStringList lines;
+        for (const Fault& fault : error.faults())
+            lines << faultText(fault);
+        return errorAnswer(lines.join(u'\n'));
+    } catch (const std::bad_alloc&) {
+        return errorAnswer(PlaygroundText::tr(
+            "The browser ran out of memory. Use fewer workers or epochs, or the desktop program."));
+    } catch (const std::exception& error) {
+        return errorAnswer(QString::fromUtf8(error.what()));
+    }
+}
+
+std::string Playground::dispatch(const Json& request) {
+    const std::string operation = request.at("op");
+    if (operation == "colors")
+        return jsonText(Json(pageColors(playgroundHues())));
+    if (operation == "frame")
+        return jsonText(frameJson());
+    if (operation == "edit")
+        return jsonText(editedJson(request));
+    if (operation == "run") {
+        const std::string effort = request.at("effort");
+        return playgroundRun(scenarioFromLink(request.at("scenario")),
+            {.effort = effort == "train" ? RunEffort::Train
+                    : effort == "full"   ? RunEffort::Full
+                                         : RunEffort::Quick,
+                .firstStepsOnly = request.value("compared", false),
+                .progress = m_progress});
+    }
+    if (operation == "lesson")
+        return m_lesson.emplace(request.at("name"), request.at("student")).content();
+    if (operation == "try" && m_lesson)
+        return m_lesson->experiment(request.at("act"), request.at("number"));
+    throw Error("Unknown request: " + operation);
+}
+
+} // namespace ringside

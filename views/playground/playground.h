@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/json_text.h"
+#include "views/playground/playground_lesson.h"
+#include "views/playground/playground_run.h"
+
+#include <optional>
+#include <string>
+
+namespace ringside {
+
+/// Answers the playground page. Requests and answers are JSON objects; "op" selects one of:
+///
+/// * "colors": the values for the placeholders of style.css.
+/// * "frame": "text" by phrase name, "lessons" and "version".
+/// * "edit": takes "scenario" (a link text or a file's content), applies "control" with "index" or
+///   the assignment "set", and returns "link", "file", "name", "notes" and "controls".
+/// * "run": simulates "scenario" with "effort" "quick", "full" or "train"; see playgroundRun().
+/// * "lesson": prepares the lesson "name" for "student". "try" then simulates "number" of "act".
+///
+/// A failure gives {"error": text}.
+class Playground {
+public:
+    void setProgress(PlaygroundProgress progress) { m_progress = std::move(progress); }
+    std::string answer(const std::string& request);
+
+private:
+    std::string dispatch(const nlohmann::json& request);
+
+    PlaygroundProgress m_progress;
+    std::optional<PlaygroundLesson> m_lesson;
+};
+
+} // namespace ringside

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/playground/playground_controls.h"
+
+#include "engine/base/error.h"
+#include "engine/catalog/catalog.h"
+#include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/settings.h"
+#include "views/playground/playground_phrases.h"
+#include "views/playground/playground_scenario.h"
+#include "views/scenario/choices.h"
+#include "views/words/catalog_words.h"
+#include "views/words/number_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+struct Control {
+    std::string id;
+    QString label;
+    std::vector<Choice> choices;
+    QString text;
+    int index = -1;
+    bool slider = false;
+};
+
+/// The built-in scenarios that the playground can run.
+const std::vector<const BuiltInScenario*>& playablePresets() {
+    static const auto presets = [] {
+        std::vector<const BuiltInScenario*> playable;
+        for (const BuiltInScenario& builtIn : builtInScenarios())
+            try {
+                requirePlayable(scenarioFromJson(builtIn.text));
+                playable.push_back(&builtIn);
+            } catch (const ScenarioError&) {
+                continue;
+            }
+        return playable;
+    }();
+    return presets;
+}
+
+Control presetControl(const Scenario& scenario) {
+    Control control{
+        "preset", PlaygroundText::tr("Preset"), {}, PlaygroundText::tr("Your scenario")};
+    const std::string link = scenarioLink(scenario);
+    for (const BuiltInScenario* preset : playablePresets()) {
+        if (preset->name == link)
+            control.index = int(control.choices.size());
+        control.choices.push_back({titleText(*preset),
+            [preset](Scenario& changed) { changed = scenarioFromJson(preset->text); }});
+    }
+    return control;
+}
+
+/// Keeps the scenario valid: nodes stay whole, and options that no longer apply are reset.
+Scenario resized(Scenario scenario, ArchitectureKind kind, int workers) {
+    if (const int perNode = scenario.cluster.gpusPerNode.value_or(1); workers > perNode)
+        workers -= workers % perNode;
+    if (isEager(kind) != isEager(scenario.architecture.kind)) // so that epochs stay comparable
+        scenario.training.epochBy = isEager(kind) ? EpochBy::Samples : EpochBy::Rounds;
+    scenario = withKind(theory::withWorkers(scenario, workers), kind);
+    return scalingVariant(scenario, kind, workers).value_or(scenario);
+}
+
+Control architectureControl(const Scenario& scenario) {
+    Control control{"architecture", PlaygroundText::tr("Architecture"), {}, {}};
+    for (const Architecture& row : catalog()) {
+        if (row.kind == scenario.architecture.kind)
+            control.index = int(control.choices.size());
+        control.choices.push_back({architectureName(row.kind), [&row](Scenario& changed) {
+                                       changed
+                                           = resized(changed, row.kind, changed.cluster.workers);
+                                   }});
+    }
+    return control;
+}
+
+Control listControl(const char* id, const QString& label, std::vector<Choice> choices,
+    const QString& text, const Scenario& scenario) {
+    const int index = matching(choices, scenario);
+    return {id, label, std::move(choices), text, index};
+}
+
+std::vector<Choice> emulatedNetworks(const Scenario& scenario) {
+    std::vector<Choice> choices = networkChoices();
+    std::erase_if(choices, [&](const Choice& choice) {
+        Scenario changed = scenario;
+        choice.apply(changed);
+        return !changed.cluster.emulate;
+    });
+    return choices;
+}
+
+Control sliderControl(const char* id, const QString& label, const std::vector<double>& values,
+    double current, QString (*format)(double), void (*set)(Scenario&, double)) {
+    Control control{id, label, {}, format(current), 0, true};
+    for (const double value : values)
+        control.choices.push_back(
+            {format(value), [set, value](Scenario& scenario) { set(scenario, value); }});
+    const auto distance = [current](double value) { return std::abs(value - current); };
+    control.index = int(std::ranges::min_element(values, {}, distance) - values.begin());
+    return control;
+}
+
+/// 1, 2 and 5 times each power of ten.
+std::vector<double> decades(int low, int high) {
+    std::vector<double> values;
+    for (int exponent = low; exponent <= high; ++exponent)
+        for (const double digit : {1, 2, 5})
+            if (exponent < high || digit == 1)
+                values.push_back(exponent < 0 ? digit / std::pow(10, -exponent)
+                                              : digit * std::pow(10, exponent));
+    return values;
+}
+
+std::vector<Control> controlsOf(const Scenario& scenario) {
+    const LinkSpeed speed = networkSpeed(scenario.cluster);
+    return {presetControl(scenario), architectureControl(scenario),
+        listControl("network", PlaygroundText::tr("Network"), emulatedNetworks(scenario),
+            networkText(scenario), scenario),
+        listControl("stragglers", PlaygroundText::tr("Stragglers"), stragglerChoices(scenario),
+            stragglerText(scenario), scenario),
+        sliderControl(
+            "workers", PlaygroundText::tr("Workers"),
+            {1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 24, 32, 48, maxPlaygroundWorkers},
+            scenario.cluster.workers, [](double count) { return countText(std::llround(count)); },
+            [](Scenario& changed, double count) {
+                changed = resized(changed, changed.architecture.kind, int(count));
+            }),
+        sliderControl("bandwidth", PlaygroundText::tr("Bandwidth"), decades(6, 11),
+            speed.bandwidthBitsPerS, rateText,
+            [](Scenario& changed, double rate) {
+                setNetworkSpeed(changed.cluster, {rate, networkSpeed(changed.cluster).latencyS});
+            }),
+        sliderControl("latency", PlaygroundText::tr("Latency"), decades(-6, -1), speed.latencyS,
+            durationText, [](Scenario& changed, double seconds) {
+                setNetworkSpeed(
+                    changed.cluster, {networkSpeed(changed.cluster).bandwidthBitsPerS, seconds});
+            })};
+}
+
+} // namespace
+
+nlohmann::json controlsJson(const Scenario& scenario) {
+    nlohmann::json all;
+    for (const Control& control : controlsOf(scenario)) {
+        nlohmann::json options;
+        for (const Choice& choice : control.choices)
+            options.push_back(choice.text.toStdString());
+        all.push_back({{"id", control.id}, {"label", control.label.toStdString()},
+            {"slider", control.slider}, {"options", options}, {"index", control.index},
+            {"text", control.text.toStdString()}});
+    }
+    return all;
+}
+
+Scenario withControl(const Scenario& scenario, const std::string& id, std::size_t index) {
+    const std::vector<Control> controls = controlsOf(scenario);
+    const auto control = std::ranges::find(controls, id, &Control::id);
+    if (control == controls.end() || index >= control->choices.size())
+        throw Error("Unknown option of the control " + id + '.');
+    Scenario changed = scenario;
+    control->choices[index].apply(changed);
+    return id == "preset" ? changed : withoutStaleNotes(changed, scenario);
+}
+
+} // namespace ringside

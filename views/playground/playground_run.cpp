@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/playground/playground_run.h"
+
+#include "engine/data/dataset.h"
+#include "engine/export/export_table.h"
+#include "engine/prediction/epoch_estimate.h"
+#include "engine/results/run_metrics.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/simulated/epoch_time.h"
+#include "engine/simulated/simulate.h"
+#include "views/page/page_data.h"
+#include "views/playground/playground_phrases.h"
+#include "views/playground/playground_scenario.h"
+#include "views/words/number_text.h"
+
+#include <QDir>
+#include <QStringList>
+#include <QTemporaryDir>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <set>
+
+namespace ringside {
+
+namespace {
+
+using Json = nlohmann::json;
+
+/// The scenario with as many of its steps as the effort allows.
+Scenario withAffordableLength(Scenario scenario, std::int64_t samples, RunEffort effort) {
+    constexpr double maxTrainedMessages = 3e6;
+    const Step wanted = totalSteps(scenario, samples);
+    if (effort == RunEffort::Train) {
+        if (const auto limit = Step(maxTrainedMessages / messagesPerStep(scenario)); wanted > limit)
+            throw ScenarioError("",
+                PlaygroundText::tr("This run has %1 steps, but the playground can record only %2. "
+                                   "Use fewer epochs or workers, or the desktop program.")
+                    .arg(countText(wanted), countText(limit))
+                    .toStdString());
+        return scenario;
+    }
+    const double transfers = effort == RunEffort::Quick ? 2e4 : 6e5;
+    const Step affordable = std::max<Step>(2, Step(transfers / transfersPerStep(scenario)));
+    const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, samples));
+    const Step epochs = std::min(affordable / epoch, effort == RunEffort::Quick ? 1 : wanted);
+    if (epochs == 0 && wanted > affordable) {
+        scenario.training.steps = affordable;
+    } else if (epochs > 0 && wanted > epochs * epoch
+        && (effort == RunEffort::Quick || wanted > affordable)) {
+        scenario.training.steps.reset();
+        scenario.training.epochs = int(epochs);
+    }
+    return scenario;
+}
+
+PageRequest animatedSteps(const Scenario& scenario, const PlaygroundRunOptions& options) {
+    constexpr double messageBudget = 6000;
+    constexpr Step consecutive = 24; // enough to see a pattern of skipped gradients
+    const double affordable = messageBudget / messagesPerStep(scenario);
+    const Step count = options.effort == RunEffort::Quick ? (affordable < 30 ? 1 : 2)
+                                                          : Step(std::clamp(affordable, 2.0, 60.0));
+    PageRequest request;
+    request.mostRounds = std::size_t(count);
+    if (count <= consecutive || options.firstStepsOnly)
+        request.rounds = {0, count - 1};
+    for (Step step = 1; step < consecutive; step += 3) // a bookmark keeps its neighbours
+        request.moments.push_back({.round = step});
+    return request;
+}
+
+/// Epoch times are scaled to the whole data set, so that worker counts are comparable.
+Json modelCurve(const Scenario& scenario, std::int64_t samples, RunEffort effort) {
+    const int own = scenario.cluster.workers, highest = std::max(8, own);
+    std::set counts{own};
+    for (int workers = 1; workers <= highest; workers += workers < 8 ? 1 : highest / 8)
+        counts.insert(workers < 8 ? workers : workers / 2 * 2);
+    Json curve = Json::array();
+    for (const int workers : counts) {
+        const auto variant = scalingVariant(scenario, scenario.architecture.kind, workers);
+        if (!variant || stepsPerEpoch(*variant, samples) < 1)
+            continue;
+        const ModelInput input = modelInput(*variant, samples, 0);
+        const EpochEstimate estimate = formulaEstimate(input);
+        if (estimate.source == EstimateSource::Formula) {
+            curve.push_back({workers, estimate.wholeEpochSeconds(), false});
+        } else if (effort != RunEffort::Quick) {
+            ModelInput shorter = input;
+            shorter.scenario.training.epochs = std::min(2, scenario.training.epochs);
+            const EpochEstimate simulated = estimateEpoch(shorter);
+            if (simulated.source == EstimateSource::Simulation)
+                curve.push_back({workers, simulated.wholeEpochSeconds(), true});
+        }
+    }
+    return curve;
+}
+
+QString runSummary(const RunResult& result, const EpochEstimate& model) {
+    const Scenario& scenario = result.scenario;
+    const QString epoch = durationText(runMetrics(result).epochSeconds);
+    QStringList sentences;
+    if (result.end.outcome != Outcome::Finished)
+        sentences << PlaygroundText::tr("The run ended early: %1.")
+                         .arg(QString::fromStdString(reasonOf(result)).remove(u'.'));
+    sentences << (model.source == EstimateSource::Formula
+            ? PlaygroundText::tr("An epoch takes %1; the formula predicts %2.")
+                  .arg(epoch, durationText(model.epoch.epochSeconds))
+            : PlaygroundText::tr("An epoch takes %1; no formula covers this scenario.").arg(epoch));
+    double waiting = 0;
+    for (const NodeAccount& node : result.accounts)
+        if (node.node < scenario.cluster.workers)
+            waiting
+                += node.wait.seconds() / result.end.cluster.seconds() / scenario.cluster.workers;
+    sentences << PlaygroundText::tr("Workers wait %1 of the time.").arg(shareText(waiting));
+    if (result.eager)
+        sentences << PlaygroundText::tr("%1 of the contributions have no fresh gradient.")
+                         .arg(shareText(1 - result.eager->freshShare()));
+    const RunMetrics metrics = runMetrics(result);
+    if (const double work
+        = double(metrics.gradients) / double(metrics.steps * scenario.cluster.workers);
+        result.eager && !hasSampleEpochs(scenario) && work < 0.95)
+        sentences << PlaygroundText::tr("An epoch processes only %1 of the samples.")
+                         .arg(shareText(work));
+    if (!result.evaluations.empty() && !isRegression(scenario))
+        sentences << PlaygroundText::tr("Test accuracy: %1.")
+                         .arg(shareText(result.evaluations.back().testAccuracy));
+    return sentences.join(u' ');
+}
+
+/// @param wanted the steps of the whole run, if only a part was simulated
+QString runExtent(const RunResult& result, std::optional<Step> wanted, RunEffort effort) {
+    if (effort == RunEffort::Train)
+        return PlaygroundText::tr("Trained with real gradients; the times are simulated.");
+    const QString steps = countText(runMetrics(result).steps);
+    QString extent = PlaygroundText::tr("Times of all %1 steps.").arg(steps);
+    if (wanted && hasSampleEpochs(result.scenario)) // their number of steps is not known in advance
+        extent = PlaygroundText::tr("Times of the first %1 steps.").arg(steps);
+    else if (wanted)
+        extent = PlaygroundText::tr("Times of the first %1 of %2 steps.")
+                     .arg(steps, countText(*wanted));
+    return extent + u' '
+        + (isTimingStudy(result.scenario) ? PlaygroundText::tr("A timing study is not trained.")
+                                          : PlaygroundText::tr("Press Train to see the accuracy."));
+}
+
+std::string csvLine(const RunResult& result, std::initializer_list<double> numbers) {
+    std::string line = std::string(wordOf(result.scenario.architecture.kind)) + ",simulated,"
+        + std::to_string(result.scenario.cluster.workers);
+    for (const double number : numbers)
+        line += ',' + decimal(number);
+    return line;
+}
+
+Json epochLines(const RunResult& result, const EpochEstimate& model) {
+    const double none = std::nan("");
+    const double predicted
+        = model.source == EstimateSource::Formula ? model.epoch.epochSeconds : none;
+    Json lines{"architecture,kind,workers,epoch,epoch_s,model_epoch_s,test_loss,test_accuracy"};
+    for (const EpochRow& epoch : result.epochs) {
+        const auto test
+            = std::ranges::find(result.evaluations, epoch.epoch + 1, &EvaluationRow::epoch);
+        const bool tested = test != result.evaluations.end();
+        lines.push_back(csvLine(result,
+            {double(epoch.epoch + 1), (epoch.end - epoch.begin).seconds(), predicted,
+                tested ? test->testLoss : none, tested ? test->testAccuracy : none}));
+    }
+    if (result.epochs.empty()) // extrapolated from the steps
+        lines.push_back(
+            csvLine(result, {none, runMetrics(result).epochSeconds, predicted, none, none}));
+    return lines;
+}
+
+Json nodeLines(const RunResult& result) {
+    Json lines{
+        "architecture,kind,workers,node,compute_s,exposed_communication_s,wait_s,bytes_sent"};
+    for (const NodeAccount& node : result.accounts)
+        lines.push_back(csvLine(result,
+            {double(node.node), node.compute.seconds(), node.exposedCommunication.seconds(),
+                node.wait.seconds(), node.bytesSent.value}));
+    return lines;
+}
+
+} // namespace
+
+std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& options) {
+    requirePlayable(scenario);
+    const std::int64_t samples = trainingSamples(scenario);
+    const QTemporaryDir folder(QDir::temp().filePath(QStringLiteral("ringside-playground-XXXXXX")));
+    SimulateOptions simulation;
+    simulation.train = options.effort == RunEffort::Train;
+    simulation.causes = simulation.train; // only the result has them
+    simulation.samples = samples;
+    simulation.version = QCoreApplication::applicationVersion().toStdString();
+    simulation.recordPath = folder.filePath(QStringLiteral("run.ringside")).toStdString();
+    if (options.progress && simulation.train)
+        simulation.progress = [&, told = Step(0)](Step done, const RunRow& run, Time) mutable {
+            if (const Step percent = 100 * done / std::max<Step>(1, run.steps); percent > told)
+                options.progress(std::min(1.0, double(told = percent) / 100));
+        };
+    const Scenario shortened = withAffordableLength(scenario, samples, options.effort);
+    const auto wanted
+        = shortened == scenario ? std::nullopt : std::optional(totalSteps(scenario, samples));
+    const RunResult result = simulate(shortened, simulation);
+    const PageRun run = readPageRun(simulation.recordPath, [] { return true; });
+    if (run.empty())
+        throw Error(PlaygroundText::tr("The run ended before its first step: %1")
+                        .arg(QString::fromStdString(reasonOf(result)))
+                        .toStdString());
+    const EpochEstimate model = formulaEstimate(modelInput(scenario, samples, 0));
+    Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
+        {"summary", runSummary(result, model).toStdString()},
+        {"extent", runExtent(result, wanted, options.effort).toStdString()},
+        {"curve", modelCurve(scenario, samples, options.effort)},
+        {"point", {scenario.cluster.workers, runMetrics(result).wholeEpochSeconds}},
+        {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
+    if (simulation.train)
+        answer["result"] = resultToJson(result);
+    const PageData page
+        = pageData(run, animatedSteps(scenario, options), 1, [](double) { return true; });
+    return "{\"page\":" + page.json + ',' + jsonText(answer).substr(1);
+}
+
+} // namespace ringside

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/playground/playground_scenario.h"
+
+#include "engine/base/error.h"
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/json_text.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/simulated/epoch_time.h"
+#include "views/playground/playground_phrases.h"
+#include "views/words/number_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+[[noreturn]] void refuse(const char* path, const QString& reason) {
+    throw ScenarioError(path,
+        (reason + u' ' + PlaygroundText::tr("The desktop program can run this scenario."))
+            .toStdString());
+}
+
+} // namespace
+
+std::string scenarioLink(const Scenario& scenario) {
+    for (const BuiltInScenario& builtIn : builtInScenarios())
+        if (builtIn.name == scenario.name && scenarioFromJson(builtIn.text) == scenario)
+            return std::string(builtIn.name);
+    const nlohmann::ordered_json all = scenarioToJson(scenario), defaults = scenarioToJson({});
+    nlohmann::ordered_json changed{{"ringside", all.at("ringside")}};
+    for (const auto& [section, content] : all.items()) {
+        if (content.is_object()) {
+            for (const auto& [field, value] : content.items())
+                if (!defaults.at(section).contains(field)
+                    || value != defaults.at(section).at(field))
+                    changed[section][field] = value;
+        } else if (content != defaults.at(section)) {
+            changed[section] = content;
+        }
+    }
+    // A missing field can have a meaning of its own, for the sake of older files.
+    const std::string text = jsonText(changed);
+    return scenarioFromJson(text) == scenario ? text : jsonText(all);
+}
+
+Scenario scenarioFromLink(const std::string& text) {
+    const auto builtIn = std::ranges::find(builtInScenarios(), text, &BuiltInScenario::name);
+    return scenarioFromJson(builtIn == builtInScenarios().end() ? text : builtIn->text);
+}
+
+Scenario withoutStaleNotes(Scenario changed, const Scenario& before) {
+    if (changed != before && changed.notes == before.notes)
+        changed.notes.clear();
+    return changed;
+}
+
+double messagesPerStep(const Scenario& scenario) {
+    Scenario unsegmented = scenario;
+    unsegmented.cluster.sharing = Sharing::Fifo;
+    return transfersPerStep(unsegmented);
+}
+
+void requirePlayable(const Scenario& scenario) {
+    constexpr double maxMessages = 3.5e4, maxTransfers = 2e6;
+    if (auto errors = validate(scenario); !errors.empty())
+        throw ScenarioError(std::move(errors));
+    const DataSource source = scenario.data.source;
+    if (!isTimingStudy(scenario) && source != DataSource::FashionMini
+        && source != DataSource::Spiral && source != DataSource::Hyperplane)
+        refuse("data.source",
+            PlaygroundText::tr("The playground has only fashion-mini, spiral and hyperplane."));
+    if (!scenario.cluster.emulate || scenario.cluster.compute.kind == ComputeKind::Measured)
+        refuse(scenario.cluster.emulate ? "cluster.compute.kind" : "cluster.emulate",
+            PlaygroundText::tr("The playground simulates times and cannot measure them."));
+    if (scenario.cluster.workers > maxPlaygroundWorkers)
+        refuse("cluster.workers",
+            PlaygroundText::tr("The playground shows at most %1 workers.")
+                .arg(maxPlaygroundWorkers));
+    if (const double messages = messagesPerStep(scenario); messages > maxMessages)
+        refuse("",
+            PlaygroundText::tr("A step has %1 messages, but the playground shows at most %2. "
+                               "Try fewer workers.")
+                .arg(countText(std::llround(messages)), countText(std::llround(maxMessages))));
+    if (transfersPerStep(scenario) > maxTransfers)
+        refuse("cluster.segment_bytes",
+            PlaygroundText::tr("A step has too many segments for the playground."));
+}
+
+std::vector<ArchitectureKind> playgroundHues() {
+    std::vector<ArchitectureKind> kinds{ArchitectureKind::Ring};
+    for (const Architecture& row : catalog())
+        if (row.kind != kinds.front())
+            kinds.push_back(row.kind);
+    return kinds;
+}
+
+int playgroundHue(ArchitectureKind kind) {
+    const std::vector<ArchitectureKind> kinds = playgroundHues();
+    return int(std::ranges::find(kinds, kind) - kinds.begin());
+}
+
+} // namespace ringside

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+inline constexpr int maxPlaygroundWorkers = 64;
+
+/// The id of a built-in scenario, or else JSON with only the fields that differ from the defaults.
+std::string scenarioLink(const Scenario& scenario);
+/// Reads that text, or any scenario file. Throws ScenarioError.
+Scenario scenarioFromLink(const std::string& text);
+/// Notes describe the scenario as it was, so any change removes them.
+Scenario withoutStaleNotes(Scenario changed, const Scenario& before);
+
+double messagesPerStep(const Scenario& scenario);
+/// Throws ScenarioError if the scenario needs files or real clocks, or is too large to animate.
+void requirePlayable(const Scenario& scenario);
+
+/// The architecture of each CSS class run-N. The first also colours the page's buttons.
+std::vector<ArchitectureKind> playgroundHues();
+int playgroundHue(ArchitectureKind kind);
+
+} // namespace ringside

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <QString>
+
+#include <array>
+#include <cstdint>
+#include <vector>
+
+namespace ringside {
+
+/// How fast links are, where workers stand in several racks.
+struct RackWords {
+    QString inside, between, note;
+    double flatRing = 0; ///< predicted seconds of the same exchange around one ring
+};
+RackWords rackWords(const Scenario&);
+/// Of the bar of a hierarchical exchange: its three phases, itself, and the flat ring under it.
+std::array<QString, 5> phaseWords();
+/// Above the two trees of a double tree.
+std::array<QString, 2> treeHeadings();
+
+/// What a part of the bar means; the last is the pin.
+enum class MemoryLook : std::uint8_t { Own, Weights, Gradient, Most };
+
+/// The most that a worker of that kind holds at any moment, by formula, in units of W.
+double mostHeld(const Scenario&, ArchitectureKind);
+
+/// One line of the bar's key.
+struct MemoryRow {
+    MemoryLook look;
+    QString words; ///< "weights of one layer, gathered"
+    QString number; ///< "0.11 ×"
+};
+/// Of a sharded model; else none. Sizes follow from the scenario.
+std::vector<MemoryRow> memoryRows(const Scenario&);
+
+} // namespace ringside

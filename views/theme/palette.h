@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/theme/theme.h"
+
+#include <QPalette>
+
+namespace ringside {
+
+QPalette paletteOf(const Theme& theme);
+
+} // namespace ringside
