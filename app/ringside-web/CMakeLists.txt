@@ -37,18 +37,19 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 set(features -msimd128 -mtail-call -fwasm-exceptions)
 add_compile_options(${features} -Os -ffp-contract=off -Wno-c23-extensions -ffile-prefix-map=${root}=.
   "$<$<COMPILE_LANGUAGE:CXX>:SHELL:-include \"${CMAKE_CURRENT_SOURCE_DIR}/floating_from_chars.h\">")
-add_compile_definitions(NDEBUG RINGSIDE_VERSION="${PROJECT_VERSION}")
+add_compile_definitions(NDEBUG)
 include_directories(${root})
 include_directories(SYSTEM ${headers})
 
 execute_process(COMMAND gzip -dc ${root}/resources/data/fashion-mini.bin.gz
   OUTPUT_FILE ${CMAKE_CURRENT_BINARY_DIR}/fashion-mini.bin COMMAND_ERROR_IS_FATAL ANY)
 file(CONFIGURE OUTPUT fashion_mini.c CONTENT "const unsigned char ringsideFashionMini[] = {\n#embed \"fashion-mini.bin\"\n};\n")
+file(CONFIGURE OUTPUT version.c CONTENT "const char* const ringsideVersion = \"${PROJECT_VERSION}\";\n")
 include(${root}/engine/scenario/built_in.cmake)
 include(${root}/engine/lesson/built_in.cmake)
 file(GLOB platform CONFIGURE_DEPENDS *.cpp qt/*.cpp)
-add_executable(engine ${platform} ${CMAKE_CURRENT_BINARY_DIR}/fashion_mini.c ${RINGSIDE_BUILT_IN_SOURCE}
-  ${RINGSIDE_BUILT_IN_LESSONS})
+add_executable(engine ${platform} ${CMAKE_CURRENT_BINARY_DIR}/fashion_mini.c ${CMAKE_CURRENT_BINARY_DIR}/version.c
+  ${RINGSIDE_BUILT_IN_SOURCE} ${RINGSIDE_BUILT_IN_LESSONS})
 
 function(shared_files folder)
   string(REPLACE "/" "-" target ${folder})

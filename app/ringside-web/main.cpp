@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions that the page's worker calls. Strings are UTF-8.
-#include "app/ringside-web/qt/qt_locale.h"
+#include "app/ringside-web/qt/qt_language.h"
 #include "views/playground/playground.h"
 
 namespace {
@@ -9,11 +9,9 @@ ringside::Playground playground;
 
 extern "C" {
 
-/// `catalog` is a JSON object; see QCoreApplication::Translations.
+/// `catalog` is a JSON object; see Translations.
 void start(const char* language, const char* catalog, void (*reportProgress)(double done)) {
-    QLocale::setDefault(std::string_view(language) == "de" ? QLocale::German : QLocale::English);
-    QCoreApplication::setTranslations(
-        nlohmann::json::parse(catalog).get<QCoreApplication::Translations>());
+    installLanguage(language, nlohmann::json::parse(catalog).get<Translations>());
     playground.setProgress(reportProgress);
 }
 

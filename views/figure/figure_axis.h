@@ -11,6 +11,7 @@ struct FigureAxis {
     double low = 0, high = 1, step = 1;
     QString format; ///< printf format of the labels, "%.0f s"
     double base = 0; ///< above 1: positions are exponents of this base and labels show base^x
+    // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
     QStringList names = {}; ///< of the positions 0, 1, 2 ... where they are no numbers
     double room = 0; ///< of low and high that is beyond the first and the last tick
     /// The value that stands at a position: the position itself, or base^position.

@@ -4,7 +4,6 @@
 #include "app/ringside-web/qt/qt_string.h"
 
 #include <cstdint>
-#include <map>
 
 class QLocale {
 public:
@@ -13,7 +12,6 @@ public:
     QLocale();
     QLocale(Language language)
         : m_language(language) { }
-    static void setDefault(const QLocale& locale);
 
     Language language() const { return m_language; }
     QString decimalPoint() const { return m_language == German ? "," : "."; }
@@ -30,9 +28,6 @@ private:
 
 class QCoreApplication {
 public:
-    /// Singular and plural forms by context and source text, separated by "\n".
-    using Translations = std::map<std::string, std::vector<std::string>>;
-    static void setTranslations(Translations translations);
     static QString translate(
         const char* context, const char* text, const char* comment = nullptr, int count = -1);
     static QString applicationVersion();

@@ -36,7 +36,7 @@ function showRuns(keepsPlace) {
   page.hues = slots.map(slot => slot.run.hue);
   runs = (several ? comparedRuns() : [slots[0].run.page]).map((data, place) => new Run(data, place));
   // Contributions are shown for the leading run. One that could end before the other must not lead.
-  lead = runs.findLast(run => run.handsIn && run.rounds.length < run.count)
+  lead = runs.filter(run => run.handsIn && run.rounds.length < run.count).pop()
     ?? runs.reduce((longest, run) => run.length > longest.length ? run : longest);
   if (several && stages.length === 1) stages.push(new Stage(runs[0], $('stages').appendChild(stages[0].card.cloneNode(true))));
   if (!several) stages.splice(1).forEach(stage => stage.card.remove());
