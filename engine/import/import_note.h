@@ -87,6 +87,7 @@ struct NoteArgument {
 /// A translatable message about an import.
 struct ImportNote {
     ImportIssue issue;
+    // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
     std::vector<NoteArgument> arguments = {};
 
     bool isWarning() const { return issue >= ImportIssue::PoorReplay; }
