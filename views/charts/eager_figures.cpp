@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
 #include "engine/theory/streaks.h"
 #include "views/charts/run_figures.h"
 #include "views/session/run_store.h"
@@ -124,11 +125,11 @@ namespace {
 double predictedShare(const Scenario& scenario, int size) {
     const int workers = scenario.cluster.workers;
     const auto always = [size](int only) { return size == only ? 1.0 : 0.0; };
-    if (scenario.architecture.kind == ArchitectureKind::EagerSolo)
+    if (triggerOf(scenario.architecture.kind) == Trigger::First)
         return always(1);
-    if (scenario.architecture.kind == ArchitectureKind::EagerMajority)
+    if (triggerOf(scenario.architecture.kind) == Trigger::Drawn)
         return 1.0 / workers;
-    if (scenario.architecture.kind == ArchitectureKind::EagerQuorum)
+    if (triggerOf(scenario.architecture.kind) == Trigger::Quorum)
         return always(scenario.architecture.quorum);
     return NAN;
 }

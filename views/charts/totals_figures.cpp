@@ -24,6 +24,7 @@ constexpr std::array<CauseLook, waitCauseCount> causeLooks{{
     {WaitCause::Link, BarFill::Upright},
     {WaitCause::Hub, BarFill::Dotted},
     {WaitCause::Barrier, BarFill::Crossed},
+    {WaitCause::Bubble, BarFill::Level},
     {WaitCause::Unexplained, BarFill::Empty},
 }};
 

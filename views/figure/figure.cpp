@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/figure.h"
 
+#include "engine/scenario/architectures.h"
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -35,64 +37,22 @@ bool clipSegment(QPointF& a, QPointF& b, const FigureAxis& x, const FigureAxis& 
 } // namespace
 
 Marker markerOf(ArchitectureKind kind) {
-    switch (kind) {
-    case ArchitectureKind::Ps:
-    case ArchitectureKind::PsAsync:
-    case ArchitectureKind::HalvingDoubling:
-    case ArchitectureKind::Hierarchical:
+    switch (architecture(kind).style.marker) {
+    case SeriesStyle::Shape::Square:
         return Marker::Square;
-    case ArchitectureKind::P2p:
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::RecursiveDoubling:
-    case ArchitectureKind::Tree:
+    case SeriesStyle::Shape::Triangle:
         return Marker::Triangle;
-    case ArchitectureKind::P2pSharded:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::LocalSgd:
-    case ArchitectureKind::Sharded:
+    case SeriesStyle::Shape::Diamond:
         return Marker::Diamond;
-    case ArchitectureKind::Ring:
-    case ArchitectureKind::EagerQuorum:
-    case ArchitectureKind::Gossip:
-        return Marker::Circle;
+    case SeriesStyle::Shape::Circle:
+        break;
     }
     return Marker::Circle;
 }
 
 QList<qreal> dashesOf(ArchitectureKind kind) {
-    switch (kind) {
-    case ArchitectureKind::Ring:
-        break;
-    case ArchitectureKind::Ps:
-        return {10, 2};
-    case ArchitectureKind::P2p:
-        return {6, 1.6, 1.2, 1.6};
-    case ArchitectureKind::EagerSolo:
-        return {1.8, 1};
-    case ArchitectureKind::EagerMajority:
-        return {5, 1.2, 1, 1.2, 1, 1.2};
-    case ArchitectureKind::P2pSharded:
-        return {11, 2, 3, 2};
-    case ArchitectureKind::Sharded:
-        return {6, 4};
-    case ArchitectureKind::RecursiveDoubling:
-        return {3, 1, 3, 4};
-    case ArchitectureKind::HalvingDoubling:
-        return {2.5, 3.5};
-    case ArchitectureKind::Tree:
-        return {1, 1, 1, 4};
-    case ArchitectureKind::Hierarchical:
-        return {17, 2.5};
-    case ArchitectureKind::EagerQuorum:
-        return {5, 1.2, 5, 1.2, 1, 1.2};
-    case ArchitectureKind::PsAsync:
-        return {13, 1.5, 1, 1.5};
-    case ArchitectureKind::Gossip:
-        return {1, 1, 1, 1, 1, 4};
-    case ArchitectureKind::LocalSgd:
-        return {9, 1.5, 1, 1.5, 1, 1.5, 1, 1.5};
-    }
-    return {4, 2};
+    const auto& dashes = architecture(kind).style.dashes;
+    return {dashes.begin(), std::ranges::find(dashes, 0.0)};
 }
 
 QList<QPointF> decimated(const QList<QPointF>& points, int limit) {

@@ -44,7 +44,7 @@ public:
 
 private:
     bool begun() const { return m_frame.at >= m_slice.round.lastArrival; }
-    ArchitectureKind kind() const { return m_buffers.scenario().architecture.kind; }
+    Trigger trigger() const { return triggerOf(m_buffers.scenario().architecture.kind); }
     QString name(Rank rank) const { return shortName(rank, m_workers); }
 
     /// What the round has taken of the worker up to this moment.
@@ -144,9 +144,9 @@ private:
             return StageText::tr("this round waits for all workers; ready: %1 of %2")
                 .arg(ready())
                 .arg(living());
-        if (kind() == ArchitectureKind::EagerSolo)
+        if (trigger() == Trigger::First)
             return StageText::tr("begins as soon as one worker is ready");
-        if (kind() == ArchitectureKind::EagerQuorum)
+        if (trigger() == Trigger::Quorum)
             return StageText::tr("begins when %1 of %2 are ready (%3 so far)")
                 .arg(m_buffers.quorumOf(m_round))
                 .arg(living())

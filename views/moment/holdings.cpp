@@ -93,6 +93,10 @@ QString workText(UnitWork work) {
         return StageText::tr("backward");
     case UnitWork::Reduce:
         return StageText::tr("reducing");
+    case UnitWork::InputGradient:
+        return StageText::tr("input gradient");
+    case UnitWork::WeightGradient:
+        return StageText::tr("weight gradient");
     case UnitWork::Keep:
         break;
     }

@@ -7,30 +7,11 @@
 namespace ringside {
 
 bool hasCommonRounds(ArchitectureKind kind) {
-    switch (kind) {
-    case ArchitectureKind::Ps:
-    case ArchitectureKind::P2p:
-    case ArchitectureKind::P2pSharded:
-    case ArchitectureKind::Ring:
-    case ArchitectureKind::Sharded:
-    case ArchitectureKind::RecursiveDoubling:
-    case ArchitectureKind::HalvingDoubling:
-    case ArchitectureKind::Tree:
-    case ArchitectureKind::Hierarchical:
-    case ArchitectureKind::LocalSgd:
-        return true;
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::EagerQuorum:
-    case ArchitectureKind::PsAsync:
-    case ArchitectureKind::Gossip:
-        return false;
-    }
-    return false;
+    return isSynchronous(kind) || hasLocalSteps(kind);
 }
 
 bool followsRound(const ArchitectureSettings& a) {
-    return !hasCommonRounds(a.kind) || a.kind == ArchitectureKind::Sharded || stepsOverlap(a);
+    return !hasCommonRounds(a.kind) || shardsState(a.kind) || stepsOverlap(a);
 }
 
 RoundRow shownRound(const ArchitectureSettings& a, const RoundRow& recorded,
@@ -38,7 +19,7 @@ RoundRow shownRound(const ArchitectureSettings& a, const RoundRow& recorded,
     RoundRow shown = recorded;
     if (followsRound(a) && previousEnd)
         shown.begin = std::min(*previousEnd, shown.end);
-    else if (a.kind == ArchitectureKind::Sharded)
+    else if (shardsState(a.kind))
         shown.begin = {};
     return shown;
 }

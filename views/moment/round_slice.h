@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/round_reader.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/architectures.h"
 
 #include <memory>
 #include <optional>
@@ -55,8 +55,8 @@ RoundSlice roundFromFile(RoundReader&, const Scenario&, Step);
 
 /// Whether the round shows half of an exchange: after the last update of a run no server sends its
 /// weights any more. `steps` are those of the run, 0: not known.
-constexpr bool endsShort(ArchitectureKind kind, Step step, Step steps) {
-    return kind == ArchitectureKind::Ps && step > 0 && step + 1 == steps;
+inline bool endsShort(ArchitectureKind kind, Step step, Step steps) {
+    return familyOf(kind) == Family::ParameterServer && step > 0 && step + 1 == steps;
 }
 
 } // namespace ringside

@@ -31,6 +31,22 @@ struct Holding {
     bool operator==(const Holding&) const = default;
 };
 
+/// The activations of one micro-batch in one virtual stage, kept for its backward pass.
+struct ActivationSlot {
+    enum class Use : std::uint8_t { Stored, Computing, AwaitsWeightGradient };
+    int microbatch = 0; ///< from 0
+    Use use = Use::Stored;
+    bool operator==(const ActivationSlot&) const = default;
+};
+
+/// What a pipeline stage stores at one moment.
+struct StoredActivations {
+    std::vector<ActivationSlot> microbatches; ///< oldest first
+    int capacity = 0; ///< the most that any worker stores in this step
+    double bytes = 0;
+    bool operator==(const StoredActivations&) const = default;
+};
+
 /// One node as the stage shows it at one moment.
 struct NodeFrame {
     Rank rank = noRank;
@@ -43,6 +59,7 @@ struct NodeFrame {
     QString buffer; ///< eager kinds: what it holds or has handed in, with ages; otherwise empty
     std::optional<LeftOver> leftOver; ///< where gradients are compressed
     std::optional<Holding> holding; ///< where the model is sharded
+    std::optional<StoredActivations> activations; ///< in a pipeline
     QString role; ///< "drawn", "began it", "started 100 µs later"; otherwise empty
     QString damage; ///< done on purpose: "slow × 2", "frozen", "killed"; otherwise empty
     QString machine; ///< of a run over several

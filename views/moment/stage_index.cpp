@@ -2,12 +2,11 @@
 #include "views/moment/stage_index.h"
 
 #include "engine/scenario/buckets.h"
-#include "engine/scenario/double_tree.h"
 #include "engine/scenario/model_units.h"
+#include "views/moment/presenter.h"
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <tuple>
 
 namespace ringside {
@@ -24,8 +23,8 @@ std::optional<Time> endOfCompute(const std::vector<StateEvent>& states, Step ste
 
 std::optional<Rank> culpritOf(const SliceIndex& index, const RoundRow& round) {
     // Where each goes on by itself nobody is the last one of a round.
-    if (!hasCommonRounds(index.kind) || round.tie || index.workers < 2 || round.lastWorker < 0
-        || round.lastWorker >= index.workers)
+    if (!hasCommonRounds(index.kind) || splitsModel(index.kind) || round.tie || index.workers < 2
+        || round.lastWorker < 0 || round.lastWorker >= index.workers)
         return std::nullopt;
     Time second = round.begin;
     for (Rank worker = 0; worker < index.workers; ++worker) {
@@ -38,39 +37,6 @@ std::optional<Rank> culpritOf(const SliceIndex& index, const RoundRow& round) {
     const double gap = (round.lastArrival - second).seconds();
     const double all = (round.lastArrival - round.begin).seconds();
     return gap > 0 && gap >= 0.05 * all ? std::optional(round.lastWorker) : std::nullopt;
-}
-
-/// Who sends chunks of a ring in this round; all workers where nobody does.
-int membersOf(const RoundSlice& slice, const Scenario& scenario) {
-    const int workers = scenario.cluster.workers;
-    if (scenario.architecture.kind == ArchitectureKind::Hierarchical)
-        return rackSize(scenario);
-    std::set<Rank> senders;
-    for (const MessageEvent& message : slice.messages)
-        if (isRingPart(message) && message.from < workers && message.step == slice.round.step)
-            senders.insert(message.from);
-    return senders.empty() ? workers : static_cast<int>(senders.size());
-}
-
-/// `before`: messages of the same kind that the sender has sent in this round.
-int gradientsIn(const MessageEvent& message, int before, const SliceIndex& index) {
-    switch (message.kind) {
-    case MessageKind::Chunk:
-    case MessageKind::Average:
-        if (handsOverResult(message))
-            return 0;
-        return before < index.members - 1 ? before + 1 : index.contributors();
-    case MessageKind::Across: // each adds what its rack has
-        before %= std::max(1, 2 * (index.racks - 1)); // within its bucket
-        return before < index.racks - 1 ? (before + 1) * index.members : index.workers;
-    case MessageKind::Upward:
-        return subtreeSize(treeOf(message), message.from, index.workers, index.racks);
-    case MessageKind::Downward:
-    case MessageKind::Gathered:
-        return index.workers;
-    default:
-        return 0;
-    }
 }
 
 double median(std::vector<double> values) {
@@ -95,8 +61,14 @@ bool isRingPart(const MessageEvent& message) {
         && !handsOverResult(message);
 }
 
+SliceIndex::SliceIndex()
+    : presenter(&presenterOf(Scenario())) { }
+
 SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     : kind(scenario.architecture.kind)
+    , presenter(&presenterOf(scenario))
+    , partition(splitsModel(kind) ? std::optional(ModelPartition(scenario)) : std::nullopt)
+    , zeroStage(scenario.architecture.zeroStage)
     , compressed(scenario.architecture.compression != Compression::None)
     , gradientBytes(ringside::gradientBytes(scenario))
     , sumsGoRound(isEager(kind) && scenario.architecture.collective == Collective::Ring)
@@ -106,7 +78,7 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     , servers(serverCount(scenario))
     , racks(workers / rackSize(scenario))
     , buckets(std::max(1, static_cast<int>(bucketsOf(scenario).size())))
-    , members(membersOf(slice, scenario))
+    , members(presenter->ringSize(slice, scenario))
     , sequence(slice.messages.size(), 0)
     , summed(slice.messages.size(), 0)
     , incoming(static_cast<std::size_t>(nodes()))
@@ -123,10 +95,9 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
         auto& out = outgoing[static_cast<std::size_t>(message.from)];
         const int before = sent[{message.from, message.kind, unitOf(message)}]++;
         if (isRingPart(message))
-            // Of a sharded model only the first half of a ring, unit by unit.
-            sequence[i] = before
-                % std::max(1, kind == ArchitectureKind::Sharded ? workers - 1 : ringSteps());
-        summed[i] = gradientsIn(message, sequence[i] + (isRingPart(message) ? 0 : before), *this);
+            sequence[i] = before % std::max(1, presenter->ringHops(*this));
+        summed[i]
+            = presenter->gradientsIn(message, isRingPart(message) ? sequence[i] : before, *this);
         out.push_back(i);
         incoming[static_cast<std::size_t>(message.to)].push_back(i);
     }
@@ -138,6 +109,10 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
             computeEnd[static_cast<std::size_t>(worker)]
                 = endOfCompute(slice.states[static_cast<std::size_t>(worker)], slice.round.step);
     culprit = culpritOf(*this, slice.round);
+}
+
+bool SliceIndex::isFinished(std::size_t message) const {
+    return (presenter->marksCompleteSums() || racks > 1) && summed[message] == workers;
 }
 
 } // namespace ringside

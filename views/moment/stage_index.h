@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/model_partition.h"
 #include "views/moment/round_slice.h"
 
 #include <algorithm>
@@ -9,6 +10,8 @@
 #include <vector>
 
 namespace ringside {
+
+class Presenter;
 
 /// Parts are numbered anew for each group of survivors, this many further on (see Group in
 /// engine/collectives); the last one hands a complete sum to who lacks it.
@@ -32,10 +35,13 @@ bool isRingPart(const MessageEvent&);
 
 /// What the lens asks of a slice again and again, computed once for it. Only facts of the slice.
 struct SliceIndex {
-    SliceIndex() = default;
+    SliceIndex();
     SliceIndex(const RoundSlice&, const Scenario&);
 
     ArchitectureKind kind = ArchitectureKind::Ring;
+    const Presenter* presenter;
+    std::optional<ModelPartition> partition; ///< with pipeline or tensor parallelism
+    int zeroStage = 3;
     bool compressed = false; ///< gradients; in ring and p2p a message's part is whose it carries
     double gradientBytes = 0; ///< W
     bool sumsGoRound = false; ///< of an eager kind: its rounds use the ring
@@ -70,22 +76,11 @@ struct SliceIndex {
     int nodes() const { return workers + servers; }
     /// Of steps that overlap: which unit's gradient a message has a part of.
     int unitOf(const MessageEvent& message) const {
-        const int parts = kind == ArchitectureKind::Ring ? 2 * workers : 1;
+        const int parts = topologyOf(kind) == Topology::Ring ? 2 * workers : 1;
         return units > 0 ? std::clamp(message.part / parts, 0, units - 1) : 0;
     }
-    /// The bucket of a chunk in a ring or hierarchical allreduce.
-    int bucketOf(const MessageEvent& message) const {
-        return std::clamp(message.part / (2 * workers), 0, buckets - 1);
-    }
-    /// The phase, 0 to 2, of the slice's message `i` in a hierarchical allreduce.
-    int rackPhaseOf(const MessageEvent& message, std::size_t i) const {
-        return message.kind == MessageKind::Across ? 1 : sequence[i] >= members - 1 ? 2 : 0;
-    }
     /// Whether a message carries the sum of all, where the stage tells it from the others.
-    bool isFinished(std::size_t message) const {
-        const bool tells = kind == ArchitectureKind::Tree || kind == ArchitectureKind::Sharded;
-        return (tells || racks > 1) && summed[message] == workers;
-    }
+    bool isFinished(std::size_t message) const;
     /// Whose gradients a finished sum holds.
     int contributors() const { return racks > 1 ? workers : members; }
     int ringSteps() const { return 2 * (members - 1); }

@@ -42,15 +42,10 @@ QString eagerRoundText(Step);
 /// ("w1"), of how many gradients a sum is ("Σ3").
 QString messageLabel(const MessageEvent&, const SliceIndex&);
 
-/// Fills action and detail of a node at a moment.
-void describe(NodeFrame&, const RoundSlice&, const SliceIndex&, Time);
-/// Fills headline and step of a frame.
-void describe(StageFrame&, const RoundSlice&, const SliceIndex&);
-
 /// What a wait was for, in one word, the same in every view: "straggler" ... "unexplained".
 QString causeWord(WaitCause);
 
-/// "S" ... "B", with which the word begins in English; empty where the record explains nothing.
+/// "S" for a straggler, and so on; empty where the record explains nothing.
 QString waitLetter(WaitCause);
 
 /// "S: straggler"; without a letter the word alone.

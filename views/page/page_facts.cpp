@@ -131,7 +131,7 @@ QStringList nodeRow(const PageRun& run, const NodeAccount& node) {
 
 QString pageSentence(const PageRun& run) {
     const ArchitectureKind kind = run.scenario().architecture.kind;
-    if (isSynchronous(kind) || kind == ArchitectureKind::LocalSgd || !run.store.changes().empty())
+    if (hasCommonRounds(kind) || !run.store.changes().empty())
         return StatusSentence::ofRun(run.store);
     const ContributionRows& rows = run.contributions;
     const std::vector<Slowdown> stragglers = rows.stragglers(0, rows.rounds());

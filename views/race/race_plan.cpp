@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/race/race_plan.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,10 +10,10 @@ namespace ringside {
 
 double effectiveRate(const Scenario& scenario) {
     double rate = effectiveLearningRate(scenario, 1'000'000, 0);
-    if (scenario.architecture.kind == ArchitectureKind::PsAsync)
+    if (updatesOnArrival(scenario.architecture.kind))
         rate *= scenario.cluster.workers;
     const std::optional<OuterSettings>& outer = scenario.architecture.outer;
-    if (scenario.architecture.kind == ArchitectureKind::LocalSgd && outer) // in the long run
+    if (hasLocalSteps(scenario.architecture.kind) && outer) // in the long run
         rate *= outer->learningRate / (1 - outer->momentum);
     return rate;
 }

@@ -57,11 +57,11 @@ QString StatusSentence::waitingFor(const ArchitectureSettings& settings) {
     const ArchitectureKind kind = settings.kind;
     if (isEager(kind) && settings.barrierEachRound)
         return tr("all workers synchronize at a barrier in every step.");
-    if (kind == ArchitectureKind::EagerMajority)
+    if (triggerOf(kind) == Trigger::Drawn)
         return tr("each round waits for one random worker, which may be the straggler.");
-    if (kind == ArchitectureKind::EagerQuorum)
+    if (triggerOf(kind) == Trigger::Quorum)
         return tr("each round waits for a quorum of workers.");
-    if (kind != ArchitectureKind::EagerSolo)
+    if (triggerOf(kind) != Trigger::First)
         return tr("no step waits for all workers.");
     return settings.fullRoundEvery > 0 || settings.streakLimit > 0
         ? tr("only occasional rounds wait for all workers.")
@@ -98,7 +98,7 @@ QString StatusSentence::ofLiving(const RunStore& store) {
     if (store.rounds().empty())
         return tr("Waiting for the first step.");
     const ArchitectureKind kind = store.scenario().architecture.kind;
-    if (!isSynchronous(kind) && kind != ArchitectureKind::LocalSgd)
+    if (!hasCommonRounds(kind))
         return ofWaiting(store);
     const QString late = lateness(store);
     return late.isEmpty() ? network(store) : late;

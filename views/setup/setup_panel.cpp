@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/setup_panel.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/settings.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
@@ -198,7 +199,7 @@ bool standsHere(const ScenarioField& field, const Scenario& scenario) {
     const bool ofFew = isTimingStudy(scenario) || field.path().starts_with("architecture.")
         || field.path().starts_with("cluster.");
     if (field.path() == "cluster.racks" && scenario.cluster.racks == 1
-        && scenario.architecture.kind != ArchitectureKind::Hierarchical)
+        && topologyOf(scenario.architecture.kind) != Topology::Racks)
         return false;
     return !ofFew || field.isFor(scenario);
 }

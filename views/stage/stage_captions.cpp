@@ -57,7 +57,7 @@ double mostHeld(const Scenario& scenario, ArchitectureKind kind) {
 }
 
 std::vector<MemoryRow> memoryRows(const Scenario& scenario) {
-    if (scenario.architecture.kind != ArchitectureKind::Sharded)
+    if (!shardsState(scenario.architecture.kind))
         return {};
     const std::vector<ModelUnit> units = unitsOf(scenario);
     const double workers = scenario.cluster.workers;

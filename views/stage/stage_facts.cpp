@@ -73,7 +73,7 @@ QString onItsWay(const MessageFrame& frame, const RoundSlice& slice, const Slice
 
 /// DiLoCo: what follows an average.
 static QString outerWords(const ArchitectureSettings& a) {
-    if (a.kind != ArchitectureKind::LocalSgd || !a.outer)
+    if (!hasLocalSteps(a.kind) || !a.outer)
         return {};
     return StageText::tr(
         "An outer optimizer (learning rate %1, momentum %2) applies the workers' mean update.")
@@ -105,7 +105,7 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
     const auto perStep = [&](double gradients) {
         return StageText::tr("per step, %1 × gradient size").arg(factor(gradients));
     };
-    if (info.hasServers) {
+    if (hasServers(info.kind)) {
         const bool uneven = constants.largestShare > 0;
         const double received = sent * scenario.cluster.workers
             * (uneven ? constants.largestShare : 1.0 / std::max(1, scenario.architecture.servers));
@@ -113,7 +113,7 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
                        : StageText::tr("each server receives"),
             number(received), perStep(received)};
     }
-    if (info.kind == ArchitectureKind::Sharded) {
+    if (shardsState(info.kind)) {
         const double held = mostHeld(scenario, info.kind);
         const double ring = mostHeld(scenario, ArchitectureKind::Ring);
         const QString uneven = largestLayerWords(constants);

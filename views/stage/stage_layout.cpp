@@ -320,7 +320,7 @@ StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double wor
     layout.rackSize = rackSize(scenario);
     if (scenario.architecture.compression != Compression::None)
         layout.extra = CardExtra::LeftOver;
-    else if (scenario.architecture.kind == ArchitectureKind::Sharded)
+    else if (shardsState(scenario.architecture.kind))
         layout.extra = CardExtra::Memory;
     const bool pair = (layout.topology == Topology::Ring || layout.topology == Topology::Racks)
         && layout.rackSize == 2;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/theme/theme.h"
 
+#include "engine/scenario/architectures.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -64,41 +66,13 @@ Theme Theme::darkTheme() {
 QColor Theme::hue(ArchitectureKind kind) const {
     if (const auto own = ownHues.find(kind); own != ownHues.end())
         return legible(own->second, 3.0);
-    switch (kind) {
-    case ArchitectureKind::Ps:
-        // The original blue has 3.2 : 1 on the dark panel: legal for shapes, dull to look at.
-        return legible(QColor(0x0072B2), dark ? 4.2 : 3.0);
-    case ArchitectureKind::P2p:
-        return legible(QColor(0xE69F00), 3.0);
-    case ArchitectureKind::EagerSolo:
-        return legible(QColor(0xCC79A7), 3.0);
-    case ArchitectureKind::EagerMajority:
-        return legible(QColor(0x56B4E9), 3.0);
-    case ArchitectureKind::PsAsync:
+    const std::uint32_t rgb = architecture(kind).style.rgb;
+    if (rgb == 0)
         return dark ? QColor(Qt::white) : QColor(Qt::black);
-    case ArchitectureKind::Gossip:
-        return legible(QColor(0xF0E442), 3.0);
-        // The Okabe-Ito set ends here. Markers and dashes also tell the remaining ones apart.
-    case ArchitectureKind::P2pSharded:
-        return legible(QColor(0x8C5A2B), 3.0);
-    case ArchitectureKind::Sharded:
-        return legible(QColor(0x8E3BD1), 3.0);
-    case ArchitectureKind::RecursiveDoubling:
-        return legible(QColor(0xA8174F), 3.0);
-    case ArchitectureKind::HalvingDoubling:
-        return legible(QColor(0x3B34D0), 3.0);
-    case ArchitectureKind::Tree:
-        return legible(QColor(0x3F7A0A), 3.0);
-    case ArchitectureKind::Hierarchical:
-        return legible(QColor(0xD12FB8), 3.0);
-    case ArchitectureKind::EagerQuorum:
-        return legible(QColor(0x9285F0), 3.0);
-    case ArchitectureKind::LocalSgd:
-        return legible(QColor(0x5E7F86), 3.0);
-    case ArchitectureKind::Ring:
-        break;
-    }
-    return legible(QColor(0x009E73), 3.0);
+    const QColor colour(rgb);
+    // A saturated blue at the minimum contrast looks dull on the bluish dark panel.
+    const bool blue = colour.blueF() - colour.redF() > 0.5F && colour.greenF() > colour.redF();
+    return legible(colour, dark && blue ? 4.2 : 3.0);
 }
 
 QColor Theme::soft(const QColor& colour, double amount) const {

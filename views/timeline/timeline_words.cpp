@@ -71,6 +71,9 @@ QString waitSentence(const WaitInterval& wait, int workers) {
             return Words::tr("%1 until enough workers were ready.").arg(who);
         return Words::tr("%1 until enough workers were ready; the last to finish computing was %2.")
             .arg(who, culprit);
+    case WaitCause::Bubble:
+        return Words::tr("%1 in the pipeline bubble, while %2 was computing in another stage.")
+            .arg(who, culprit);
     case WaitCause::Unexplained:
         break;
     }

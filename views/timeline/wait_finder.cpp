@@ -148,7 +148,7 @@ std::optional<WaitTarget> targetOf(const WaitInterval& wait, const Lanes& lanes)
     if (node < 0 || node >= lanes.nodes() || node == wait.node)
         return std::nullopt;
     const Time last = std::max(wait.begin, wait.end - Time{1});
-    if (wait.cause != WaitCause::Straggler)
+    if (wait.cause != WaitCause::Straggler && wait.cause != WaitCause::Bubble)
         return WaitTarget{node, middle(wait), wait.begin, wait.end};
     const auto index = lanes.find(node, last);
     if (!index)

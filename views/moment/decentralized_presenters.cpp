@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/moment/presenters.h"
+
+#include "views/moment/message_progress.h"
+#include "views/moment/stage_words.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+/// The round's sum begins with the trigger, which is its last arrival in the record.
+QString eagerPhase(StageFrame& frame, const RoundSlice& slice) {
+    if (frame.at < slice.round.lastArrival)
+        return StageText::tr("computing");
+    const MessageCount parts = countMessages(slice, MessageKind::Partial, frame.at);
+    if (frame.at >= slice.round.end)
+        return StageText::tr("complete");
+    frame.step = StageText::tr("%1 in transit").arg(parts.started - parts.delivered);
+    return StageText::tr("partial allreduce");
+}
+
+/// tellEagerRound() adds what depends on earlier rounds.
+class EagerPresenter : public Presenter {
+public:
+    QString label(const MessageEvent& message, const SliceIndex& index) const override {
+        if (message.kind != MessageKind::Partial || !index.sumsGoRound || handsOverResult(message))
+            return Presenter::label(message, index);
+        // In a ring, the part counts the sender's earlier messages.
+        const int workers = std::max(1, index.workers);
+        return QStringLiteral("c%1").arg(
+            (message.from - partOf(message) % workers + workers) % workers);
+    }
+    QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
+        return eagerPhase(frame, slice);
+    }
+};
+
+/// Own weights first, then those of each neighbour that have come.
+void gossipParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
+    node.parts.assign(1, 1.0);
+    for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)])
+        node.parts.push_back(
+            elapsedFraction(slice.messages[i].firstBit, slice.messages[i].delivered, t));
+}
+
+QString gossipPhase(StageFrame& frame, const RoundSlice& slice) {
+    const MessageCount weights = countMessages(slice, MessageKind::Mix, frame.at);
+    if (weights.started == 0)
+        return StageText::tr("computing");
+    if (weights.delivered == weights.total)
+        return StageText::tr("complete");
+    frame.step = StageText::tr("%1 of %2 received").arg(weights.delivered).arg(weights.total);
+    return StageText::tr("gossip, %1 of %2 models received")
+        .arg(weights.delivered)
+        .arg(weights.total);
+}
+
+class GossipPresenter : public Presenter {
+public:
+    void fillCard(
+        NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
+        gossipParts(node, slice, index, t);
+    }
+    QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
+        return gossipPhase(frame, slice);
+    }
+};
+
+} // namespace
+
+const Presenter& eagerPresenter() {
+    static const EagerPresenter presenter;
+    return presenter;
+}
+
+const Presenter& gossipPresenter() {
+    static const GossipPresenter presenter;
+    return presenter;
+}
+
+} // namespace ringside

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/moment/message_progress.h"
+
+#include "views/moment/stage_words.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace ringside {
+
+double elapsedFraction(Time from, Time to, Time t) {
+    if (to <= from)
+        return t >= to ? 1 : 0;
+    return std::clamp(
+        static_cast<double>((t - from).ps) / static_cast<double>((to - from).ps), 0.0, 1.0);
+}
+
+MessageCount countMessages(const RoundSlice& slice, MessageKind kind, Time t) {
+    MessageCount result;
+    for (const MessageEvent& message : slice.messages)
+        if (message.kind == kind) {
+            ++result.total;
+            result.started += message.start <= t;
+            result.delivered += message.delivered <= t;
+        }
+    return result;
+}
+
+NodeTraffic trafficOf(
+    const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
+    NodeTraffic traffic;
+    for (const std::size_t i : index.outgoing[static_cast<std::size_t>(node.rank)])
+        if (slice.messages[i].start <= t && t < slice.messages[i].delivered)
+            traffic.leaving.push_back(i);
+    for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
+        const MessageEvent& message = slice.messages[i];
+        if (info(message.kind).control)
+            continue;
+        ++traffic.expected;
+        traffic.delivered += message.delivered <= t;
+        if (message.firstBit <= t && t < message.delivered)
+            traffic.arriving.push_back(i);
+        else if (t < message.firstBit)
+            traffic.missing.insert(message.from);
+    }
+    return traffic;
+}
+
+void partsBySender(
+    NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, MessageKind kind, Time t) {
+    const auto w = static_cast<std::size_t>(index.workers);
+    std::vector<double> all(w), here(w);
+    for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
+        const MessageEvent& message = slice.messages[i];
+        if (message.kind != kind || message.from >= index.workers)
+            continue;
+        const double weight = std::max(1.0, message.bytes.value);
+        all[static_cast<std::size_t>(message.from)] += weight;
+        here[static_cast<std::size_t>(message.from)]
+            += weight * elapsedFraction(message.firstBit, message.delivered, t);
+    }
+    for (std::size_t from = 0; from < w; ++from)
+        if (all[from] > 0)
+            node.parts[from] = here[from] / all[from];
+}
+
+void gatheredParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
+    const auto& computed = index.computeEnd[static_cast<std::size_t>(node.rank)];
+    node.parts.assign(static_cast<std::size_t>(index.workers), 0.0);
+    node.parts[static_cast<std::size_t>(node.rank)] = computed && t >= *computed ? 1 : 0;
+    for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
+        const MessageEvent& message = slice.messages[i];
+        if (message.part >= 0 && message.part < index.workers)
+            node.parts[static_cast<std::size_t>(message.part)]
+                = elapsedFraction(message.firstBit, message.delivered, t);
+    }
+}
+
+QString nodeNames(const std::set<Rank>& ranks, int workers) {
+    if (ranks.size() > 2)
+        return StageText::tr("%1 workers").arg(ranks.size());
+    QStringList list;
+    for (const Rank rank : ranks)
+        list << shortName(rank, workers);
+    return list.join(QStringLiteral(", "));
+}
+
+QString receiversText(
+    const std::vector<std::size_t>& messages, const RoundSlice& slice, int workers) {
+    std::set<Rank> ranks;
+    for (const std::size_t i : messages)
+        ranks.insert(slice.messages[i].to);
+    const bool servers = !ranks.empty() && *ranks.begin() >= workers;
+    if (servers && ranks.size() > 2)
+        return StageText::tr("to %1 servers").arg(ranks.size());
+    return StageText::tr("to %1").arg(nodeNames(ranks, workers));
+}
+
+} // namespace ringside

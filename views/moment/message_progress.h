@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/moment/presenter.h"
+
+namespace ringside {
+
+/// How much of the interval has passed at `t`, from 0 to 1.
+double elapsedFraction(Time from, Time to, Time t);
+
+struct MessageCount {
+    int started = 0, delivered = 0, total = 0;
+};
+MessageCount countMessages(const RoundSlice&, MessageKind, Time);
+
+NodeTraffic trafficOf(const NodeFrame&, const RoundSlice&, const SliceIndex&, Time);
+
+/// Sets parts[sender] to the fraction of that worker's messages of this kind that has arrived.
+void partsBySender(NodeFrame&, const RoundSlice&, const SliceIndex&, MessageKind, Time);
+/// With compression, one part per worker: how much of its gradient has arrived.
+void gatheredParts(NodeFrame&, const RoundSlice&, const SliceIndex&, Time);
+
+/// "W1, W2", or "5 workers".
+QString nodeNames(const std::set<Rank>&, int workers);
+/// "to W1, W2".
+QString receiversText(const std::vector<std::size_t>& messages, const RoundSlice&, int workers);
+
+} // namespace ringside

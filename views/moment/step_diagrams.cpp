@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/moment/step_diagrams.h"
+
+#include "engine/theory/pipeline_bubble.h"
+#include "engine/trace/pass_timeline.h"
+#include "views/moment/stage_words.h"
+#include "views/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+struct StepDiagramText {
+    Q_DECLARE_TR_FUNCTIONS(StepDiagram)
+};
+
+constexpr int maxDiagramLanes = 16;
+
+double stepSeconds(const RoundSlice& slice) {
+    return (slice.round.end - slice.round.begin).seconds();
+}
+
+/// All workers if they fit; otherwise one per stage, or the first ones.
+std::vector<Rank> diagramRanks(const ParallelGrid& grid) {
+    const bool perStage = grid.workers() > maxDiagramLanes && grid.stages > 1;
+    std::vector<Rank> ranks;
+    for (int i = 0; i < (perStage ? grid.stages : std::min(grid.workers(), maxDiagramLanes)); ++i)
+        ranks.push_back(perStage ? grid.rankAt({.stage = i}) : i);
+    return ranks;
+}
+
+std::vector<PassSpan> passesOfStep(const RoundSlice& slice, std::size_t worker) {
+    std::vector<PassSpan> spans = passSpans(slice.memory[worker]);
+    std::erase_if(spans, [&](const PassSpan& span) { return span.step != slice.round.step; });
+    return spans;
+}
+
+int keyIndex(LaneDiagram& diagram, const DiagramKey& key) {
+    const auto found = std::ranges::find(diagram.keys, key.name, &DiagramKey::name);
+    if (found != diagram.keys.end())
+        return static_cast<int>(found - diagram.keys.begin());
+    diagram.keys.push_back(key);
+    return static_cast<int>(diagram.keys.size()) - 1;
+}
+
+DiagramKey passKey(PassKind kind) {
+    if (kind == PassKind::Forward)
+        return {Shade::Pale, StepDiagramText::tr("forward")};
+    if (kind == PassKind::WeightGradient)
+        return {Shade::Medium, StepDiagramText::tr("weight gradient")};
+    return {Shade::Dark,
+        kind == PassKind::Backward ? StepDiagramText::tr("backward")
+                                   : StepDiagramText::tr("input gradient")};
+}
+
+/// Within a pass, a worker either computes or takes part in a tensor allreduce.
+void addPass(LaneDiagram& diagram, const ParallelGrid& grid, const RoundSlice& slice, Rank worker,
+    const PassSpan& span) {
+    const std::vector<StateEvent>& states = slice.states[static_cast<std::size_t>(worker)];
+    std::vector<DiagramBox>& boxes = diagram.lanes.back().boxes;
+    const std::size_t first = boxes.size();
+    auto next = std::ranges::upper_bound(states, span.begin, {}, &StateEvent::at);
+    for (Time begin = span.begin; begin < span.end; ++next) {
+        const Time end = next == states.end() ? span.end : std::min(span.end, next->at);
+        const bool blocked = next != states.begin() && std::prev(next)->state != NodeState::Compute;
+        DiagramBox box{.begin = (begin - slice.round.begin).seconds(),
+            .end = (end - slice.round.begin).seconds()};
+        if (span.pass && !(blocked && grid.tensorRanks > 1)) {
+            box.key = keyIndex(diagram, passKey(span.pass->kind));
+            box.microbatch = span.pass->microbatch + 1;
+            box.underlined = span.pass->chunk / grid.stages % 2 == 1;
+        } else {
+            box.key = keyIndex(diagram, {Shade::Striped, StepDiagramText::tr("allreduce")});
+        }
+        if (boxes.size() > first && boxes.back().key == box.key)
+            boxes.back().end = box.end;
+        else
+            boxes.push_back(box);
+        if (next == states.end())
+            break;
+        begin = end;
+    }
+}
+
+QString scheduleName(const ParallelGrid& grid) {
+    if (grid.stages == 1)
+        return StepDiagramText::tr("One stage");
+    if (grid.schedule == PipelineSchedule::Interleaved)
+        return StepDiagramText::tr("Interleaved");
+    if (grid.schedule == PipelineSchedule::GPipe)
+        return QStringLiteral("GPipe");
+    return grid.schedule == PipelineSchedule::OneFOneB ? QStringLiteral("1F1B")
+                                                       : QStringLiteral("ZB-H1");
+}
+
+QString scheduleHeading(const ParallelGrid& grid, const RoundSlice& slice, const LaneDiagram& diagram) {
+    const QString step = durationText(diagram.seconds);
+    if (grid.stages > 1)
+        return StepDiagramText::tr("%1: %2, bubble %3 (formula %4)")
+            .arg(scheduleName(grid), step, shareText(measuredBubble(slice)),
+                shareText(theory::idealBubbleFraction(grid)));
+    double inAllreduce = 0;
+    for (const DiagramLane& lane : diagram.lanes)
+        for (const DiagramBox& box : lane.boxes)
+            inAllreduce += box.microbatch == 0 ? box.end - box.begin : 0;
+    return StepDiagramText::tr("%1: %2, allreduce %3")
+        .arg(scheduleName(grid), step,
+            shareText(inAllreduce / diagram.seconds / static_cast<double>(diagram.lanes.size())));
+}
+
+/// In the order of memoryDiagram()'s keys.
+std::array<double, 3> memoryAmounts(const MemoryEvent& row) {
+    return {row.own.value + row.weights.value, row.gradient.value, row.activations.value};
+}
+
+/// Stacked boxes with heights in bytes, and the peak.
+double addMemoryBoxes(DiagramLane& lane, const std::vector<MemoryEvent>& rows, const RoundRow& step) {
+    double peak = 0;
+    std::array<std::vector<DiagramBox>, 3> bands;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const double from = (std::min(rows[i].at, step.end) - step.begin).seconds();
+        const double begin = i == 0 ? 0 : std::max(0.0, from);
+        const double end
+            = ((i + 1 < rows.size() ? std::min(rows[i + 1].at, step.end) : step.end) - step.begin).seconds();
+        const std::array<double, 3> amounts = memoryAmounts(rows[i]);
+        double low = 0;
+        for (std::size_t key = 0; key < amounts.size() && end > begin; low += amounts[key++]) {
+            // Activations exist only from a worker's first pass on.
+            const DiagramBox box{.key = static_cast<int>(key),
+                .begin = key + 1 == amounts.size() ? std::max(begin, from) : begin,
+                .end = end, .low = low, .high = low + amounts[key], .bytes = amounts[key]};
+            std::vector<DiagramBox>& band = bands[key];
+            if (!band.empty() && band.back().end == box.begin && band.back().low == box.low
+                && band.back().high == box.high)
+                band.back().end = end;
+            else if (box.bytes > 0)
+                band.push_back(box);
+        }
+        peak = std::max(peak, low);
+    }
+    for (const std::vector<DiagramBox>& band : bands)
+        lane.boxes.insert(lane.boxes.end(), band.begin(), band.end());
+    return peak;
+}
+
+bool hasMemoryRows(const Scenario& scenario, const RoundSlice& slice) {
+    return std::ssize(slice.memory) == scenario.cluster.workers && stepSeconds(slice) > 0
+        && std::ranges::none_of(slice.memory, &std::vector<MemoryEvent>::empty);
+}
+
+} // namespace
+
+double measuredBubble(const RoundSlice& slice) {
+    double busy = 0;
+    for (std::size_t worker = 0; worker < slice.memory.size(); ++worker)
+        for (const PassSpan& span : passesOfStep(slice, worker))
+            busy += (span.end - span.begin).seconds();
+    return std::max(0.0, 1 - busy / (stepSeconds(slice) * static_cast<double>(slice.memory.size())));
+}
+
+LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
+    if (!splitsModel(scenario.architecture.kind) || !hasMemoryRows(scenario, slice))
+        return {};
+    const ParallelGrid grid = gridOf(scenario);
+    LaneDiagram diagram{.seconds = stepSeconds(slice)};
+    for (const Rank worker : diagramRanks(grid)) {
+        diagram.lanes.push_back({.name = shortName(worker, grid.workers())});
+        for (const PassSpan& span : passesOfStep(slice, static_cast<std::size_t>(worker)))
+            addPass(diagram, grid, slice, worker, span);
+    }
+    diagram.heading = scheduleHeading(grid, slice, diagram);
+    if (grid.virtualStages > 1)
+        diagram.remark = grid.virtualStages == 2
+            ? StepDiagramText::tr("underlined: second virtual stage")
+            : StepDiagramText::tr("underlined: every second virtual stage");
+    return diagram;
+}
+
+LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (!(splitsModel(kind) || shardsState(kind)) || !hasMemoryRows(scenario, slice))
+        return {};
+    const ParallelGrid grid = gridOf(scenario);
+    LaneDiagram diagram{.seconds = stepSeconds(slice)};
+    diagram.keys = {{Shade::Medium,
+                        optimizerSlots(scenario.training) > 0
+                            ? StepDiagramText::tr("weights and optimizer state")
+                            : StepDiagramText::tr("weights")},
+        {Shade::Pale, StepDiagramText::tr("gradients")}};
+    if (splitsModel(kind))
+        diagram.keys.push_back({Shade::Dark, StepDiagramText::tr("activations")});
+    double highest = 0;
+    for (const Rank worker : diagramRanks(grid)) {
+        DiagramLane& lane = diagram.lanes.emplace_back();
+        const double peak = addMemoryBoxes(lane, slice.memory[static_cast<std::size_t>(worker)], slice.round);
+        lane.name = shortName(worker, grid.workers());
+        lane.note = bytesText(peak);
+        highest = std::max(highest, peak);
+    }
+    for (DiagramLane& lane : diagram.lanes) {
+        std::erase_if(lane.boxes, [&](const DiagramBox& box) { return box.key >= std::ssize(diagram.keys); });
+        for (DiagramBox& box : lane.boxes) {
+            box.low /= highest;
+            box.high /= highest;
+        }
+    }
+    diagram.heading = grid.stages > 1
+        ? StepDiagramText::tr("%1: peak %2").arg(scheduleName(grid), bytesText(highest))
+        : StepDiagramText::tr("Peak %1").arg(bytesText(highest));
+    return diagram;
+}
+
+} // namespace ringside
