@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/data/dataset.h"
+#include "engine/scenario/architectures.h"
 
 namespace ringside {
 
@@ -67,13 +68,16 @@ void requireTrainable(const Scenario& scenario) {
 void requireOneStep(const Scenario& scenario, std::int64_t samples) {
     if (stepsPerEpoch(scenario, samples) >= 1)
         return;
-    const std::int64_t workers = scenario.cluster.workers, batch = scenario.training.batch;
+    const std::string replicas = splitsModel(scenario.architecture.kind) ? "replicas" : "workers";
+    const int batches = scenario.training.accumulationSteps;
     throw ScenarioError("training.batch",
-        std::to_string(workers) + " workers with batch size " + std::to_string(batch) + " need "
-            + std::to_string(workers * batch) + " samples per step, but "
+        std::to_string(replicaCount(scenario)) + ' ' + replicas + " with batch size "
+            + std::to_string(scenario.training.batch)
+            + (batches > 1 ? " and " + std::to_string(batches) + " accumulated batches" : "")
+            + " need " + std::to_string(globalBatch(scenario)) + " samples per step, but "
             + sourceName(scenario.data) + " has " + std::to_string(samples)
             + (scenario.data.source == DataSource::Csv ? " after holding out the test samples" : "")
-            + "; use a smaller batch or fewer workers");
+            + "; use a smaller batch or fewer " + replicas);
 }
 
 } // namespace ringside

@@ -78,7 +78,8 @@ Scenario fittedToTable(Scenario scenario, const TableReport& report) {
     scenario.model.loss = regression ? Loss::MeanSquaredError : Loss::Softmax;
     scenario.model.layers.front() = int(report.inputs.size());
     scenario.model.layers.back() = report.outputs();
-    const int share = int(report.trainRows) / (scenario.cluster.workers * minStepsPerEpoch);
+    const int share = int(report.trainRows)
+        / (replicaCount(scenario) * scenario.training.accumulationSteps * minStepsPerEpoch);
     scenario.training.batch = std::clamp(share, 1, scenario.training.batch);
     rememberSampleCount(scenario.data, report.trainRows);
     return scenario;
@@ -95,7 +96,8 @@ Scenario scenarioOfTable(
         task = TableTask::Classification;
     const auto table = byLayers ? loadTable(wanted) : loadTable(scenario.data, task);
     scenario = fittedToTable(scenario, table->report);
-    const int rowsPerWorker = int(table->report.trainRows) / wanted.cluster.workers;
+    const int rowsPerWorker
+        = int(table->report.trainRows) / (replicaCount(wanted) * wanted.training.accumulationSteps);
     scenario.training.batch = std::clamp(rowsPerWorker, 1, scenario.training.batch);
     return scenario;
 }

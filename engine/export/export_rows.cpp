@@ -23,9 +23,11 @@ std::string word(const std::array<std::string_view, size>& words, auto number) {
     return std::string(words.at(static_cast<std::size_t>(number)));
 }
 
-std::vector<std::string> withDeprecatedNodeColumns(std::vector<std::string> columns) {
+/// Appends the deprecated columns and then the newer ones, so that no column changes its position.
+std::vector<std::string> withLaterNodeColumns(std::vector<std::string> columns) {
     for (const DeprecatedCell& cell : deprecatedNodeCells({}))
         columns.emplace_back(cell.column);
+    columns.insert(columns.end(), {"wait_bubble_s", "peak_microbatches", "activation_peak_bytes"});
     return columns;
 }
 
@@ -35,16 +37,21 @@ RowCount writeNodes(const std::string& runFile, ExportTable& table) {
     const V1Timing timing = readV1Timing(runFile);
     for (const NodeAccount& account : result.accounts) {
         const WaitSums& waits = result.waits.at(static_cast<std::size_t>(account.node));
+        const auto waited = [&](WaitCause cause) { return waits[static_cast<std::size_t>(cause)]; };
         std::vector<Cell> cells{result.scenario.name, name(account.node, workers),
             std::string(account.node < workers ? "worker" : "server"), account.node,
-            account.compute, account.exposedCommunication, account.wait, account.update, waits[0],
-            waits[1], waits[2], waits[3], waits[4], account.sendBusy, account.receiveBusy,
-            account.finish, account.bytesSent.value, account.bytesReceived.value,
-            account.messagesSent, account.messagesReceived, account.headerBytesSent,
-            account.gradients, account.droppedEvents, account.processorSeconds,
-            account.memoryHeld.value, account.memoryPeak.value};
+            account.compute, account.exposedCommunication, account.wait, account.update,
+            waited(WaitCause::Straggler), waited(WaitCause::Link), waited(WaitCause::Hub),
+            waited(WaitCause::Barrier), waited(WaitCause::Unexplained), account.sendBusy,
+            account.receiveBusy, account.finish, account.bytesSent.value,
+            account.bytesReceived.value, account.messagesSent, account.messagesReceived,
+            account.headerBytesSent, account.gradients, account.droppedEvents,
+            account.processorSeconds, account.memoryHeld.value, account.memoryPeak.value};
         for (const DeprecatedCell& cell : deprecatedNodeCells(timing.node(account.node)))
             std::visit([&cells](auto value) { cells.emplace_back(value); }, cell.value);
+        cells.emplace_back(waited(WaitCause::Bubble));
+        cells.emplace_back(account.peakMicrobatches);
+        cells.emplace_back(account.activationPeak.value);
         table.row(cells);
     }
     return {static_cast<std::int64_t>(result.accounts.size()), result.ended};
@@ -190,7 +197,7 @@ RowCount writeEvents(const std::string& runFile, ExportTable& table) {
 std::span<const RowSet> rowSets() {
     static const std::array sets{
         RowSet{"nodes",
-            withDeprecatedNodeColumns({"scenario", "node", "role", "rank", "compute_s",
+            withLaterNodeColumns({"scenario", "node", "role", "rank", "compute_s",
                 "exposed_communication_s", "wait_s", "update_s", "wait_straggler_s", "wait_link_s",
                 "wait_hub_s", "wait_barrier_s", "wait_unexplained_s", "send_s", "receive_s",
                 "finish_s", "sent_bytes", "received_bytes", "messages_sent", "messages_received",

@@ -6,6 +6,7 @@
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/strategies/optimizer.h"
 #include "engine/trace/setting_changes.h"
 
 #include <algorithm>
@@ -72,12 +73,27 @@ void requireSameTraining(const Scenario& parent, const Scenario& fork) {
         refuse("seed", "training must keep the original run's sample order");
 }
 
+/// Whether every replica gets the same samples in every step.
+bool hasSameBatches(const Scenario& parent, const Scenario& fork) {
+    return replicaCount(fork) == replicaCount(parent) && globalBatch(fork) == globalBatch(parent);
+}
+
+const char* fieldThatChangesBatches(const Scenario& parent, const Scenario& fork) {
+    if (fork.cluster.workers != parent.cluster.workers)
+        return "cluster.workers";
+    if (fork.training.batch != parent.training.batch)
+        return "training.batch";
+    if (fork.training.accumulationSteps != parent.training.accumulationSteps)
+        return "training.accumulation_steps";
+    return fork.architecture.kind == parent.architecture.kind ? "architecture.data_parallel"
+                                                              : "architecture.kind";
+}
+
 /// Steps of training before the fork, counted in its own: another global batch makes other steps,
 /// and can begin only where an epoch ends.
 Step firstStepOf(
     const Scenario& parent, const Scenario& fork, Step before, const ForkSource& source) {
-    if (fork.training.batch == parent.training.batch
-        && fork.cluster.workers == parent.cluster.workers)
+    if (hasSameBatches(parent, fork))
         return before;
     const Step perEpoch = source.run.stepsPerEpoch;
     if (const Step into = before % perEpoch; into != 0 && !hasSampleEpochs(parent)) {
@@ -89,8 +105,7 @@ Step firstStepOf(
             places = "s are " + std::to_string(earlier) + " and " + std::to_string(later);
         else if (earlier >= 0 || isLater)
             places = " is " + std::to_string(isLater ? later : earlier);
-        throw ScenarioError(
-            fork.cluster.workers != parent.cluster.workers ? "cluster.workers" : "training.batch",
+        throw ScenarioError(fieldThatChangesBatches(parent, fork),
             "can change only at an epoch boundary, because each sample is used once per epoch"
                 + (places.empty() ? std::string() : "; the nearest such step" + places));
     }
@@ -131,8 +146,7 @@ Scenario positionFork(Scenario fork, const ForkSource& source, const ForkRequest
     const int workers = parent.cluster.workers;
     const std::int64_t gradients = gradientsBefore(source, round);
     start.step = firstStepOf(parent, fork, gradients / workers, source);
-    if (hasSampleEpochs(fork) && fork.cluster.workers == workers
-        && fork.training.batch == parent.training.batch)
+    if (hasSampleEpochs(fork) && hasSameBatches(parent, fork))
         start.extraGradients = gradients % workers;
     // training.steps counts rounds, of which the parent has done more than start.step.
     if (hasSampleEpochs(parent) && fork.training.steps)
@@ -168,6 +182,28 @@ std::string leftBehind(const ForkSource& source) {
     return text;
 }
 
+/// Adam and AdamW can continue with each other's state. SGD's momentum is of another kind.
+void dropForeignOptimizerState(const Scenario& fork, RoundWeights& weights) {
+    std::vector<float>& state = weights.start.velocity;
+    if (state.empty() || optimizerSlots(fork.training) == 0
+        || state.size() == serializedStateSize(fork.training, parameterCount(fork.model.layers)))
+        return;
+    state.clear();
+    weights.source += "; the new optimizer starts with an empty state";
+}
+
+/// A cosine schedule always reaches 0 at the end of the run, so a new length changes the rate.
+std::string scheduleChange(const Scenario& parent, const Scenario& fork, std::int64_t samples) {
+    const auto isCosine = [](const Scenario& scenario) {
+        return scenario.training.learningRateSchedule == LearningRateSchedule::Cosine;
+    };
+    const Step before = totalSteps(parent, samples), now = totalSteps(fork, samples);
+    if (!isCosine(parent) || !isCosine(fork) || !hasSameBatches(parent, fork) || before == now)
+        return {};
+    return "\nthe cosine schedule ends at step " + std::to_string(now) + " instead of "
+        + std::to_string(before);
+}
+
 } // namespace
 
 Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGoing) {
@@ -193,7 +229,9 @@ Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGo
     fork.scenario = positionFork(fork.scenario, source, request, weights.round, weights.start);
     if (auto faults = validate(fork.scenario); !faults.empty())
         throw ScenarioError(std::move(faults));
-    std::string changes = changesText(parent, fork.scenario) + leftBehind(source);
+    dropForeignOptimizerState(fork.scenario, weights);
+    std::string changes = changesText(parent, fork.scenario)
+        + scheduleChange(parent, fork.scenario, source.run.samples) + leftBehind(source);
     if (changes.starts_with('\n'))
         changes.erase(0, 1);
     fork.start.origin = {std::filesystem::absolute(request.record).string(), source.run.startedAt,

@@ -4,6 +4,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/record/sql.h"
+#include "engine/strategies/training_start.h"
 
 #include <sqlite3.h>
 
@@ -18,11 +19,14 @@ namespace {
 constexpr double mostSeconds = 30; // of processor, for a table without an index
 
 std::vector<float> floatsOf(const Statement& statement, int column, std::int64_t parameters,
-    bool mayBeEmpty, const std::string& path) {
+    bool isOptimizerState, const std::string& path) {
     const auto bytes = static_cast<std::size_t>(sqlite3_column_bytes(statement.handle(), column));
     std::vector<float> values(bytes / sizeof(float));
     const auto wanted = static_cast<std::size_t>(parameters) * sizeof(float);
-    if (bytes != wanted && !(mayBeEmpty && bytes == 0))
+    const bool fits = isOptimizerState
+        ? bytes % sizeof(float) == 0 && isOptimizerStateSize(std::ssize(values), parameters)
+        : bytes == wanted;
+    if (!fits)
         throw FileError(path + " is damaged: a checkpoint has " + std::to_string(bytes)
             + " bytes of weights, but the model has " + std::to_string(wanted) + ".");
     if (bytes > 0)

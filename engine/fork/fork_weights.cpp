@@ -6,6 +6,8 @@
 #include "engine/nn/mlp.h"
 #include "engine/results/run_journal.h"
 #include "engine/results/snapshot_book.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/model_partition.h"
 #include "engine/sim/simulation.h"
 
 #include <limits>
@@ -17,8 +19,8 @@ namespace {
 /// Keeps the last whole weights that come.
 class LastWeights final : public TraceSink {
 public:
-    explicit LastWeights(std::int64_t parameters)
-        : m_book(parameters) { }
+    explicit LastWeights(const Scenario& scenario)
+        : m_book(scenario) { }
     void message(const MessageEvent&) override { }
     void state(const StateEvent&) override { }
     void step(const StepEvent&) override { }
@@ -34,7 +36,7 @@ private:
 
 /// The same sums in the same order, without what only takes time: the weights of synchronous kinds
 /// do not depend on it.
-Scenario withoutTiming(Scenario scenario, Step steps) {
+Scenario withoutTiming(Scenario scenario) {
     clearPlans(scenario);
     ClusterSettings& cluster = scenario.cluster;
     cluster.emulate = true;
@@ -45,7 +47,6 @@ Scenario withoutTiming(Scenario scenario, Step steps) {
     cluster.compute = {};
     cluster.compute.kind = ComputeKind::Fixed;
     cluster.compute.seconds = 1e-3;
-    scenario.training.steps = steps;
     scenario.training.evaluateEveryEpochs = std::numeric_limits<int>::max(); // the last step alone
     return scenario;
 }
@@ -63,18 +64,18 @@ TrainingStart beginningOf(const ForkSource& source) {
 
 TrainingStart trainedOn(const ForkSource& source, const TrainingStart& beginning, Step rounds,
     const std::function<bool()>& keepGoing) {
-    const Step steps = beginning.step + rounds;
-    const Scenario scenario = withoutTiming(source.scenario, steps);
+    const Scenario scenario = withoutTiming(source.scenario);
     const auto data = loadData(scenario, Part::Train);
-    const RunPlan plan
-        = planOf(scenario, data->samples, 0, std::make_shared<TrainingStart>(beginning));
-    LastWeights last(parameterCount(scenario.model.layers));
+    RunPlan plan = planOf(scenario, data->samples, 0, std::make_shared<TrainingStart>(beginning));
+    plan.steps = rounds; // the scenario keeps its length, on which a cosine schedule depends
+    LastWeights last(scenario);
     Simulation simulation(scenario, plan, data, last);
     simulation.run(keepGoing);
-    TrainingStart reached{steps, std::move(last.weights), {}};
-    if (scenario.training.momentum != 0)
-        reached.velocity = simulation.velocity();
-    return reached;
+    OptimizerState state(
+        scenario.training, simulation.velocity(), firstUpdate(scenario, plan) + rounds);
+    const std::span<const float> serialized = state.serialized();
+    return {
+        beginning.step + rounds, std::move(last.weights), {serialized.begin(), serialized.end()}};
 }
 
 std::string whyOther(const ForkSource& source) {
@@ -92,11 +93,13 @@ enum class Check { Same, Other, Unknown };
 /// Whether the record knows these weights. After the last round nobody gathers a sharded model, and
 /// a server's update reaches no worker, so that round is known by the run's end.
 Check checked(const ForkSource& source, Step round, const std::vector<float>& weights) {
-    const bool sharded = source.scenario.architecture.kind == ArchitectureKind::Sharded;
+    const bool sharded = shardsState(source.scenario.architecture.kind);
     const bool unseen = (sharded || serverCount(source.scenario) > 0) && round == source.run.steps;
     if (!unseen)
         if (const auto recorded = recordedFingerprint(source.path, sharded ? round + 1 : round))
-            return *recorded == fingerprint(weights) ? Check::Same : Check::Other;
+            return *recorded == fingerprint(ModelPartition(source.scenario).extract(0, weights))
+                ? Check::Same
+                : Check::Other;
     if (round == source.run.steps && source.end && !source.end->weightsSha256.empty())
         return source.end->weightsSha256 == sha256Of(weights) ? Check::Same : Check::Other;
     return Check::Unknown;
@@ -138,7 +141,7 @@ RoundWeights computedAgain(
 
 std::string whyOnlyKept(ArchitectureKind kind) {
     const std::string name(architecture(kind).name);
-    const bool ownWeights = kind == ArchitectureKind::LocalSgd || kind == ArchitectureKind::Gossip;
+    const bool ownWeights = exchangesWeights(kind);
     return ownWeights
         ? "with " + name
             + " each worker has its own weights, so a fork needs their average, which is saved at "
@@ -161,8 +164,11 @@ RoundWeights keptBefore(const ForkSource& source, Step round) {
     found.source = "from the checkpoint after step " + std::to_string(kept->rounds);
     if (kept->rounds < round)
         found.source += ", the last one before step " + std::to_string(round);
-    if (source.scenario.training.momentum != 0 && kept->velocity.empty())
-        found.source += "; the momentum is reset to zero";
+    const TrainingSettings& training = source.scenario.training;
+    if (optimizerSlots(training) > 0 && kept->velocity.empty() && found.start.step > 0)
+        found.source += training.optimizer == Optimizer::Sgd
+            ? "; the momentum is reset to zero"
+            : "; Adam's moments and step count are reset to zero";
     if (source.scenario.architecture.outer)
         found.source += "; the outer momentum is reset to zero";
     return found;

@@ -2,7 +2,7 @@ ringside_depends(engine/base)
 # libringside-nn.so exists once per instruction set. The dynamic loader picks: it looks in
 # glibc-hwcaps/x86-64-v4 and v3 below each folder of the run path before the folder itself.
 function(ringside_maths target variant folder)
-  add_library(${target} SHARED edge.cpp network.cpp)
+  add_library(${target} SHARED edge.cpp kernels.cpp layer_api.cpp network.cpp)
   target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(${target} PRIVATE Eigen3::Eigen)
   target_compile_definitions(${target} PRIVATE EIGEN_DONT_PARALLELIZE RINGSIDE_NN_VARIANT="${variant}")
@@ -23,10 +23,13 @@ function(ringside_maths target variant folder)
   install(TARGETS ${target} LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/ringside/${folder})
 endfunction()
 
+# Lets the compiler vectorise Adam's square root; no result changes.
+set_source_files_properties(edge.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno)
+
 # Builds with the same name must compute the same bits, so "baseline" means x86-64 only.
 string(REGEX REPLACE "^(x86_64|AMD64|amd64)$" baseline default_variant ${CMAKE_SYSTEM_PROCESSOR})
 ringside_maths(ringside-nn ${default_variant} "")
-ringside_room(SOURCES mlp.cpp initial_weights.cpp LINK ringside-nn)
+ringside_room(SOURCES mlp.cpp layer.cpp initial_weights.cpp LINK ringside-nn)
 
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND default_variant STREQUAL "baseline")
   include(CheckCXXCompilerFlag)

@@ -4,6 +4,8 @@
 #include "engine/nn/network.h"
 
 #include <bit>
+#include <cmath>
+#include <limits>
 #include <new>
 
 struct RingsideNetwork {
@@ -60,6 +62,25 @@ void ringsideSgdStep(float* __restrict weights, const float* __restrict gradient
     for (std::size_t i = 0; i < count; ++i) {
         velocity[i] = momentum * velocity[i] + (scale * gradientSum[i] + decay * weights[i]);
         weights[i] -= rate * velocity[i];
+    }
+}
+
+void ringsideAdamStep(float* __restrict weights, const float* __restrict gradientSum,
+    float* __restrict moments, std::size_t count, RingsideAdamFactors factors) {
+    // The moments of an inactive unit would decay to subnormal numbers, which are slow, and stay.
+    const auto flushed = [](float moment) {
+        return std::abs(moment) < std::numeric_limits<float>::min() ? 0.0F : moment;
+    };
+    for (std::size_t i = 0; i < count; ++i) {
+        const float gradient
+            = factors.gradientScale * gradientSum[i] + factors.l2Penalty * weights[i];
+        float first = flushed(moments[2 * i]), second = flushed(moments[2 * i + 1]);
+        first += factors.oneMinusBeta1 * (gradient - first);
+        second = factors.beta2 * second + factors.oneMinusBeta2 * gradient * gradient;
+        moments[2 * i] = first;
+        moments[2 * i + 1] = second;
+        const float denominator = std::sqrt(second) / factors.sqrtBiasCorrection2 + factors.epsilon;
+        weights[i] = factors.weightScale * weights[i] - factors.stepSize * (first / denominator);
     }
 }
 

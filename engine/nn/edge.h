@@ -45,6 +45,15 @@ RINGSIDE_EDGE double ringsideEvaluate(RingsideNetwork*, const float* weights, co
 /// One step of SGD on `count` values as described at sgdStep in mlp.h; `velocity` may be null.
 RINGSIDE_EDGE void ringsideSgdStep(float* weights, const float* gradientSum, float* velocity,
     std::size_t count, float scale, float rate, float momentum, float decay);
+/// The constants of one Adam step; see adamStep in mlp.h.
+struct RingsideAdamFactors {
+    float gradientScale, l2Penalty, weightScale;
+    float oneMinusBeta1, beta2, oneMinusBeta2;
+    float stepSize, sqrtBiasCorrection2, epsilon;
+};
+/// `moments` has two adjacent floats per weight.
+RINGSIDE_EDGE void ringsideAdamStep(float* weights, const float* gradientSum, float* moments,
+    std::size_t count, RingsideAdamFactors);
 RINGSIDE_EDGE void ringsideAdd(float* target, const float* source, std::size_t count);
 /// 1 when every value is finite, else 0.
 RINGSIDE_EDGE std::int32_t ringsideAllFinite(const float* values, std::size_t count);

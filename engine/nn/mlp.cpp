@@ -4,6 +4,7 @@
 #include "engine/nn/edge.h"
 
 #include <algorithm>
+#include <cmath>
 #include <new>
 #include <stdexcept>
 
@@ -151,6 +152,26 @@ void sgdStep(std::span<float> weights, std::span<const float> gradientSum, float
     ringsideSgdStep(weights.data(), gradientSum.data(),
         velocity.empty() ? nullptr : velocity.data(), weights.size(), scale, options.learningRate,
         options.momentum, options.weightDecay);
+}
+
+void adamStep(std::span<float> weights, std::span<const float> gradientSum, float scale,
+    std::span<float> moments, const AdamOptions& options) {
+    require(gradientSum.size() == weights.size(), "the gradient size does not match the weights");
+    require(moments.size() == 2 * weights.size(), "Adam needs two moments per weight");
+    require(options.step >= 1, "Adam counts its steps from 1");
+    const auto step = static_cast<double>(options.step);
+    const double decoupled = options.decoupledDecay ? options.weightDecay : 0;
+    ringsideAdamStep(weights.data(), gradientSum.data(), moments.data(), weights.size(),
+        {.gradientScale = scale,
+            .l2Penalty = static_cast<float>(options.weightDecay - decoupled),
+            .weightScale = static_cast<float>(1 - options.learningRate * decoupled),
+            .oneMinusBeta1 = static_cast<float>(1 - options.beta1),
+            .beta2 = static_cast<float>(options.beta2),
+            .oneMinusBeta2 = static_cast<float>(1 - options.beta2),
+            .stepSize
+            = static_cast<float>(options.learningRate / (1 - std::pow(options.beta1, step))),
+            .sqrtBiasCorrection2 = static_cast<float>(std::sqrt(1 - std::pow(options.beta2, step))),
+            .epsilon = static_cast<float>(options.epsilon)});
 }
 
 void add(std::span<float> target, std::span<const float> source) {

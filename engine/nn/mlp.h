@@ -84,6 +84,19 @@ struct SgdOptions {
 /// `velocity` is empty when momentum is 0 (then v = the bracket). `scale` is 1/w.
 void sgdStep(std::span<float> weights, std::span<const float> gradientSum, float scale,
     std::span<float> velocity, const SgdOptions&);
+
+struct AdamOptions {
+    double learningRate = 1e-3;
+    double beta1 = 0.9, beta2 = 0.999, epsilon = 1e-8;
+    double weightDecay = 0;
+    bool decoupledDecay = false; ///< AdamW
+    std::int64_t step = 1; ///< counts the updates of these moments, from 1
+};
+/// One step of torch.optim.Adam or AdamW with the gradient scale * gradientSum. `moments` has the
+/// first and the second moment of each weight, adjacent.
+void adamStep(std::span<float> weights, std::span<const float> gradientSum, float scale,
+    std::span<float> moments, const AdamOptions&);
+
 /// target[i] += source[i].
 void add(std::span<float> target, std::span<const float> source);
 /// Whether every value is finite.

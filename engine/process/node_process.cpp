@@ -10,7 +10,9 @@
 #include "engine/base/usable_cores.h"
 #include "engine/data/shared_dataset.h"
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/strategies/gradient_counter.h"
+#include "engine/strategies/optimizer.h"
 #include "engine/strategies/round_watch.h"
 #include <sys/prctl.h>
 #include <time.h>
@@ -37,8 +39,12 @@ constexpr std::uint32_t maxEagerMetadata
 } // namespace
 
 std::uint32_t mostValues(const Scenario& scenario) {
-    return static_cast<std::uint32_t>(parameterCount(scenario.model.layers))
-        + (isEager(scenario.architecture.kind) ? maxEagerMetadata : 0);
+    const ArchitectureKind kind = scenario.architecture.kind;
+    const std::int64_t parameters = parameterCount(scenario.model.layers);
+    const std::size_t restartState
+        = outlivesWorkers(kind) ? serializedStateSize(scenario.training, parameters) : 0;
+    return std::max(static_cast<std::uint32_t>(restartState),
+        static_cast<std::uint32_t>(parameters) + (isEager(kind) ? maxEagerMetadata : 0));
 }
 
 namespace {
@@ -249,7 +255,7 @@ void NodeProcess::calibrate() {
     const Scenario& scenario = m_configuration.scenario;
     nn::Mlp network(networkShape(scenario), scenario.training.batch);
     Sampler sampler(
-        m_train->samples, scenario.cluster.workers, scenario.training.batch, scenario.seed);
+        m_train->samples, replicaCount(scenario), scenario.training.batch, scenario.seed);
     std::vector<float> weights = initialWeights(scenario), gradient(weights.size());
     Rows rows;
     std::vector<double> times;
@@ -258,7 +264,7 @@ void NodeProcess::calibrate() {
         times.size() < fewest || (times.size() < most && monotonicNanoseconds() - begin < budget)) {
         const double before = seconds();
         m_train->gather(sampler.batch(static_cast<Step>(times.size()) % sampler.stepsPerEpoch(),
-                            m_configuration.rank),
+                            gridOf(scenario).positionOf(m_configuration.rank).replica),
             rows);
         network.gradient(
             weights, {scenario.training.batch, rows.inputs, rows.labels, rows.targets}, gradient);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/memory_estimate.h"
 
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/quantity_text.h"
 
 #include <algorithm>
@@ -16,26 +19,39 @@ constexpr double bytesPerMessage = 350, bytesPerEagerRound = 400;
 /// Model-sized buffers per worker: weights, gradient, sum, and copies in messages.
 double buffersPerWorker(const Scenario& scenario) {
     const ArchitectureSettings& settings = scenario.architecture;
-    const double own = scenario.training.momentum > 0 ? 3 : 2;
+    const TrainingSettings& training = scenario.training;
+    // Servers hold one optimizer state between them. A ZeRO worker allocates all of it.
+    const double state = optimizerSlots(training)
+        / (hasServers(settings.kind) ? double(scenario.cluster.workers) : 1.0);
+    const double own = 2 + state + (training.accumulationSteps > 1 ? 1 : 0);
+    if (splitsModel(settings.kind))
+        return own * replicaCount(scenario) / scenario.cluster.workers;
     if (isEager(settings.kind))
         return own + 5;
     if (settings.compression != Compression::None)
         return own + 1;
-    switch (settings.kind) {
-    case ArchitectureKind::P2p:
+    if (hasFeature(settings.kind, BuffersAllGradients))
         return own + scenario.cluster.workers - 1;
-    case ArchitectureKind::Gossip:
+    if (topologyOf(settings.kind) == Topology::Neighbours)
         return own + 3;
-    case ArchitectureKind::Ps:
-        return own + 2;
-    default:
-        return own + 1;
-    }
+    return own + (familyOf(settings.kind) == Family::ParameterServer ? 2 : 1);
+}
+
+double activationBytes(const Scenario& scenario) {
+    const std::vector<int>& layers = scenario.model.layers;
+    if (!splitsModel(scenario.architecture.kind))
+        return double(scenario.cluster.workers) * scenario.training.batch * sizeof(float)
+            * std::accumulate(layers.begin(), layers.end(), 0.0);
+    const ParallelGrid grid = gridOf(scenario);
+    double bytes = 0;
+    for (int stage = 0; stage < grid.stages; ++stage)
+        bytes += memoryFootprint(scenario, grid.rankAt({.stage = stage})).activations;
+    return bytes * grid.replicas * grid.tensorRanks;
 }
 
 double messagesInFlight(const Scenario& scenario) {
     const ArchitectureKind kind = scenario.architecture.kind;
-    const bool allToAll = kind == ArchitectureKind::P2p || kind == ArchitectureKind::P2pSharded;
+    const bool allToAll = topologyOf(kind) == Topology::Mesh;
     return double(scenario.cluster.workers)
         * (allToAll ? scenario.cluster.workers - 1 : std::max(1, serverCount(scenario)));
 }
@@ -57,9 +73,7 @@ std::vector<MemoryNeed> estimateMemory(
     needs.push_back(
         {workers * buffersPerWorker(scenario) * floatBytes * double(parameterCount(layers)),
             "model.layers", "the weights and gradients of all workers (cluster.workers)"});
-    needs.push_back({workers * scenario.training.batch * floatBytes
-            * std::accumulate(layers.begin(), layers.end(), 0.0),
-        "training.batch", "activations"});
+    needs.push_back({activationBytes(scenario), "training.batch", "activations"});
     const bool floats
         = scenario.data.source == DataSource::Csv || scenario.data.source == DataSource::Hyperplane;
     const double dataBytes = double(samples) * layers.front() * (floats ? floatBytes : 1);

@@ -6,7 +6,9 @@
 #include "engine/record/schema.h"
 #include "engine/results/fault_schedule.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/overlap.h"
@@ -183,6 +185,12 @@ Json waitsByCause(const RunResult& result, std::size_t rank) {
     return json;
 }
 
+Json memoryToJson(const MemoryFootprint& memory) {
+    return {{"weights_bytes", memory.weights}, {"gradients_bytes", memory.gradients},
+        {"optimizer_state_bytes", memory.optimizerState},
+        {"activations_bytes", memory.activations}};
+}
+
 Json nodeToJson(const RunResult& result, const NodeAccount& account) {
     const int workers = result.scenario.cluster.workers;
     const bool counts = result.eager && account.node < workers;
@@ -197,6 +205,9 @@ Json nodeToJson(const RunResult& result, const NodeAccount& account) {
         {"bytes_received", account.bytesReceived.value}, {"messages_sent", account.messagesSent},
         {"gradients", account.gradients}, {"memory_held_bytes", account.memoryHeld.value},
         {"memory_peak_bytes", account.memoryPeak.value},
+        {"peak_microbatches", account.peakMicrobatches},
+        {"activation_peak_bytes", account.activationPeak.value},
+        {"memory", memoryToJson(memoryFootprint(result.scenario, account.node))},
         {"longest_late_streak", counts ? result.eager->longestLateStreak(account.node) : 0},
         {"longest_null_streak", counts ? result.eager->longestNullStreak(account.node) : 0}};
 }
@@ -321,7 +332,7 @@ nlohmann::ordered_json resultToJson(const RunResult& result) {
     json["nodes"] = Json::array();
     for (const NodeAccount& account : result.accounts)
         json["nodes"].push_back(nodeToJson(result, account));
-    if (result.scenario.architecture.kind == ArchitectureKind::PsAsync)
+    if (updatesOnArrival(result.scenario.architecture.kind))
         json["updates"] = updatesToJson(result);
     if (result.eager) {
         json["rounds"] = Json::array();

@@ -104,7 +104,7 @@ Time ComputeTimes::of(Rank rank, Step k) {
     const double seconds = video ? videoSeconds(m_scenario.seed,
                                distributionMean(m_scenario, rank, m_measuredSeconds), rank, k)
                                  : baseSeconds(rank, k);
-    return Time::fromSeconds(delayed(seconds, rank, k));
+    return Time::fromSeconds(delayed(seconds * m_scenario.training.accumulationSteps, rank, k));
 }
 
 double ComputeTimes::meanSeconds() {

@@ -10,13 +10,15 @@ namespace ringside {
 /// stragglers included. A function of (scenario, rank, k) alone: the same in the simulator and in
 /// processes. `measuredSeconds` is the calibrated batch time for compute kind "measured". Source:
 /// semantics, Compute.
+/// With gradient accumulation, a gradient takes training.accumulation_steps times the batch time
+/// drawn for it, and a straggler's delay is added once.
 class ComputeTimes {
 public:
     ComputeTimes(const Scenario&, double measuredSeconds);
     Time of(Rank rank, Step k);
     /// What stragglers add to it, however long the gradient itself takes.
     Time delayOf(Rank rank, Step k) { return Time::fromSeconds(delayed(0, rank, k)); }
-    /// Mean over workers and the first 1,000 gradients, without stragglers: t_c of the formulas.
+    /// Mean over workers and the first 1,000 gradients, without stragglers: t_c of one batch.
     double meanSeconds();
 
 private:

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/fault_list.h"
 #include "engine/scenario/object_reader.h"
 #include "engine/scenario/shard_map.h"
+#include "engine/scenario/split_validation.h"
 #include "engine/scenario/validate.h"
+#include "engine/scenario/zero_validation.h"
 
 #include <algorithm>
 #include <cmath>
@@ -76,8 +79,7 @@ void compareRacks(FaultList& faults, const Scenario& scenario) {
     if (!spansRacks(scenario.architecture.kind))
         faults.add(perNode ? "cluster.gpus_per_node" : "cluster.racks",
             std::string(perNode ? "multi-GPU nodes" : "multiple racks")
-                + " are supported only with ring, hierarchical, tree, sharded and local-sgd, not "
-                  "with "
+                + " are supported only with " + idsWithFeature(SpansRacks) + ", not with "
                 + std::string(textOf(scenario.architecture.kind)));
     else if (perNode && workers % *perNode != 0)
         faults.add("cluster.workers",
@@ -94,7 +96,7 @@ void comparePlacement(FaultList& faults, const Scenario& scenario) {
     const ArchitectureSettings& architecture = scenario.architecture;
     if (architecture.placement == Placement::Even)
         return;
-    if (architecture.kind != ArchitectureKind::Ps)
+    if (familyOf(architecture.kind) != Family::ParameterServer)
         faults.add("architecture.placement",
             "can be \"whole_variables\" only with the architecture ps, but the architecture is "
                 + std::string(textOf(architecture.kind)));
@@ -115,13 +117,13 @@ void compareSegments(FaultList& faults, const ClusterSettings& cluster) {
 /// What the eager kinds cannot do together.
 void compareEager(FaultList& faults, const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
-    if (a.kind == ArchitectureKind::EagerQuorum && a.quorum > scenario.cluster.workers)
+    if (triggerOf(a.kind) == Trigger::Quorum && a.quorum > scenario.cluster.workers)
         faults.add("architecture.quorum",
             "must be at most the number of workers, " + std::to_string(scenario.cluster.workers)
                 + ", got " + std::to_string(a.quorum));
     const bool changed = std::ranges::any_of(scenario.changes,
         [](const PlannedChange& change) { return change.path == "architecture.quorum"; });
-    if (a.kind == ArchitectureKind::EagerQuorum && a.adaptEvery > 0 && changed)
+    if (triggerOf(a.kind) == Trigger::Quorum && a.adaptEvery > 0 && changed)
         faults.add("architecture.adapt_every",
             "an adaptive quorum cannot be combined with planned changes to the quorum; choose one");
     if (isEager(a.kind) && a.barrierEachRound && a.lateWorker == LateWorker::Join)
@@ -235,17 +237,21 @@ void compareData(FaultList& faults, const Scenario& scenario) {
         faults.add("data.deal",
             "must be \"shuffled\": a regression dataset has no classes to partition by");
     const std::optional<std::int64_t> samples = knownSampleCount(scenario);
-    const std::int64_t perStep
-        = static_cast<std::int64_t>(scenario.training.batch) * scenario.cluster.workers;
+    const std::int64_t perStep = globalBatch(scenario);
+    const int accumulated = scenario.training.accumulationSteps;
     if (samples && perStep > *samples)
         faults.add("training.batch",
             "this batch size needs " + std::to_string(perStep) + " samples per step with "
-                + std::to_string(scenario.cluster.workers) + " workers, but "
+                + std::to_string(replicaCount(scenario))
+                + (splitsModel(scenario.architecture.kind) ? " replicas" : " workers")
+                + (accumulated > 1 ? " and " + std::to_string(accumulated) + " accumulated batches"
+                                   : "")
+                + ", but "
                 + (isTimingStudy(scenario)
                         ? "data.samples is only "
                         : std::string(textOf(scenario.data.source)) + " has only ")
                 + std::to_string(*samples) + "; the batch size can be at most "
-                + std::to_string(*samples / scenario.cluster.workers)
+                + std::to_string(*samples / replicaCount(scenario) / accumulated)
                 + (isTimingStudy(scenario) ? "" : ". To study timing only, set data.samples"));
 }
 
@@ -261,6 +267,10 @@ std::vector<Fault> contradictions(const Scenario& scenario) {
     compareSegments(faults, scenario.cluster);
     compareRacks(faults, scenario);
     for (const Fault& fault : sendingContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    for (const Fault& fault : splitContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    for (const Fault& fault : zeroContradictions(scenario))
         faults.add(fault.path, fault.sentence);
     comparePlacement(faults, scenario);
     compareEager(faults, scenario);

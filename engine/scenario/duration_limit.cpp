@@ -53,7 +53,8 @@ double serialGradients(const Scenario& scenario) {
 
 double longStepSeconds(const Scenario& scenario) {
     const ClusterSettings& cluster = scenario.cluster;
-    double seconds = longComputeSeconds(cluster.compute, scenario.training.batch);
+    double seconds = longComputeSeconds(cluster.compute, scenario.training.batch)
+        * scenario.training.accumulationSteps;
     for (const Straggler& straggler : cluster.stragglers)
         seconds = seconds * std::max(1.0, straggler.factor) + straggler.delayS + straggler.maxS
             + cluster.workers * straggler.stepS;

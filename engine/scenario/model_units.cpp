@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/model_units.h"
+#include "engine/scenario/architectures.h"
 
 namespace ringside {
 
@@ -52,6 +53,11 @@ std::vector<ModelUnit> listedUnits(const Scenario& scenario) {
     return units;
 }
 
+ModelUnit wholeModel(const std::vector<int>& widths) {
+    return {{0, parameterCount(widths), 1}, forwardShare, 1 - forwardShare, 0,
+        static_cast<int>(widths.size()) - 1};
+}
+
 } // namespace
 
 std::vector<ModelUnit> layersOf(const std::vector<int>& widths) {
@@ -79,8 +85,10 @@ std::vector<ModelUnit> layersOf(const std::vector<int>& widths) {
 
 std::vector<ModelUnit> unitsOf(const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
-    if (a.kind != ArchitectureKind::Sharded && !stepsOverlap(a))
+    if (!shardsState(a.kind) && !stepsOverlap(a))
         return {};
+    if (shardsState(a.kind) && a.zeroStage == 1)
+        return {wholeModel(scenario.model.layers)};
     return a.units.listed.empty() ? layersOf(scenario.model.layers) : listedUnits(scenario);
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/scenario.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/compressed_size.h"
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <numbers>
 
 namespace ringside {
 
@@ -45,7 +47,7 @@ double segmentBytes(const Scenario& scenario) {
         : 4 * std::ceil(gradientBytes(scenario) / 4 / shards);
     // Halves of halves exceed a multiple of the segment by a few values. Such a remainder would
     // wait behind the next message, and the delays would build up from step to step.
-    const double slack = scenario.architecture.kind == ArchitectureKind::HalvingDoubling
+    const double slack = hasFeature(scenario.architecture.kind, HalvesMessages)
         ? 4.0 * scenario.cluster.workers
         : 0;
     return std::clamp(
@@ -62,15 +64,11 @@ int rackCount(const ClusterSettings& cluster) {
 }
 
 int serverCount(const Scenario& scenario) {
-    const ArchitectureKind kind = scenario.architecture.kind;
-    const bool served = kind == ArchitectureKind::Ps || kind == ArchitectureKind::PsAsync;
-    return served ? scenario.architecture.servers : 0;
+    return hasServers(scenario.architecture.kind) ? scenario.architecture.servers : 0;
 }
 
 bool spansRacks(ArchitectureKind kind) {
-    return kind == ArchitectureKind::Ring || kind == ArchitectureKind::Hierarchical
-        || kind == ArchitectureKind::LocalSgd || kind == ArchitectureKind::Tree
-        || kind == ArchitectureKind::Sharded;
+    return hasFeature(kind, SpansRacks);
 }
 
 int rackSize(const Scenario& scenario) {
@@ -81,41 +79,20 @@ int rackSize(const Scenario& scenario) {
 
 double farBandwidth(const Scenario& scenario) {
     const BetweenRacks& link = scenario.cluster.betweenRacks;
-    const bool allSend = scenario.architecture.kind == ArchitectureKind::Hierarchical;
+    const bool allSend = hasFeature(scenario.architecture.kind, AllCrossRacks);
     return link.bandwidthBitsPerS / (link.shared && allSend ? rackSize(scenario) : 1);
 }
 
 bool isEager(ArchitectureKind kind) {
-    return kind == ArchitectureKind::EagerSolo || kind == ArchitectureKind::EagerMajority
-        || kind == ArchitectureKind::EagerQuorum;
+    return familyOf(kind) == Family::Eager;
 }
 
 bool stepsOverlap(const ArchitectureSettings& a) {
-    return a.overlap == Overlap::AcrossSteps
-        && (a.kind == ArchitectureKind::Ring || a.kind == ArchitectureKind::P2p);
+    return a.overlap == Overlap::AcrossSteps && hasFeature(a.kind, OverlapsSteps);
 }
 
 bool isSynchronous(ArchitectureKind kind) {
-    switch (kind) {
-    case ArchitectureKind::Ps:
-    case ArchitectureKind::P2p:
-    case ArchitectureKind::P2pSharded:
-    case ArchitectureKind::Ring:
-    case ArchitectureKind::Sharded:
-    case ArchitectureKind::RecursiveDoubling:
-    case ArchitectureKind::HalvingDoubling:
-    case ArchitectureKind::Tree:
-    case ArchitectureKind::Hierarchical:
-        return true;
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::EagerQuorum:
-    case ArchitectureKind::PsAsync:
-    case ArchitectureKind::Gossip:
-    case ArchitectureKind::LocalSgd:
-        break;
-    }
-    return false;
+    return !isEager(kind) && !updatesOnArrival(kind) && !exchangesWeights(kind);
 }
 
 bool outlivesWorkers(ArchitectureKind kind) {
@@ -157,9 +134,31 @@ bool isRegression(const Scenario& scenario) {
         || (scenario.data.source == DataSource::Csv && oneTarget);
 }
 
+int replicaCount(const Scenario& scenario) {
+    return splitsModel(scenario.architecture.kind) ? scenario.architecture.dataParallel
+                                                   : scenario.cluster.workers;
+}
+
+std::int64_t globalBatch(const Scenario& scenario) {
+    return std::int64_t{scenario.training.batch} * scenario.training.accumulationSteps
+        * replicaCount(scenario);
+}
+
+std::int64_t samplesOfGradients(const Scenario& scenario, std::int64_t gradients) {
+    const int workersPerReplica
+        = std::max(1, scenario.cluster.workers / std::max(1, replicaCount(scenario)));
+    return gradients / workersPerReplica * scenario.training.batch
+        * scenario.training.accumulationSteps;
+}
+
+int optimizerSlots(const TrainingSettings& training) {
+    if (training.optimizer != Optimizer::Sgd)
+        return 2;
+    return training.momentum != 0 ? 1 : 0;
+}
+
 Step stepsPerEpoch(const Scenario& scenario, std::int64_t samples) {
-    const std::int64_t perStep
-        = static_cast<std::int64_t>(scenario.training.batch) * scenario.cluster.workers;
+    const std::int64_t perStep = globalBatch(scenario);
     return perStep > 0 ? samples / perStep : 0;
 }
 
@@ -181,13 +180,19 @@ double learningRateAfter(const Scenario& scenario, double done, Step stepsPerEpo
     const double perEpoch = static_cast<double>(std::max<Step>(1, stepsPerEpoch));
     double rate = training.learningRate;
     // An asynchronous server applies w undivided gradients where others apply their mean once.
-    const double workers = scenario.cluster.workers;
+    const double replicas = replicaCount(scenario);
     if (training.learningRateScaling == LearningRateScaling::Linear)
-        rate *= scenario.architecture.kind == ArchitectureKind::PsAsync ? 1 / workers : workers;
+        rate *= updatesOnArrival(scenario.architecture.kind) ? 1 / replicas : replicas;
     // The first step already moves: step s uses the rate that the straight line reaches at its end.
     const double warmupSteps = training.warmupEpochs * perEpoch;
     if (done + 1 < warmupSteps)
         rate *= (done + 1) / warmupSteps;
+    if (training.learningRateSchedule == LearningRateSchedule::Cosine && done > warmupSteps) {
+        const double steps
+            = training.steps ? static_cast<double>(*training.steps) : training.epochs * perEpoch;
+        const double progress = done < steps ? (done - warmupSteps) / (steps - warmupSteps) : 1;
+        rate *= (1 + std::cos(std::numbers::pi * progress)) / 2;
+    }
     for (const auto& [epoch, factor] : training.decay)
         if (done >= epoch * perEpoch)
             rate *= factor;

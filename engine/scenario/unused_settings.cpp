@@ -2,6 +2,7 @@
 #include "engine/scenario/unused_settings.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/buckets.h"
 #include "engine/scenario/field_lookup.h"
 #include "engine/scenario/json_text.h"
@@ -49,7 +50,8 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
     // The field tables omit this condition, because predictions read these fields in any case.
     const bool isDelay = isCompute
         || isListedIn(field.path, "cluster.stragglers architecture.update_s")
-        || (field.path == "cluster.racks" && scenario.architecture.kind == ArchitectureKind::Ring);
+        || (field.path == "cluster.racks"
+            && topologyOf(scenario.architecture.kind) == Topology::Ring);
     if (!scenario.cluster.emulate && isDelay)
         return "Applies only when cluster.emulate is true.";
     const bool isLink = field.path.starts_with("cluster.between_racks.")
@@ -58,6 +60,9 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
         return "The measured allreduce times replace it.";
     if (isTimingStudy(scenario) && field.path.starts_with("data.") && field.path != "data.samples")
         return "No dataset is read while data.samples is set.";
+    if (field.path == "architecture.units" && shardsState(scenario.architecture.kind)
+        && scenario.architecture.zeroStage == 1)
+        return "ZeRO stage 1 exchanges the whole model at once.";
     if (isCompute || field.acts(scenario)) // the reader rejects fields of another compute kind
         return {};
     return field.reason + (field.path == "data.path" ? " Set data.source to csv or idx." : "");

@@ -11,7 +11,7 @@ namespace {
 /// 1e7 take about as long as to wake a thread ten times.
 double operationsOfGradient(const Scenario& scenario) {
     return 6.0 * static_cast<double>(parameterCount(scenario.model.layers))
-        * scenario.training.batch;
+        * scenario.training.batch * scenario.training.accumulationSteps;
 }
 } // namespace
 
@@ -179,8 +179,9 @@ std::vector<NodeAccount> Simulation::accounts() {
 }
 
 std::vector<float> Simulation::velocity() const {
-    std::vector<float> whole(
-        static_cast<std::size_t>(parameterCount(m_scenario.model.layers)), 0.0F);
+    std::vector<float> whole(static_cast<std::size_t>(parameterCount(m_scenario.model.layers)
+                                 * optimizerSlots(m_scenario.training)),
+        0.0F);
     for (const Participant& participant : m_participants)
         participant.addVelocity(whole);
     return whole;

@@ -20,7 +20,7 @@ public:
     void run(const std::function<bool()>& keepGoing = {});
     Time end() const { return m_ring ? m_ring->end() : m_cluster.end(); }
     std::vector<NodeAccount> accounts();
-    /// Of momentum SGD, where all replicas are equal: one a parameter; zeros before the first step.
+    /// The optimizer state of a synchronous run, with optimizerSlots() adjacent floats per weight.
     std::vector<float> velocity() const;
 
 private:

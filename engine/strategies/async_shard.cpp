@@ -11,22 +11,24 @@ AsyncShard::AsyncShard(Node& node, const Scenario& scenario, const RunPlan& plan
     , m_scenario(scenario)
     , m_plan(plan)
     , m_trains(trains)
+    , m_optimizer(scenario.training)
     , m_pushesOfRun(plan.steps * node.workers())
     , m_workers(static_cast<std::size_t>(node.workers())) {
-    const auto shareOf = [&](std::vector<float>& all) {
-        return Vector(all, parameterCount(scenario.model.layers), statedGradientBytes(scenario))
-            .share(index(), node.servers());
-    };
     std::vector<float> all = trains ? firstWeights(scenario, plan) : std::vector<float>{};
-    const Share share = shareOf(all);
+    const Share share
+        = Vector(all, parameterCount(scenario.model.layers), statedGradientBytes(scenario))
+              .share(index(), node.servers());
     m_first = share.first;
     m_size = share.size;
     m_weights.assign(share.values.begin(), share.values.end());
-    std::vector<float> velocity = trains ? firstVelocity(scenario, plan) : std::vector<float>{};
-    if (!velocity.empty()) {
-        const Share own = shareOf(velocity);
-        m_velocity.assign(own.values.begin(), own.values.end());
-    }
+    if (!trains)
+        return;
+    const std::vector<float> state = firstVelocity(scenario, plan);
+    const std::int64_t perWeight = optimizerSlots(scenario.training);
+    const auto own = state.begin() + m_first * perWeight;
+    m_optimizer = OptimizerState(scenario.training,
+        std::vector<float>(own, own + std::ssize(m_weights) * perWeight),
+        firstUpdate(scenario, plan));
 }
 
 bool AsyncShard::grant(Rank worker, Step next) {
@@ -74,9 +76,9 @@ void AsyncShard::run() {
     if (!m_trains)
         return;
     m_updated = m_weights;
-    nn::sgdStep(m_updated, m_push->values(), 1, m_velocity,
-        sgdOptions(
-            m_scenario, m_version / m_node.workers() + m_plan.origin(), m_plan.stepsPerEpoch));
+    const Step step = m_version / m_node.workers() + m_plan.origin();
+    m_optimizer.update(m_updated, m_push->values(),
+        effectiveLearningRate(m_scenario, step, m_plan.stepsPerEpoch), 1);
 }
 
 void AsyncShard::done() {

@@ -85,7 +85,8 @@ private:
     bool m_trains;
     std::int64_t m_first = 0;
     Bytes m_size;
-    std::vector<float> m_weights, m_velocity;
+    std::vector<float> m_weights;
+    OptimizerState m_optimizer;
     std::vector<float> m_updated; ///< what a running update makes; sends still read m_weights
     std::optional<Message> m_push; ///< being applied
     std::int64_t m_pulledVersion = 0; ///< that it was computed from

@@ -9,6 +9,7 @@ ComputeConditions::ComputeConditions(
     const Scenario& scenario, double measuredSeconds, Rank worker, Step origin)
     : m_measuredSeconds(
         scenario.cluster.compute.kind == ComputeKind::Measured ? measuredSeconds : 0)
+    , m_batches(scenario.training.accumulationSteps)
     , m_worker(worker)
     , m_origin(origin)
     , m_name(nodeName(worker, scenario.cluster.workers)) {
@@ -74,7 +75,8 @@ ComputeConditions::Gradient ComputeConditions::begin(Step k, Time now, TraceSink
     gradient.duration = slowed(times.of(m_worker, k + m_origin));
     if (m_measuredSeconds > 0) {
         gradient.delay = slowed(times.delayOf(m_worker, k + m_origin));
-        gradient.factor = (gradient.duration - gradient.delay).seconds() / m_measuredSeconds;
+        gradient.factor
+            = (gradient.duration - gradient.delay).seconds() / (m_measuredSeconds * m_batches);
     }
     return gradient;
 }

@@ -50,6 +50,7 @@ private:
     void tell(const Fault&, Step k, Time now, TraceSink&) const;
 
     double m_measuredSeconds; ///< 0: times are stated
+    int m_batches; ///< per gradient
     Rank m_worker;
     Step m_origin;
     std::string m_name;

@@ -157,7 +157,7 @@ void EagerWorker::startAt(Step round) {
 Task<> EagerWorker::receiveState() {
     if (m_members.firstRound() == 0)
         co_return;
-    co_await m_members.receiveState(m_replica.weights(), m_replica.velocityVector());
+    co_await m_members.receiveState(m_replica.weights(), m_replica.restartState());
     if (m_members.dismissed()) {
         m_rounds = m_members.firstRound();
         m_trigger.activation().raise();
@@ -172,13 +172,11 @@ void EagerWorker::give(Step round) {
     const bool newest = m_settings.missedResults == MissedResults::Newest;
     for (std::size_t i = newest && pending > 0 ? pending - 1 : 0; i < pending; ++i) {
         const Result& result = m_results[i];
-        m_replica.apply(
-            state, parametersOf(result), rateAfter(result.totals.before), divisorOf(result));
+        state.optimizer.update(state.weights, parametersOf(result), rateAfter(result.totals.before),
+            divisorOf(result));
     }
-    std::optional<Vector> velocity = m_replica.velocityVector();
-    if (velocity)
-        velocity = m_replica.vectorOf(state.velocity);
-    m_members.give(round, m_replica.vectorOf(state.weights), velocity);
+    m_members.give(
+        round, m_replica.vectorOf(state.weights), m_replica.restartState(state.optimizer));
 }
 
 std::span<const float> EagerWorker::parametersOf(const Result& result) const {

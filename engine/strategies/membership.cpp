@@ -3,6 +3,7 @@
 
 #include "engine/collectives/allreduce.h"
 #include "engine/collectives/partial_allreduce.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 #include <array>
@@ -42,7 +43,7 @@ Departure departureOf(const Scenario& scenario, const std::vector<Rank>& dead,
     }
     for (const auto& [rank, standing] : living)
         departure.from = std::max(departure.from, standing.next);
-    if (scenario.architecture.kind == ArchitectureKind::Gossip)
+    if (familyOf(scenario.architecture.kind) == Family::Gossip)
         return departure;
     for (const auto& [rank, standing] : living) {
         if (standing.next < departure.from)
@@ -56,11 +57,11 @@ Departure departureOf(const Scenario& scenario, const std::vector<Rank>& dead,
 Departure rejoinOf(const Scenario& scenario, const RunPlan& plan, Rank worker, Step earliest,
     const std::map<Rank, Standing>& living, std::int32_t group) {
     const ArchitectureSettings& a = scenario.architecture;
-    const bool byServers = a.kind == ArchitectureKind::PsAsync;
+    const bool byServers = updatesOnArrival(a.kind);
     Step from = earliest;
     for (const auto& [rank, standing] : living)
         from = std::max(from, standing.begun);
-    if (a.kind == ArchitectureKind::LocalSgd)
+    if (hasLocalSteps(a.kind))
         while (from < plan.steps && !averagesAfter(plan, a.period, from - 1))
             ++from;
     const bool pool = byServers && a.quota == Quota::Shared;
@@ -81,12 +82,12 @@ Departure rejoinOf(const Scenario& scenario, const RunPlan& plan, Rank worker, S
 Step earliestReturn(ArchitectureKind kind, Step step, Step from) {
     // A worker may have been one round ahead of the first that is gone without it, and have told
     // others that it waits for the next.
-    return kind == ArchitectureKind::PsAsync ? step + 1 : std::max(step, from) + 2;
+    return updatesOnArrival(kind) ? step + 1 : std::max(step, from) + 2;
 }
 
 ChangeEvent departureEvent(const Scenario& scenario, Rank dead, const ProcessEnd& how, Step step,
     const Departure& departure, Step stepsOfRun, Time at) {
-    const bool byTime = scenario.architecture.kind == ArchitectureKind::PsAsync;
+    const bool byTime = updatesOnArrival(scenario.architecture.kind);
     return {.at = at,
         .node = dead,
         .action = ChangeAction::Depart,
@@ -102,7 +103,7 @@ ChangeEvent lastingDeathEvent(const Scenario& scenario, Rank dead, const Process
     return {.at = at,
         .node = dead,
         .action = ChangeAction::Depart,
-        .step = scenario.architecture.kind == ArchitectureKind::PsAsync ? -1 : stepsOfRun,
+        .step = updatesOnArrival(scenario.architecture.kind) ? -1 : stepsOfRun,
         .ownStep = step,
         .ending = how.ending,
         .sequel = why,
@@ -111,7 +112,7 @@ ChangeEvent lastingDeathEvent(const Scenario& scenario, Rank dead, const Process
 
 ChangeEvent rejoinEvent(
     const Scenario& scenario, Rank worker, const Departure& rejoin, Step stepsOfRun, Time at) {
-    const bool byServers = scenario.architecture.kind == ArchitectureKind::PsAsync;
+    const bool byServers = updatesOnArrival(scenario.architecture.kind);
     ChangeEvent event{.at = at, .node = worker, .action = ChangeAction::Restart};
     if (rejoin.joined.empty()) {
         event.step = byServers ? -1 : stepsOfRun;
@@ -209,7 +210,7 @@ void Membership::join(const Departure& rejoin) {
 }
 
 namespace {
-/// The weights, or (1) the velocities, that a new process begins this round with.
+/// The weights, or from 1 on the optimizer states, that a new process begins this round with.
 Tag stateTag(Step round, int which) {
     return {MessageKind::Weights, round, Group::partsOfGroup - 2 - which};
 }
@@ -218,16 +219,18 @@ Tag stateTag(Step round, int which) {
 constexpr std::array<float, 1> dismissal{};
 } // namespace
 
-Task<> Membership::receiveState(Vector weights, std::optional<Vector> velocity) {
+Task<> Membership::receiveState(Vector weights, std::vector<Vector> optimizerStates) {
     const Message state = co_await m_node.receive(m_giver, stateTag(m_firstRound, 0));
     m_dismissed = state.values().size() == dismissal.size();
     if (m_dismissed)
         co_return;
     assign(weights.values(), state.values());
-    if (!velocity)
-        co_return;
-    const Message more = co_await m_node.receive(m_giver, stateTag(m_firstRound, 1));
-    assign(velocity->values(), more.values());
+    int which = 0;
+    for (const Vector& target : optimizerStates) {
+        const Tag tag = stateTag(m_firstRound, ++which);
+        const Message more = co_await m_node.receive(m_giver, tag);
+        assign(target.values(), more.values());
+    }
 }
 
 void Membership::dismissJoiners() {
@@ -236,12 +239,13 @@ void Membership::dismissJoiners() {
             m_node.send(joiner, stateTag(round, 0), dismissal, Bytes{sizeof dismissal});
 }
 
-void Membership::give(Step round, Vector weights, std::optional<Vector> velocity) {
+void Membership::give(Step round, Vector weights, const std::vector<Vector>& optimizerStates) {
     const auto takers = m_takers.extract(round);
     for (const Rank taker : takers.mapped()) {
         m_node.send(taker, stateTag(round, 0), weights.values(), weights.whole().size);
-        if (velocity)
-            m_node.send(taker, stateTag(round, 1), velocity->values(), velocity->whole().size);
+        int which = 0;
+        for (const Vector& state : optimizerStates)
+            m_node.send(taker, stateTag(round, ++which), state.values(), state.whole().size);
     }
 }
 

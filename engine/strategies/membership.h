@@ -128,14 +128,13 @@ public:
     void join(const Departure&);
     /// The first round that this process takes part in: 0 unless it was started anew.
     Step firstRound() const { return m_firstRound; }
-    /// The weights with which it begins that round; the velocities of momentum SGD follow where
-    /// all replicas are the same.
-    Task<> receiveState(Vector weights, std::optional<Vector> velocity);
+    /// The weights with which it begins that round, and the state of its optimizers.
+    Task<> receiveState(Vector weights, std::vector<Vector> optimizerStates);
     /// It has taken part in a round: the others' agreements may rest on it.
     void tookPart() { m_fresh = false; }
     /// Whether this worker is to hand the weights with which this round begins to new ones.
     bool givesBefore(Step round) const { return m_takers.contains(round); }
-    void give(Step round, Vector weights, std::optional<Vector> velocity);
+    void give(Step round, Vector weights, const std::vector<Vector>& optimizerStates);
     /// Releases the restarted workers that still wait for this one's weights. A run that ends by
     /// sample count can end before the round in which they were to join.
     void dismissJoiners();

@@ -3,8 +3,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/collectives/compression.h"
-
-#include <cmath>
+#include "engine/scenario/architectures.h"
 
 namespace ringside {
 
@@ -22,29 +21,32 @@ std::vector<float> firstWeights(const Scenario& scenario, const RunPlan& plan) {
     return plan.start ? plan.start->weights : initialWeights(scenario);
 }
 
-std::vector<float> firstVelocity(const Scenario& scenario, const RunPlan& plan) {
-    if (scenario.training.momentum == 0)
-        return {};
-    if (plan.start && !plan.start->velocity.empty())
-        return plan.start->velocity;
-    return std::vector<float>(
-        static_cast<std::size_t>(parameterCount(scenario.model.layers)), 0.0F);
-}
-
 namespace {
-nn::SgdOptions sgdOptionsWithRate(const Scenario& scenario, double learningRate) {
-    return {static_cast<float>(learningRate), static_cast<float>(scenario.training.momentum),
-        static_cast<float>(scenario.training.weightDecay)};
+bool inheritsOptimizerState(const Scenario& scenario, const RunPlan& plan) {
+    return plan.start
+        && plan.start->velocity.size()
+        == serializedStateSize(scenario.training, parameterCount(scenario.model.layers));
 }
 } // namespace
 
-nn::SgdOptions sgdOptions(const Scenario& scenario, Step step, Step stepsPerEpoch) {
-    return sgdOptionsWithRate(scenario, effectiveLearningRate(scenario, step, stepsPerEpoch));
+std::vector<float> firstVelocity(const Scenario& scenario, const RunPlan& plan) {
+    std::vector<float> state;
+    if (inheritsOptimizerState(scenario, plan))
+        state = plan.start->velocity;
+    state.resize(static_cast<std::size_t>(
+        parameterCount(scenario.model.layers) * optimizerSlots(scenario.training)));
+    return state;
+}
+
+Step firstUpdate(const Scenario& scenario, const RunPlan& plan) {
+    return scenario.training.optimizer != Optimizer::Sgd && inheritsOptimizerState(scenario, plan)
+        ? serializedStepCount(plan.start->velocity)
+        : 0;
 }
 
 HandedOut handedOut(const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
-    if (a.kind == ArchitectureKind::Gossip || a.kind == ArchitectureKind::LocalSgd)
+    if (exchangesWeights(a.kind))
         return HandedOut::Each;
     if (!isEager(a.kind))
         return HandedOut::One;
@@ -62,6 +64,7 @@ Replica::Replica(
     , m_conditions(scenario, plan.measuredSeconds, node.rank(), plan.origin())
     , m_parameters(parameterCount(scenario.model.layers))
     , m_statedBytes(statedGradientBytes(scenario))
+    , m_optimizer(scenario.training)
     , m_buckets(bucketsOf(scenario))
     , m_units(unitsOf(scenario))
     , m_shards(scenario) {
@@ -69,19 +72,18 @@ Replica::Replica(
         m_compressor.emplace(scenario, m_train != nullptr);
     if (!m_train)
         return;
-    m_network.emplace(networkShape(scenario), scenario.training.batch);
-    m_sampler.emplace(
-        m_train->samples, scenario.cluster.workers, scenario.training.batch, scenario.seed);
-    if (scenario.data.deal == Deal::ByClass)
-        m_sampler->dealByClass(m_train->labels);
+    m_computation.emplace(scenario, networkShape(scenario), m_train, node.rank());
     m_weights = firstWeights(scenario, plan);
     m_gradient.resize(m_weights.size());
     m_sum.resize(m_weights.size());
-    m_velocity = firstVelocity(scenario, plan);
+    if (!hasServers(scenario.architecture.kind))
+        m_optimizer = OptimizerState(
+            scenario.training, firstVelocity(scenario, plan), firstUpdate(scenario, plan));
 }
 
 Work Replica::gradientWork(Step step, Step k) {
-    m_step = k;
+    if (m_computation)
+        m_computation->begin(k + m_plan.origin());
     m_passes.reset();
     Work work;
     work.step = step;
@@ -103,15 +105,19 @@ int Replica::pieces() const {
 }
 
 void Replica::beginPieces(Step step) {
-    m_step = step;
+    if (m_computation)
+        m_computation->begin(step + m_plan.origin());
     m_begin = m_node.now();
     m_whole = m_conditions.begin(step, m_begin, m_node.trace());
     if (m_plan.native)
         m_whole = {.finite = m_whole.finite};
     m_spoilt = !m_whole.finite;
-    m_finite = true;
-    m_ahead = 0;
-    m_layer = layerCount();
+}
+
+/// The share of the step's compute time after which a bucket is final. With gradient accumulation
+/// that happens in the last batch.
+double Replica::readyShare(std::size_t bucket) const {
+    return bucket < m_buckets.size() ? (batches() - 1 + m_buckets[bucket].ready) / batches() : 1;
 }
 
 Work Replica::shareOfWork(Step step, double share) const {
@@ -129,15 +135,15 @@ Work Replica::pieceWork(Step step, int piece) {
     const int lowest = isBucket ? m_buckets[index].layer : 0;
     if (piece == 0)
         beginPieces(step);
-    const double share = isBucket ? m_buckets[index].ready : 1;
-    Work work = shareOfWork(step, share - (piece > 0 ? m_buckets[index - 1].ready : 0));
+    const double share = readyShare(index);
+    Work work = shareOfWork(step, share - (piece > 0 ? readyShare(index - 1) : 0));
     if (m_whole.factor == 0) { // else each piece takes what it takes
         const Time due = m_begin + Time::fromSeconds(m_whole.duration.seconds() * share);
         work.duration = std::max(Time{}, due - m_node.now());
     }
     work.continues = piece > 0;
     work.unfinished = piece + 1 < pieces();
-    work.job = m_train && (piece == 0 || lowest < m_layer) ? this : nullptr;
+    work.job = m_train && (piece == 0 || lowest < m_buckets[index - 1].layer) ? this : nullptr;
     m_passes = {layerCount(), lowest};
     return work;
 }
@@ -146,7 +152,8 @@ Work Replica::forwardWork(Step step, const ModelUnit& unit) {
     const bool first = &unit == &m_units.front();
     if (first)
         beginPieces(step);
-    Work work = shareOfWork(step, unit.forward);
+    const int batchesBetween = &unit == &m_units.back() ? batches() - 1 : 0;
+    Work work = shareOfWork(step, (unit.forward + batchesBetween) / batches());
     work.continues = !first;
     work.unfinished = true;
     work.job = m_train ? this : nullptr;
@@ -155,7 +162,7 @@ Work Replica::forwardWork(Step step, const ModelUnit& unit) {
 }
 
 Work Replica::backwardWork(Step step, const ModelUnit& unit) {
-    Work work = shareOfWork(step, unit.backward);
+    Work work = shareOfWork(step, unit.backward / batches());
     work.continues = true;
     work.unfinished = &unit != &m_units.front();
     work.job = m_train ? this : nullptr;
@@ -163,38 +170,14 @@ Work Replica::backwardWork(Step step, const ModelUnit& unit) {
     return work;
 }
 
-nn::Batch Replica::gatheredBatch() const {
-    return {m_scenario.training.batch, m_rows.inputs, m_rows.labels, m_rows.targets};
-}
-
 void Replica::run() {
-    if (!m_passes || m_ahead == 0)
-        m_train->gather(m_sampler->batch(m_step + m_plan.origin(), m_node.rank()), m_rows);
+    if (!m_computation)
+        return;
     if (m_passes)
-        return runPasses(*m_passes);
-    m_loss = m_network->gradient(m_weights, gatheredBatch(), m_gradient);
-    m_finite = std::isfinite(m_loss) && nn::allFinite(m_gradient);
-    if (m_compressor && m_finite) // its time is part of the computation's
+        return m_computation->advance(*m_passes, m_weights, m_gradient);
+    m_computation->computeAll(m_weights, m_gradient);
+    if (m_compressor && m_computation->isFinite()) // its time is part of the computation's
         m_compressor->compress(m_gradient);
-}
-
-void Replica::runPasses(const Passes& passes) {
-    const bool ends = m_ahead < layerCount() && passes.forwardTo == layerCount();
-    for (; m_ahead < passes.forwardTo; ++m_ahead)
-        m_network->forward(m_weights, gatheredBatch(), m_ahead);
-    if (ends) {
-        m_loss = m_network->loss(gatheredBatch());
-        m_finite = std::isfinite(m_loss);
-    }
-    while (m_layer > passes.backwardTo) {
-        const std::vector<int>& widths = m_scenario.model.layers;
-        const auto end = static_cast<std::size_t>(
-            parameterCount({widths.begin(), widths.begin() + m_layer + 1}));
-        const auto begin
-            = static_cast<std::size_t>(parameterCount({widths.begin(), widths.begin() + m_layer}));
-        m_network->backward(m_weights, gatheredBatch(), --m_layer, m_gradient);
-        m_finite = m_finite && nn::allFinite(std::span(m_gradient).subspan(begin, end - begin));
-    }
 }
 
 Vector Replica::part(std::span<float> values, const ModelPart& which) const {
@@ -208,7 +191,7 @@ Vector Replica::part(std::span<float> values, const ModelPart& which) const {
 }
 
 void Replica::requireFinite(Step step) const {
-    if (!m_spoilt && m_finite)
+    if (!m_spoilt && (!m_computation || m_computation->isFinite()))
         return;
     throw NotFinite(
         {.topic = m_spoilt ? Topic::Spoilt : Topic::BlewUp, .node = m_node.rank(), .step = step},
@@ -258,42 +241,36 @@ void Replica::take(const Parcel& parcel, std::span<const float> weights) {
     }
 }
 
-void Replica::update(std::span<float> weights, std::span<const float> sum,
-    std::span<float> velocity, double learningRate, double divisor) const {
-    if (m_train)
-        nn::sgdStep(weights, sum, 1.0f / static_cast<float>(divisor), velocity,
-            sgdOptionsWithRate(m_scenario, learningRate));
-}
-
 void Replica::apply(std::span<const float> sum, double learningRate, double divisor) {
-    update(m_weights, sum, m_velocity, learningRate, divisor);
-}
-
-void Replica::apply(
-    State& state, std::span<const float> sum, double learningRate, double divisor) const {
-    update(state.weights, sum, state.velocity, learningRate, divisor);
+    m_optimizer.update(m_weights, sum, learningRate, divisor);
 }
 
 void Replica::apply(const ModelUnit& unit, std::span<const float> sum, Step step) {
-    update(part(m_weights, unit).values(), sum, part(m_velocity, unit).values(), rate(step),
-        m_node.workers());
+    m_optimizer.updatePart(unit.first, weights(unit).values(), sum,
+        {rate(step), static_cast<double>(m_node.workers()), step});
 }
 
 void Replica::apply(const ModelUnit& unit, int share, Step step) {
-    const auto own = [&](std::vector<float>& values) {
-        return part(values, unit).share(share, m_node.workers()).values;
-    };
-    update(own(m_weights), own(m_gradient), own(m_velocity), rate(step), m_node.workers());
+    const Share own = weights(unit).share(share, m_node.workers());
+    m_optimizer.updatePart(unit.first + own.first, own.values,
+        gradient(unit).share(share, m_node.workers()).values,
+        {rate(step), static_cast<double>(m_node.workers()), step});
 }
 
-std::optional<Vector> Replica::velocityVector() {
-    if (m_scenario.training.momentum == 0)
-        return std::nullopt;
-    return vectorOf(m_velocity);
+std::vector<Vector> Replica::restartState(OptimizerState& state) const {
+    const int perWeight = optimizerSlots(m_scenario.training);
+    if (perWeight == 0
+        || (m_scenario.training.optimizer == Optimizer::Sgd && exchangesWeights(settings().kind)))
+        return {};
+    std::optional<double> stated;
+    if (m_statedBytes)
+        stated = *m_statedBytes * perWeight;
+    return {Vector(state.serialized(), m_parameters * perWeight, stated,
+        state.serialized().size() - state.values().size())};
 }
 
 void Replica::applyOwn(Step step) {
-    update(m_weights, m_gradient, m_velocity, rate(step), 1);
+    m_optimizer.update(m_weights, m_gradient, rate(step), 1);
 }
 
 void Replica::divideWeights(int replicas) {
@@ -322,7 +299,7 @@ void Replica::report(Step step, double squaredNorm, std::uint64_t fingerprint) {
         .computeBegin = compute.begin,
         .computeEnd = compute.end,
         .done = m_node.now(),
-        .loss = m_loss,
+        .loss = m_computation ? m_computation->loss() : 0,
         .fingerprint = fingerprint,
         .realComputeSeconds = compute.realSeconds,
         .squaredNorm = m_compressor ? m_compressor->squaredNorm() : squaredNorm,
@@ -336,7 +313,7 @@ void Replica::tell(Step step, int unit, UnitWork work) const {
         .step = step,
         .work = work,
         .unit = unit,
-        .own = {m_scenario.training.momentum != 0 ? 2 * size : size},
+        .own = {(1 + optimizerSlots(m_scenario.training)) * size},
         .weights = {},
         .gradient = {size}});
 }

@@ -9,7 +9,9 @@
 #include "engine/scenario/shard_map.h"
 #include "engine/strategies/compressor.h"
 #include "engine/strategies/compute_conditions.h"
+#include "engine/strategies/optimizer.h"
 #include "engine/strategies/run_plan.h"
+#include "engine/strategies/step_gradient.h"
 #include "engine/trace/remark.h"
 
 #include <algorithm>
@@ -28,10 +30,12 @@ nn::Shape networkShape(const Scenario&);
 std::vector<float> initialWeights(const Scenario&);
 /// Those that the plan starts from: the scenario's initial ones, or another run's.
 std::vector<float> firstWeights(const Scenario&, const RunPlan&);
-/// Of momentum SGD at the start: zeros, or another run's; empty without momentum.
+/// The optimizer state at the start, with optimizerSlots() adjacent floats per weight: zeros, or
+/// another run's if it used the same kind of state.
 std::vector<float> firstVelocity(const Scenario&, const RunPlan&);
-/// `step` counts from where the training began, before a fork.
-nn::SgdOptions sgdOptions(const Scenario&, Step step, Step stepsPerEpoch);
+/// Adam's step count at the start. It differs from plan.origin() if a fork changed the optimizer
+/// or the global batch.
+Step firstUpdate(const Scenario&, const RunPlan&);
 
 /// Whose weights are handed out where an evaluation is due.
 enum class HandedOut : std::uint8_t {
@@ -100,26 +104,25 @@ public:
     /// Puts a server's weights where they belong.
     void take(const Parcel&, std::span<const float> weights);
 
-    /// Applies the mean gradient: weights -= rate x sum / w.
+    /// Updates the weights with the mean gradient, sum / w.
     void apply(std::span<const float> sum, Step step) { apply(sum, rate(step), m_node.workers()); }
-    /// weights -= rate x sum / divisor.
+    /// The same with the gradient sum / divisor.
     void apply(std::span<const float> sum, double learningRate, double divisor);
     /// The same for one unit alone.
     void apply(const ModelUnit&, std::span<const float> sum, Step step);
     /// The same for one share of a unit, whose gradient holds the sum there.
     void apply(const ModelUnit&, int share, Step step);
-    /// A copy of the weights and the velocities, to go on with.
+    /// A copy of the weights and the optimizer state.
     struct State {
-        std::vector<float> weights, velocity;
+        std::vector<float> weights;
+        OptimizerState optimizer;
     };
-    State state() const { return {m_weights, m_velocity}; }
-    /// The same update on such a copy.
-    void apply(State&, std::span<const float> sum, double learningRate, double divisor) const;
+    State state() const { return {m_weights, m_optimizer}; }
     /// This process was started anew, and gets another's weights: its momentum is gone.
-    void forgetMomentum() { std::ranges::fill(m_velocity, 0.0F); }
+    void forgetMomentum() { m_optimizer.reset(); }
     /// Of the weights as they are.
     std::uint64_t fingerprint() const;
-    /// Applies the own gradient alone: weights -= rate x gradient.
+    /// Updates the weights with the own gradient alone.
     void applyOwn(Step step);
     /// Turns the sum of this many replicas' weights into their mean.
     void divideWeights(int replicas);
@@ -139,9 +142,12 @@ public:
     void reportWeights(Step step);
     /// Learning rate in this step.
     double rate(Step step) const;
-    std::span<const float> velocity() const { return m_velocity; }
-    /// Of momentum SGD; nullopt without momentum.
-    std::optional<Vector> velocityVector();
+    /// The optimizer state, laid out as by firstVelocity(); empty if servers do the updates.
+    std::span<const float> velocity() const { return m_optimizer.values(); }
+    /// The optimizer state that a restarted worker gets with the weights: Adam's, and the momentum
+    /// if all replicas share it.
+    std::vector<Vector> restartState() { return restartState(m_optimizer); }
+    std::vector<Vector> restartState(OptimizerState&) const;
     /// Values of one a parameter, with the size that a link sees.
     Vector vectorOf(std::span<float> values) const {
         return Vector(values, m_parameters, m_statedBytes);
@@ -151,18 +157,12 @@ public:
     std::optional<double> statedBytes() const { return m_statedBytes; }
 
 private:
-    /// How far the passes are to come: forward up to a layer, then backward down to one.
-    struct Passes {
-        int forwardTo, backwardTo;
-    };
     void run() override;
-    void runPasses(const Passes&);
     void beginPieces(Step step);
     Work shareOfWork(Step step, double share) const;
-    void update(std::span<float> weights, std::span<const float> sum, std::span<float> velocity,
-        double learningRate, double divisor) const;
+    double readyShare(std::size_t bucket) const;
+    int batches() const { return m_scenario.training.accumulationSteps; }
     int layerCount() const { return static_cast<int>(m_scenario.model.layers.size()) - 1; }
-    nn::Batch gatheredBatch() const;
     Vector part(std::span<float> values, const ModelPart&) const;
 
     Node& m_node;
@@ -172,23 +172,17 @@ private:
     ComputeConditions m_conditions;
     std::int64_t m_parameters;
     std::optional<double> m_statedBytes;
-    std::optional<nn::Mlp> m_network;
-    std::optional<Sampler> m_sampler;
-    std::vector<float> m_weights, m_gradient, m_sum, m_velocity;
-    Rows m_rows;
+    std::optional<StepGradient> m_computation; ///< only in a run that trains
+    std::vector<float> m_weights, m_gradient, m_sum;
+    OptimizerState m_optimizer;
     std::vector<Bucket> m_buckets;
     std::vector<ModelUnit> m_units;
     ShardMap m_shards;
     std::vector<float> m_parcel;
     std::optional<Compressor> m_compressor;
-    std::optional<Passes> m_passes; ///< to compute next; nullopt: all at once
-    int m_ahead = 0; ///< layers before have had their forward pass
-    int m_layer = 0; ///< layers from here on have their gradient
+    std::optional<StepGradient::Passes> m_passes; ///< to compute next; nullopt: all at once
     Time m_begin; ///< of the whole gradient
     ComputeConditions::Gradient m_whole;
-    Step m_step = 0;
-    float m_loss = 0;
-    bool m_finite = true;
     bool m_spoilt = false; ///< by a fault
 };
 

@@ -13,29 +13,33 @@ Shard::Shard(Node& node, const Scenario& scenario, const RunPlan& plan, bool tra
     , m_plan(plan)
     , m_trains(trains)
     , m_map(scenario)
+    , m_optimizer(scenario.training)
     , m_pushes(static_cast<std::size_t>(node.workers())) {
     if (!trains)
         return;
-    m_weights = ownPart(firstWeights(scenario, plan));
-    m_velocity = ownPart(firstVelocity(scenario, plan));
+    m_weights = ownPart(firstWeights(scenario, plan), 1);
+    m_optimizer = OptimizerState(scenario.training,
+        ownPart(firstVelocity(scenario, plan), optimizerSlots(scenario.training)),
+        firstUpdate(scenario, plan));
     m_sum.resize(m_weights.size());
 }
 
-std::vector<float> Shard::ownPart(const std::vector<float>& whole) const {
+std::vector<float> Shard::ownPart(const std::vector<float>& whole, std::int64_t perWeight) const {
     std::vector<float> own;
-    if (whole.empty())
-        return own;
     for (const Parcel::Range& range : m_map.whole(index()).ranges)
-        own.insert(
-            own.end(), whole.begin() + range.first, whole.begin() + range.first + range.count);
+        own.insert(own.end(), whole.begin() + range.first * perWeight,
+            whole.begin() + (range.first + range.count) * perWeight);
     return own;
 }
 
 void Shard::addVelocity(std::span<float> whole) const {
-    if (m_velocity.empty())
+    const std::span<const float> own = m_optimizer.values();
+    if (own.empty())
         return;
+    const std::int64_t perWeight = optimizerSlots(m_scenario.training);
     for (const Parcel::Range& range : m_map.whole(index()).ranges)
-        std::copy_n(m_velocity.begin() + range.local, range.count, whole.begin() + range.first);
+        std::copy_n(own.begin() + range.local * perWeight, range.count * perWeight,
+            whole.begin() + range.first * perWeight);
 }
 
 void Shard::keep(Message push) {
@@ -77,9 +81,9 @@ void Shard::run() {
             add(part);
         parts.clear();
     }
-    if (m_trains)
-        nn::sgdStep(m_weights, m_sum, 1.0f / static_cast<float>(m_node.workers()), m_velocity,
-            sgdOptions(m_scenario, m_step + m_plan.origin(), m_plan.stepsPerEpoch));
+    m_optimizer.update(m_weights, m_sum,
+        effectiveLearningRate(m_scenario, m_step + m_plan.origin(), m_plan.stepsPerEpoch),
+        m_node.workers());
 }
 
 void Shard::done(Step step) {

@@ -21,7 +21,7 @@ public:
     void keep(Message push);
     /// The update with all pushes kept, as work for Node::compute.
     Work updateWork(Step step);
-    /// Puts its velocities where they belong in the whole row; none without momentum.
+    /// Writes its optimizer state to its positions in that of the whole model.
     void addVelocity(std::span<float> whole) const;
     /// Hands out the weights where an evaluation is due.
     void done(Step step);
@@ -29,14 +29,15 @@ public:
 private:
     void run() override;
     void add(const Message& push);
-    std::vector<float> ownPart(const std::vector<float>& whole) const;
+    std::vector<float> ownPart(const std::vector<float>& whole, std::int64_t perWeight) const;
 
     Node& m_node;
     const Scenario& m_scenario;
     RunPlan m_plan;
     bool m_trains;
     ShardMap m_map;
-    std::vector<float> m_weights, m_sum, m_velocity;
+    std::vector<float> m_weights, m_sum;
+    OptimizerState m_optimizer;
     std::vector<float> m_unpacked; ///< a push that came compressed
     std::vector<std::vector<Message>> m_pushes; ///< by rank
     Step m_step = 0;

@@ -2,6 +2,7 @@
 #include "engine/strategies/sharded_model.h"
 
 #include "engine/collectives/allreduce.h"
+#include "engine/scenario/memory_footprint.h"
 
 #include <limits>
 
@@ -15,12 +16,15 @@ ShardedModel::ShardedModel(Node& node, Replica& replica)
     , m_passes(node)
     , m_gathered(node)
     , m_updated(node) {
-    const double copies = replica.velocityVector() ? 2 : 1;
+    const double copies = 1 + optimizerSlots(replica.scenario().training);
     for (int number = 0; number < units(); ++number) {
         m_own += {copies * own(replica.weights(unit(number))).size.value};
-        forget(number);
+        m_held[index(number)] = {.weights = !shardsWeights(), .gradient = !shardsGradients()};
+        if (shardsWeights())
+            forget(number);
     }
-    node.holds(m_own);
+    const MemoryEvent held = holdings();
+    node.holds(held.own + held.weights + held.gradient);
 }
 
 int ShardedModel::ownChunk() const {
@@ -44,11 +48,22 @@ Task<> ShardedModel::gather(Step step, int number, Pass pass) {
         {MessageKind::Gathered, step, before * m_node.workers()});
 }
 
+/// With gradient accumulation, the last unit's forward pass includes all batches but one. They need
+/// the weights and gradients of all units, as under FSDP's no_sync.
 Task<> ShardedModel::forward(Step step, int number) {
+    const int last = units() - 1;
+    const bool accumulates = m_replica.scenario().training.accumulationSteps > 1;
+    if (accumulates && number == last)
+        for (Held& held : m_held)
+            held.gradient = true;
     tell(step, number, UnitWork::Forward);
     m_fingerprint.add(m_replica.weights(unit(number)).values());
     co_await m_node.compute(m_replica.forwardWork(step, unit(number)));
     m_replica.requireFinite(step);
+    if (!reshards() || (accumulates && number < last))
+        co_return;
+    for (int used = accumulates ? 0 : number; used <= number && used < last; ++used)
+        throwAwayWeights(step, used);
 }
 
 Task<> ShardedModel::backward(Step step, int number) {
@@ -76,20 +91,26 @@ void ShardedModel::throwAwayGradient(Step step, int number) {
     tell(step, number, UnitWork::Keep);
 }
 
-void ShardedModel::tell(Step step, int number, UnitWork work) {
-    MemoryEvent event{.node = m_node.rank(),
-        .at = m_node.now(),
-        .step = step,
-        .work = work,
-        .unit = number,
-        .own = m_own};
-    for (int other = 0; other < units(); ++other) {
-        const Vector vector = m_replica.weights(unit(other));
-        if (m_held[index(other)].weights)
+MemoryEvent ShardedModel::holdings() const {
+    MemoryEvent event{.node = m_node.rank(), .at = m_node.now(), .own = m_own};
+    const bool storesShard = storesGradientShard(m_replica.scenario());
+    for (int number = 0; number < units(); ++number) {
+        const Vector vector = m_replica.weights(unit(number));
+        if (m_held[index(number)].weights)
             event.weights += vector.whole().size - own(vector).size;
-        if (m_held[index(other)].gradient)
+        if (m_held[index(number)].gradient)
             event.gradient += vector.whole().size;
+        else if (storesShard)
+            event.gradient += own(vector).size;
     }
+    return event;
+}
+
+void ShardedModel::tell(Step step, int number, UnitWork work) {
+    MemoryEvent event = holdings();
+    event.step = step;
+    event.work = work;
+    event.unit = number;
     m_node.holds(event.own + event.weights + event.gradient);
     m_node.trace().memory(event);
 }
@@ -105,12 +126,13 @@ void ShardedModel::done(Step step) {
 }
 
 void ShardedModel::addVelocity(std::span<float> whole) const {
-    const std::optional<Vector> velocity = m_replica.velocityVector();
-    for (int number = 0; velocity && number < units(); ++number) {
+    const std::span<const float> state = m_replica.velocity();
+    const std::int64_t perWeight = optimizerSlots(m_replica.scenario().training);
+    for (int number = 0; !state.empty() && number < units(); ++number) {
         const Share share = own(m_replica.weights(unit(number)));
-        const auto first = static_cast<std::size_t>(unit(number).first + share.first);
-        const auto values = velocity->values().subspan(first, share.values.size());
-        std::ranges::copy(values, whole.begin() + static_cast<std::ptrdiff_t>(first));
+        const std::int64_t first = (unit(number).first + share.first) * perWeight;
+        std::copy_n(
+            state.begin() + first, std::ssize(share.values) * perWeight, whole.begin() + first);
     }
 }
 

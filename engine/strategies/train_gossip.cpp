@@ -58,13 +58,13 @@ Task<> trainGossip(Node& node, Replica& replica, Membership& members) {
     const bool overlap = replica.settings().overlap != Overlap::None;
     const Step first = members.firstRound();
     if (first > 0)
-        co_await members.receiveState(replica.weights(), std::nullopt);
+        co_await members.receiveState(replica.weights(), replica.restartState());
     for (Step step = first; step < replica.steps(); ++step) {
         while (members.halted())
             co_await members.change().next();
         members.beginStep(step);
         if (members.givesBefore(step))
-            members.give(step, replica.weights(), std::nullopt);
+            members.give(step, replica.weights(), replica.restartState());
         if (overlap)
             sendWeights(node, replica, members, step);
         co_await node.compute(replica.gradientWork(step));

@@ -6,12 +6,12 @@ namespace ringside {
 
 Task<> trainLocalSgd(Node& node, Replica& replica, Membership& members) {
     OuterStep outer(replica.settings().outer, replica.weights().values());
-    std::optional<Vector> velocity;
+    std::vector<Vector> optimizerStates = replica.restartState();
     if (replica.settings().outer)
-        velocity = replica.vectorOf(outer.velocity());
+        optimizerStates.push_back(replica.vectorOf(outer.velocity()));
     const Step first = members.firstRound();
     if (first > 0) {
-        co_await members.receiveState(replica.weights(), velocity);
+        co_await members.receiveState(replica.weights(), optimizerStates);
         outer.begin(replica.weights().values());
     }
     for (Step step = first; step < replica.steps(); ++step) {
@@ -19,7 +19,7 @@ Task<> trainLocalSgd(Node& node, Replica& replica, Membership& members) {
             co_await members.change().next();
         members.beginStep(step);
         if (members.givesBefore(step)) // the mean of all, which a step before has made
-            members.give(step, replica.weights(), velocity);
+            members.give(step, replica.weights(), optimizerStates);
         co_await node.compute(replica.gradientWork(step));
         replica.requireFinite(step);
         replica.applyOwn(step);

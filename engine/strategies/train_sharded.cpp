@@ -5,14 +5,35 @@ namespace ringside {
 
 using Pass = ShardedModel::Pass;
 
-Task<> trainSharded(Node& node, ShardedModel& model) {
+namespace {
+/// ZeRO stages 1 and 2. Stage 1 has a single unit, so its two collectives form a ring allreduce
+/// with the update in the middle.
+Task<> trainWithWholeWeights(Node& node, ShardedModel& model) {
+    const int last = model.units() - 1;
+    for (Step step = 0; step < model.steps(); ++step) {
+        for (int unit = 0; unit <= last; ++unit)
+            co_await model.forward(step, unit);
+        for (int unit = last; unit >= 0; --unit) {
+            co_await model.backward(step, unit);
+            co_await model.reduce(step, unit);
+            if (model.shardsGradients())
+                model.throwAwayGradient(step, unit);
+        }
+        for (int unit = 0; unit <= last; ++unit)
+            co_await model.gather(step, unit, Pass::Forward);
+        model.keep(step, last);
+        co_await node.sendsDone();
+        model.done(step);
+    }
+}
+
+/// ZeRO stage 3.
+Task<> trainWithShardedWeights(Node& node, ShardedModel& model) {
     const int last = model.units() - 1;
     for (Step step = 0; step < model.steps(); ++step) {
         for (int unit = 0; unit <= last; ++unit) {
             co_await model.gather(step, unit, Pass::Forward);
             co_await model.forward(step, unit);
-            if (unit < last && model.reshards())
-                model.throwAwayWeights(step, unit);
         }
         for (int unit = last; unit >= 0; --unit) {
             if (!model.has(unit))
@@ -25,6 +46,12 @@ Task<> trainSharded(Node& node, ShardedModel& model) {
         co_await node.sendsDone();
         model.done(step);
     }
+}
+} // namespace
+
+Task<> trainSharded(Node& node, ShardedModel& model) {
+    return model.shardsWeights() ? trainWithShardedWeights(node, model)
+                                 : trainWithWholeWeights(node, model);
 }
 
 } // namespace ringside

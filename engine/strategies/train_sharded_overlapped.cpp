@@ -44,8 +44,6 @@ Task<> trainShardedOverlapped(Node& node, ShardedModel& model) {
         for (int unit = 0; unit <= last; ++unit) {
             co_await model.gathered().reach(++pass);
             co_await model.forward(step, unit);
-            if (unit < last && model.reshards())
-                model.throwAwayWeights(step, unit);
             model.passes().advance();
         }
         for (int unit = last; unit >= 0; --unit) {

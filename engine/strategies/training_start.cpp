@@ -2,6 +2,7 @@
 #include "engine/strategies/training_start.h"
 
 #include "engine/base/error.h"
+#include "engine/strategies/optimizer.h"
 
 #include <array>
 #include <fstream>
@@ -26,6 +27,11 @@ void read(std::istream& in, std::vector<float>& values, std::int64_t count) {
 
 } // namespace
 
+bool isOptimizerStateSize(std::int64_t floats, std::int64_t parameters) {
+    return floats == 0 || floats == parameters
+        || floats == 2 * parameters + static_cast<std::int64_t>(stepCountFloats);
+}
+
 void writeTrainingStart(const TrainingStart& start, const std::filesystem::path& path) {
     const Header header{start.step, static_cast<std::int64_t>(start.weights.size()),
         static_cast<std::int64_t>(start.velocity.size()), start.extraGradients};
@@ -45,7 +51,7 @@ TrainingStart readTrainingStart(const std::filesystem::path& path, std::int64_t 
     in.read(reinterpret_cast<char*>(header.data()), sizeof header);
     const auto [step, weights, velocities, extraGradients] = header;
     if (!in || step < 0 || extraGradients < 0 || weights != parameters
-        || (velocities != 0 && velocities != parameters))
+        || !isOptimizerStateSize(velocities, parameters))
         throw Error("the initial weights in " + path.string() + " do not match this model");
     TrainingStart start;
     start.step = step;

@@ -13,7 +13,7 @@ namespace ringside {
 struct TrainingStart {
     Step step = 0; ///< steps trained before
     std::vector<float> weights; ///< one a parameter
-    std::vector<float> velocity; ///< of momentum SGD, one a parameter; empty: zero
+    std::vector<float> velocity; ///< as OptimizerState::serialized(); empty: zero
     std::int64_t extraGradients = 0; ///< sample epochs: finished beyond `step` whole steps
 };
 
@@ -21,5 +21,8 @@ struct TrainingStart {
 void writeTrainingStart(const TrainingStart&, const std::filesystem::path&);
 /// Reads what writeTrainingStart wrote for a model of so many parameters. Throws Error.
 TrainingStart readTrainingStart(const std::filesystem::path&, std::int64_t parameters);
+
+/// Whether an optimizer's serialized state for so many parameters can have this size.
+bool isOptimizerStateSize(std::int64_t floats, std::int64_t parameters);
 
 } // namespace ringside

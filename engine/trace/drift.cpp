@@ -13,7 +13,7 @@ constexpr double mostBytes = 200e6;
 
 bool measuresDrift(const Scenario& scenario) {
     return isEager(scenario.architecture.kind) && scenario.architecture.divisor == Divisor::Workers
-        && scenario.training.momentum == 0 && scenario.training.weightDecay == 0;
+        && optimizerSlots(scenario.training) == 0 && scenario.training.weightDecay == 0;
 }
 
 bool replicasDrift(const Scenario& scenario) {

@@ -62,8 +62,9 @@ std::vector<float> singleProcess(const Scenario& scenario) {
             labels.insert(labels.end(), names.begin(), names.end());
         }
         network.gradient(weights, {batch * workers, inputs, labels, {}}, gradient);
-        nn::sgdStep(
-            weights, gradient, 1, velocity, sgdOptions(scenario, step, sampler.stepsPerEpoch()));
+        applyUpdate(scenario.training,
+            {effectiveLearningRate(scenario, step, sampler.stepsPerEpoch()), 1, step}, gradient,
+            weights, velocity);
     }
     return weights;
 }

@@ -85,6 +85,27 @@ void TestCliSameRows::runEqualsSimulation_data() {
             R"({"at":{"cluster_s":0.3},"node":"worker-1","peer":"worker-3","action":"heal"},)"
             R"({"at":{"step":15},"node":"worker-2","action":"freeze"},)"
             R"({"at":{"cluster_s":1.2},"node":"worker-2","action":"resume"}])"});
+    const QStringList deep{
+        "architecture.kind=pipeline", "model.layers=[196,9,8,9,8,9,8,9,10]", "training.batch=24"};
+    for (const char* schedule : {"gpipe", "1f1b", "interleaved", "zb-h1"})
+        for (const QStringList& more : {QStringList{"architecture.layer_times=equal"},
+                 QStringList{uneven, stragglers, "cluster.jitter_s=0.002", "cluster.loss=0.01"}})
+            add(qPrintable(
+                    QString("pipeline, %1, %2").arg(schedule, more.size() > 1 ? "uneven" : "ties")),
+                deep + more + QStringList{QString("architecture.schedule=") + schedule});
+    add("tensor", deep + QStringList{"architecture.kind=tensor", uneven});
+    add("2 x 2 x 2 in two racks",
+        deep
+            + QStringList{"cluster.workers=8", "cluster.racks=2", "architecture.data_parallel=2",
+                "architecture.tensor_parallel=2", uneven});
+    add("pipeline, no latency",
+        deep + QStringList{"cluster.latency_s=0", "architecture.schedule=zb-h1"});
+    for (const char* action : {"kill", "nan", "freeze"})
+        add(qPrintable(QString("pipeline, ") + action),
+            deep
+                + QStringList{uneven,
+                    QString(R"(faults=[{"at":{"step":5},"node":"worker-1","action":"%1"}])")
+                        .arg(action)});
     add("no latency", {"architecture.kind=p2p", "cluster.latency_s=0"});
     // Segments of several senders start in the instant in which others begin to send.
     add("no latency, ties",
@@ -264,6 +285,25 @@ void TestCliSameRows::runEqualsSimulation_data() {
         bySamples
             + QStringList{"architecture.collective=recursive-doubling",
                 "architecture.streak_limit=2", "architecture.divisor=contributors"});
+    const QStringList adamW{"training.optimizer=adamw", "training.learning_rate=0.003",
+        "training.weight_decay=0.1", "training.learning_rate_schedule=cosine", uneven};
+    for (const char* setting : {"kind=ring", "kind=ps", "kind=ps-async", "kind=eager-majority",
+             "kind=sharded", "overlap=within_step", "overlap=across_steps", "compression=int8"})
+        add(qPrintable(QString("AdamW, accumulation, ") + setting),
+            adamW
+                + QStringList{"training.accumulation_steps=3", QString("architecture.") + setting});
+    for (const int stage : {1, 2, 3})
+        add(qPrintable(QString("AdamW, ZeRO stage %1").arg(stage)),
+            adamW
+                + QStringList{"architecture.kind=sharded", "cluster.workers=3",
+                    QString("architecture.zero_stage=%1").arg(stage)});
+    add("AdamW, pipeline",
+        adamW + QStringList{"architecture.kind=pipeline", "architecture.data_parallel=2"});
+    for (const char* kind : {"eager-majority", "gossip", "local-sgd"})
+        add(qPrintable(QString("AdamW, restarted, ") + kind),
+            adamW
+                + QStringList{QString("architecture.kind=") + kind,
+                    "architecture.on_death=continue", "training.steps=60", "faults=[" + anew});
     add("staleness", {"architecture.kind=ps-async", "architecture.staleness_bound=1", uneven});
     add("faster links later",
         {"architecture.kind=p2p",

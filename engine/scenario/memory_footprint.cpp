@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/memory_footprint.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/model_partition.h"
+#include "engine/scenario/model_units.h"
+#include "engine/scenario/shard_map.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+MemoryFootprint withModelState(const Scenario& scenario, double weights) {
+    return {weights, weights, optimizerSlots(scenario.training) * weights};
+}
+
+/// The ring reduce-scatter leaves chunk rank + 1 of each unit with a worker. The first chunks have
+/// one parameter more.
+double zeroShardBytes(const Scenario& scenario, Rank rank) {
+    const int workers = scenario.cluster.workers, chunk = (rank + 1) % workers;
+    if (const std::optional<double> stated = statedGradientBytes(scenario))
+        return *stated / workers;
+    std::int64_t parameters = 0;
+    for (const ModelUnit& unit : unitsOf(scenario))
+        parameters += unit.count / workers + (chunk < unit.count % workers ? 1 : 0);
+    return 4.0 * static_cast<double>(parameters);
+}
+
+MemoryFootprint workerModelState(
+    const Scenario& scenario, const ModelPartition& partition, Rank rank) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    if (splitsModel(settings.kind))
+        return withModelState(scenario, 4.0 * static_cast<double>(partition.parametersOf(rank)));
+    const double whole = gradientBytes(scenario);
+    if (hasServers(settings.kind))
+        return {whole, whole, 0};
+    if (!shardsState(settings.kind))
+        return withModelState(scenario, whole);
+    const double shard = zeroShardBytes(scenario, rank);
+    const int stage = scenario.training.accumulationSteps > 1 ? 1 : settings.zeroStage;
+    return {stage >= 3 ? shard : whole, stage >= 2 ? shard : whole,
+        optimizerSlots(scenario.training) * shard};
+}
+
+void addActivations(MemoryFootprint& memory, const ModelPartition& partition, GridPosition at) {
+    double bytes = 0;
+    int live = 0;
+    for (const PipelinePass& pass : stageSchedule(partition.grid(), at.stage)) {
+        bytes += partition.activationChange(pass, at.tensorRank);
+        live += liveMicrobatchChange(pass.kind);
+        memory.activations = std::max(memory.activations, bytes);
+        memory.microbatches = std::max(memory.microbatches, live);
+    }
+}
+
+} // namespace
+
+MemoryFootprint memoryFootprint(const Scenario& scenario, Rank rank) {
+    if (const int server = rank - scenario.cluster.workers; server >= 0)
+        return withModelState(scenario, ShardMap(scenario).whole(server).size.value);
+    const ModelPartition partition(scenario);
+    MemoryFootprint memory = workerModelState(scenario, partition, rank);
+    addActivations(memory, partition, partition.grid().positionOf(rank));
+    if (scenario.cluster.gradientBytes)
+        memory.activations = 0;
+    return memory;
+}
+
+bool storesGradientShard(const Scenario& scenario) {
+    return scenario.architecture.zeroStage < 3 || scenario.training.optimizer != Optimizer::Sgd;
+}
+
+} // namespace ringside
