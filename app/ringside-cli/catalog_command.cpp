@@ -17,7 +17,7 @@ std::string catalogJson() {
     auto json = nlohmann::ordered_json::array();
     for (const Architecture& row : catalog()) {
         auto roles = nlohmann::ordered_json::array({"worker"});
-        if (row.hasServers)
+        if (hasServers(row.kind))
             roles.push_back("server");
         json.push_back(
             {{"id", row.id}, {"name", row.name}, {"roles", roles}, {"summary", row.summary},
@@ -34,14 +34,16 @@ constexpr const char* symbolLegend
       "R: racks; g: workers per rack; B', alpha': bandwidth and latency between racks\n"
       "E[...]: expected value; Q-th t_c: compute time of the Q-th fastest worker (Q: quorum)\n"
       "activation: time to tell all workers that a round has started\n"
-      "H: local steps between weight averages\n";
+      "H: local steps between weight averages\n"
+      "p: pipeline stages; v: virtual stages; m: micro-batches; t: tensor ranks; L: layers\n"
+      "A: size of one layer's activations for a micro-batch; the pipeline's time is GPipe's\n";
 
 std::string catalogTable() {
     TextTable table({"id", "name", "roles", "sent per worker", "time per step"}, 5);
     std::string summaries;
     for (const Architecture& row : catalog()) {
         table.add({std::string(row.id), std::string(row.name),
-            row.hasServers ? "workers, servers" : "workers", std::string(row.traffic),
+            hasServers(row.kind) ? "workers, servers" : "workers", std::string(row.traffic),
             std::string(row.formula)});
         summaries += std::string(row.id) + ": " + std::string(row.summary) + '\n';
     }

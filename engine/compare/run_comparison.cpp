@@ -109,7 +109,8 @@ void addTime(Rows& rows) {
     rows.add("wait_share", "waiting", group, Share, Better::Less,
         share([](const TimeShares& s) { return s.wait; }));
     constexpr std::array<std::string_view, waitCauseCount> names{"waiting: straggler",
-        "waiting: link", "waiting: server queue", "waiting: barrier", "waiting: unexplained"};
+        "waiting: link", "waiting: server queue", "waiting: barrier", "waiting: pipeline bubble",
+        "waiting: unexplained"};
     static_assert(!names.back().empty());
     for (std::size_t cause = 0; cause < names.size(); ++cause)
         rows.add(waitShareIds[cause], names[cause], group, Share, Better::Less,
@@ -178,8 +179,7 @@ void addTrust(Rows& rows) {
 /// Includes the training before a fork.
 std::int64_t samplesSinceStart(const RunResult& result) {
     const Step before = result.run.fork ? result.run.fork->firstStep : 0;
-    return runMetrics(result).samples
-        + before * result.scenario.cluster.workers * result.scenario.training.batch;
+    return runMetrics(result).samples + before * globalBatch(result.scenario);
 }
 
 /// Where both checksums are known, the content counts instead of the path.

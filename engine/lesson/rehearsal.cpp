@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/rehearsal.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/simulate.h"
 
@@ -22,7 +23,7 @@ bool isDrawn(const Scenario& scenario) {
           });
     return drawnTimes || drawnDelays || scenario.cluster.jitterS > 0 || scenario.cluster.loss > 0
         || !scenario.cluster.nodes.empty() || !scenario.faults.empty()
-        || scenario.architecture.kind == ArchitectureKind::EagerMajority;
+        || triggerOf(scenario.architecture.kind) == Trigger::Drawn;
 }
 
 RunFacts simulatedFacts(

@@ -2,6 +2,7 @@
 #include "engine/lesson/run_facts.h"
 
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/nearest_name.h"
 #include "engine/theory/model.h"
 
@@ -89,8 +90,13 @@ RunFacts::RunFacts(const RunResult& result)
         / static_cast<double>(std::max<Step>(1, runMetrics(result).steps))
         / gradientBytes(m_scenario);
     for (const NodeAccount& account : result.accounts)
-        if (account.node < m_scenario.cluster.workers)
-            m_memory = std::max(m_memory, account.memoryPeak.value / gradientBytes(m_scenario));
+        if (account.node < m_scenario.cluster.workers) {
+            const double modelBytes = gradientBytes(m_scenario);
+            m_memory = std::max(m_memory, account.memoryPeak.value / modelBytes);
+            m_activations = std::max(m_activations, account.activationPeak.value / modelBytes);
+            m_microbatches
+                = std::max(m_microbatches, static_cast<double>(account.peakMicrobatches));
+        }
     m_samplesProcessed = static_cast<double>(runMetrics(result).samples);
     for (const EvaluationRow& row : result.evaluations)
         m_accuracies.emplace_back(row.at.seconds(), row.testAccuracy);
@@ -120,6 +126,12 @@ double RunFacts::number(std::string_view name) const {
         return m_sent;
     if (name == "memory")
         return m_memory;
+    if (name == "activations")
+        return m_activations;
+    if (name == "peak_microbatches")
+        return m_microbatches;
+    if (name == "idle")
+        return 1 - m_computeS / m_epochS;
     if (name == "rounds")
         return m_rounds;
     if (name == "samples")
@@ -155,8 +167,9 @@ double RunFacts::byFormula(std::string_view name) const {
 }
 
 Quantity factUnit(std::string_view fact) {
-    return {1, fact.ends_with("_s") ? 1 : 0, fact == "sent" || fact == "memory" ? 1 : 0,
-        fact == "accuracy" || fact == "efficiency" ? 1 : 0};
+    return {1, fact.ends_with("_s") ? 1 : 0,
+        fact == "sent" || fact == "memory" || fact == "activations" ? 1 : 0,
+        fact == "accuracy" || fact == "efficiency" || fact == "idle" ? 1 : 0};
 }
 
 bool needsTraining(std::string_view fact) {
@@ -168,7 +181,7 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
     static const std::vector<std::string> names{"epoch_s", "compute_s", "exchange_s", "sent",
         "memory", "rounds", "accuracy", "predicted.epoch_s", "predicted.exchange_s",
         "reported.epoch_s", "reported.exchange_s", "to_72_s", "on_time.0", "streak.0", "quorum",
-        "samples", "step_s", "efficiency"};
+        "samples", "step_s", "efficiency", "idle", "activations", "peak_microbatches"};
     if (const int worker = workerIn(fact); worker >= 0)
         return worker < scenario.cluster.workers ? ""
                                                  : ofRun + "worker-" + std::to_string(worker) + '.';
@@ -180,7 +193,7 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
     if (std::ranges::find(names, fact) == names.end())
         return ofRun + "metric \"" + std::string(fact) + "\"; did you mean \""
             + nearestName(fact, names) + "\"?";
-    if (fact == "quorum" && scenario.architecture.kind != ArchitectureKind::EagerQuorum)
+    if (fact == "quorum" && triggerOf(scenario.architecture.kind) != Trigger::Quorum)
         return ofRun + "quorum.";
     const bool unknown = fact.starts_with(reportedPrefix)
         && !theory::predict(scenario.architecture.kind, theory::constantsOf(scenario, 1'000'000, 1))

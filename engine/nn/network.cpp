@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/nn/network.h"
 
+#include "engine/nn/kernels.h"
+
 #include <algorithm>
-#include <cmath>
 
 namespace ringside::nn {
 
 namespace {
-
-using Matrix = Eigen::Matrix<float, Eigen::Dynamic, Eigen::Dynamic, Eigen::RowMajor>;
-using MatrixView = Eigen::Map<Matrix>;
-using ConstMatrixView = Eigen::Map<const Matrix>;
 
 // Eigen cuts its products into blocks by the sizes of the caches, and where it cuts decides the
 // order of the sums. Stated sizes make the bits a property of the build and not of the processor's
@@ -22,21 +19,6 @@ constexpr std::ptrdiff_t cacheLevel3 = 8 << 20;
     Eigen::setCpuCacheSizes(cacheLevel1, cacheLevel2, cacheLevel3);
     return true;
 }();
-
-// Plain loops instead of Eigen's reductions and broadcasts: theirs peel by the alignment of the
-// caller's buffers, which would change the order of the sums.
-void addBiases(float* __restrict values, const float* __restrict biases, int rows, int columns) {
-    for (int row = 0; row < rows; ++row, values += columns)
-        for (int column = 0; column < columns; ++column)
-            values[column] += biases[column];
-}
-
-void sumRows(const float* __restrict values, float* __restrict sums, int rows, int columns) {
-    std::fill_n(sums, columns, 0.0F);
-    for (int row = 0; row < rows; ++row, values += columns)
-        for (int column = 0; column < columns; ++column)
-            sums[column] += values[column];
-}
 
 } // namespace
 
@@ -67,9 +49,7 @@ float Network::gradient(const float* weights, const float* inputs, const std::in
 }
 
 float Network::loss(const std::int32_t* labels, const float* targets, int size) {
-    const double sum
-        = m_loss == Loss::Softmax ? softmaxLoss(labels, size) : squaredLoss(labels, targets, size);
-    return static_cast<float>(sum / size);
+    return static_cast<float>(summedLoss(labels, targets, size) / size);
 }
 
 double Network::evaluate(const float* weights, const float* inputs, const std::int32_t* labels,
@@ -77,7 +57,7 @@ double Network::evaluate(const float* weights, const float* inputs, const std::i
     forward(weights, inputs, size);
     if (labels)
         *correct += countCorrect(labels, size);
-    return m_loss == Loss::Softmax ? softmaxLoss(labels, size) : squaredLoss(labels, targets, size);
+    return summedLoss(labels, targets, size);
 }
 
 void Network::forward(const float* weights, const float* inputs, int size) {
@@ -93,7 +73,7 @@ void Network::forward(const float* weights, const float* inputs, int size, std::
         * ConstMatrixView(weights + layer.weights, layer.outputs, layer.inputs).transpose();
     addBiases(layer.values.data(), weights + layer.biases, size, layer.outputs);
     if (l + 1 < m_layers.size())
-        activate(layer.values, size * layer.outputs);
+        applyActivation(m_activation, layer.values, size * layer.outputs);
 }
 
 void Network::backward(
@@ -103,90 +83,20 @@ void Network::backward(
     const float* below = l > 0 ? m_layers[l - 1].values.data() : inputs;
     MatrixView(gradient + layer.weights, layer.outputs, layer.inputs).noalias()
         = errors.transpose() * ConstMatrixView(below, size, layer.inputs);
-    sumRows(layer.errors.data(), gradient + layer.biases, size, layer.outputs);
+    std::fill_n(gradient + layer.biases, layer.outputs, 0.0F);
+    addRows(layer.errors.data(), gradient + layer.biases, size, layer.outputs);
     if (l == 0)
         return; // nobody asks for the derivative by the pixels
     Layer& previous = m_layers[l - 1];
     MatrixView(previous.errors.data(), size, previous.outputs).noalias()
         = errors * ConstMatrixView(weights + layer.weights, layer.outputs, layer.inputs);
-    multiplyByDerivative(previous, size * previous.outputs);
+    multiplyByDerivative(m_activation, previous.values, previous.errors, size * previous.outputs);
 }
 
-void Network::activate(Eigen::ArrayXf& values, int count) const {
-    auto part = values.head(count);
-    switch (m_activation) {
-    case Activation::Relu: // written so that a NaN stays one
-        for (float& value : part)
-            value = 0.0F > value ? 0.0F : value;
-        break;
-    case Activation::Sigmoid:
-        part = part.logistic();
-        break;
-    case Activation::Tanh:
-        part = part.tanh();
-        break;
-    }
-}
-
-void Network::multiplyByDerivative(Layer& layer, int count) const {
-    const auto values = layer.values.head(count);
-    auto errors = layer.errors.head(count);
-    switch (m_activation) {
-    case Activation::Relu:
-        errors = (values > 0.0F).select(errors, 0.0F);
-        break;
-    case Activation::Sigmoid:
-        errors *= values * (1.0F - values);
-        break;
-    case Activation::Tanh:
-        errors *= 1.0F - values.square();
-        break;
-    }
-}
-
-// Leaves (softmax - one-hot) / size in the errors of the last layer; returns the summed loss.
-double Network::softmaxLoss(const std::int32_t* labels, int size) {
+double Network::summedLoss(const std::int32_t* labels, const float* targets, int size) {
     Layer& last = m_layers.back();
-    const int classes = last.outputs;
-    const float* scores = last.values.data();
-    float* errors = last.errors.data();
-    double loss = 0;
-    for (int row = 0; row < size; ++row) {
-        const float* score = scores + static_cast<std::ptrdiff_t>(row) * classes;
-        float* error = errors + static_cast<std::ptrdiff_t>(row) * classes;
-        const float largest = *std::max_element(score, score + classes);
-        for (int k = 0; k < classes; ++k)
-            error[k] = score[k] - largest;
-        loss -= error[labels[row]];
-    }
-    auto exponentials = last.errors.head(static_cast<Eigen::Index>(size) * classes);
-    exponentials = exponentials.exp();
-    for (int row = 0; row < size; ++row, errors += classes) {
-        float sum = 0;
-        for (int k = 0; k < classes; ++k)
-            sum += errors[k];
-        loss += std::log(sum);
-        const float factor = 1.0F / (sum * static_cast<float>(size));
-        for (int k = 0; k < classes; ++k)
-            errors[k] *= factor;
-        errors[labels[row]] -= 1.0F / static_cast<float>(size);
-    }
-    return loss;
-}
-
-// Leaves (output - target) / size in the errors of the last layer; returns the summed loss.
-double Network::squaredLoss(const std::int32_t* labels, const float* targets, int size) {
-    Layer& last = m_layers.back();
-    const int count = size * last.outputs;
-    double loss = 0;
-    for (int i = 0; i < count; ++i) {
-        const bool hot = !targets && labels[i / last.outputs] == i % last.outputs;
-        const float target = targets ? targets[i] : (hot ? 1.0F : 0.0F);
-        const float difference = last.values[i] - target;
-        loss += 0.5 * difference * difference;
-        last.errors[i] = difference / static_cast<float>(size);
-    }
-    return loss;
+    return lossAndErrors(
+        m_loss, {last.values.data(), labels, targets, size, last.outputs, size}, last.errors);
 }
 
 std::int64_t Network::countCorrect(const std::int32_t* labels, int size) const {

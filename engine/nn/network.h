@@ -40,10 +40,7 @@ private:
     };
 
     void forward(const float* weights, const float* inputs, int size);
-    void activate(Eigen::ArrayXf& values, int count) const;
-    void multiplyByDerivative(Layer&, int count) const;
-    double softmaxLoss(const std::int32_t* labels, int size);
-    double squaredLoss(const std::int32_t* labels, const float* targets, int size);
+    double summedLoss(const std::int32_t* labels, const float* targets, int size);
     std::int64_t countCorrect(const std::int32_t* labels, int size) const;
 
     std::vector<Layer> m_layers;

@@ -7,6 +7,7 @@
 #include "engine/node/task.h"
 #include "engine/trace/remark.h"
 
+#include <algorithm>
 #include <deque>
 #include <functional>
 #include <list>
@@ -109,6 +110,12 @@ public:
     /// What it holds of the model from now on: weights, momentum, gradient. What is thrown away at
     /// an instant goes before what comes: only what lasts is counted.
     void holds(Bytes);
+    /// The activations that it stores for backward passes from now on.
+    void holdsActivations(int microbatches, Bytes size) {
+        m_account.peakMicrobatches
+            = std::max<std::int64_t>(m_account.peakMicrobatches, microbatches);
+        m_account.activationPeak = std::max(m_account.activationPeak, size);
+    }
 
     /// For whoever brings this node an order: whether it is frozen, and the event comes again when
     /// it is resumed.

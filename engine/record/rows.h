@@ -150,8 +150,8 @@ inline constexpr auto rowTable<RunRow> = RowTable{"run", "one row: run parameter
         Column{"kind", &RunRow::kind, "whether times are measured, emulated or simulated"},
         Column{"started_at", &RunRow::startedAt, "start time, UTC, ISO 8601"},
         Column{"samples", &RunRow::samples, "size of the training set"},
-        Column{"steps_per_epoch", &RunRow::stepsPerEpoch,
-            "samples / (batch size x workers), rounded down"},
+        Column{
+            "steps_per_epoch", &RunRow::stepsPerEpoch, "samples / global batch size, rounded down"},
         Column{"steps", &RunRow::steps,
             "planned number of steps. For eager-SGD with training.epoch_by = samples, this is the "
             "number that synchronous SGD would need"},

@@ -27,7 +27,7 @@ std::int64_t finishedGradients(std::int64_t stepRows, std::span<const NodeAccoun
 
 double samplesPerSecond(const Scenario& scenario, std::int64_t gradients, Time cluster) {
     return cluster > Time{}
-        ? static_cast<double>(gradients) * scenario.training.batch / cluster.seconds()
+        ? static_cast<double>(samplesOfGradients(scenario, gradients)) / cluster.seconds()
         : 0;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/fault_schedule.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/words.h"
 #include "engine/strategies/planned_stops.h"
 
@@ -64,8 +65,7 @@ bool FaultSchedule::willEnd(FaultAction action, const std::string& node) const {
 
 std::vector<Remark> faultsBeyond(std::span<const PlannedFault> faults,
     const ArchitectureSettings& architecture, int workers, Step steps) {
-    const bool shared
-        = architecture.kind == ArchitectureKind::PsAsync && architecture.quota == Quota::Shared;
+    const bool shared = updatesOnArrival(architecture.kind) && architecture.quota == Quota::Shared;
     std::vector<Remark> remarks;
     for (const PlannedFault& fault : faults)
         if (fault.step && *fault.step >= (shared ? steps * workers : steps)) {

@@ -6,8 +6,9 @@
 
 namespace ringside {
 
-RoundBook::RoundBook(int workers, Step stepsPerEpoch, Step totalSteps, Step origin)
-    : m_workers(workers)
+RoundBook::RoundBook(const ParallelGrid& grid, Step stepsPerEpoch, Step totalSteps, Step origin)
+    : m_grid(grid)
+    , m_workers(grid.workers())
     , m_stepsPerEpoch(stepsPerEpoch)
     , m_totalSteps(totalSteps)
     , m_origin(origin) {
@@ -109,11 +110,16 @@ RoundRow RoundBook::rowOf(const Open& open) const {
     row.begin = open.steps.front()->computeBegin;
     row.lastWorker = open.steps.front()->node;
     row.lastArrival = open.steps.front()->computeEnd;
+    const double withLoss = static_cast<double>(open.steps.size()) / m_grid.stages;
     for (const std::optional<StepEvent>& step : open.steps) {
         row.begin = std::min(row.begin, step->computeBegin);
         row.end = std::max(row.end, step->done);
-        row.meanLoss += static_cast<double>(step->loss) / static_cast<double>(open.steps.size());
-        row.identical = row.identical && step->fingerprint == open.steps.front()->fingerprint;
+        const GridPosition at = m_grid.positionOf(step->node);
+        if (at.stage + 1 == m_grid.stages)
+            row.meanLoss += static_cast<double>(step->loss) / withLoss;
+        // Workers can be missing only if each is a whole replica; then this is the first of them.
+        const auto twin = static_cast<std::size_t>(m_grid.rankAt({at.stage, 0, at.tensorRank}));
+        row.identical = row.identical && step->fingerprint == open.steps[twin]->fingerprint;
         if (step->node > open.steps.front()->node && step->computeEnd == row.lastArrival)
             row.tie = true;
         if (step->computeEnd > row.lastArrival) {

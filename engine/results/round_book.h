@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/trace/eager_accounts.h"
 
 #include <map>
@@ -17,7 +18,7 @@ public:
     /// `stepsPerEpoch` = K; a run of `totalSteps` may end within an epoch, which then has no row. A
     /// fork begins after `origin` steps of training; an epoch that it begins within has no row
     /// either.
-    RoundBook(int workers, Step stepsPerEpoch, Step totalSteps, Step origin = 0);
+    RoundBook(const ParallelGrid&, Step stepsPerEpoch, Step totalSteps, Step origin = 0);
 
     struct Complete {
         std::optional<RoundRow> round; ///< all workers have reported this step
@@ -57,6 +58,7 @@ private:
     RoundRow rowOf(const Open&) const;
     std::optional<EpochRow> addToEpoch(const RoundRow&);
 
+    ParallelGrid m_grid;
     int m_workers;
     struct Absence {
         Step from;

@@ -2,6 +2,7 @@
 #include "engine/results/run_journal.h"
 
 #include "engine/results/data_check.h"
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/replica.h"
 #include "engine/trace/drift.h"
 
@@ -14,7 +15,7 @@ namespace ringside {
 
 namespace {
 bool isAsynchronousServer(const Scenario& scenario) {
-    return scenario.architecture.kind == ArchitectureKind::PsAsync;
+    return updatesOnArrival(scenario.architecture.kind);
 }
 } // namespace
 
@@ -30,14 +31,13 @@ RunJournal::RunJournal(const Scenario& scenario, const RunPlan& plan,
     : m_scenario(scenario)
     , m_plan(plan)
     , m_recorder(recorder)
-    , m_rounds(scenario.cluster.workers,
+    , m_rounds(gridOf(scenario),
           isAsynchronousServer(scenario) || hasSampleEpochs(scenario) ? 0 : plan.stepsPerEpoch,
           plan.steps, plan.origin())
     , m_updateBook(scenario.cluster.workers, serverCount(scenario),
           isAsynchronousServer(scenario) ? plan.stepsPerEpoch : 0,
           plan.stepsPerEpoch > 0 ? static_cast<Epoch>(plan.origin() / plan.stepsPerEpoch) : 0)
-    , m_snapshots(
-          parameterCount(scenario.model.layers), handedOut(scenario), scenario.cluster.workers)
+    , m_snapshots(scenario)
     , m_stepsDone(static_cast<std::size_t>(scenario.cluster.workers), 0) {
     if (isEager(scenario.architecture.kind))
         m_eager.emplace(scenario);

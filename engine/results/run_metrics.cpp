@@ -30,7 +30,7 @@ RunMetrics runMetrics(const RunResult& result) {
     metrics.gradients = gradientsOf(result);
     if (result.eager) // a worker can die after contributing a gradient and before reporting it
         metrics.gradients = std::max(metrics.gradients, result.eager->ledger().produced);
-    metrics.samples = metrics.gradients * scenario.training.batch;
+    metrics.samples = samplesOfGradients(scenario, metrics.gradients);
     metrics.steps = completedSteps(result, metrics.gradients);
     metrics.samplesPerSecond = samplesPerSecond(scenario, metrics.gradients, result.end.cluster);
     metrics.epochSeconds = meanEpochSeconds(result.epochs);

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/snapshot_book.h"
 
+#include "engine/scenario/architectures.h"
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
 namespace ringside {
 
-SnapshotBook::SnapshotBook(std::int64_t parameters, HandedOut handed, int workers)
-    : m_parameters(parameters)
-    , m_handed(handed) {
-    for (Rank rank = 0; m_handed != HandedOut::One && rank < workers; ++rank)
+SnapshotBook::SnapshotBook(const Scenario& scenario)
+    : m_parameters(parameterCount(scenario.model.layers))
+    , m_handed(handedOut(scenario)) {
+    if (splitsModel(scenario.architecture.kind))
+        m_partition.emplace(scenario);
+    for (Rank rank = 0; m_handed != HandedOut::One && rank < scenario.cluster.workers; ++rank)
         m_living[rank] = 0;
 }
 
@@ -48,6 +52,8 @@ SnapshotBook::Whole SnapshotBook::take(Step step) {
     if (m_handed == HandedOut::Each)
         return meanOf(step, parts);
     Part& lowest = parts.begin()->second;
+    if (m_partition)
+        lowest.weights = m_partition->assemble(lowest.weights);
     return {step, lowest.at, std::move(lowest.weights), 0};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/model_partition.h"
 #include "engine/strategies/replica.h"
 #include "engine/trace/events.h"
 
@@ -14,8 +15,7 @@ namespace ringside {
 /// out, makes their mean and says how far they lie apart.
 class SnapshotBook {
 public:
-    explicit SnapshotBook(
-        std::int64_t parameters, HandedOut handed = HandedOut::One, int workers = 1);
+    explicit SnapshotBook(const Scenario&);
     struct Whole {
         Step step = 0;
         Time at; ///< of its last part; of equal replicas when the lowest rank had it
@@ -44,6 +44,7 @@ private:
 
     std::int64_t m_parameters;
     HandedOut m_handed;
+    std::optional<ModelPartition> m_partition; ///< of a split model, whose parts come in rank order
     std::map<Rank, Step> m_living; ///< who hand out their own, and from which step on
     std::map<Step, Parts> m_open;
     Step m_next = 0; ///< those before are whole, or never will be

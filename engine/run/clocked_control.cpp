@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/clocked_control.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/planned_stops.h"
 
 #include <algorithm>
@@ -93,7 +94,7 @@ void ClockedControl::turn() {
     Step begun = m_run.journal.mostStepsDone();
     // Who has done its last step begins no other; of a shared pool nobody knows which is the last.
     const ArchitectureSettings& architecture = m_run.scenario.architecture;
-    if (architecture.kind != ArchitectureKind::PsAsync || architecture.quota == Quota::PerWorker)
+    if (!updatesOnArrival(architecture.kind) || architecture.quota == Quota::PerWorker)
         begun = std::min(begun, m_run.plan.maxSteps() - 1);
     for (const PlannedFault& fault : m_faults.due(begun, m_run.time.now().seconds()))
         carryOut(fault);

@@ -33,6 +33,8 @@ void addCounts(NodeAccount& whole, const NodeAccount& more) {
     whole.processorSeconds += more.processorSeconds;
     whole.memoryHeld = std::max(whole.memoryHeld, more.memoryHeld);
     whole.memoryPeak = std::max(whole.memoryPeak, more.memoryPeak);
+    whole.peakMicrobatches = std::max(whole.peakMicrobatches, more.peakMicrobatches);
+    whole.activationPeak = std::max(whole.activationPeak, more.activationPeak);
 }
 
 } // namespace

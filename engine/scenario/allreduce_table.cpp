@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/allreduce_table.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/buckets.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/words.h"
@@ -33,7 +34,7 @@ std::string whyTableIsUnused(const Scenario& scenario) {
         return "one worker sends nothing";
     if (isEager(settings.kind))
         return settings.collective == Collective::Ring ? "" : "architecture.collective is not ring";
-    if (settings.kind != ArchitectureKind::Ring && settings.kind != ArchitectureKind::LocalSgd)
+    if (!hasFeature(settings.kind, UsesAllreduceTable))
         return "the architecture " + std::string(textOf(settings.kind))
             + " does not use a ring allreduce of all workers";
     return settings.compression == Compression::None

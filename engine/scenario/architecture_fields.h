@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/field.h"
 
 namespace ringside {
@@ -8,25 +9,45 @@ namespace ringside {
 /// When a setting does something, and what to say where it does not.
 namespace when {
 
-template <ArchitectureKind... kinds>
-constexpr bool isKind(const Scenario& scenario) {
-    return ((scenario.architecture.kind == kinds) || ...);
+template <Family family>
+bool inFamily(const Scenario& scenario) {
+    return familyOf(scenario.architecture.kind) == family;
+}
+template <Topology topology>
+bool hasTopology(const Scenario& scenario) {
+    return topologyOf(scenario.architecture.kind) == topology;
+}
+template <unsigned features>
+bool has(const Scenario& scenario) {
+    return hasFeature(scenario.architecture.kind, features);
 }
 
 inline constexpr Condition<Scenario> servers{
-    isKind<ArchitectureKind::Ps, ArchitectureKind::PsAsync>, "Applies only to parameter servers."};
+    hasTopology<Topology::Star>, "Applies only to parameter servers."};
 inline constexpr Condition<Scenario> ps{
-    isKind<ArchitectureKind::Ps>, "Applies only to the synchronous parameter server."};
+    inFamily<Family::ParameterServer>, "Applies only to the synchronous parameter server."};
 inline constexpr Condition<Scenario> psAsync{
-    isKind<ArchitectureKind::PsAsync>, "Applies only to the asynchronous parameter server."};
-inline constexpr Condition<Scenario> gossip{
-    isKind<ArchitectureKind::Gossip>, "Applies only to gossip."};
+    inFamily<Family::AsyncServer>, "Applies only to the asynchronous parameter server."};
+inline constexpr Condition<Scenario> gossip{inFamily<Family::Gossip>, "Applies only to gossip."};
 inline constexpr Condition<Scenario> tree{
-    isKind<ArchitectureKind::Tree>, "Applies only to the double binary tree."};
+    hasTopology<Topology::Trees>, "Applies only to the double binary tree."};
 inline constexpr Condition<Scenario> localSgd{
-    isKind<ArchitectureKind::LocalSgd>, "Applies only to local SGD."};
-inline constexpr Condition<Scenario> quorum{
-    isKind<ArchitectureKind::EagerQuorum>, "Applies only to quorum allreduce."};
+    inFamily<Family::LocalSgd>, "Applies only to local SGD."};
+inline constexpr Condition<Scenario> quorum{[](const Scenario& scenario) {
+                                                return triggerOf(scenario.architecture.kind)
+                                                    == Trigger::Quorum;
+                                            },
+    "Applies only to quorum allreduce."};
+inline constexpr Condition<Scenario> modelParallel{
+    inFamily<Family::ModelParallel>, "Applies only to pipeline and tensor parallelism."};
+inline constexpr Condition<Scenario> pipeline{
+    has<HasStages>, "Applies only to pipeline parallelism."};
+inline constexpr Condition<Scenario> interleaved{[](const Scenario& scenario) {
+                                                     return pipeline.of(scenario)
+                                                         && scenario.architecture.schedule
+                                                         == PipelineSchedule::Interleaved;
+                                                 },
+    "Applies only to the interleaved pipeline schedule."};
 inline constexpr Condition<Scenario> eager{
     [](const Scenario& scenario) { return isEager(scenario.architecture.kind); },
     "Applies only to eager-SGD (solo, majority, quorum)."};
@@ -36,30 +57,31 @@ inline constexpr Condition<Scenario> modelsMadeEqual{
             && scenario.architecture.modelSyncEveryEpochs > 0;
     },
     "Applies only when the model replicas are synchronized periodically."};
-inline constexpr Condition<Scenario> overlapping{
-    isKind<ArchitectureKind::Ring, ArchitectureKind::Sharded, ArchitectureKind::P2p,
-        ArchitectureKind::Ps, ArchitectureKind::Gossip, ArchitectureKind::Hierarchical>,
+inline constexpr Condition<Scenario> overlapping{has<OverlapsBuckets | OverlapsOtherwise>,
     "Applies only to the ring, hierarchical, fully sharded, peer-to-peer, synchronous parameter "
     "server and gossip architectures."};
-inline constexpr Condition<Scenario> buckets{
-    [](const Scenario& scenario) {
-        return scenario.architecture.overlap == Overlap::WithinStep
-            && isKind<ArchitectureKind::Ring, ArchitectureKind::P2p, ArchitectureKind::Ps,
-                ArchitectureKind::Hierarchical>(scenario);
-    },
+inline constexpr Condition<Scenario> buckets{[](const Scenario& scenario) {
+                                                 return scenario.architecture.overlap
+                                                     == Overlap::WithinStep
+                                                     && has<OverlapsBuckets>(scenario);
+                                             },
     "Applies only when communication overlaps computation within a step."};
 inline constexpr Condition<Scenario> acrossSteps{
     [](const Scenario& scenario) { return stepsOverlap(scenario.architecture); },
     "Applies only when communication overlaps the next step."};
 inline constexpr Condition<Scenario> sharded{
-    isKind<ArchitectureKind::Sharded>, "Applies only to the fully sharded architecture."};
+    inFamily<Family::Sharded>, "Applies only to the fully sharded architecture."};
+inline constexpr Condition<Scenario> shardedWeights{[](const Scenario& scenario) {
+                                                        return sharded.of(scenario)
+                                                            && scenario.architecture.zeroStage == 3;
+                                                    },
+    "Applies only to the fully sharded architecture with ZeRO stage 3."};
 inline constexpr Condition<Scenario> units{[](const Scenario& scenario) {
                                                return sharded.of(scenario)
                                                    || stepsOverlap(scenario.architecture);
                                            },
     "Applies only to fully sharded training, or when communication overlaps the next step."};
-inline constexpr Condition<Scenario> compressing{
-    isKind<ArchitectureKind::Ps, ArchitectureKind::P2p, ArchitectureKind::Ring>,
+inline constexpr Condition<Scenario> compressing{has<Compresses>,
     "Compression applies only to the synchronous parameter server, peer-to-peer and ring "
     "architectures."};
 inline constexpr Condition<Scenario> largestSent{
@@ -69,8 +91,7 @@ inline constexpr Condition<Scenario> compressed{
     [](const Scenario& scenario) { return scenario.architecture.compression != Compression::None; },
     "Applies only when gradients are compressed."};
 inline constexpr Condition<Scenario> quorumMoves{[](const Scenario& scenario) {
-                                                     return scenario.architecture.kind
-                                                         == ArchitectureKind::EagerQuorum
+                                                     return quorum.of(scenario)
                                                          && scenario.architecture.adaptEvery > 0;
                                                  },
     "Applies only to an adaptive quorum."};
@@ -104,7 +125,7 @@ inline constexpr auto fieldTable<OuterSettings> = std::tuple{
 template <>
 inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
     Field{"kind", &ArchitectureSettings::kind, "Architecture",
-        "The algorithm that workers use to exchange gradients or weights."},
+        "How the workers divide the training and exchange their results."},
     Field{"servers", &ArchitectureSettings::servers, "Servers",
         "Number of parameter servers. Each holds one shard of the weights.", {1, 64, Unit::Servers}}
         .with(when::servers),
@@ -140,7 +161,44 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
         "Reshard after forward",
         "Free the gathered weights after the forward pass and allgather them again for the "
         "backward pass. Saves memory, but adds about 50 % traffic."}
+        .with(when::shardedWeights),
+    Field{"zero_stage", &ArchitectureSettings::zeroStage, "ZeRO stage",
+        "What is sharded across the workers: 1 the optimizer state, 2 also the gradients, 3 also "
+        "the weights (FSDP).",
+        {1, 3}}
         .with(when::sharded),
+    Field{"schedule", &ArchitectureSettings::schedule, "Pipeline schedule",
+        "The order in which a stage runs the forward and backward passes of its micro-batches."}
+        .with(when::pipeline),
+    Field{"microbatches", &ArchitectureSettings::microbatches, "Micro-batches",
+        "Number of equal parts into which a pipeline splits each batch. More micro-batches give a "
+        "smaller bubble.",
+        {1, 1024}}
+        .with(when::pipeline),
+    Field{"virtual_stages", &ArchitectureSettings::virtualStages, "Virtual stages",
+        "Number of separate groups of layers on each worker of an interleaved pipeline.", {1, 16}}
+        .with(when::interleaved),
+    Field{"data_parallel", &ArchitectureSettings::dataParallel, "Data-parallel replicas",
+        "Number of copies of the split model. Each trains on its own batch, and a ring allreduce "
+        "sums their gradients.",
+        {1, mostWorkers}}
+        .with(when::modelParallel),
+    Field{"tensor_parallel", &ArchitectureSettings::tensorParallel, "Tensor ranks",
+        "Number of workers that share each pipeline stage. The number of stages is workers / "
+        "(replicas x tensor ranks).",
+        {1, mostWorkers}}
+        .with(when::pipeline),
+    Field{"stage_layers", &ArchitectureSettings::stageLayers, "Layers per stage",
+        "Number of layers in each (virtual) stage, such as [1, 1, 2]. If not set, the layers are "
+        "split evenly, and the first stages take the remainder.",
+        {1, 31}}
+        .with(when::pipeline),
+    Field{"layer_times", &ArchitectureSettings::layerTimes, "Layer times",
+        "How the compute time is divided among the layers: by floating-point operations (flops), "
+        "equally (equal), or as one list [forward, input gradient, weight gradient] per layer, "
+        "with fractions that add up to 1.",
+        {0, 1}}
+        .with(when::modelParallel),
     Field{"compression", &ArchitectureSettings::compression, "Compression",
         "Gradient compression: none, top-k (largest entries), signs only, or 8-bit quantization."}
         .with(when::compressing),

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/buckets.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 #include <cmath>
@@ -81,9 +82,7 @@ int layerAt(const std::vector<int>& widths, std::int64_t parameter) {
 std::vector<Bucket> bucketsOf(const Scenario& scenario) {
     // Gossip overlaps whole messages: it sends before it computes. A sharded model has units.
     const ArchitectureKind kind = scenario.architecture.kind;
-    if (scenario.architecture.overlap != Overlap::WithinStep
-        || (kind != ArchitectureKind::Ring && kind != ArchitectureKind::P2p
-            && kind != ArchitectureKind::Ps && kind != ArchitectureKind::Hierarchical))
+    if (scenario.architecture.overlap != Overlap::WithinStep || !hasFeature(kind, OverlapsBuckets))
         return {};
     const std::vector<int>& widths = scenario.model.layers;
     const Buckets& wanted = scenario.architecture.buckets;

@@ -28,6 +28,32 @@ void readPairs(ObjectReader& reader, std::string_view name, const char* wanted, 
     });
 }
 
+void readTriples(ObjectReader& reader, std::string_view name, const char* wanted,
+    std::vector<std::array<double, 3>>& out) {
+    eachItem(reader, name, [&](const json& item, const std::string& path) {
+        const auto isNumber = [](const json& value) { return value.is_number(); };
+        if (item.is_array() && item.size() == 3 && std::all_of(item.begin(), item.end(), isNumber))
+            out.push_back(item.get<std::array<double, 3>>());
+        else
+            reader.fault(
+                path, std::string("must be three numbers ") + wanted + ", got " + shortText(item));
+    });
+}
+
+void readCounts(
+    ObjectReader& reader, std::string_view name, const char* unit, std::vector<int>& counts) {
+    std::vector<double> values(counts.begin(), counts.end());
+    reader.read(name, values);
+    counts.clear();
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (!(std::abs(values[i]) <= 2e9 && std::trunc(values[i]) == values[i]))
+            return reader.fault(indexed(std::string(name), i),
+                std::string("must be a whole number of ") + unit + ", got "
+                    + numberText(values[i]));
+        counts.push_back(static_cast<int>(values[i]));
+    }
+}
+
 void checkPairs(FaultList& faults, const std::string& path, const Pairs& pairs,
     const Allowed& first, const Allowed& second) {
     for (std::size_t i = 0; i < pairs.size(); ++i) {
@@ -79,18 +105,10 @@ void readValue(ObjectReader& reader, std::string_view name, Units& out) {
             "must be \"layers\" or a list with three fractions per weight group: [size, forward "
             "time, backward time], got "
                 + shortText(*value));
-    eachItem(reader, name, [&](const json& unit, const std::string& place) {
-        const bool fits = unit.is_array() && unit.size() == 3
-            && std::all_of(
-                unit.begin(), unit.end(), [](const json& share) { return share.is_number(); });
-        if (fits)
-            out.listed.push_back(unit.get<std::array<double, 3>>());
-        else
-            reader.fault(place,
-                "must be three numbers [size, forward time, backward time], as fractions of the "
-                "model size and of the compute time per batch, got "
-                    + shortText(unit));
-    });
+    readTriples(reader, name,
+        "[size, forward time, backward time], as fractions of the model size and of the compute "
+        "time per batch",
+        out.listed);
 }
 Json jsonOf(const Units& units) {
     return units.listed.empty() ? Json("layers") : Json(units.listed);
@@ -101,6 +119,44 @@ void checkValue(FaultList& faults, const std::string& path, const Units& units, 
         faults.number(indexed(path, i) + "[1]", units.listed[i][1], {0, 1});
         faults.number(indexed(path, i) + "[2]", units.listed[i][2], {0, 1});
     }
+}
+
+void readValue(ObjectReader& reader, std::string_view name, LayerTimes& out) {
+    const json* value = reader.take(name);
+    if (!value || isText(*value, "flops"))
+        return;
+    constexpr const char* triple
+        = "[forward, input gradient, weight gradient], as fractions of the compute time";
+    out.equal = isText(*value, "equal");
+    if (value->is_array() && !value->empty())
+        readTriples(reader, name, triple, out.listed);
+    else if (!out.equal)
+        reader.fault(name,
+            std::string(R"(must be "flops", "equal", or a list with one entry per layer: )")
+                + triple + ", got " + shortText(*value));
+}
+Json jsonOf(const LayerTimes& times) {
+    return times.listed.empty() ? Json(times.equal ? "equal" : "flops") : Json(times.listed);
+}
+void checkValue(
+    FaultList& faults, const std::string& path, const LayerTimes& times, const Allowed& range) {
+    for (std::size_t layer = 0; layer < times.listed.size(); ++layer)
+        for (std::size_t pass = 0; pass < 3; ++pass)
+            faults.number(indexed(indexed(path, layer), pass), times.listed[layer][pass], range);
+}
+
+void readValue(ObjectReader& reader, std::string_view name, std::optional<StageLayers>& out) {
+    out.reset();
+    if (const json* value = reader.take(name); value && !value->is_null())
+        readCounts(reader, name, "layers", out.emplace().counts);
+}
+Json jsonOf(const StageLayers& stages) {
+    return stages.counts;
+}
+void checkValue(
+    FaultList& faults, const std::string& path, const StageLayers& stages, const Allowed& range) {
+    checkValue(
+        faults, path, std::vector<double>(stages.counts.begin(), stages.counts.end()), range);
 }
 
 void readValue(ObjectReader& reader, std::string_view name, Clip& out) {
@@ -158,16 +214,7 @@ void checkValue(
 }
 
 void readValue(ObjectReader& reader, std::string_view name, std::vector<int>& layers) {
-    std::vector<double> widths(layers.begin(), layers.end());
-    reader.read(name, widths);
-    layers.clear();
-    for (std::size_t i = 0; i < widths.size(); ++i) {
-        const bool whole = std::abs(widths[i]) <= 2e9 && std::trunc(widths[i]) == widths[i];
-        if (!whole)
-            return reader.fault(indexed(std::string(name), i),
-                "must be a whole number of neurons, got " + numberText(widths[i]));
-        layers.push_back(static_cast<int>(widths[i]));
-    }
+    readCounts(reader, name, "neurons", layers);
 }
 void checkValue(FaultList& faults, const std::string& path, const std::vector<int>& layers,
     const Allowed& range) {

@@ -15,6 +15,8 @@ using Pairs = std::vector<std::pair<double, double>>;
 
 void readValue(ObjectReader&, std::string_view name, Buckets&);
 void readValue(ObjectReader&, std::string_view name, Units&);
+void readValue(ObjectReader&, std::string_view name, LayerTimes&);
+void readValue(ObjectReader&, std::string_view name, std::optional<StageLayers>&);
 void readValue(ObjectReader&, std::string_view name, Clip&);
 void readValue(ObjectReader&, std::string_view name, std::optional<AllreduceTable>&);
 void readValue(ObjectReader&, std::string_view name, std::vector<int>& layers);
@@ -22,10 +24,14 @@ void readValue(ObjectReader&, std::string_view name, std::vector<std::vector<dou
 void readValue(ObjectReader&, std::string_view name, Pairs& decay);
 Json jsonOf(const Buckets&);
 Json jsonOf(const Units&);
+Json jsonOf(const LayerTimes&);
+Json jsonOf(const StageLayers&);
 Json jsonOf(const Clip&);
 Json jsonOf(const AllreduceTable&);
 void checkValue(FaultList&, const std::string& path, const Buckets&, const Allowed&);
 void checkValue(FaultList&, const std::string& path, const Units&, const Allowed&);
+void checkValue(FaultList&, const std::string& path, const LayerTimes&, const Allowed&);
+void checkValue(FaultList&, const std::string& path, const StageLayers&, const Allowed&);
 void checkValue(FaultList&, const std::string& path, const Clip&, const Allowed&);
 void checkValue(FaultList&, const std::string& path, const AllreduceTable&, const Allowed&);
 void checkValue(

@@ -26,6 +26,11 @@ inline constexpr Condition<Scenario> hiddenLayers{
 inline constexpr Condition<Scenario> classes{
     [](const Scenario& scenario) { return !isRegression(scenario); },
     "Applies only to classification datasets."};
+inline constexpr Condition<Scenario> sgd{
+    [](const Scenario& scenario) { return scenario.training.optimizer == Optimizer::Sgd; },
+    "Applies only to the SGD optimizer."};
+inline constexpr Condition<Scenario> adam{
+    [](const Scenario& scenario) { return !sgd.of(scenario); }, "Applies only to Adam and AdamW."};
 inline constexpr Condition<Scenario> withoutSteps{
     [](const Scenario& scenario) { return !scenario.training.steps; },
     "Applies only when the number of steps is not set."};
@@ -118,8 +123,13 @@ inline constexpr auto fieldTable<DataSettings> = std::tuple{
 template <>
 inline constexpr auto fieldTable<TrainingSettings> = std::tuple{
     Field{"batch", &TrainingSettings::batch, "Batch per worker",
-        "Batch size per worker: the number of samples in one gradient.", {1, 1e6, Unit::Samples}}
+        "Batch size per worker. With pipeline or tensor parallelism, it is the batch size per "
+        "replica.",
+        {1, 1e6, Unit::Samples}}
         .changes(Changeable::InFork),
+    Field{"accumulation_steps", &TrainingSettings::accumulationSteps, "Gradient accumulation",
+        "Number of batches whose gradients are averaged before one exchange and one update.",
+        {1, 4096}},
     Field{"epochs", &TrainingSettings::epochs, "Epochs", "Number of passes over the training set.",
         {1, 10000}}
         .with(when::withoutSteps)
@@ -128,15 +138,33 @@ inline constexpr auto fieldTable<TrainingSettings> = std::tuple{
         "Ends the run after this many steps, overriding the number of epochs.",
         {1, 1e7, Unit::Steps}},
     Field{"learning_rate", &TrainingSettings::learningRate, "Learning rate",
-        "SGD step size, applied to the mean gradient.", positive(1000)}
+        "Step size of the optimizer, applied to the mean gradient.", positive(1000)}
         .changes(Changeable::InFork),
     Field{"learning_rate_scaling", &TrainingSettings::learningRateScaling, "Learning rate scaling",
-        "Use the learning rate as given, or multiply it by the number of workers (linear "
+        "Use the learning rate as given, or multiply it by the number of replicas (linear "
         "scaling)."},
+    Field{"learning_rate_schedule", &TrainingSettings::learningRateSchedule,
+        "Learning rate schedule",
+        "After the warm-up, the learning rate stays constant or follows half a cosine down to 0 at "
+        "the end of the run."},
+    Field{"optimizer", &TrainingSettings::optimizer, "Optimizer",
+        "SGD, Adam or AdamW, as PyTorch defines them. Adam usually needs a learning rate near "
+        "0.001."},
+    Field{"adam_beta1", &TrainingSettings::adamBeta1, "Adam beta 1",
+        "Decay rate of Adam's running average of the gradient.", fraction}
+        .with(when::adam),
+    Field{"adam_beta2", &TrainingSettings::adamBeta2, "Adam beta 2",
+        "Decay rate of Adam's running average of the squared gradient.", fraction}
+        .with(when::adam),
+    Field{"adam_epsilon", &TrainingSettings::adamEpsilon, "Adam epsilon",
+        "Added to the denominator of Adam's update for numerical stability.", {1e-30, 1}}
+        .with(when::adam),
     Field{"momentum", &TrainingSettings::momentum, "Momentum",
-        "SGD momentum factor, from 0 to below 1.", fraction},
+        "SGD momentum factor, from 0 to below 1.", fraction}
+        .with(when::sgd),
     Field{"weight_decay", &TrainingSettings::weightDecay, "Weight decay",
-        "Weight decay (L2 penalty) coefficient, from 0 to 1.", {0, 1}},
+        "Weight decay coefficient, from 0 to 1: an L2 penalty, or decoupled decay with AdamW.",
+        {0, 1}},
     Field{"warmup_epochs", &TrainingSettings::warmupEpochs, "Warm-up",
         "Number of epochs over which the learning rate rises from 0.", {0, 10000, Unit::Epochs}},
     Field{"decay", &TrainingSettings::decay, "Learning rate decay",

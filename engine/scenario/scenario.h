@@ -32,7 +32,9 @@ enum class ArchitectureKind : std::uint8_t {
     EagerQuorum,
     PsAsync,
     Gossip,
-    LocalSgd
+    LocalSgd,
+    Pipeline,
+    Tensor
 };
 /// How the weights are dealt to servers: even contiguous shares, or whole variables round-robin.
 enum class Placement : std::uint8_t { Even, WholeVariables };
@@ -87,6 +89,9 @@ enum class LearningRateScaling : std::uint8_t { None, Linear };
 /// What ends an epoch of eager-SGD: a fixed number of rounds, or the samples of a synchronous
 /// epoch.
 enum class EpochBy : std::uint8_t { Rounds, Samples };
+enum class PipelineSchedule : std::uint8_t { GPipe, OneFOneB, Interleaved, ZeroBubbleH1 };
+enum class Optimizer : std::uint8_t { Sgd, Adam, AdamW };
+enum class LearningRateSchedule : std::uint8_t { Constant, Cosine };
 
 /// "buckets": "layers", a number G of equal ones, or a list of [fraction of W, ready fraction of
 /// compute].
@@ -101,6 +106,20 @@ struct Buckets {
 struct Units {
     std::vector<std::array<double, 3>> listed; ///< empty = one unit a layer
     bool operator==(const Units&) const = default;
+};
+
+/// "layer_times": "flops", "equal", or one [forward, input gradient, weight gradient] per layer, as
+/// fractions of the compute time.
+struct LayerTimes {
+    bool equal = false;
+    std::vector<std::array<double, 3>> listed;
+    bool operator==(const LayerTimes&) const = default;
+};
+
+/// "stage_layers": the number of layers in each virtual stage.
+struct StageLayers {
+    std::vector<int> counts;
+    bool operator==(const StageLayers&) const = default;
 };
 
 /// Step and momentum with which an average of the replicas moves the weights (DiLoCo).
@@ -120,6 +139,14 @@ struct ArchitectureSettings {
     std::optional<double> bucketBytes; ///< consecutive buckets are merged up to this size
     Units units; ///< sharded, overlap across steps: what is computed and exchanged together
     bool reshardAfterForward = true; ///< sharded: throw away after the forward pass, gather again
+    int zeroStage = 3; ///< sharded: 1 optimizer state, 2 also gradients, 3 also weights
+    int dataParallel = 1; ///< d; see parallel_grid.h for this and the next five
+    int tensorParallel = 1; ///< t of a pipeline
+    int microbatches = 4; ///< m
+    PipelineSchedule schedule = PipelineSchedule::OneFOneB;
+    int virtualStages = 2; ///< v of the interleaved schedule
+    std::optional<StageLayers> stageLayers; ///< none = split evenly
+    LayerTimes layerTimes;
     Compression compression = Compression::None; ///< ps, p2p, ring; not with overlap
     double keep = 0.01; ///< top-k: share of a message's entries that is sent
     bool errorFeedback = true; ///< what compression leaves out is added to the next gradient
@@ -257,11 +284,15 @@ struct DataSettings {
 char separatorCharacter(const std::string& name);
 
 struct TrainingSettings {
-    int batch = 100; ///< b: samples per worker and step
+    int batch = 100; ///< b: samples per replica and batch
+    int accumulationSteps = 1; ///< batches per step
     int epochs = 2;
     std::optional<Step> steps; ///< replaces epochs
     double learningRate = 0.1;
     LearningRateScaling learningRateScaling = LearningRateScaling::None;
+    LearningRateSchedule learningRateSchedule = LearningRateSchedule::Constant;
+    Optimizer optimizer = Optimizer::Sgd;
+    double adamBeta1 = 0.9, adamBeta2 = 0.999, adamEpsilon = 1e-8;
     double momentum = 0;
     double weightDecay = 0;
     double warmupEpochs = 0; ///< the rate rises linearly from 0 over these epochs
@@ -355,7 +386,15 @@ std::optional<std::int64_t> knownSampleCount(const Scenario&);
 /// Whether the model learns numbers instead of classes, so that there is no accuracy: source
 /// hyperplane, and csv with mean squared error and one output.
 bool isRegression(const Scenario&);
-/// K = floor(n / (b w)), steps per epoch.
+/// Copies of the model that train on different samples: one per worker, unless the model is split.
+int replicaCount(const Scenario&);
+/// Samples per step over all replicas and accumulated batches.
+std::int64_t globalBatch(const Scenario&);
+/// Samples behind this many gradient computations, counted per worker and step as in NodeAccount.
+std::int64_t samplesOfGradients(const Scenario&, std::int64_t gradients);
+/// Floats of optimizer state per parameter: 0 for plain SGD, 1 with momentum, 2 for Adam.
+int optimizerSlots(const TrainingSettings&);
+/// K = floor(n / global batch), steps per epoch.
 Step stepsPerEpoch(const Scenario&, std::int64_t samples);
 /// Whether epochs end by sample count, so that their rounds vary: eager-SGD with EpochBy::Samples.
 bool hasSampleEpochs(const Scenario&);

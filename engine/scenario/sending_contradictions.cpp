@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What gradients are sent in, when, and in which order.
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/fault_list.h"
 #include "engine/scenario/model_units.h"
 #include "engine/scenario/object_reader.h"
@@ -16,16 +17,16 @@ void compareOverlap(FaultList& faults, const ArchitectureSettings& architecture)
         return;
     const ArchitectureKind kind = architecture.kind;
     const std::string word = '"' + std::string(textOf(architecture.overlap)) + '"';
-    if (kind != ArchitectureKind::Ring && kind != ArchitectureKind::Sharded
-        && kind != ArchitectureKind::P2p && kind != ArchitectureKind::Ps
-        && kind != ArchitectureKind::Gossip && kind != ArchitectureKind::Hierarchical)
+    if (constexpr unsigned overlaps = OverlapsBuckets | OverlapsOtherwise;
+        !hasFeature(kind, overlaps))
         faults.add("architecture.overlap",
-            word + " is available with ring, hierarchical, sharded, p2p, ps and gossip, not with "
+            word + " is available with " + idsWithFeature(overlaps) + ", not with "
                 + std::string(textOf(kind)));
     else if (architecture.overlap == Overlap::AcrossSteps && !stepsOverlap(architecture))
         faults.add("architecture.overlap",
-            word + " is available with ring and p2p, not with " + std::string(textOf(kind)));
-    if (kind == ArchitectureKind::Gossip && architecture.mix == Mix::AdaptThenCombine)
+            word + " is available with " + idsWithFeature(OverlapsSteps) + ", not with "
+                + std::string(textOf(kind)));
+    if (familyOf(kind) == Family::Gossip && architecture.mix == Mix::AdaptThenCombine)
         faults.add("architecture.overlap",
             word
                 + " cannot be combined with the gossip order adapt_then_combine, which has nothing "
@@ -51,7 +52,7 @@ void compareTransmit(FaultList& faults, const Scenario& scenario) {
             "cluster.sharing to \"fair\", or choose another send order");
     const std::size_t units = unitsOf(scenario).size();
     const auto workers = static_cast<std::size_t>(scenario.cluster.workers);
-    if (a.kind == ArchitectureKind::P2p && units * workers > mostQueues)
+    if (topologyOf(a.kind) == Topology::Mesh && units * workers > mostQueues)
         faults.add("architecture.transmit",
             "there are too many units (weight groups) for \"first_layers_first\" with p2p: units "
             "times workers must be at most 60,000, got "
@@ -91,10 +92,9 @@ void compareCompression(FaultList& faults, const ArchitectureSettings& a) {
     if (a.compression == Compression::None)
         return;
     const std::string word(textOf(a.compression));
-    if (a.kind != ArchitectureKind::Ps && a.kind != ArchitectureKind::P2p
-        && a.kind != ArchitectureKind::Ring)
+    if (!hasFeature(a.kind, Compresses))
         faults.add("architecture.compression",
-            '"' + word + "\" is available with ps, p2p and ring, not with "
+            '"' + word + "\" is available with " + idsWithFeature(Compresses) + ", not with "
                 + std::string(textOf(a.kind)));
     else if (a.overlap != Overlap::None)
         faults.add("architecture.compression",

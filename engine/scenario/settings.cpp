@@ -2,6 +2,7 @@
 #include "engine/scenario/settings.h"
 
 #include "engine/scenario/field_values.h"
+#include "engine/scenario/split_validation.h"
 
 #include <algorithm>
 #include <cmath>
@@ -188,7 +189,7 @@ std::string allowedText(const Setting& setting) {
         text = "a string";
         break;
     case SettingType::List:
-        text = setting.mayBeMissing ? "an object" : "a list";
+        text = setting.path == "cluster.allreduce_table" ? "an object" : "a list";
         break;
     }
     return setting.mayBeMissing ? text + ", or null" : text;
@@ -207,6 +208,7 @@ Scenario withKind(Scenario scenario, ArchitectureKind kind) {
     scenario.architecture.kind = kind;
     if (!spansRacks(kind) && rackCount(scenario.cluster) > 1)
         scenario = withOneGpuPerNode(std::move(scenario));
+    scenario = withNearestValidSplit(std::move(scenario));
     for (const Fault& fault : validate(scenario))
         if (const Setting* field = setting(fault.path);
             field && (!field->acts(scenario) || field->type == SettingType::Word))
@@ -220,7 +222,7 @@ Scenario withFittingRacks(Scenario scenario) {
     if (cluster.gpusPerNode)
         return scenario;
     const bool isNew
-        = scenario.architecture.kind == ArchitectureKind::Hierarchical && cluster.racks == 1;
+        = topologyOf(scenario.architecture.kind) == Topology::Racks && cluster.racks == 1;
     cluster.racks += isNew;
     while (cluster.workers % cluster.racks != 0)
         --cluster.racks;
@@ -258,6 +260,8 @@ std::optional<Scenario> withArchitecture(const Scenario& scenario, ArchitectureK
     Scenario changed = scenario;
     changed.architecture.kind = kind;
     clearPlans(changed);
+    if (replicaCount(changed) != replicaCount(scenario))
+        return std::nullopt; // it would train on other batches
     if (!validate(changed).empty()) {
         changed.architecture = ArchitectureSettings{};
         changed.architecture.kind = kind;

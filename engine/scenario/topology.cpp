@@ -2,38 +2,11 @@
 #include "engine/scenario/topology.h"
 
 #include "engine/scenario/double_tree.h"
+#include "engine/scenario/parallel_grid.h"
 
 #include <algorithm>
 
 namespace ringside {
-
-Topology topologyOf(ArchitectureKind kind) {
-    switch (kind) {
-    case ArchitectureKind::Ps:
-    case ArchitectureKind::PsAsync:
-        return Topology::Star;
-    case ArchitectureKind::P2p:
-    case ArchitectureKind::P2pSharded:
-        return Topology::Mesh;
-    case ArchitectureKind::RecursiveDoubling:
-    case ArchitectureKind::HalvingDoubling:
-        return Topology::Hypercube;
-    case ArchitectureKind::Tree:
-        return Topology::Trees;
-    case ArchitectureKind::Hierarchical:
-        return Topology::Racks;
-    case ArchitectureKind::Gossip:
-        return Topology::Neighbours;
-    case ArchitectureKind::Ring:
-    case ArchitectureKind::Sharded:
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::EagerQuorum:
-    case ArchitectureKind::LocalSgd:
-        break;
-    }
-    return Topology::Ring;
-}
 
 namespace {
 std::vector<Link> star(Rank workers, Rank servers) {
@@ -96,6 +69,24 @@ std::vector<Link> racks(const Scenario& scenario) {
     return links;
 }
 
+std::vector<Link> gridLinks(const ParallelGrid& grid) {
+    std::vector<Link> links;
+    for (Rank from = 0; from < grid.workers(); ++from) {
+        const auto [stage, replica, tensorRank] = grid.positionOf(from);
+        if (grid.tensorRanks > 1)
+            links.push_back(
+                {from, grid.rankAt({stage, replica, (tensorRank + 1) % grid.tensorRanks})});
+        if (grid.replicas > 1)
+            links.push_back(
+                {from, grid.rankAt({stage, (replica + 1) % grid.replicas, tensorRank})});
+        if (stage + 1 < grid.chunks()) {
+            const Rank next = grid.rankAt({(stage + 1) % grid.stages, replica, tensorRank});
+            links.insert(links.end(), {{from, next}, {next, from}});
+        }
+    }
+    return links;
+}
+
 /// Ranks below the largest power of two meet across each bit; a surplus rank folds into the one
 /// that many places below it.
 std::vector<Link> hypercube(Rank workers) {
@@ -129,7 +120,7 @@ std::vector<Link> eagerLinks(const Scenario& scenario) {
     // A full round is counted by another worker each time.
     const bool mayBeFull
         = settings.fullRoundEvery > 0 || settings.streakLimit > 0 || settings.pendingLimit > 0;
-    if (settings.kind == ArchitectureKind::EagerQuorum || mayBeFull)
+    if (triggerOf(settings.kind) == Trigger::Quorum || mayBeFull)
         return mesh(workers);
     std::vector<Link> links = ring(workers);
     if (scenario.architecture.collective == Collective::RecursiveDoubling)
@@ -168,6 +159,9 @@ std::vector<Link> linksOf(const Scenario& scenario) {
         break;
     case Topology::Neighbours:
         links = neighbours(workers);
+        break;
+    case Topology::Grid:
+        links = gridLinks(gridOf(scenario));
         break;
     }
     sortOnce(links);

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/architectures.h"
 
 #include <utility>
 #include <vector>
 
 namespace ringside {
-
-/// Who talks to whom: decides the layout of the stage and the sockets of a run.
-enum class Topology : std::uint8_t { Star, Mesh, Ring, Hypercube, Trees, Racks, Neighbours };
-
-Topology topologyOf(ArchitectureKind);
 
 /// A directed link.
 struct Link {
@@ -23,8 +18,9 @@ struct Link {
 /// and back; mesh: every ordered pair of workers; ring: rank to rank + 1 (mod w); hypercube: both
 /// ways between ranks that differ in one bit, and between a surplus rank and the one that it folds
 /// into; trees: both ways between parent and child of both trees; racks: a ring in each, and one of
-/// those at the same place of all racks; neighbours: both ways around the ring. Eager kinds: rank
-/// to rank + 2^k (mod w), which carry activations too, the hypercube's where the collective is
+/// those at the same place of all racks; neighbours: both ways around the ring; grid: both ways
+/// between neighbouring stages, a ring of tensor ranks and a ring of replicas. Eager kinds: rank to
+/// rank + 2^k (mod w), which carry activations too, the hypercube's where the collective is
 /// recursive doubling, and with a quorum, whose arrivals go to a different rank each round, every
 /// ordered pair. One worker alone has none (star: its servers).
 std::vector<Link> linksOf(const Scenario&);

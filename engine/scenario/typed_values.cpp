@@ -68,8 +68,9 @@ void normalizeNumber(
     json& value, const FieldSchema& field, const std::string& path, std::vector<Fault>& errors) {
     const std::string text = value.get<std::string>();
     const std::string_view name = std::string_view(field.path).substr(field.path.rfind('.') + 1);
-    QuantityFormat format{field.unit, field.type == SettingType::WholeNumber || name == "layers",
-        name == "factor", isListedIn(name, "epochs racks buckets") ? name : ""};
+    QuantityFormat format{field.unit,
+        field.type == SettingType::WholeNumber || name.ends_with("layers"), name == "factor",
+        isListedIn(name, "epochs racks buckets") ? name : ""};
     if (name == "decay" && (path.ends_with("[1]") || path.ends_with(".1")))
         format = {.factor = true};
     const ParsedQuantity parsed = parseQuantity(text, format);
@@ -212,9 +213,10 @@ void normalizeScalar(
     if (value.is_number() || (value.is_null() && field.optional)
         || normalizeAbsent(value, field, path, errors) || !value.is_string() || field.hasMembers)
         return;
-    if (field.type == SettingType::List && lookupKey(scalarText(value)) == "layers")
-        value = "layers";
-    else
+    const std::string word = lookupKey(scalarText(value));
+    if (field.type == SettingType::List && isListedIn(word, "layers flops equal"))
+        value = word;
+    else if (field.path != "architecture.layer_times")
         normalizeNumber(value, field, path, errors);
 }
 
@@ -240,7 +242,7 @@ void normalizeValue(json& value, const std::string& path, std::vector<Fault>& er
         return;
     if (field->type == SettingType::Text)
         return normalizeText(value, *field);
-    if (path == "model.layers" && value.is_string())
+    if (isListedIn(path, "model.layers architecture.stage_layers") && value.is_string())
         splitLayers(value);
     if (value.is_array()) {
         for (std::size_t i = 0; i < value.size(); ++i)

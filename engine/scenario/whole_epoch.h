@@ -8,8 +8,7 @@ namespace ringside {
 /// Of `samples`, those that an epoch does not use: it is K whole steps, and with many workers what
 /// does not fill one can be half of the data.
 inline std::int64_t samplesLeftOut(const Scenario& scenario, std::int64_t samples) {
-    return samples
-        - stepsPerEpoch(scenario, samples) * scenario.training.batch * scenario.cluster.workers;
+    return samples - stepsPerEpoch(scenario, samples) * globalBatch(scenario);
 }
 
 /// How many times as long an epoch takes that uses all `samples`: n / (K b w). Charts, comparisons

@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/words.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/scenario_json.h"
 
 namespace ringside {
 
 namespace {
-constexpr Word<ArchitectureKind> architectureWords[]{{"ps", ArchitectureKind::Ps},
-    {"p2p", ArchitectureKind::P2p}, {"p2p-sharded", ArchitectureKind::P2pSharded},
-    {"ring", ArchitectureKind::Ring}, {"sharded", ArchitectureKind::Sharded},
-    {"recursive-doubling", ArchitectureKind::RecursiveDoubling},
-    {"halving-doubling", ArchitectureKind::HalvingDoubling}, {"tree", ArchitectureKind::Tree},
-    {"hierarchical", ArchitectureKind::Hierarchical}, {"ps-async", ArchitectureKind::PsAsync},
-    {"gossip", ArchitectureKind::Gossip}, {"local-sgd", ArchitectureKind::LocalSgd},
-    {"eager-solo", ArchitectureKind::EagerSolo},
-    {"eager-majority", ArchitectureKind::EagerMajority},
-    {"eager-quorum", ArchitectureKind::EagerQuorum}};
+constexpr Word<PipelineSchedule> pipelineScheduleWords[]{{"gpipe", PipelineSchedule::GPipe},
+    {"1f1b", PipelineSchedule::OneFOneB}, {"interleaved", PipelineSchedule::Interleaved},
+    {"zb-h1", PipelineSchedule::ZeroBubbleH1}};
+constexpr Word<Optimizer> optimizerWords[]{
+    {"sgd", Optimizer::Sgd}, {"adam", Optimizer::Adam}, {"adamw", Optimizer::AdamW}};
+constexpr Word<LearningRateSchedule> rateScheduleWords[]{
+    {"constant", LearningRateSchedule::Constant}, {"cosine", LearningRateSchedule::Cosine}};
 constexpr Word<Sharing> sharingWords[]{{"fair", Sharing::Fair}, {"fifo", Sharing::Fifo}};
 constexpr Word<ComputeKind> computeWords[]{{"measured", ComputeKind::Measured},
     {"fixed", ComputeKind::Fixed}, {"per_worker", ComputeKind::PerWorker},
@@ -74,7 +72,25 @@ constexpr Word<FaultAction> faultActionWords[]{{"kill", FaultAction::Kill},
 
 template <>
 Vocabulary<ArchitectureKind> vocabulary() {
-    return {architectureWords, {}};
+    static const auto words = [] {
+        std::vector<Word<ArchitectureKind>> all;
+        for (const Architecture& row : catalog())
+            all.push_back({row.id, row.kind});
+        return all;
+    }();
+    return {words, {}};
+}
+template <>
+Vocabulary<PipelineSchedule> vocabulary() {
+    return {pipelineScheduleWords, {}};
+}
+template <>
+Vocabulary<Optimizer> vocabulary() {
+    return {optimizerWords, {}};
+}
+template <>
+Vocabulary<LearningRateSchedule> vocabulary() {
+    return {rateScheduleWords, {}};
 }
 template <>
 Vocabulary<Sharing> vocabulary() {

@@ -27,6 +27,12 @@ Vocabulary<Value> vocabulary();
 template <>
 Vocabulary<ArchitectureKind> vocabulary();
 template <>
+Vocabulary<PipelineSchedule> vocabulary();
+template <>
+Vocabulary<Optimizer> vocabulary();
+template <>
+Vocabulary<LearningRateSchedule> vocabulary();
+template <>
 Vocabulary<Sharing> vocabulary();
 template <>
 Vocabulary<ComputeKind> vocabulary();

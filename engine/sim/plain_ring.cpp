@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/collectives/vector.h"
 #include "engine/node/node.h"
+#include "engine/scenario/memory_footprint.h"
 #include "engine/strategies/programs.h"
 
 #include <algorithm>
@@ -90,6 +91,7 @@ PlainRing::PlainRing(const Scenario& scenario, const RunPlan& plan, TraceSink& s
     m_shortSize = gradient.share(m_size - 1, m_size).size;
     const auto nic = nicSettings(scenario);
     const Rank rack = rackSize(scenario);
+    const MemoryFootprint memory = memoryFootprint(scenario, 0);
     for (Rank rank = 0; rank < m_size; ++rank) {
         const bool leavesRack = nic->betweenRacks && (rank + 1) % rack == 0;
         const std::vector<LinkRates>& links = (leavesRack ? nic->betweenRacks : nic)->nodes;
@@ -112,7 +114,9 @@ PlainRing::PlainRing(const Scenario& scenario, const RunPlan& plan, TraceSink& s
         Worker& worker = m_workers[static_cast<std::size_t>(rank)];
         worker.ways = &m_ways.back();
         worker.account.node = rank;
-        worker.account.memoryHeld = worker.account.memoryPeak = heldBytes(scenario, rank);
+        worker.account.memoryHeld = worker.account.memoryPeak = {memory.modelState()};
+        worker.account.peakMicrobatches = memory.microbatches;
+        worker.account.activationPeak = {memory.activations};
         // Bounded, too, so that a stretch has few enough happenings for the keys of their order.
         constexpr std::int64_t mostChunks = 1000;
         m_stretch = std::min({m_stretch, ways.ofShort.latency + ways.ofShort.receiving,

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/live_change.h"
 
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/words.h"
+#include "engine/strategies/allreduce_strategies.h"
 #include "engine/strategies/run_plan.h"
 #include "engine/trace/setting_changes.h"
 
@@ -24,6 +27,17 @@ std::optional<MessageKind> kindOf(const std::string& id) {
         : std::optional(static_cast<MessageKind>(found - messageKindIds.begin()));
 }
 
+std::vector<MessageKind> gridMessages(const ParallelGrid& grid) {
+    std::vector<MessageKind> kinds;
+    if (grid.stages > 1)
+        kinds = {MessageKind::Forward, MessageKind::Backward};
+    if (grid.tensorRanks > 1)
+        kinds.push_back(MessageKind::TensorChunk);
+    if (grid.replicas > 1 || kinds.empty())
+        kinds.push_back(MessageKind::Chunk);
+    return kinds;
+}
+
 /// Cuts by step come first, the others in the order of their times.
 double orderOf(const PlannedFault& fault) {
     return fault.clusterS.value_or(-1);
@@ -34,39 +48,29 @@ double orderOf(const PlannedFault& fault) {
 std::vector<MessageKind> messagesOf(const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
     using enum MessageKind;
-    switch (a.kind) {
-    case ArchitectureKind::Ps:
+    switch (familyOf(a.kind)) {
+    case Family::Allreduce:
+        return a.compression == Compression::None ? allreduceMessages(a.kind)
+                                                  : std::vector{Gradient};
+    case Family::ParameterServer:
         return {Push, Weights, PullRequest};
-    case ArchitectureKind::PsAsync:
+    case Family::AsyncServer:
         if (!a.stalenessBound && a.quota == Quota::PerWorker)
             return {Push, Weights, PullRequest};
         return {Push, Weights, PullRequest, Clock};
-    case ArchitectureKind::P2p:
-        return {Gradient};
-    case ArchitectureKind::P2pSharded:
-        return {Shard, Reduced};
-    case ArchitectureKind::Ring:
-        return {a.compression == Compression::None ? Chunk : Gradient};
-    case ArchitectureKind::Sharded:
+    case Family::Sharded:
         return {Gathered, Chunk};
-    case ArchitectureKind::RecursiveDoubling:
-    case ArchitectureKind::HalvingDoubling:
-        return {Exchange};
-    case ArchitectureKind::Tree:
-        return {Upward, Downward};
-    case ArchitectureKind::Hierarchical:
-        return {Chunk, Across};
-    case ArchitectureKind::Gossip:
+    case Family::Gossip:
         return {Mix};
-    case ArchitectureKind::LocalSgd:
+    case Family::LocalSgd:
         return {Average};
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::EagerQuorum:
+    case Family::ModelParallel:
+        return gridMessages(gridOf(scenario));
+    case Family::Eager:
         break;
     }
     std::vector<MessageKind> kinds{Partial};
-    const bool counts = a.kind == ArchitectureKind::EagerQuorum || a.fullRoundEvery > 0
+    const bool counts = triggerOf(a.kind) == Trigger::Quorum || a.fullRoundEvery > 0
         || a.streakLimit > 0 || a.pendingLimit > 0 || a.adaptEvery > 0;
     if (!a.activationS) // else all hear of it after a stated time, without messages
         kinds.push_back(Activation);

@@ -9,18 +9,16 @@
 #include "engine/strategies/replica.h"
 #include "engine/strategies/shard.h"
 #include "engine/strategies/sharded_model.h"
+#include "engine/strategies/stage_worker.h"
 
 namespace ringside {
 
-/// Ring allreduce: compute, sum the gradients around the ring, update the own replica.
-Task<> trainRing(Node&, Replica&);
-/// Peer to peer: compute, send the whole gradient to everybody, update the own replica.
-Task<> trainP2p(Node&, Replica&);
 /// Ring and peer to peer with compressed gradients. They cannot be added on the way: each goes to
 /// everybody, whole, and everybody adds them up.
 Task<> trainCompressed(Node&, Replica&);
-/// All three with overlap: bucket by bucket, while the gradient is still being computed. Only here
-/// may a worker start its next gradient before its own sends have left.
+/// Ring, peer to peer and parameter server with overlap: bucket by bucket, while the gradient is
+/// still being computed. Only here may a worker start its next gradient before its own sends have
+/// left.
 Task<> trainRingOverlapped(Node&, Replica&);
 Task<> trainP2pOverlapped(Node&, Replica&);
 Task<> trainPsOverlapped(Node&, Replica&);
@@ -35,18 +33,6 @@ Task<> trainAcrossSteps(Node&, Replica&);
 Task<> trainSharded(Node&, ShardedModel&);
 /// The same with the exchange beside the computation.
 Task<> trainShardedOverlapped(Node&, ShardedModel&);
-/// Peer to peer in shards: every worker adds up one share of the gradients and hands it to all.
-Task<> trainP2pSharded(Node&, Replica&);
-/// Recursive doubling: whole gradients are swapped with partners at distances 1, 2, 4, ...
-Task<> trainRecursiveDoubling(Node&, Replica&);
-/// Halving-doubling: halves, quarters, ... are swapped and added, then swapped back.
-Task<> trainHalvingDoubling(Node&, Replica&);
-/// Double binary tree: each half of the gradient is added up towards the root of its own tree,
-/// piece by piece, and the sum comes back down.
-Task<> trainTree(Node&, Replica&);
-/// Hierarchical: reduce-scatter in each rack, allreduce of each share between the racks, allgather
-/// in each rack.
-Task<> trainHierarchical(Node&, Replica&);
 /// Local SGD: each worker trains its own replica; after every `period` steps of an epoch, and after
 /// its last, the weights are averaged around the ring. Source: Stich, ICLR 2019 (arXiv 1805.09767).
 Task<> trainLocalSgd(Node&, Replica&, Membership&);
@@ -70,10 +56,6 @@ Task<> answerFirstPulls(Node&, AsyncShard&);
 /// Workers have died (none: one was started anew), and all servers have heard of it.
 void loseWorkers(Node&, AsyncShard&, const std::vector<Rank>& dead);
 void settle(Node&, AsyncShard&, const Departure&);
-
-/// Weights, gradient and, where there is one, momentum, all the time; a server's are those of its
-/// share. (A sharded model's come and go.)
-Bytes heldBytes(const Scenario&, Rank);
 
 /// What one node does in a run: its replica or shard and the program over it. Lives as long as the
 /// node.
@@ -105,10 +87,14 @@ public:
     bool finished() const { return m_node.finished(); }
 
 private:
+    /// Null on a server.
+    ComputeConditions* conditions();
+
     Node& m_node;
     ArchitectureSettings m_settings;
     Membership m_members;
     std::optional<Replica> m_replica;
+    std::optional<StageWorker> m_stage; ///< in place of a replica, if the model is split
     std::optional<EagerWorker> m_eager;
     std::optional<ShardedModel> m_sharded;
     std::optional<Shard> m_shard;

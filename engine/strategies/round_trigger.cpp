@@ -3,6 +3,7 @@
 
 #include "engine/base/random.h"
 #include "engine/collectives/partial_allreduce.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 
@@ -46,10 +47,10 @@ int RoundTrigger::quorum(Step round) const {
 void RoundTrigger::arrive(Step round) {
     const Rank self = m_node.rank();
     const Group& group = m_members.groupIn(round);
-    const bool counted = m_kind == ArchitectureKind::EagerQuorum || isFull(round);
+    const bool counted = triggerOf(m_kind) == Trigger::Quorum || isFull(round);
     if (activated(round)) {
         return;
-    } else if (!counted && m_kind == ArchitectureKind::EagerSolo) {
+    } else if (!counted && triggerOf(m_kind) == Trigger::First) {
         trigger(round, self);
     } else if (!counted) {
         if (designatedRank(m_seed, round, group.size()) == group.place())
@@ -84,8 +85,8 @@ void RoundTrigger::countAgain(Step round, Rank latest) {
 
 void RoundTrigger::trigger(Step round, Rank initiator) {
     const bool full = isFull(round);
-    const bool drawn = m_kind == ArchitectureKind::EagerMajority && !full;
-    const bool counted = m_kind == ArchitectureKind::EagerQuorum;
+    const bool drawn = triggerOf(m_kind) == Trigger::Drawn && !full;
+    const bool counted = triggerOf(m_kind) == Trigger::Quorum;
     m_node.trace().trigger({round, m_node.now(), initiator, drawn ? initiator : noRank,
         counted ? quorum(round) : 0, full});
     if (m_delay) {

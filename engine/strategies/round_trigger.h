@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/membership.h"
 #include "engine/strategies/round_watch.h"
 
@@ -50,7 +51,7 @@ public:
     /// Raised with every activation.
     Node::Notice& activation() { return m_activation; }
     bool counts() const {
-        return m_kind == ArchitectureKind::EagerQuorum || m_fullRoundEvery > 0 || m_watch.isOn();
+        return triggerOf(m_kind) == Trigger::Quorum || m_fullRoundEvery > 0 || m_watch.isOn();
     }
 
 private:

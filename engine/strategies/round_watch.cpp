@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/round_watch.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 #include <utility>
@@ -10,7 +11,7 @@ RoundWatch::RoundWatch(const Scenario& scenario)
     : m_settings(scenario.architecture)
     , m_workers(scenario.cluster.workers)
     , m_quorum(scenario.architecture.quorum) {
-    if (m_settings.kind != ArchitectureKind::EagerQuorum)
+    if (triggerOf(m_settings.kind) != Trigger::Quorum)
         m_settings.adaptEvery = 0;
 }
 

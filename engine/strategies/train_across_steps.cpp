@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/allreduce.h"
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/programs.h"
 
 namespace ringside {
@@ -22,7 +23,7 @@ Task<> exchangeUnit(Node& node, Replica& replica, Step step, int number) {
     const bool lowestFirst = settings.transmit == Transmit::FirstLayersFirst;
     const auto priority = static_cast<std::int16_t>(lowestFirst ? number : 0);
     const Vector gradient = replica.gradient(unit);
-    if (settings.kind == ArchitectureKind::Ring) {
+    if (topologyOf(settings.kind) == Topology::Ring) {
         const Tag first{MessageKind::Chunk, step, 2 * number * node.workers(), priority};
         co_await ringAllreduce(node, gradient, first);
         replica.apply(unit, gradient.values(), step);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/allreduce.h"
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/programs.h"
 
 namespace ringside {
@@ -8,7 +9,7 @@ Task<> trainCompressed(Node& node, Replica& replica) {
     using Exchange
         = Task<std::vector<Message>> (*)(Node&, std::span<const float>, Bytes, MessageKind, Step);
     const Exchange round = ringAllgather, direct = directAllgather;
-    const bool ring = replica.settings().kind == ArchitectureKind::Ring;
+    const bool ring = topologyOf(replica.settings().kind) == Topology::Ring;
     const Exchange exchange = ring ? round : direct;
     for (Step step = 0; step < replica.steps(); ++step) {
         co_await node.compute(replica.gradientWork(step));

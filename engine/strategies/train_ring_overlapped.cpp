@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/allreduce.h"
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/overlap.h"
 #include "engine/strategies/programs.h"
 
@@ -8,7 +9,7 @@ namespace ringside {
 namespace {
 Task<> exchangeRound(Node& node, Replica& replica, Step step, int k) {
     const Bucket& bucket = replica.buckets()[static_cast<std::size_t>(k)];
-    if (replica.settings().kind == ArchitectureKind::Hierarchical)
+    if (topologyOf(replica.settings().kind) == Topology::Racks)
         co_await hierarchicalAllreduce(node, replica.rackSize(), replica.gradient(bucket), step, k);
     else
         co_await ringAllreduce(

@@ -41,7 +41,8 @@ inline constexpr auto rowTable<MessageEvent> = RowTable{"message", "one row per 
         Column{"step", &MessageEvent::step, "step index, from 0", Domain::OrNone},
         Column{"part", &MessageEvent::part,
             "chunk or shard index. In a ring's allgather, the value is chunk index + number of "
-            "workers",
+            "workers. Between pipeline stages, it is the sender's virtual stage x micro-batches + "
+            "micro-batch index",
             Domain::OrNone},
         Column{"bytes", &MessageEvent::bytes, "payload size, without headers"},
         Column{"queued_ps", &MessageEvent::queued, "when the message entered the send queue"},
@@ -104,7 +105,8 @@ inline constexpr auto rowTable<StepEvent> = RowTable{"step", "one row per finish
             Domain::Rising},
         Column{"done_ps", &StepEvent::done, "when the worker is ready for its next step",
             Domain::Rising},
-        Column{"loss", &StepEvent::loss, "mean mini-batch loss, before the update"},
+        Column{"loss", &StepEvent::loss,
+            "mean mini-batch loss, before the update. In a pipeline, 0 except on the last stage"},
         Column{"fingerprint", &StepEvent::fingerprint,
             "hash of the weights after the step, or before the step in fully sharded training"},
         Column{"real_compute_s", &StepEvent::realComputeSeconds,
@@ -148,10 +150,12 @@ enum class UnitWork : std::uint8_t {
     Forward,
     Backward,
     Reduce, ///< sharded: adds up the gradient, and updates the own share; else: waits for the sum
-    Keep, ///< has thrown away all but its own shares
+    Keep, ///< has thrown away all but its own shares; a pipeline stage: has finished a pass
+    InputGradient, ///< the two halves of Backward, where a schedule separates them
+    WeightGradient,
 };
-inline constexpr std::array<std::string_view, 5> unitWorkIds{
-    "gather", "forward", "backward", "reduce", "keep"};
+inline constexpr std::array<std::string_view, 7> unitWorkIds{
+    "gather", "forward", "backward", "reduce", "keep", "input-gradient", "weight-gradient"};
 template <>
 inline constexpr EnumWords enumWords<UnitWork>{"unit_work", unitWorkIds};
 
@@ -165,21 +169,31 @@ struct MemoryEvent {
     Bytes own;
     Bytes weights;
     Bytes gradient;
+    std::int32_t microbatch = -1;
+    Bytes activations;
 };
 template <>
 inline constexpr auto rowTable<MemoryEvent> = RowTable{"memory",
     "one row each time a worker starts an operation on a group of layers (a unit). Recorded for "
-    "fully sharded training and when communication overlaps the next step",
+    "sharded training, when communication overlaps the next step, and for pipeline and tensor "
+    "parallelism, where a unit is a virtual stage and a keep row ends each pass",
     std::tuple{
         Column{"node", &MemoryEvent::node, "rank of the node", Domain::Worker},
         Column{"at_ps", &MemoryEvent::at, "cluster time"},
         Column{"step", &MemoryEvent::step, "step index, from 0"},
         Column{"work", &MemoryEvent::work, "operation"},
         Column{"unit", &MemoryEvent::unit, "unit index, from 0"},
-        Column{"own_bytes", &MemoryEvent::own, "memory for the worker's own weights and momentum"},
+        Column{"own_bytes", &MemoryEvent::own,
+            "memory for the worker's own weights and optimizer state"},
         Column{"weights_bytes", &MemoryEvent::weights,
             "memory for weights gathered from other workers"},
         Column{"gradient_bytes", &MemoryEvent::gradient, "memory for gradients"},
+        Column{"microbatch", &MemoryEvent::microbatch, "micro-batch index, from 0, or -1",
+            Domain::OrNone}
+            .since("-1"),
+        Column{"activation_bytes", &MemoryEvent::activations,
+            "memory for activations that a backward pass still needs"}
+            .since("0.0"),
     }}.later();
 
 /// Weights (or one shard of them) as they are after `step`, for evaluation outside cluster time.
@@ -211,6 +225,8 @@ struct NodeAccount {
     double processorSeconds = 0;
     Bytes memoryHeld;
     Bytes memoryPeak;
+    std::int64_t peakMicrobatches = 0;
+    Bytes activationPeak;
 };
 /// `node` is the row's number.
 template <>
@@ -238,10 +254,16 @@ inline constexpr auto rowTable<NodeAccount> = RowTable{"node",
             "number of events not recorded because the node's event queue was full"},
         Column{"processor_s", &NodeAccount::processorSeconds, "user and system CPU time"},
         Column{"memory_held_bytes", &NodeAccount::memoryHeld,
-            "memory for weights, momentum and gradient between steps"}
+            "memory for weights, optimizer state and gradient between steps"}
             .since("0.0"),
         Column{"memory_peak_bytes", &NodeAccount::memoryPeak,
-            "peak memory for weights, momentum and gradient"}
+            "peak memory for weights, optimizer state and gradient"}
+            .since("0.0"),
+        Column{"peak_microbatches", &NodeAccount::peakMicrobatches,
+            "largest number of micro-batches whose activations were stored at once, counted per "
+            "virtual stage"}
+            .since("0"),
+        Column{"activation_peak_bytes", &NodeAccount::activationPeak, "peak memory for activations"}
             .since("0.0"),
     }};
 

@@ -31,6 +31,9 @@ enum class MessageKind : std::uint8_t {
             ///< chunk + as of Chunk
     Gathered, ///< sharded: a share of a unit's weights on its way around the ring; part = (pass x
               ///< units + unit) x workers + share, pass 0 forward, 1 backward
+    Forward, ///< activations for the next pipeline stage; for these three see part_numbers.h
+    Backward, ///< their gradient, for the previous stage
+    TensorChunk, ///< a chunk of partial activations or input gradients in a tensor allreduce
 };
 
 /// How the inbox finds the receiver of a kind: by who sent it, or in order of arrival.
@@ -69,6 +72,10 @@ inline constexpr std::array messageKinds{
     MessageKindInfo{MessageKind::Downward, "downward", Matching::BySender, false, Mark::Circle},
     MessageKindInfo{MessageKind::Across, "across", Matching::BySender, false, Mark::Circle},
     MessageKindInfo{MessageKind::Gathered, "gathered", Matching::BySender, false, Mark::Square},
+    MessageKindInfo{MessageKind::Forward, "forward", Matching::BySender, false, Mark::Square},
+    MessageKindInfo{MessageKind::Backward, "backward", Matching::BySender, false, Mark::Circle},
+    MessageKindInfo{
+        MessageKind::TensorChunk, "tensor-chunk", Matching::BySender, false, Mark::Circle},
 };
 constexpr const MessageKindInfo& info(MessageKind kind) {
     return messageKinds[static_cast<std::size_t>(kind)];

@@ -151,7 +151,7 @@ void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
         const bool handsOn
             = m_scenario.architecture.overlap != Overlap::None && deliveryAt(at, end);
         if (state->state == NodeState::Compute && !handsOn) {
-            add(begin, waitForCompute(), at, noRank);
+            add(begin, waitForCompute(wait.node, at), at, noRank);
         } else if (state->state == NodeState::Update && !handsOn) {
             add(begin, WaitCause::Hub, at, noRank);
         } else if (const MessageEvent* message = deliveryAt(at, end)) {
@@ -174,7 +174,9 @@ void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
 
 /// An eager kind needs nobody's gradient: who waits there while somebody computes waits for a round
 /// to be triggered, for a full round or at a barrier.
-WaitCause WaitCauses::waitForCompute() const {
+WaitCause WaitCauses::waitForCompute(Rank waiting, Rank computing) const {
+    if (m_grid.stages > 1 && m_grid.positionOf(waiting).stage != m_grid.positionOf(computing).stage)
+        return WaitCause::Bubble;
     return isEager(m_scenario.architecture.kind) ? WaitCause::Barrier : WaitCause::Straggler;
 }
 

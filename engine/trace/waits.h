@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/trace/events.h"
 
 #include <array>
@@ -18,14 +18,15 @@ enum class WaitCause : std::uint8_t {
     Link, ///< L: a message was on its way
     Hub, ///< H: at a server: queued behind others, its narrower link, or its update
     Barrier, ///< B: a quorum was not reached; unused by the synchronous kinds
+    Bubble, ///< P: another pipeline stage was computing
     Unexplained, ///< no delivery in the record accounts for it
 };
-inline constexpr std::size_t waitCauseCount = 5;
+inline constexpr std::size_t waitCauseCount = 6;
 /// Letters of the causes; the unexplained rest has none.
-inline constexpr std::array<std::string_view, 4> waitCauseLetters{"S", "L", "H", "B"};
+inline constexpr std::array<std::string_view, 5> waitCauseLetters{"S", "L", "H", "B", "P"};
 /// What a cause is called everywhere; the words begin with those letters.
 inline constexpr std::array<std::string_view, waitCauseCount> waitCauseWords{
-    "straggler", "link", "hub", "barrier", "unexplained"};
+    "straggler", "link", "hub", "barrier", "pipeline bubble", "unexplained"};
 
 /// A piece of a node's wait with one cause.
 struct WaitInterval {
@@ -86,7 +87,7 @@ private:
     const MessageEvent* deliveryAt(Rank rank, Time moment);
     const MessageEvent* lastDeliveryBefore(Rank rank, Time moment);
     Rank receiverFrom(Rank rank, Time moment);
-    WaitCause waitForCompute() const;
+    WaitCause waitForCompute(Rank waiting, Rank computing) const;
     void explainMessage(Piece part, const MessageEvent&, std::vector<WaitInterval>&);
     Time timeWithoutServer(const MessageEvent&) const;
     bool narrowedByServer(const MessageEvent&) const;
@@ -96,6 +97,7 @@ private:
 
     Scenario m_scenario;
     int m_workers;
+    ParallelGrid m_grid = gridOf(m_scenario);
     std::vector<double> m_rate; ///< bytes per second, by rank
     std::vector<double> m_latency; ///< seconds, by rank
     std::vector<Node> m_nodes;

@@ -29,7 +29,7 @@ class RecordedRun : public TraceSink {
 public:
     RecordedRun(const std::string& path, const Scenario& scenario, const RunPlan& plan)
         : recorder(path, scenario, sampleHost())
-        , book(scenario.cluster.workers, plan.stepsPerEpoch, plan.steps) { }
+        , book(gridOf(scenario), plan.stepsPerEpoch, plan.steps) { }
     void message(const MessageEvent& event) override { recorder.message(event); }
     void state(const StateEvent& event) override { recorder.state(event); }
     void step(const StepEvent& event) override {

@@ -126,6 +126,11 @@ void TestCliMachines::rowsDoNotDependOnMachines_data() {
         "cluster.jitter_s=0.002", "cluster.loss=0.01"};
     for (const char* kind : {"ring", "ps", "p2p", "eager-majority", "ps-async", "gossip"})
         QTest::newRow(kind) << QStringList{QString("architecture.kind=") + kind};
+    QTest::newRow("data, pipeline and tensor parallelism")
+        << QStringList{"architecture.kind=pipeline", "architecture.schedule=zb-h1",
+               "cluster.workers=8", "architecture.data_parallel=2",
+               "architecture.tensor_parallel=2", "model.layers=[196,9,8,9,10]", "training.batch=24"}
+            + uneven;
     for (const char* kind : {"eager-majority", "ps-async"})
         QTest::newRow((std::string(kind) + ", uneven").c_str())
             << QStringList{QString("architecture.kind=") + kind} + uneven;

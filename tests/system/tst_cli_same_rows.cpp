@@ -298,7 +298,9 @@ void TestCliSameRows::runEqualsSimulation_data() {
                 + QStringList{"architecture.kind=sharded", "cluster.workers=3",
                     QString("architecture.zero_stage=%1").arg(stage)});
     add("AdamW, pipeline",
-        adamW + QStringList{"architecture.kind=pipeline", "architecture.data_parallel=2"});
+        adamW
+            + QStringList{
+                "architecture.kind=pipeline", "architecture.data_parallel=2", "training.batch=24"});
     for (const char* kind : {"eager-majority", "gossip", "local-sgd"})
         add(qPrintable(QString("AdamW, restarted, ") + kind),
             adamW

@@ -20,7 +20,7 @@ RunBatch simulated(const Scenario& scenario) {
     batch.states = trace.states;
     batch.steps = trace.steps;
     batch.accounts = simulation.accounts();
-    RoundBook book(scenario.cluster.workers, plan.stepsPerEpoch, plan.steps);
+    RoundBook book(gridOf(scenario), plan.stepsPerEpoch, plan.steps);
     for (const StepEvent& step : trace.steps)
         if (const auto complete = book.step(step); complete.round)
             batch.rounds.push_back(*complete.round);
