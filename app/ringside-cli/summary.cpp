@@ -70,8 +70,8 @@ std::string workLines(const RunResult& result) {
     const RunMetrics metrics = runMetrics(result);
     const Scenario& scenario = result.scenario;
     std::string text = "work: " + std::to_string(metrics.samples) + " samples processed, "
-        + std::to_string(metrics.gradients) + " gradients computed, "
-        + fixedText(metrics.samplesPerSecond, 0) + " samples/s";
+        + std::to_string(metrics.gradients * replicaCount(scenario) / scenario.cluster.workers)
+        + " gradients computed, " + fixedText(metrics.samplesPerSecond, 0) + " samples/s";
     if (!result.epochs.empty() && result.run.kind == RunKind::Simulated)
         text += ", " + timeText(metrics.epochSeconds) + " per epoch";
     const std::int64_t synchronous = metrics.steps * scenario.cluster.workers;

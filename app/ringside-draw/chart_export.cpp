@@ -17,6 +17,9 @@
 #include <QFileInfo>
 #include <QJsonDocument>
 
+#include <algorithm>
+#include <deque>
+
 namespace ringside {
 
 namespace {
@@ -24,6 +27,7 @@ namespace {
 /// The runs that a chart is made of: the first one's rows, and what the others measured.
 struct Runs {
     RunStore store;
+    std::deque<RunStore> others;
     std::optional<RunTally> tally;
     Measurements measurements;
     std::optional<EpochBy> eagerEpochs; ///< of the first eager-SGD run
@@ -36,7 +40,9 @@ void warnOfOmittedRuns(const Figure& figure, const std::vector<std::string>& fil
             == figure.runs.end())
             say("warning: " + file
                 + " is not in the chart. Runs can share a chart only if they used real processes "
-                  "and matching settings. The chart must be epoch-time, accuracy or loss. To "
+                  "and matching settings. The chart must be epoch-time, accuracy or loss; schedule "
+                  "and memory-over-time take any "
+                  "runs with a split model. To "
                   "compare other runs, use `ringside-cli report` or `sweep`.");
 }
 
@@ -55,8 +61,7 @@ void readRun(const std::string& path, RunStore& store, std::optional<RunTally>* 
 
 void readRuns(const std::vector<std::string>& files, Runs& runs) {
     for (std::size_t i = 0; i < files.size(); ++i) {
-        RunStore other;
-        RunStore& store = i == 0 ? runs.store : other;
+        RunStore& store = i == 0 ? runs.store : runs.others.emplace_back();
         readRun(files[i], store, i == 0 ? &runs.tally : nullptr);
         if (!runs.eagerEpochs && isEager(store.scenario().architecture.kind))
             runs.eagerEpochs = store.scenario().training.epochBy;
@@ -172,6 +177,15 @@ std::string columnNamed(const char* option, const std::optional<std::string>& na
         "must be one of " + known.join(QStringLiteral(", ")).toStdString() + "; got " + *name);
 }
 
+/// Makes a figure with many lanes tall enough for their names and numbers.
+void fitHeightToRows(FigureStyle& style, const Figure& figure) {
+    constexpr double millimetresPerPoint = 25.4 / 72, linesPerRow = 1.3;
+    const double frameLines = style.stamped ? 13 : 8;
+    const double lines = linesPerRow * double(figure.bars.rows.size()) + frameLines;
+    style.millimetres.setHeight(std::clamp(
+        lines * style.fontPoints * millimetresPerPoint, style.millimetres.height(), 2000.0));
+}
+
 void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options) {
     const QString target = QString::fromStdString(path);
@@ -187,9 +201,15 @@ void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
     if (!recipe.choice.architectures)
         recipe.choice.architectures = measuredArchitectures(scenario, runs.measurements);
     const RunTotals totals = runs.tally->totals();
-    const Figure figure = makeFigure(
-        recipe.chart, {scenario, runs.store, runs.measurements, &totals}, recipe.choice);
-    warnOfOmittedRuns(figure, runFiles);
+    ChartData data{scenario, runs.store, runs.measurements, &totals};
+    for (const RunStore& other : runs.others)
+        data.otherRuns.push_back(&other);
+    const Figure figure = makeFigure(recipe.chart, data, recipe.choice);
+    if (figure.bars.headings.size() - figure.bars.headings.count(QString()) < std::ssize(runFiles))
+        warnOfOmittedRuns(figure, runFiles);
+    if (!figure.bars.spans.empty()
+        && (!options.size || options.size->find('x') == std::string::npos))
+        fitHeightToRows(recipe.style, figure);
     QString fault = saveFigure(figure, recipe.style, target);
     if (fault.isEmpty() && options.keepRecipe) {
         recipe.name = QFileInfo(target).completeBaseName();

@@ -33,7 +33,7 @@ function layOut() {
   drawCharts();
   $('hand-in').hidden = !lead.handsIn;
   if (lead.handsIn) drawKey();
-  lanes = null;
+  lanes = drawnSteps = null;
   drawRound(); drawMoment(); drawTicks();
 }
 function setTheme() {

@@ -16,6 +16,7 @@ function drawMoment() {
   if (rate || !playing) setText(stages[0].badge, fill(say.badge, duration(rate || round.length / clock.duration * speed)));
   stages[0].badge.classList.toggle('folded', piece.fold);
   if (lanes) $('head').style.transform = `translateX(${f(lanes.x(round.begin + moment))}px)`;
+  drawDiagrams(round.begin + moment);
   if (learning && learning.place) learning.place(round.begin + moment);
 }
 function drawRound() {

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/chart_catalog.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/charts/live_epoch.h"
+#include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/step_figures.h"
 #include "views/moment/change_words.h"
 #include "views/scenario/choices.h"
 #include "views/session/measurements.h"
@@ -21,7 +24,7 @@ namespace ringside {
 
 namespace {
 
-constexpr std::array<ChartInfo, 14> rows{{
+constexpr std::array<ChartInfo, 17> rows{{
     {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How the epoch time changes with the number of workers")},
     {ChartKind::Accuracy, "accuracy", QT_TRANSLATE_NOOP("ChartCatalog", "Accuracy"),
@@ -57,6 +60,15 @@ constexpr std::array<ChartInfo, 14> rows{{
             "bounds")},
     {ChartKind::StepTimes, "step-times", QT_TRANSLATE_NOOP("ChartCatalog", "Step times"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times")},
+    {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
+        QT_TRANSLATE_NOOP("ChartCatalog",
+            "Each node's memory for weights, gradients, optimizer state and activations")},
+    {ChartKind::Schedule, "schedule", QT_TRANSLATE_NOOP("ChartCatalog", "Pipeline schedule"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "The passes of each micro-batch in one step, and the bubble")},
+    {ChartKind::MemoryOverTime, "memory-over-time",
+        QT_TRANSLATE_NOOP("ChartCatalog", "Memory over time"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "How each worker's memory changes during one step")},
 }};
 
 struct ChartCatalogText {
@@ -68,7 +80,13 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
         return {.title = chartTitle(kind),
             .emptyText = ChartCatalogText::tr(
                 "A timing study trains nothing, so it has no accuracy or loss.")};
+    std::vector<const RunStore*> runs{&data.store};
+    runs.insert(runs.end(), data.otherRuns.begin(), data.otherRuns.end());
     switch (kind) {
+    case ChartKind::Schedule:
+        return scheduleFigure(runs, data.step);
+    case ChartKind::MemoryOverTime:
+        return memoryOverTimeFigure(runs, data.step);
     case ChartKind::EpochTime:
         break;
     case ChartKind::Accuracy:
@@ -99,6 +117,8 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
         return driftFigure(data.store, data.totals);
     case ChartKind::StepTimes:
         return stepTimeFigure(data.store);
+    case ChartKind::Memory:
+        return memoryPurposeFigure(data.store);
     }
     return epochTimeFigure(data.scenario, data.measurements,
         choice.architectures.value_or(relevantArchitectures(data.scenario, data.measurements)),
@@ -113,6 +133,19 @@ QStringList trustStamps(const RunStore& store) {
     QStringList stamps{runKindText(store.run()->kind)};
     if (!store.end())
         stamps << ChartCatalogText::tr("unfinished");
+    return stamps;
+}
+
+/// The settings that decide a run's memory; plain SGD on single batches needs no mention.
+QStringList optimizerStamps(const Scenario& scenario) {
+    const TrainingSettings& training = scenario.training;
+    QStringList stamps;
+    if (training.accumulationSteps > 1)
+        stamps << ChartCatalogText::tr("%1 batches per step").arg(training.accumulationSteps);
+    if (training.optimizer != Optimizer::Sgd)
+        stamps << QLatin1String(training.optimizer == Optimizer::Adam ? "Adam" : "AdamW");
+    if (shardsState(scenario.architecture.kind))
+        stamps << ChartCatalogText::tr("ZeRO stage %1").arg(scenario.architecture.zeroStage);
     return stamps;
 }
 
@@ -133,7 +166,7 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
     if (changed)
         stamps << changedText(data.store.changes(), scenario.cluster.workers);
     stamps << modelText(scenario) << ChartCatalogText::tr("batch %1").arg(scenario.training.batch)
-           << dataText(scenario);
+           << optimizerStamps(scenario) << dataText(scenario);
     if (shown)
         stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);
     else if (!ofRun) {

@@ -14,6 +14,8 @@ class Measurements;
 class RunStore;
 
 enum class ChartKind {
+    Schedule,
+    MemoryOverTime,
     EpochTime,
     Waiting,
     Accuracy,
@@ -27,7 +29,8 @@ enum class ChartKind {
     LongestStreak,
     Quorums,
     Drift,
-    StepTimes
+    StepTimes,
+    Memory
 };
 
 struct ChartInfo {
@@ -53,6 +56,9 @@ struct ChartData {
     const RunTotals* totals = nullptr; ///< of that run; null = not yet
     /// Architectures whose saved runs appear in the learning charts; empty for all.
     std::vector<ArchitectureKind> learningCurves;
+    /// Further runs for the charts of one step.
+    std::vector<const RunStore*> otherRuns;
+    std::optional<Step> step; ///< for those charts; none = the last
 };
 
 /// What people choose about charts.

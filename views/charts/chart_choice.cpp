@@ -59,6 +59,7 @@ void ChartColumn::setOpen(ChartKind kind, bool open) {
                 break;
             }
         m_panels.erase(found);
+        m_automatic.erase(kind);
         panel->hide();
         panel->deleteLater(); // its own menu may have asked for it
     }
@@ -84,8 +85,9 @@ void ChartColumn::fillColumn() {
 QStringList ChartColumn::openCharts() const {
     QStringList ids;
     for (const auto& [kind, panel] : m_panels)
-        ids << QLatin1String(chartInfo(kind).id)
-                + QLatin1String(panel->isTableShown() ? tableSuffix : "");
+        if (!m_automatic.contains(kind))
+            ids << QLatin1String(chartInfo(kind).id)
+                    + QLatin1String(panel->isTableShown() ? tableSuffix : "");
     return ids;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/chart_column.h"
 
+#include "engine/scenario/architectures.h"
 #include "views/charts/live_epoch.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/background_estimates.h"
@@ -157,6 +158,11 @@ void ChartColumn::setCompared(const std::vector<RunToCompare>& runs) {
     wanted({ChartKind::Accuracy, ChartKind::Loss});
 }
 
+void ChartColumn::setStep(std::optional<Step> step) {
+    if (std::exchange(m_step, step) != step)
+        wanted({ChartKind::Schedule, ChartKind::MemoryOverTime});
+}
+
 void ChartColumn::setTheme(const Theme& theme) {
     m_theme = theme;
     for (const auto& [kind, panel] : m_panels)
@@ -179,9 +185,21 @@ void ChartColumn::fitHeights() {
 
 void ChartColumn::beginRun() {
     m_epochsDrawn = 0;
+    m_step.reset();
     if (!m_session.store().empty())
         m_feed.begin(m_session.store().scenario());
+    openChartsOfSplitModel(
+        !m_session.store().empty() && splitsModel(m_session.store().scenario().architecture.kind));
     setupChanged();
+}
+
+/// They open by themselves for the runs that need them, and are not saved as the user's choice.
+void ChartColumn::openChartsOfSplitModel(bool open) {
+    for (const ChartKind kind : {ChartKind::Schedule, ChartKind::MemoryOverTime})
+        if (open ? !panel(kind) : m_automatic.contains(kind)) {
+            m_automatic.insert(kind);
+            setOpen(kind, open);
+        }
 }
 
 void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
@@ -190,7 +208,8 @@ void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
 }
 
 void ChartColumn::learningChanged() {
-    wanted({ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput});
+    wanted({ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput, ChartKind::Schedule,
+        ChartKind::MemoryOverTime});
     const RunStore& store = m_session.store();
     if (std::exchange(m_epochsDrawn, store.epochs().size()) != store.epochs().size()
         || store.epochs().empty() || store.end())
@@ -198,10 +217,11 @@ void ChartColumn::learningChanged() {
 }
 
 void ChartColumn::setupChanged() {
-    wanted({ChartKind::EpochTime, ChartKind::EpochHistory, ChartKind::Accuracy, ChartKind::Loss,
-        ChartKind::Throughput, ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame,
-        ChartKind::Arrivals, ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums,
-        ChartKind::Drift, ChartKind::StepTimes});
+    wanted({ChartKind::Schedule, ChartKind::MemoryOverTime, ChartKind::EpochTime,
+        ChartKind::EpochHistory, ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput,
+        ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,
+        ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
+        ChartKind::StepTimes});
 }
 
 bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
@@ -228,7 +248,7 @@ void ChartColumn::draw(ChartKind kind) {
             curves.push_back(run.architecture);
     Figure figure = makeFigure(kind,
         {m_session.scenario(), m_session.store(), m_measurements,
-            ofThisSetup ? m_feed.totals().get() : nullptr, curves},
+            ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step},
         m_choice);
     shown->setWhole(figure); // exports have no readout
     if (kind == ChartKind::EpochTime && ofThisSetup)

@@ -52,6 +52,8 @@ public:
     std::optional<ChartKind> current() const;
     /// Asks for the current chart as a file.
     void exportCurrent();
+    /// The step of the animation, for the charts of one step; none = the newest.
+    void setStep(std::optional<Step>);
     /// Adds a control to the row above the charts.
     void addControl(QWidget* control);
     const ChartChoice& choice() const { return m_choice; }
@@ -69,6 +71,7 @@ protected:
 
 private:
     void beginRun();
+    void openChartsOfSplitModel(bool open);
     /// Rows of the run on screen are added up here for the charts of totals.
     void addRows(const std::shared_ptr<const RunBatch>& batch);
     /// Rows have come: the charts of the run are due.
@@ -105,6 +108,8 @@ private:
     std::map<ChartKind, ChartPanel*> m_panels;
     std::vector<std::pair<QToolButton*, QToolButton*>> m_clockButtons; ///< seconds, epochs
     std::set<ChartKind> m_due;
+    std::optional<Step> m_step;
+    std::set<ChartKind> m_automatic; ///< open because of the run on screen
     ChartKind m_lastDrawn = ChartKind::StepTimes;
     std::size_t m_epochsDrawn = 0;
     QTimer m_timer;

@@ -59,6 +59,8 @@ enum class BarFill {
     Empty, ///< unexplained
     Solid, ///< sent
     Striped, ///< sending and receiving, in the architecture's hue
+    Pale, ///< two tints of that hue
+    Medium,
 };
 
 /// The pieces of one meaning, one in each row.
@@ -68,6 +70,19 @@ struct FigureBarPart {
     BarFill fill = BarFill::Solid;
     QList<double> values; ///< by row, >= 0, in the x axis' unit
     bool operator==(const FigureBarPart&) const = default;
+};
+
+/// A box at a stated position in a row of bars, as in a Gantt chart.
+struct FigureSpan {
+    double row = 0;
+    double begin = 0, end = 0; ///< on the x axis
+    double low = 0, high = 1; ///< fractions of the row's height
+    BarFill fill = BarFill::Solid;
+    QString name; ///< what it stands for
+    QString label; ///< written inside if it fits
+    bool underlined = false;
+    double value = 0; ///< in FigureBars::spanValueTitle's unit
+    bool operator==(const FigureSpan&) const = default;
 };
 
 /// Lying bars made of pieces, a row a node. With bars a figure has no series, and its y axis is not
@@ -81,6 +96,9 @@ struct FigureBars {
     QList<double> marks; ///< by row, NaN = none
     QList<double> starts = {}; ///< by row: where its bar begins; empty = all at 0
     std::optional<ArchitectureKind> architecture; ///< hue of striped pieces
+    std::vector<FigureSpan> spans; ///< in place of parts
+    QStringList headings; ///< by row: text across the plot, for a row without spans
+    QString spanValueTitle; ///< head of the last column in the table of spans; empty = the label
     bool operator==(const FigureBars&) const = default;
 };
 

@@ -82,7 +82,7 @@ void paintBar(
     const QColor hue
         = bars.architecture ? chart.theme().hue(*bars.architecture) : chart.theme().secondary;
     const QRectF area = chart.plotArea();
-    double sum = bars.starts.value(row, 0);
+    double sum = bars.spans.empty() ? bars.starts.value(row, 0) : chart.figure().x.high;
     const auto at = [&](double value) {
         return std::clamp(chart.toScene(QPointF(value, 0)).x(), area.left(), area.right());
     };
@@ -128,6 +128,8 @@ QString shortNumber(double value, int digits) {
 
 void paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const Theme& theme,
     const QColor& hue, double line) {
+    if (fill == BarFill::Pale || fill == BarFill::Medium)
+        return painter.fillRect(box, theme.soft(hue, fill == BarFill::Pale ? 0.25 : 0.6));
     const double pitch = 0.55 * line;
     const QColor stroke = theme.soft(theme.secondary, 0.85);
     painter.fillRect(box, fill == BarFill::Solid ? theme.ink : theme.panel);
@@ -154,6 +156,8 @@ void paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const The
         break;
     case BarFill::Empty:
     case BarFill::Solid:
+    case BarFill::Pale:
+    case BarFill::Medium:
         break;
     }
     if (fill == BarFill::Striped || fill == BarFill::Solid)

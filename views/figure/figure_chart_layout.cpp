@@ -84,7 +84,9 @@ double FigureChart::rightMargin() const {
         if (!m_figure.keyed)
             widest = std::max(widest, metrics.horizontalAdvance(series.endLabel));
     for (qsizetype row = 0; row < m_figure.bars.endTexts.size(); ++row) {
-        double sum = 0; // a short bar leaves room for its words within the plot
+        double sum = m_figure.bars.spans.empty()
+            ? 0
+            : m_figure.x.high; // a short bar leaves room for its words within the plot
         for (const FigureBarPart& part : m_figure.bars.parts)
             sum += part.values.value(row, 0);
         const double room = 0.7 * size().width() * (1 - std::min(1.0, sum / m_figure.x.high));

@@ -161,8 +161,22 @@ template <typename Io>
 void describe(Io& io, FigureBarPart& part) {
     io("name", part.name);
     io("letter", part.letter);
-    io.choice("fill", part.fill, int(BarFill::Striped));
+    io.choice("fill", part.fill, int(BarFill::Medium));
     io("values", part.values);
+}
+
+template <typename Io>
+void describe(Io& io, FigureSpan& span) {
+    io("row", span.row);
+    io("begin", span.begin);
+    io("end", span.end);
+    io("low", span.low);
+    io("high", span.high);
+    io.choice("fill", span.fill, int(BarFill::Medium));
+    io("name", span.name);
+    io("label", span.label);
+    io("underlined", span.underlined);
+    io("value", span.value);
 }
 
 template <typename Io>
@@ -175,6 +189,9 @@ void describe(Io& io, FigureBars& bars) {
     io("marks", bars.marks);
     io("starts", bars.starts);
     io("architecture", bars.architecture);
+    io.list("spans", bars.spans);
+    io("headings", bars.headings);
+    io("span_value_title", bars.spanValueTitle);
 }
 
 template <typename Io>
@@ -202,7 +219,7 @@ void describe(Io& io, FigureLegend& entry) {
     bool filled = entry.fill.has_value();
     BarFill fill = entry.fill.value_or(BarFill::Solid);
     io("filled", filled);
-    io.choice("fill", fill, int(BarFill::Striped));
+    io.choice("fill", fill, int(BarFill::Medium));
     if (filled)
         entry.fill = fill;
     io("letter", entry.letter);
@@ -258,8 +275,13 @@ Figure figureFromJson(const QJsonObject& json, QString* fault) {
     Figure figure;
     FigureReader reader(json);
     describe(reader, figure);
-    const bool sound = std::ranges::all_of(
-        figure.series, [](const FigureSeries& series) { return isSound(series); });
+    const auto isInside = [&](const FigureSpan& span) {
+        return span.row >= 0 && span.row < double(figure.bars.rows.size()) && span.low >= 0
+            && span.high <= 1 && std::isfinite(span.begin) && std::isfinite(span.end);
+    };
+    const bool sound = std::ranges::all_of(figure.bars.spans, isInside)
+        && std::ranges::all_of(
+            figure.series, [](const FigureSeries& series) { return isSound(series); });
     if (figure.isEmpty() || !isSound(figure.x) || !isSound(figure.y) || !sound)
         *fault
             = QCoreApplication::translate("FigureJson", "The figure data in this file is invalid.");

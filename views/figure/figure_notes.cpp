@@ -3,6 +3,7 @@
 
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_end_labels.h"
+#include "views/figure/figure_spans.h"
 
 #include <QLocale>
 
@@ -40,6 +41,8 @@ QString pointNote(const FigureChart& chart, const QPointF& position) {
 
 /// A bar's pieces, or a cell, in words.
 QString barNote(const FigureChart& chart, const QPointF& position) {
+    if (!chart.figure().bars.spans.empty())
+        return spanNote(chart, position);
     const QRectF area = chart.plotArea();
     const bool matrix = !chart.figure().matrix.rows.isEmpty();
     const QStringList& rows = matrix ? chart.figure().matrix.rows : chart.figure().bars.rows;

@@ -8,6 +8,7 @@
 #include "views/figure/figure_marks.h"
 #include "views/figure/figure_point_labels.h"
 #include "views/figure/figure_points.h"
+#include "views/figure/figure_spans.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -44,6 +45,7 @@ void FigureOverlay::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QW
     paintMarkLines(*painter, *m_chart);
     paintPoints(*painter, *m_chart);
     paintBars(*painter, *m_chart);
+    paintSpans(*painter, *m_chart);
     paintMatrix(*painter, *m_chart);
     paintPointLabels(*painter, *m_chart);
     paintEndLabels(*painter, *m_chart);

@@ -2,6 +2,8 @@
 #include "engine/export/csv_cells.h"
 #include "views/figure/figure.h"
 
+#include "views/figure/figure_spans.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -108,6 +110,8 @@ QByteArray cellText(const QVariant& cell) {
 FigureTable figureTable(const Figure& figure) {
     if (!figure.matrix.rows.isEmpty())
         return matrixTable(figure.matrix);
+    if (!figure.bars.spans.empty())
+        return spanTable(figure);
     if (!figure.bars.rows.isEmpty())
         return barTable(figure);
     return seriesTable(figure);

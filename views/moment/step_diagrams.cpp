@@ -89,7 +89,8 @@ void addPass(LaneDiagram& diagram, const ParallelGrid& grid, const RoundSlice& s
 
 QString scheduleName(const ParallelGrid& grid) {
     if (grid.stages == 1)
-        return StepDiagramText::tr("One stage");
+        return grid.tensorRanks > 1 ? StepDiagramText::tr("Tensor split")
+                                    : StepDiagramText::tr("One stage");
     if (grid.schedule == PipelineSchedule::Interleaved)
         return StepDiagramText::tr("Interleaved");
     if (grid.schedule == PipelineSchedule::GPipe)
@@ -98,7 +99,8 @@ QString scheduleName(const ParallelGrid& grid) {
                                                        : QStringLiteral("ZB-H1");
 }
 
-QString scheduleHeading(const ParallelGrid& grid, const RoundSlice& slice, const LaneDiagram& diagram) {
+QString scheduleHeading(
+    const ParallelGrid& grid, const RoundSlice& slice, const LaneDiagram& diagram) {
     const QString step = durationText(diagram.seconds);
     if (grid.stages > 1)
         return StepDiagramText::tr("%1: %2, bubble %3 (formula %4)")
@@ -113,33 +115,37 @@ QString scheduleHeading(const ParallelGrid& grid, const RoundSlice& slice, const
             shareText(inAllreduce / diagram.seconds / static_cast<double>(diagram.lanes.size())));
 }
 
-/// In the order of memoryDiagram()'s keys.
-std::array<double, 3> memoryAmounts(const MemoryEvent& row) {
-    return {row.own.value + row.weights.value, row.gradient.value, row.activations.value};
+/// What changes during a step, in the order of the diagram's keys. A split model's other memory is
+/// constant and would dwarf its activations.
+std::array<double, 2> changingMemory(const MemoryEvent& row, bool isSplit) {
+    return isSplit ? std::array{row.activations.value, 0.0}
+                   : std::array{row.own.value + row.weights.value, row.gradient.value};
 }
 
-/// Stacked boxes with heights in bytes, and the peak.
-double addMemoryBoxes(DiagramLane& lane, const std::vector<MemoryEvent>& rows, const RoundRow& step) {
+/// Adds stacked boxes with heights in bytes, and returns the peak.
+double addMemoryBoxes(
+    DiagramLane& lane, const std::vector<MemoryEvent>& rows, const RoundRow& step, bool isSplit) {
+    const auto offset
+        = [&](Time at) { return (std::clamp(at, step.begin, step.end) - step.begin).seconds(); };
     double peak = 0;
-    std::array<std::vector<DiagramBox>, 3> bands;
+    std::array<std::vector<DiagramBox>, 2> bands;
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        const double from = (std::min(rows[i].at, step.end) - step.begin).seconds();
-        const double begin = i == 0 ? 0 : std::max(0.0, from);
-        const double end
-            = ((i + 1 < rows.size() ? std::min(rows[i + 1].at, step.end) : step.end) - step.begin).seconds();
-        const std::array<double, 3> amounts = memoryAmounts(rows[i]);
+        const double begin = offset(rows[i].at);
+        const double end = offset(i + 1 < rows.size() ? rows[i + 1].at : step.end);
+        const std::array<double, 2> amounts = changingMemory(rows[i], isSplit);
         double low = 0;
         for (std::size_t key = 0; key < amounts.size() && end > begin; low += amounts[key++]) {
-            // Activations exist only from a worker's first pass on.
-            const DiagramBox box{.key = static_cast<int>(key),
-                .begin = key + 1 == amounts.size() ? std::max(begin, from) : begin,
-                .end = end, .low = low, .high = low + amounts[key], .bytes = amounts[key]};
             std::vector<DiagramBox>& band = bands[key];
-            if (!band.empty() && band.back().end == box.begin && band.back().low == box.low
-                && band.back().high == box.high)
+            if (!band.empty() && band.back().end == begin && band.back().low == low
+                && band.back().bytes == amounts[key])
                 band.back().end = end;
-            else if (box.bytes > 0)
-                band.push_back(box);
+            else if (amounts[key] > 0)
+                band.push_back({.key = static_cast<int>(key),
+                    .begin = begin,
+                    .end = end,
+                    .low = low,
+                    .high = low + amounts[key],
+                    .bytes = amounts[key]});
         }
         peak = std::max(peak, low);
     }
@@ -160,7 +166,8 @@ double measuredBubble(const RoundSlice& slice) {
     for (std::size_t worker = 0; worker < slice.memory.size(); ++worker)
         for (const PassSpan& span : passesOfStep(slice, worker))
             busy += (span.end - span.begin).seconds();
-    return std::max(0.0, 1 - busy / (stepSeconds(slice) * static_cast<double>(slice.memory.size())));
+    return std::max(
+        0.0, 1 - busy / (stepSeconds(slice) * static_cast<double>(slice.memory.size())));
 }
 
 LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
@@ -182,36 +189,39 @@ LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
 }
 
 LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
-    const ArchitectureKind kind = scenario.architecture.kind;
-    if (!(splitsModel(kind) || shardsState(kind)) || !hasMemoryRows(scenario, slice))
+    const bool isSplit = splitsModel(scenario.architecture.kind);
+    if (!(isSplit || shardsState(scenario.architecture.kind)) || !hasMemoryRows(scenario, slice))
         return {};
     const ParallelGrid grid = gridOf(scenario);
     LaneDiagram diagram{.seconds = stepSeconds(slice)};
-    diagram.keys = {{Shade::Medium,
-                        optimizerSlots(scenario.training) > 0
-                            ? StepDiagramText::tr("weights and optimizer state")
-                            : StepDiagramText::tr("weights")},
-        {Shade::Pale, StepDiagramText::tr("gradients")}};
-    if (splitsModel(kind))
-        diagram.keys.push_back({Shade::Dark, StepDiagramText::tr("activations")});
     double highest = 0;
     for (const Rank worker : diagramRanks(grid)) {
+        const std::vector<MemoryEvent>& rows = slice.memory[static_cast<std::size_t>(worker)];
         DiagramLane& lane = diagram.lanes.emplace_back();
-        const double peak = addMemoryBoxes(lane, slice.memory[static_cast<std::size_t>(worker)], slice.round);
+        const double peak = addMemoryBoxes(lane, rows, slice.round, isSplit);
         lane.name = shortName(worker, grid.workers());
         lane.note = bytesText(peak);
+        if (isSplit)
+            lane.note
+                += QStringLiteral(" + ") + bytesText(rows[0].own.value + rows[0].gradient.value);
         highest = std::max(highest, peak);
     }
-    for (DiagramLane& lane : diagram.lanes) {
-        std::erase_if(lane.boxes, [&](const DiagramBox& box) { return box.key >= std::ssize(diagram.keys); });
+    for (DiagramLane& lane : diagram.lanes)
         for (DiagramBox& box : lane.boxes) {
             box.low /= highest;
             box.high /= highest;
         }
+    if (isSplit) {
+        diagram.heading = StepDiagramText::tr("%1: activations up to %2")
+                              .arg(scheduleName(grid), bytesText(highest));
+        diagram.keys = {{Shade::Dark, StepDiagramText::tr("activations")}};
+        diagram.remark = StepDiagramText::tr("right: their peak + model state");
+    } else {
+        diagram.heading
+            = StepDiagramText::tr("Peak %1, without activations").arg(bytesText(highest));
+        diagram.keys = {{Shade::Medium, StepDiagramText::tr("weights and optimizer state")},
+            {Shade::Pale, StepDiagramText::tr("gradients")}};
     }
-    diagram.heading = grid.stages > 1
-        ? StepDiagramText::tr("%1: peak %2").arg(scheduleName(grid), bytesText(highest))
-        : StepDiagramText::tr("Peak %1").arg(bytesText(highest));
     return diagram;
 }
 

@@ -4,6 +4,7 @@
 #include "views/charts/chart_column.h"
 #include "views/contributions/contribution_panel.h"
 #include "views/contributions/contribution_view.h"
+#include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
@@ -72,6 +73,13 @@ void RunPage::connectViews() {
     m_charts->setOpenCharts(m_bench.settings.openCharts());
     connect(m_charts, &ChartColumn::openChartsChanged, this,
         [this] { m_bench.settings.openCharts = m_charts->openCharts(); });
+    const LensPlayer* player = m_bench.navigator->player();
+    const auto showStep = [this, player] {
+        const bool isReplay = player->hasSlice() && player->mode() != LensMode::Live;
+        m_charts->setStep(isReplay ? std::optional(player->slice().round.step) : std::nullopt);
+    };
+    connect(player, &LensPlayer::sliceChanged, this, showStep);
+    connect(player, &LensPlayer::modeChanged, this, showStep);
     connect(&m_bench.session, &Session::stateChanged, this,
         [this] { m_animation->setStarting(m_bench.session.state() != SessionState::Idle); });
     connect(m_bench.navigator, &RunNavigator::replaced, this, &RunPage::showPanels);

@@ -1,1 +1,3 @@
 ringside_test(charts)
+ringside_test(memory_purpose)
+ringside_test(step_figures LINK engine-simulated)

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/step_figures.h"
+
+#include "engine/theory/pipeline_bubble.h"
+#include "views/moment/step_diagrams.h"
+#include "views/session/run_store.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+struct StepFigureText {
+    Q_DECLARE_TR_FUNCTIONS(StepFigure)
+};
+
+using MakeDiagram = LaneDiagram (*)(const Scenario&, const RoundSlice&);
+
+std::optional<Step> drawnStep(const RunStore& run, std::optional<Step> wanted) {
+    return wanted && run.indexOf(*wanted) && run.holds(*wanted) ? wanted : run.newestRound();
+}
+
+std::vector<LaneDiagram> diagramsOf(
+    std::span<const RunStore* const> runs, std::optional<Step> wanted, MakeDiagram make) {
+    std::vector<LaneDiagram> diagrams;
+    for (const RunStore* run : runs) {
+        const ArchitectureKind kind = run->scenario().architecture.kind;
+        const std::optional<Step> step = drawnStep(*run, wanted);
+        if (!step || !(splitsModel(kind) || shardsState(kind)))
+            continue;
+        if (LaneDiagram diagram = make(run->scenario(), run->slice(*step)); !diagram.lanes.empty())
+            diagrams.push_back(std::move(diagram));
+    }
+    return diagrams;
+}
+
+/// "step 5" for a single run.
+QString stepText(std::span<const RunStore* const> runs, std::optional<Step> wanted) {
+    const std::optional<Step> step = drawnStep(*runs.front(), wanted);
+    return runs.size() == 1 && step ? StepFigureText::tr("step %1").arg(*step + 1) : QString();
+}
+
+BarFill fillOf(Shade shade) {
+    constexpr std::array fills{BarFill::Pale, BarFill::Medium, BarFill::Solid, BarFill::Striped};
+    return fills[static_cast<std::size_t>(shade)];
+}
+
+/// Runs may give one shade different names, such as backward and input gradient.
+void addToLegend(std::vector<FigureLegend>& legend, const DiagramKey& key) {
+    const auto same
+        = std::ranges::find(legend, std::optional(fillOf(key.shade)), &FigureLegend::fill);
+    if (same == legend.end())
+        legend.push_back({.word = key.name, .fill = fillOf(key.shade)});
+    else if (!same->word.split(QStringLiteral(" / ")).contains(key.name))
+        same->word += QStringLiteral(" / ") + key.name;
+}
+
+/// Bytes that fill a lane; 0 in a schedule.
+double laneBytes(const LaneDiagram& diagram) {
+    for (const DiagramLane& lane : diagram.lanes)
+        for (const DiagramBox& box : lane.boxes)
+            if (box.bytes > 0)
+                return box.bytes / (box.high - box.low);
+    return 0;
+}
+
+void addLanes(FigureBars& bars, const LaneDiagram& diagram, double perSecond, double heightScale) {
+    bars.headings.resize(bars.rows.size());
+    bars.headings << diagram.heading;
+    bars.rows << QString();
+    bars.endTexts << QString();
+    for (const DiagramLane& lane : diagram.lanes) {
+        for (const DiagramBox& box : lane.boxes) {
+            const DiagramKey& key = diagram.keys[static_cast<std::size_t>(box.key)];
+            bars.spans.push_back({.row = double(bars.rows.size()),
+                .begin = box.begin * perSecond,
+                .end = box.end * perSecond,
+                .low = box.low * heightScale,
+                .high = box.high * heightScale,
+                .fill = fillOf(key.shade),
+                .name = key.name,
+                .label = box.microbatch > 0 ? QString::number(box.microbatch) : QString(),
+                .underlined = box.underlined,
+                .value = box.microbatch > 0 ? box.microbatch : box.bytes});
+        }
+        bars.rows << lane.name;
+        bars.endTexts << lane.note;
+    }
+}
+
+Figure laneFigure(const std::vector<LaneDiagram>& diagrams, ArchitectureKind kind) {
+    Figure figure;
+    if (diagrams.empty())
+        return figure;
+    double seconds = 0, bytes = 0;
+    for (const LaneDiagram& diagram : diagrams) {
+        seconds = std::max(seconds, diagram.seconds);
+        bytes = std::max(bytes, laneBytes(diagram));
+    }
+    const double perSecond = seconds < 2 ? 1e3 : 1;
+    figure.bars.rowTitle = StepFigureText::tr("worker");
+    figure.bars.architecture = kind;
+    QString remark;
+    for (const LaneDiagram& diagram : diagrams) {
+        addLanes(figure.bars, diagram, perSecond, bytes > 0 ? laneBytes(diagram) / bytes : 1);
+        for (const DiagramKey& key : diagram.keys)
+            addToLegend(figure.legend, key);
+        remark = diagram.remark.isEmpty() ? remark : diagram.remark;
+    }
+    if (!remark.isEmpty())
+        figure.legend.push_back({remark});
+    figure.x = niceAxis(0, seconds * perSecond, 8);
+    figure.x.high = seconds * perSecond;
+    figure.x.title = seconds < 2 ? StepFigureText::tr("time (ms)") : StepFigureText::tr("time (s)");
+    return figure;
+}
+
+} // namespace
+
+Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step> step) {
+    const Scenario& first = runs.front()->scenario();
+    Figure figure = laneFigure(diagramsOf(runs, step, scheduleDiagram), first.architecture.kind);
+    figure.title = StepFigureText::tr("Pipeline schedule");
+    if (figure.isEmpty()) {
+        figure.emptyText = StepFigureText::tr(
+            "Start a run with pipeline or tensor parallelism to see the passes of a step.");
+        return figure;
+    }
+    figure.subtitle = stepText(runs, step);
+    if (const ParallelGrid grid = gridOf(first); runs.size() == 1 && grid.stages > 1) {
+        const std::string_view formula = theory::bubbleFormula(grid.schedule);
+        figure.legend.push_back(
+            {StepFigureText::tr("formula: %1")
+                    .arg(QString::fromUtf8(formula.data(), qsizetype(formula.size())))});
+    }
+    return figure;
+}
+
+Figure memoryOverTimeFigure(std::span<const RunStore* const> runs, std::optional<Step> step) {
+    Figure figure = laneFigure(
+        diagramsOf(runs, step, memoryDiagram), runs.front()->scenario().architecture.kind);
+    figure.title = StepFigureText::tr("Memory over time");
+    if (figure.isEmpty()) {
+        figure.emptyText = StepFigureText::tr("Start a run with pipeline parallelism, tensor "
+                                              "parallelism or sharding to see how memory "
+                                              "changes during a step.");
+        return figure;
+    }
+    figure.subtitle = stepText(runs, step);
+    figure.bars.spanValueTitle = StepFigureText::tr("bytes");
+    return figure;
+}
+
+} // namespace ringside

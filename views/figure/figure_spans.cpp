@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/figure/figure_spans.h"
+
+#include "views/figure/figure_bars.h"
+#include "views/figure/figure_chart.h"
+#include "views/figure/figure_overlay.h"
+
+#include <QCoreApplication>
+#include <QFontMetricsF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+struct FigureSpanText {
+    Q_DECLARE_TR_FUNCTIONS(FigureSpans)
+};
+
+QRectF rowRect(const FigureChart& chart, double row) {
+    const QRectF area = chart.plotArea();
+    const double pitch = area.height() / double(chart.figure().bars.rows.size());
+    return {area.left(), area.top() + (row + 0.05) * pitch, area.width(), 0.9 * pitch};
+}
+
+QRectF spanRect(const FigureChart& chart, const FigureSpan& span) {
+    const QRectF row = rowRect(chart, span.row);
+    const auto x = [&](double value) {
+        return std::clamp(chart.toScene(QPointF(value, 0)).x(), row.left(), row.right());
+    };
+    return {QPointF(x(span.begin), row.bottom() - span.high * row.height()),
+        QPointF(x(span.end), row.bottom() - span.low * row.height())};
+}
+
+void paintSpanLabel(
+    QPainter& painter, const FigureChart& chart, const FigureSpan& span, const QRectF& box) {
+    const Theme& theme = chart.theme();
+    const QColor ink = span.fill == BarFill::Solid ? theme.panel : theme.text;
+    const double line = chart.textPixels();
+    if (span.underlined)
+        painter.fillRect(QRectF(box.left() + 0.15 * box.width(), box.bottom() - 0.2 * line,
+                             0.7 * box.width(), 0.1 * line),
+            ink);
+    for (const double size : {1.0, 0.85, 0.7}) {
+        QFont font = chart.textFont();
+        font.setPixelSize(std::max(1, int(std::lround(size * line))));
+        const QFontMetricsF metrics(font);
+        const double width = metrics.horizontalAdvance(span.label);
+        if (width > box.width() || metrics.capHeight() + 0.35 * line > box.height())
+            continue;
+        painter.setFont(font);
+        painter.setPen(ink);
+        const double lift = span.underlined ? 0.07 * line : 0;
+        return drawTextAt(painter, box.center() - QPointF(width / 2, lift), span.label);
+    }
+}
+
+QString headingAbove(const FigureBars& bars, qsizetype row) {
+    while (row >= 0 && bars.headings.value(row).isEmpty())
+        --row;
+    return bars.headings.value(row);
+}
+
+} // namespace
+
+void paintSpans(QPainter& painter, const FigureChart& chart) {
+    const FigureBars& bars = chart.figure().bars;
+    const Theme& theme = chart.theme();
+    const QColor hue = bars.architecture ? theme.hue(*bars.architecture) : theme.secondary;
+    const double line = chart.textPixels();
+    for (const FigureSpan& span : bars.spans) {
+        QRectF box = spanRect(chart, span);
+        if (!span.label.isEmpty()) // a gap separates consecutive boxes
+            box.setWidth(box.width() - std::min(0.07 * line, box.width() / 4));
+        paintBarPiece(painter, box, span.fill, theme, hue, 0.6 * line);
+        if (!span.label.isEmpty())
+            paintSpanLabel(painter, chart, span, box);
+    }
+    painter.setFont(chart.textFont(0, QFont::DemiBold));
+    const QFontMetricsF metrics(painter.font());
+    for (qsizetype row = 0; row < bars.headings.size(); ++row) {
+        const QRectF box = rowRect(chart, double(row));
+        const QString text = metrics.elidedText(
+            bars.headings[row], Qt::ElideRight, chart.size().width() - box.left());
+        if (text.isEmpty())
+            continue;
+        const QPointF left(box.left(), std::max(box.center().y(), box.bottom() - 0.7 * line));
+        if (!chart.transparent()) // no grid line through text
+            painter.fillRect(box.adjusted(-1, -0.06 * box.height(), 1, 0), theme.panel);
+        painter.setPen(theme.text);
+        drawTextAt(painter, left, text);
+    }
+}
+
+QString spanNote(const FigureChart& chart, const QPointF& position) {
+    const Figure& figure = chart.figure();
+    for (const FigureSpan& span : figure.bars.spans)
+        if (spanRect(chart, span).contains(position)) {
+            const QString what = figure.bars.spanValueTitle.isEmpty()
+                ? QStringLiteral("%1 %2").arg(span.name, span.label).trimmed()
+                : QStringLiteral("%1, %2 %3")
+                      .arg(span.name, shortNumber(span.value), figure.bars.spanValueTitle);
+            return QStringLiteral("%1: %2\n%3 – %4 %5")
+                .arg(figure.bars.rows.value(qsizetype(span.row)), what, shortNumber(span.begin),
+                    shortNumber(span.end), figure.x.title);
+        }
+    return {};
+}
+
+FigureTable spanTable(const Figure& figure) {
+    const FigureBars& bars = figure.bars;
+    const bool hasValues = !bars.spanValueTitle.isEmpty();
+    FigureTable table;
+    table.columns = {FigureSpanText::tr("run"), bars.rowTitle, FigureSpanText::tr("kind"),
+        FigureSpanText::tr("start, %1").arg(figure.x.title),
+        FigureSpanText::tr("end, %1").arg(figure.x.title),
+        hasValues ? bars.spanValueTitle : FigureSpanText::tr("micro-batch")};
+    for (const FigureSpan& span : bars.spans) {
+        const auto row = qsizetype(span.row);
+        table.rows.push_back({headingAbove(bars, row), bars.rows.value(row), span.name, span.begin,
+            span.end, hasValues || !span.label.isEmpty() ? QVariant(span.value) : QVariant()});
+    }
+    return table;
+}
+
+} // namespace ringside
