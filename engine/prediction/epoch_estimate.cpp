@@ -4,9 +4,11 @@
 #include "engine/prediction/calibration_cache.h"
 #include "engine/record/rows.h"
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/network_as_measured.h"
 #include "engine/scenario/settings.h"
+#include "engine/scenario/split_validation.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/theory/coverage.h"
@@ -39,13 +41,13 @@ void countEagerSamples(
 void addPerStepValues(EpochEstimate& estimate, const ModelInput& input) {
     const Scenario& scenario = input.scenario;
     const auto steps = static_cast<double>(stepsPerEpoch(scenario, input.samples));
-    const double samplesPerStep
-        = static_cast<double>(scenario.cluster.workers) * scenario.training.batch;
+    const double samplesPerStep = static_cast<double>(globalBatch(scenario));
     if (steps > 0)
         estimate.stepSeconds = estimate.epoch.epochSeconds / steps;
     else if (estimate.samplesPerSecond > 0)
         estimate.stepSeconds = samplesPerStep / estimate.samplesPerSecond;
-    estimate.scalingEfficiency = estimate.samplesPerSecond * input.computeSeconds / samplesPerStep;
+    estimate.scalingEfficiency = estimate.samplesPerSecond * input.computeSeconds
+        / (static_cast<double>(scenario.cluster.workers) * scenario.training.batch);
 }
 
 } // namespace
@@ -145,11 +147,22 @@ std::optional<Scenario> scalingVariant(
     variant.architecture.kind = kind;
     if (!theory::fitsRacks(variant, workers))
         return std::nullopt;
-    if (kind != scenario.architecture.kind)
+    if (splitsModel(kind)) {
+        variant.architecture.overlap = Overlap::None;
+        variant.architecture.compression = Compression::None;
+        variant.architecture.onDeath = OnDeath::Stop;
+    } else if (kind != scenario.architecture.kind) {
         if (const auto valid = withArchitecture(scenario, kind))
             variant.architecture = valid->architecture;
+    }
     variant = theory::withWorkers(variant, workers);
-    if (kind == ArchitectureKind::EagerQuorum)
+    if (kind != scenario.architecture.kind
+        && !hasValidSplit(variant)) // its batch suits another kind
+        variant.architecture.microbatches
+            = withNearestValidSplit(variant).architecture.microbatches;
+    if (!hasValidSplit(variant) || !splitContradictions(variant).empty())
+        return std::nullopt;
+    if (triggerOf(kind) == Trigger::Quorum)
         variant.architecture.quorum = std::min(variant.architecture.quorum, workers);
     const int nodes = workers + serverCount(variant);
     std::erase_if(variant.cluster.nodes, [&](const NodeOverride& link) {

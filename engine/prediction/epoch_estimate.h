@@ -16,7 +16,7 @@ struct RunRow;
 struct ModelInput {
     Scenario scenario; ///< its links are taken as stated; see emulatedEquivalent()
     std::int64_t samples = 0; ///< in the training set
-    double computeSeconds = 0; ///< t_c: mean time of one gradient, without stragglers
+    double computeSeconds = 0; ///< t_c: mean time of one batch, without stragglers
     bool operator==(const ModelInput&) const = default;
 };
 /// `calibratedSeconds` is used only with compute kind "measured".
@@ -68,7 +68,8 @@ inline double deviationFromModel(double runSeconds, double modelSeconds) {
 }
 
 /// The scenario with another architecture and worker count, as on a scaling curve. Options that
-/// the architecture does not support are reset. nullopt if it does not fit the racks.
+/// the architecture does not support are reset. A split model keeps its replicas, so the workers
+/// become pipeline stages or tensor ranks. nullopt if the racks or the model do not allow that.
 std::optional<Scenario> scalingVariant(const Scenario&, ArchitectureKind, int workers);
 
 } // namespace ringside

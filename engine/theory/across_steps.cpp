@@ -3,6 +3,7 @@
 // every cycle from there to the next backward pass is the same: exact for equal workers and links,
 // whose network interfaces all do the same at the same time.
 #include "engine/base/time.h"
+#include "engine/scenario/architectures.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
 
@@ -26,7 +27,7 @@ struct Exchange {
 /// Around the ring: 2(w-1) times a chunk, each when the one before is in. Peer to peer: once, the
 /// segments to the w-1 others in turn.
 Exchange exchangeOf(ArchitectureKind kind, const Constants& c, const ModelUnit& unit, Time ready) {
-    const bool ring = kind == ArchitectureKind::Ring;
+    const bool ring = topologyOf(kind) == Topology::Ring;
     const double bytes = unit.fraction * c.modelBytes / (ring ? c.workers : 1);
     const int copies = ring ? 1 : c.workers - 1;
     Exchange exchange{.ready = ready, .segments = {}, .times = ring ? 2 * (c.workers - 1) : 1};

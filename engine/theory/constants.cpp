@@ -2,8 +2,11 @@
 #include "engine/theory/equations.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/compressed_size.h"
+#include "engine/scenario/model_partition.h"
 #include "engine/scenario/shard_map.h"
+#include "engine/scenario/split_validation.h"
 
 #include <algorithm>
 #include <bit>
@@ -55,12 +58,40 @@ std::vector<std::string> caveatsOf(const Scenario& scenario, bool drawn) {
     const ArchitectureSettings& a = scenario.architecture;
     if (isEager(a.kind) && (a.fullRoundEvery > 0 || a.streakLimit > 0 || a.pendingLimit > 0))
         caveats.push_back("The formula ignores full rounds, which wait for all workers.");
-    if (a.kind == ArchitectureKind::EagerQuorum && a.adaptEvery > 0)
+    if (triggerOf(a.kind) == Trigger::Quorum && a.adaptEvery > 0)
         caveats.push_back("The quorum is adaptive; the formula uses its initial value.");
     if (!cluster.emulate)
         caveats.push_back("The network is not emulated, so its real bandwidth and latency may "
                           "differ from the scenario's values, which the formula uses.");
     return caveats;
+}
+
+/// With gradient accumulation, only the first forward pass and the last backward pass of a step can
+/// overlap communication. All passes between them count as part of the last unit's forward pass.
+void addEarlierBatches(Constants& constants) {
+    const int batches = constants.accumulationSteps;
+    if (batches == 1)
+        return;
+    for (Bucket& bucket : constants.buckets)
+        bucket.ready = (batches - 1 + bucket.ready) / batches;
+    for (ModelUnit& unit : constants.units) {
+        unit.forward
+            = (unit.forward + (&unit == &constants.units.back() ? batches - 1 : 0)) / batches;
+        unit.backward /= batches;
+    }
+}
+
+/// Scenarios that are being edited reach the formulas too, so the split may be invalid.
+void addPartition(Constants& constants, Scenario scenario) {
+    auto& layerTimes = scenario.architecture.layerTimes.listed;
+    if (layerTimes.size() + 1 != scenario.model.layers.size())
+        layerTimes.clear();
+    if (!hasValidSplit(scenario))
+        constants.caveats.emplace_back(
+            "The model cannot be split like this, so the formula uses the nearest valid split.");
+    scenario = withNearestValidSplit(std::move(scenario));
+    if (hasValidSplit(scenario))
+        constants.partition = std::make_shared<const ModelPartition>(scenario);
 }
 
 } // namespace
@@ -86,7 +117,8 @@ Constants constantsOf(
     constants.farBandwidth = farBandwidth(scenario) / 8;
     constants.farLatency = cluster.betweenRacks.latencyS;
     constants.pieceBytes = scenario.architecture.pieceBytes;
-    constants.computeSeconds = computeSeconds;
+    constants.accumulationSteps = scenario.training.accumulationSteps;
+    constants.computeSeconds = constants.accumulationSteps * computeSeconds;
     constants.updateSeconds = scenario.architecture.updateS;
     constants.segmentBytes = cluster.sharing == Sharing::Fifo ? 0 : segmentBytes(scenario);
     if (usesAllreduceTable(scenario))
@@ -108,9 +140,13 @@ Constants constantsOf(
         constants.computeSeconds = constants.readySeconds.back();
     constants.buckets = bucketsOf(scenario);
     constants.units = unitsOf(scenario);
-    constants.momentum = scenario.training.momentum != 0;
-    constants.reshards = scenario.architecture.reshardAfterForward;
-    if (scenario.architecture.kind == ArchitectureKind::Ps && constants.servers > 1
+    addEarlierBatches(constants);
+    constants.optimizerSlots = optimizerSlots(scenario.training);
+    constants.zeroStage = scenario.architecture.zeroStage;
+    if (splitsModel(scenario.architecture.kind))
+        addPartition(constants, scenario);
+    constants.reshards = scenario.architecture.reshardAfterForward && constants.zeroStage == 3;
+    if (familyOf(scenario.architecture.kind) == Family::ParameterServer && constants.servers > 1
         && scenario.architecture.placement == Placement::WholeVariables)
         constants.largestShare = ShardMap(scenario).largestShare();
     return constants;
@@ -187,8 +223,7 @@ bool evenShares(const Constants& constants, int parts) {
 }
 
 bool overlapsSteps(ArchitectureKind kind, const Constants& constants) {
-    return !constants.units.empty()
-        && (kind == ArchitectureKind::Ring || kind == ArchitectureKind::P2p);
+    return !constants.units.empty() && hasFeature(kind, OverlapsSteps);
 }
 
 int powerOf(const Constants& constants) {

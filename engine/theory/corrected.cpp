@@ -3,7 +3,6 @@
 #include "engine/theory/sum.h"
 
 #include <algorithm>
-#include <bit>
 
 namespace ringside::theory {
 
@@ -84,6 +83,59 @@ Corrected compressedServer(const Constants& c) {
     return sum.take();
 }
 
+/// What is compressed cannot be added on the way.
+Corrected compressedRing(const Constants& c) {
+    Sum sum(c);
+    if (c.workers > 1) {
+        const double hops = c.workers - 1;
+        if (c.racks > 1) {
+            addRingOfRacks(sum, c, {hops, c.compressedBytes, "K (w-1)", "p"});
+        } else {
+            sum.add(Part::Communication, "K (w-1) p/B",
+                "allgather of the compressed gradients, p bytes each",
+                hops * c.compressedBytes / c.bandwidth);
+            sum.add(Part::Latency, "K (w-1) alpha", "one latency per hop", hops * c.latency);
+        }
+    }
+    addLateness(sum, c);
+    return sum.take();
+}
+
+/// Time between two pushes of a worker that is alone at the server.
+double pushCycle(const Constants& c, double computeSeconds) {
+    return computeSeconds + c.modelBytes / c.bandwidth + c.modelBytes / (c.servers * c.bandwidth)
+        + 2 * c.latency + c.updateSeconds;
+}
+
+/// Nobody waits for a slow worker, but with a quota per worker the epoch ends with its K-th push.
+/// Of a shared quota the workers take as many as they can. The links are shared with the others'
+/// pushes and pulls: transfers that come at any time meet one another by the share of time that the
+/// link is busy, here (w-1) W/(S B) a cycle of the slowest (processor sharing; Kleinrock, Queueing
+/// Systems, vol. 2, section 4.4). Equal workers do not meet: they keep out of step.
+void addUnequalPushes(Sum& sum, const Constants& c, double share) {
+    if (!workersDiffer(c))
+        return;
+    if (c.sharedQuota && !c.workerSeconds.empty()) {
+        double pushesPerSecond = 0;
+        for (const double seconds : c.workerSeconds)
+            pushesPerSecond += 1 / pushCycle(c, seconds);
+        sum.add(Part::Wait, "K (h - cycle)",
+            "faster workers push more often; h is the harmonic mean of the workers' step times, "
+            "and cycle is the step time at compute time t_c",
+            c.workers / pushesPerSecond - pushCycle(c, c.computeSeconds));
+        return;
+    }
+    const double slowest = slowestWorkerSeconds(c);
+    sum.add(Part::Wait, "K (E[max t_c] - t_c)",
+        "the epoch ends when the slowest worker finishes its K steps", slowest - c.computeSeconds);
+    sum.add(Part::Wait, "2 K (w-1) W/(S B) W/(S B)/cycle",
+        "the slowest worker competes with the others for the server's link; cycle is that worker's "
+        "step time",
+        2 * (c.workers - 1) * share * share / pushCycle(c, slowest));
+}
+
+} // namespace
+
 Corrected parameterServer(const Constants& c) {
     if (c.compressedBytes > 0)
         return compressedServer(c);
@@ -112,24 +164,6 @@ Corrected peerToPeer(const Constants& c) {
             c.latency);
         addOverlap(
             sum, ArchitectureKind::P2p, c, (static_cast<double>(c.buckets.size()) - 1) * c.latency);
-    }
-    addLateness(sum, c);
-    return sum.take();
-}
-
-/// What is compressed cannot be added on the way.
-Corrected compressedRing(const Constants& c) {
-    Sum sum(c);
-    if (c.workers > 1) {
-        const double hops = c.workers - 1;
-        if (c.racks > 1) {
-            addRingOfRacks(sum, c, {hops, c.compressedBytes, "K (w-1)", "p"});
-        } else {
-            sum.add(Part::Communication, "K (w-1) p/B",
-                "allgather of the compressed gradients, p bytes each",
-                hops * c.compressedBytes / c.bandwidth);
-            sum.add(Part::Latency, "K (w-1) alpha", "one latency per hop", hops * c.latency);
-        }
     }
     addLateness(sum, c);
     return sum.take();
@@ -164,59 +198,6 @@ Corrected ring(const Constants& c) {
     }
     addLateness(sum, c);
     addHeadStart(sum, c, 1);
-    return sum.take();
-}
-
-Corrected peerShards(const Constants& c) {
-    Sum sum(c);
-    if (c.workers > 1) {
-        const double phase = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
-        sum.add(Part::Communication, "K (w-1) W/(w B)",
-            "reduce-scatter: each chunk goes to the worker that sums it", phase);
-        sum.add(Part::Communication, "K (w-1) W/(w B)",
-            "allgather: each worker sends its summed chunk to all others", phase);
-        sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
-    }
-    addLateness(sum, c);
-    return sum.take();
-}
-
-/// Surplus ranks fold in before the exchanges and get the sum after them: two transfers of W more.
-void addFolds(Sum& sum, const Constants& c) {
-    if (powerOf(c) == c.workers)
-        return;
-    sum.add(Part::Communication, "2 K W/B",
-        "w is not a power of two, so each extra worker sends its gradient to a partner and "
-        "receives the sum",
-        2 * c.modelBytes / c.bandwidth);
-    sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
-}
-
-Corrected recursiveDoubling(const Constants& c) {
-    Sum sum(c);
-    if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
-        sum.add(Part::Communication, "K log2(w) W/B",
-            "in each hop, pairs of workers exchange full-size partial sums",
-            exchanges * c.modelBytes / c.bandwidth);
-        sum.add(Part::Latency, "K log2(w) alpha", "one latency per hop", exchanges * c.latency);
-        addFolds(sum, c);
-    }
-    addLateness(sum, c);
-    return sum.take();
-}
-
-Corrected halvingDoubling(const Constants& c) {
-    Sum sum(c);
-    if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
-        const double power = powerOf(c);
-        sum.add(Part::Communication, "2 K (w-1) W/(w B)",
-            "reduce-scatter by recursive halving, then allgather by doubling",
-            2 * (power - 1) * c.modelBytes / (power * c.bandwidth));
-        sum.add(
-            Part::Latency, "2 K log2(w) alpha", "one latency per hop", 2 * exchanges * c.latency);
-        addFolds(sum, c);
-    }
-    addLateness(sum, c);
     return sum.take();
 }
 
@@ -266,39 +247,6 @@ Corrected gossip(const Constants& c) {
     return sum.take();
 }
 
-/// Time between two pushes of a worker that is alone at the server.
-double pushCycle(const Constants& c, double computeSeconds) {
-    return computeSeconds + c.modelBytes / c.bandwidth + c.modelBytes / (c.servers * c.bandwidth)
-        + 2 * c.latency + c.updateSeconds;
-}
-
-/// Nobody waits for a slow worker, but with a quota per worker the epoch ends with its K-th push.
-/// Of a shared quota the workers take as many as they can. The links are shared with the others'
-/// pushes and pulls: transfers that come at any time meet one another by the share of time that the
-/// link is busy, here (w-1) W/(S B) a cycle of the slowest (processor sharing; Kleinrock, Queueing
-/// Systems, vol. 2, section 4.4). Equal workers do not meet: they keep out of step.
-void addUnequalPushes(Sum& sum, const Constants& c, double share) {
-    if (!workersDiffer(c))
-        return;
-    if (c.sharedQuota && !c.workerSeconds.empty()) {
-        double pushesPerSecond = 0;
-        for (const double seconds : c.workerSeconds)
-            pushesPerSecond += 1 / pushCycle(c, seconds);
-        sum.add(Part::Wait, "K (h - cycle)",
-            "faster workers push more often; h is the harmonic mean of the workers' step times, "
-            "and cycle is the step time at compute time t_c",
-            c.workers / pushesPerSecond - pushCycle(c, c.computeSeconds));
-        return;
-    }
-    const double slowest = slowestWorkerSeconds(c);
-    sum.add(Part::Wait, "K (E[max t_c] - t_c)",
-        "the epoch ends when the slowest worker finishes its K steps", slowest - c.computeSeconds);
-    sum.add(Part::Wait, "2 K (w-1) W/(S B) W/(S B)/cycle",
-        "the slowest worker competes with the others for the server's link; cycle is that worker's "
-        "step time",
-        2 * (c.workers - 1) * share * share / pushCycle(c, slowest));
-}
-
 /// Steady state: either each worker's own cycle is the longest, or the server's link or its serial
 /// updates, for which the pushes then queue.
 Corrected asynchronousServer(const Constants& c) {
@@ -321,42 +269,6 @@ Corrected asynchronousServer(const Constants& c) {
             "queueing",
             server - cycle);
     return sum.take();
-}
-
-} // namespace
-
-Corrected corrected(ArchitectureKind kind, const Constants& constants) {
-    switch (kind) {
-    case ArchitectureKind::Ps:
-        return parameterServer(constants);
-    case ArchitectureKind::P2p:
-        return peerToPeer(constants);
-    case ArchitectureKind::P2pSharded:
-        return peerShards(constants);
-    case ArchitectureKind::Sharded:
-        return shardedModel(constants);
-    case ArchitectureKind::RecursiveDoubling:
-        return recursiveDoubling(constants);
-    case ArchitectureKind::HalvingDoubling:
-        return halvingDoubling(constants);
-    case ArchitectureKind::Tree:
-        return doubleTree(constants);
-    case ArchitectureKind::Hierarchical:
-        return hierarchical(constants);
-    case ArchitectureKind::PsAsync:
-        return asynchronousServer(constants);
-    case ArchitectureKind::LocalSgd:
-        return localSgd(constants);
-    case ArchitectureKind::Gossip:
-        return gossip(constants);
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::EagerQuorum:
-        return eagerRound(kind, constants);
-    case ArchitectureKind::Ring:
-        break;
-    }
-    return ring(constants);
 }
 
 } // namespace ringside::theory

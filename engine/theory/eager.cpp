@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
 
@@ -24,8 +25,8 @@ Corrected eagerRound(ArchitectureKind kind, const Constants& c) {
         result.terms.push_back({std::move(symbol), std::move(meaning), rounds * seconds});
     };
     const TriggerTime trigger = roundTrigger(kind, c);
-    const bool solo = kind == ArchitectureKind::EagerSolo;
-    const bool majority = kind == ArchitectureKind::EagerMajority;
+    const bool solo = triggerOf(kind) == Trigger::First;
+    const bool majority = triggerOf(kind) == Trigger::Drawn;
     add(result.computeSeconds,
         solo           ? "K E[min t_c]"
             : majority ? "K E[t_c]"
@@ -39,7 +40,7 @@ Corrected eagerRound(ArchitectureKind kind, const Constants& c) {
     const int hops = std::bit_width(static_cast<unsigned>(c.workers - 1));
     add(result.latencySeconds, "K ceil(log2 w) alpha",
         "notifying all workers that the round has started (upper bound)", hops * c.latency);
-    if (kind == ArchitectureKind::EagerQuorum)
+    if (triggerOf(kind) == Trigger::Quorum)
         add(result.latencySeconds, "K alpha",
             "each worker reports that it is ready, so the quorum can be counted", c.latency);
     if (c.doubling) {

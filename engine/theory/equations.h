@@ -4,6 +4,8 @@
 #include "engine/theory/model.h"
 #include "engine/theory/order_statistics.h"
 
+#include <string_view>
+
 namespace ringside::theory {
 
 /// How a server's share of the weights is cut, in bytes: sizes that the order of transfers depends
@@ -56,6 +58,7 @@ struct RingHop {
 RingHop ringHop(const Constants&, double bytes);
 /// One hop of a ring allreduce of that buffer, from the allreduce table if there is one.
 RingHop allreduceHop(const Constants&, double bufferBytes);
+double ringAllreduceSeconds(const Constants&, double bufferBytes);
 /// One hierarchical allreduce of that buffer.
 double hierarchicalSeconds(const Constants&, double bufferBytes);
 
@@ -66,6 +69,7 @@ struct Overlapped {
     double hidden = 0;
 };
 Overlapped overlapped(ArchitectureKind, const Constants&);
+Overlapped overlappedPush(const Constants&);
 
 /// Steps that overlap, seconds: of one in the long run; of the last one, whose sums nothing hides;
 /// and while something is under way in each.
@@ -81,11 +85,31 @@ Overlapped overlappedUnits(const Constants&);
 Corrected shardedModel(const Constants&);
 /// What a worker of it sends in a step.
 double shardedBytes(const Constants&);
+Memory shardedMemory(const Constants&);
 
-Corrected corrected(ArchitectureKind, const Constants&);
+/// W, or its compressed size.
+double sentGradientBytes(const Constants&);
+/// 2(w-1)/w W: what each worker sends in a bandwidth-optimal allreduce.
+double allreduceBytes(const Constants&);
+/// Of a worker that stores the whole model.
+Memory replicaMemory(const Constants&);
+/// The note for varying compute times if every step waits for all workers; else empty.
+std::string_view commonStepAssumption(const Constants&);
+
+Corrected parameterServer(const Constants&);
+Corrected asynchronousServer(const Constants&);
+Corrected peerToPeer(const Constants&);
+Corrected ring(const Constants&);
+Corrected hierarchical(const Constants&);
+Corrected doubleTree(const Constants&);
+Corrected gossip(const Constants&);
+Corrected localSgd(const Constants&);
 /// Rounds of a partial allreduce that all workers begin together: see order_statistics.h.
 Corrected eagerRound(ArchitectureKind, const Constants&);
 TriggerTime roundTrigger(ArchitectureKind, const Constants&);
-std::optional<Printed> printed(ArchitectureKind, const Constants&);
+
+Printed printedServer(const Constants&);
+Printed printedPeerToPeer(const Constants&);
+Printed printedRing(const Constants&);
 
 } // namespace ringside::theory

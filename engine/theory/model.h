@@ -4,9 +4,14 @@
 #include "engine/scenario/buckets.h"
 #include "engine/theory/order_statistics.h"
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace ringside {
+class ModelPartition;
+}
 
 namespace ringside::theory {
 
@@ -17,6 +22,7 @@ inline constexpr double calibrationTolerance = 0.05;
 struct Constants {
     std::int64_t samples = 0; ///< n
     int batch = 0; ///< b
+    int accumulationSteps = 1; ///< batches per step
     int workers = 0; ///< w
     int servers = 1; ///< S
     double modelBytes = 0; ///< W
@@ -30,12 +36,12 @@ struct Constants {
     double farLatency = 0; ///< alpha', between racks
     std::optional<AllreduceTable> allreduceTable; ///< replaces the links in ring allreduces
     double pieceBytes = 1e12; ///< tree: what of a half travels at once, at most
-    double computeSeconds = 0; ///< t_c
+    double computeSeconds = 0; ///< t_c, of all batches of a step through the whole model
     double updateSeconds = 0; ///< t_u
     double segmentBytes = 0; ///< 0 = fifo: whole messages
     int period = 1; ///< H, local steps between two averages (local-sgd)
     bool overlap = false; ///< communication may hide behind compute
-    Step stepsPerEpoch = 0; ///< K = floor(n / (b w)), or training.steps
+    Step stepsPerEpoch = 0; ///< K = floor(n / global batch), or training.steps
     std::int64_t wholeParameters
         = 0; ///< shares of W are whole parameters of this many; 0 = real numbers
     int quorum = 1; ///< Q (eager-quorum)
@@ -47,14 +53,17 @@ struct Constants {
     std::vector<Bucket> buckets; ///< overlap (ring, p2p, the push of ps); empty = none
     std::vector<ModelUnit> units; ///< of a sharded model, and of steps that overlap; else none
     bool firstLayersFirst = false; ///< steps that overlap: what leaves first of all that waits
-    bool momentum = false; ///< each parameter has a velocity
+    int optimizerSlots = 0; ///< floats of optimizer state per parameter
+    int zeroStage = 3; ///< of a sharded model
+    /// Pipeline and tensor parallelism. Without it, every worker is a whole replica.
+    std::shared_ptr<const ModelPartition> partition;
     bool reshards = true; ///< they are thrown away after the forward pass, and gathered again
     std::vector<std::string>
         caveats; ///< what in the scenario the closed forms leave out; empty = they hold
 };
 /// The constants of a scenario with `samples` training samples; for another number of workers
-/// change the scenario and ask again, because K and the shares depend on it. `computeSeconds` =
-/// t_c.
+/// change the scenario and ask again, because K and the shares depend on it. `computeSeconds` is
+/// the time of one batch.
 Constants constantsOf(const Scenario&, std::int64_t samples, double computeSeconds);
 /// The same with the draws of an earlier call for this cluster: drawing takes longer than all
 /// formulas, and the draws are the same for every architecture. Without draws the formulas know of
@@ -99,7 +108,7 @@ Prediction predict(ArchitectureKind, const Constants&);
 /// Time of one step with the corrected model (the whole run of K steps has start-up terms besides).
 double stepSeconds(ArchitectureKind, const Constants&);
 
-/// What a worker holds of weights, gradient and momentum: between two steps, and the most at any
+/// A worker's weights, gradients and optimizer state: between two steps, and the most at any
 /// moment. Source: ZeRO (arXiv 1910.02054), without its activations and buffers.
 struct Memory {
     double heldBytes = 0, peakBytes = 0;
@@ -114,7 +123,8 @@ std::optional<double> overlapEfficiency(ArchitectureKind, const Constants&);
 /// Corrected run time of `steps` steps from cluster time 0, start-up included and the omitted last
 /// pull left out: what the simulator must equal. nullopt where no closed form exists (uneven nodes
 /// or shares, stragglers, compute times that differ, ps with w < S and fair sharing, ps with
-/// overlap, recursive doubling and halving-doubling where w is no power of two).
+/// overlap, recursive doubling and halving-doubling where w is no power of two, pipelines outside
+/// the conditions of their schedule's formula).
 std::optional<double> runSeconds(ArchitectureKind, const Constants&, Step steps);
 
 } // namespace ringside::theory

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/order_statistics.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
 
 #include <algorithm>
@@ -113,16 +114,16 @@ double meanComputeSeconds(const std::vector<double>& ready) {
 
 TriggerTime triggerTime(ArchitectureKind kind, int quorum, const std::vector<double>& ready) {
     const auto workers = static_cast<double>(ready.size());
-    if (kind == ArchitectureKind::EagerSolo)
+    if (triggerOf(kind) == Trigger::First)
         return {ready.front(), 1,
             "Assumes that all workers start each round together (architecture.barrier_each_round). "
             "Otherwise, rounds can run only as fast as the workers produce gradients."};
-    if (kind == ArchitectureKind::EagerMajority)
+    if (triggerOf(kind) == Trigger::Drawn)
         return {meanComputeSeconds(ready), (workers + 1) / 2,
             "Assumes that all workers start each round together (architecture.barrier_each_round). "
             "Without that barrier, rounds take longer: the worker chosen to start a round may "
             "still be computing a stale gradient."};
-    if (kind == ArchitectureKind::EagerQuorum) {
+    if (triggerOf(kind) == Trigger::Quorum) {
         const auto place
             = static_cast<std::size_t>(std::clamp(quorum, 1, static_cast<int>(workers)));
         return {ready[place - 1], static_cast<double>(place),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/theory/equations.h"
+#include "engine/theory/formula_table.h"
 #include "engine/theory/sum.h"
 
 #include <algorithm>
@@ -7,18 +7,6 @@
 namespace ringside::theory {
 
 namespace {
-
-/// Time of the exchange of a share `fraction` of W, its latencies included.
-double exchangeSeconds(ArchitectureKind kind, const Constants& c, double fraction) {
-    const double whole = fraction * c.modelBytes / c.bandwidth;
-    if (c.workers < 2)
-        return 0;
-    if (kind == ArchitectureKind::P2p)
-        return (c.workers - 1) * whole + c.latency;
-    if (kind == ArchitectureKind::Hierarchical)
-        return hierarchicalSeconds(c, fraction * c.modelBytes);
-    return 2.0 * (c.workers - 1) * allreduceHop(c, fraction * c.modelBytes).seconds();
-}
 
 /// When the last push of the share [first, end) of W is in at its server, if all workers push at
 /// once. Buckets go from the end of the buffer down, so that servers get theirs at different times.
@@ -33,6 +21,12 @@ double pushesIn(const Constants& c, double first, double end) {
                 + c.workers * share * c.modelBytes / c.bandwidth;
     }
     return in;
+}
+
+} // namespace
+
+double ringAllreduceSeconds(const Constants& c, double bufferBytes) {
+    return 2.0 * (c.workers - 1) * allreduceHop(c, bufferBytes).seconds();
 }
 
 /// Of the parameter server only the push is exchanged in buckets; its latency comes once, at the
@@ -55,15 +49,12 @@ Overlapped overlappedPush(const Constants& c) {
     return result;
 }
 
-} // namespace
-
 /// E = max(E, f_k t_c) + C_k, bucket after bucket, t_c of the slowest worker; the step takes
 /// max(t_c, E). Source: papers, 1.6.
 Overlapped overlapped(ArchitectureKind kind, const Constants& c) {
-    if (kind == ArchitectureKind::Ps)
-        return overlappedPush(c);
-    if (kind == ArchitectureKind::Sharded)
-        return overlappedUnits(c);
+    const Formulas& formulas = formulasOf(kind);
+    if (formulas.overlapped)
+        return formulas.overlapped(c);
     Overlapped result;
     if (overlapsSteps(kind, c)) {
         const AcrossSteps steps = acrossSteps(kind, c);
@@ -72,7 +63,8 @@ Overlapped overlapped(ArchitectureKind kind, const Constants& c) {
     double end = 0;
     const double computing = slowestSeconds(c);
     for (const Bucket& bucket : c.buckets) {
-        const double seconds = exchangeSeconds(kind, c, bucket.fraction);
+        const double seconds
+            = c.workers < 2 ? 0 : formulas.bucketSeconds(c, bucket.fraction * c.modelBytes);
         end = std::max(end, bucket.ready * computing) + seconds;
         result.exchange += seconds;
     }

@@ -22,6 +22,8 @@ void addCommunication(Printed& printed, std::string symbol, std::string meaning,
     printed.epochSeconds += seconds;
 }
 
+} // namespace
+
 /// Eqs. 8 to 13. Eq. 8 gives each worker B/w of the server's link; Eq. 10 pushes W/w. For several
 /// servers no equation is reported; S B/w in Eq. 8 is the natural reading.
 Printed printedServer(const Constants& c) {
@@ -52,33 +54,6 @@ Printed printedRing(const Constants& c) {
     addCommunication(printed, "2(w-1) (W/w)/B", "only one allreduce per epoch, Eq. 20",
         2.0 * (c.workers - 1) * c.modelBytes / c.workers / c.bandwidth);
     return printed;
-}
-
-} // namespace
-
-std::optional<Printed> printed(ArchitectureKind kind, const Constants& constants) {
-    switch (kind) {
-    case ArchitectureKind::Ps:
-        return printedServer(constants);
-    case ArchitectureKind::P2p:
-        return printedPeerToPeer(constants);
-    case ArchitectureKind::Ring:
-        return printedRing(constants);
-    case ArchitectureKind::P2pSharded:
-    case ArchitectureKind::Sharded:
-    case ArchitectureKind::RecursiveDoubling:
-    case ArchitectureKind::HalvingDoubling:
-    case ArchitectureKind::Tree:
-    case ArchitectureKind::Hierarchical:
-    case ArchitectureKind::EagerSolo:
-    case ArchitectureKind::EagerMajority:
-    case ArchitectureKind::EagerQuorum:
-    case ArchitectureKind::PsAsync:
-    case ArchitectureKind::Gossip:
-    case ArchitectureKind::LocalSgd:
-        break;
-    }
-    return std::nullopt;
 }
 
 } // namespace ringside::theory

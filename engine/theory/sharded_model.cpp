@@ -38,6 +38,11 @@ double gathered(const Constants& c) {
     return 2 + (c.reshards && !c.units.empty() ? 1 - c.units.back().fraction : 0);
 }
 
+/// The fraction of the gradient that a worker stores between steps. Stage 3 with SGD stores none.
+double gradientShard(const Constants& c) {
+    return c.zeroStage < 3 || c.optimizerSlots > 1 ? 1.0 / c.workers : 0;
+}
+
 /// A step of all workers at once, on two clocks: collectives and passes, in the order of the
 /// strategies. Beside each other or one after the other, and what is held meanwhile.
 class UnitClock {
@@ -64,6 +69,10 @@ private:
     double weights(std::size_t i) const {
         return unit(i).fraction * (1 - 1.0 / m_constants.workers);
     }
+    double gradient(std::size_t i) const {
+        return unit(i).fraction * (1 - gradientShard(m_constants));
+    }
+    bool accumulates() const { return m_constants.accumulationSteps > 1; }
     void exchange(double notBefore, std::size_t i) {
         m_link = std::max(m_link, notBefore) + collectiveSeconds(m_constants, unit(i));
     }
@@ -71,18 +80,28 @@ private:
         hold(std::max(m_link, notBefore), weights(i));
         exchange(notBefore, i);
     }
+    /// Accumulated batches need all weights and gradients until the last forward pass ends.
     void forward(double ready, std::size_t i) {
-        m_pass = std::max(m_pass, ready) + unit(i).forward * m_computing;
-        if (m_constants.reshards && i + 1 < m_constants.units.size())
-            hold(m_pass, -weights(i));
+        const std::size_t last = m_constants.units.size() - 1;
+        const double start = std::max(m_pass, ready);
+        m_pass = start + unit(i).forward * m_computing;
+        if (accumulates() && i < last)
+            return;
+        for (std::size_t used = accumulates() ? 0 : i; used <= i; ++used) {
+            if (accumulates())
+                hold(start, gradient(used));
+            if (m_constants.reshards && used < last)
+                hold(m_pass, -weights(used));
+        }
     }
     void backward(double ready, std::size_t i) {
-        hold(std::max(m_pass, ready), unit(i).fraction);
+        if (!accumulates())
+            hold(std::max(m_pass, ready), gradient(i));
         m_pass = std::max(m_pass, ready) + unit(i).backward * m_computing;
     }
     void reduce(std::size_t i) {
         exchange(m_pass, i);
-        hold(m_link, -unit(i).fraction);
+        hold(m_link, -gradient(i));
     }
 
     void inTurn() {
@@ -133,12 +152,21 @@ double shardedBytes(const Constants& c) {
     return gathered(c) * (c.workers - 1) / c.workers * c.modelBytes;
 }
 
-Memory memoryOf(ArchitectureKind kind, const Constants& c) {
-    const double copies = c.momentum ? 2 : 1;
-    if (kind != ArchitectureKind::Sharded || c.units.empty())
-        return {(copies + 1) * c.modelBytes, (copies + 1) * c.modelBytes};
-    const double own = copies / c.workers;
-    return {own * c.modelBytes, (own + UnitClock(c, slowestSeconds(c)).mostHeld()) * c.modelBytes};
+Memory shardedMemory(const Constants& c) {
+    if (c.units.empty())
+        return replicaMemory(c);
+    const double shard = 1.0 / c.workers;
+    const double held = (c.zeroStage < 3 ? 1 : shard) + (c.zeroStage < 2 ? 1 : gradientShard(c))
+        + c.optimizerSlots * shard;
+    double temporary = 0;
+    if (c.zeroStage == 3)
+        temporary = UnitClock(c, slowestSeconds(c)).mostHeld();
+    else if (c.zeroStage == 2) // the gradient before its reduce-scatter
+        temporary = (1 - shard)
+            * (c.accumulationSteps > 1
+                    ? 1
+                    : std::ranges::max(c.units, {}, &ModelUnit::fraction).fraction);
+    return {held * c.modelBytes, (held + temporary) * c.modelBytes};
 }
 
 Overlapped overlappedUnits(const Constants& c) {
@@ -152,6 +180,11 @@ Overlapped overlappedUnits(const Constants& c) {
 }
 
 Corrected shardedModel(const Constants& c) {
+    if (c.zeroStage == 1) { // a ring allreduce with the update between its two phases
+        Constants whole = c;
+        whole.units.clear();
+        return ring(whole);
+    }
     Sum sum(c);
     const bool exchanges = c.workers > 1 && !c.units.empty();
     if (exchanges && c.racks > 1) {
@@ -166,7 +199,9 @@ Corrected shardedModel(const Constants& c) {
     } else if (exchanges) {
         const double whole = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
         sum.add(Part::Communication, "K (w-1) W/(w B)",
-            "forward pass: allgather of each FSDP unit's weights", whole);
+            c.zeroStage == 3 ? "forward pass: allgather of each FSDP unit's weights"
+                             : "after the update: allgather of each unit's weights",
+            whole);
         if (c.reshards && c.units.size() > 1)
             sum.add(Part::Communication, "K (1-f) (w-1) W/(w B)",
                 "backward pass: weights are gathered again, except those of the last FSDP unit "

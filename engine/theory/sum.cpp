@@ -8,8 +8,11 @@
 namespace ringside::theory {
 
 Sum::Sum(const Constants& constants)
-    : m_steps(static_cast<double>(constants.stepsPerEpoch)) {
-    add(Part::Compute, "K t_c", "each worker computes one mini-batch per step",
+    : Sum(constants.stepsPerEpoch) {
+    add(Part::Compute, "K t_c",
+        constants.accumulationSteps > 1
+            ? "each worker accumulates the gradients of several mini-batches per step"
+            : "each worker computes one mini-batch per step",
         constants.computeSeconds);
 }
 

@@ -15,7 +15,11 @@ enum class Part : std::uint8_t { Compute, Communication, Latency, Wait };
 /// The terms of a corrected model, one by one.
 class Sum {
 public:
+    /// Starts with the term K t_c.
     explicit Sum(const Constants&);
+    /// Starts without terms.
+    explicit Sum(Step stepsPerEpoch)
+        : m_steps(static_cast<double>(stepsPerEpoch)) { }
     /// `seconds` of one step.
     void add(Part, std::string symbol, std::string meaning, double seconds);
     double stepSeconds() const { return m_steps > 0 ? m_result.epochSeconds / m_steps : 0; }
@@ -45,8 +49,5 @@ inline constexpr const char* measuredAllreduceMeaning
     = "allreduce time T, interpolated from the measured table";
 /// Ring and peer to peer with steps that overlap.
 void addAcrossSteps(Sum&, ArchitectureKind, const Constants&);
-
-Corrected hierarchical(const Constants&);
-Corrected doubleTree(const Constants&);
 
 } // namespace ringside::theory

@@ -17,7 +17,7 @@ UnitOf times(const UnitOf& a, const UnitOf& b, int power = 1) {
         a.epochs + power * b.epochs};
 }
 
-std::optional<UnitOf> unitOfSymbol(std::string_view name) {
+std::optional<UnitOf> unitOfSymbol(std::string_view name, Notation notation) {
     constexpr UnitOf number{}, perStep{1, 0, -1, 0}, bytesPerStep{0, 1, -1, 0};
     constexpr std::pair<std::string_view, UnitOf> symbols[]{{"K", {0, 0, 1, -1}}, {"w", number},
         {"S", number}, {"Q", number}, {"H", number}, {"G", number}, {"k", number}, {"R", number},
@@ -28,6 +28,14 @@ std::optional<UnitOf> unitOfSymbol(std::string_view name) {
     for (const auto& [symbol, unit] : symbols)
         if (symbol == name)
             return unit;
+    constexpr std::pair<std::string_view, UnitOf> splitSymbols[]{{"p", number}, {"d", number},
+        {"t", number}, {"m", number}, {"v", number}, {"L", number}, {"A", bytesPerStep},
+        {"W_1", bytesPerStep}, {"t_F", perStep}, {"t_B", perStep}, {"t_I", perStep},
+        {"t_W", perStep}, {"t_max", perStep}, {"t_idle", perStep}, {"t_ar", perStep},
+        {"t_q", perStep}};
+    for (const auto& [symbol, unit] : splitSymbols)
+        if (symbol == name && notation == Notation::ModelParallel)
+            return unit;
     return std::nullopt;
 }
 
@@ -35,8 +43,9 @@ std::optional<UnitOf> unitOfSymbol(std::string_view name) {
 /// | symbol | '(' sum ')' | max(sum, sum) | log2(sum).
 class Reader {
 public:
-    explicit Reader(std::string_view text)
-        : m_text(text) { }
+    Reader(std::string_view text, Notation notation)
+        : m_text(text)
+        , m_notation(notation) { }
     UnitOf all() {
         const UnitOf unit = sum();
         if (peek() != '\0')
@@ -108,7 +117,7 @@ private:
         }
         if (name == "max" || name == "log2" || name == "ceil")
             return function(name);
-        if (const auto unit = unitOfSymbol(name))
+        if (const auto unit = unitOfSymbol(name, m_notation))
             return *unit;
         fail("\"" + std::string(name) + "\" is not a known formula symbol");
     }
@@ -118,7 +127,7 @@ private:
         if (!take('[') || end == std::string_view::npos || !m_text.substr(0, end).ends_with("t_c"))
             fail("E[...] must end with t_c]");
         m_place = end + 1;
-        return *unitOfSymbol("t_c");
+        return *unitOfSymbol("t_c", m_notation);
     }
     UnitOf function(std::string_view name) {
         if (!take('('))
@@ -141,6 +150,7 @@ private:
     }
 
     std::string_view m_text;
+    Notation m_notation;
     std::size_t m_place = 0;
 };
 
@@ -151,8 +161,8 @@ void append(std::string& text, const char* name, int power) {
 
 } // namespace
 
-UnitOf unitOf(std::string_view formula) {
-    return Reader(formula).all();
+UnitOf unitOf(std::string_view formula, Notation notation) {
+    return Reader(formula, notation).all();
 }
 
 std::string unitText(const UnitOf& unit) {

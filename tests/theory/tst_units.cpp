@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/error.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/words.h"
 #include "engine/theory/model.h"
 #include "engine/theory/units.h"
@@ -62,7 +63,11 @@ private slots:
                 const Prediction prediction
                     = predict(word.value, constantsOf(scenario, 60000, 0.07));
                 for (const Term& term : prediction.corrected.terms)
-                    QVERIFY2(unitOf(term.symbol) == secondsPerEpoch, term.symbol.c_str());
+                    QVERIFY2(unitOf(term.symbol,
+                                 splitsModel(word.value) ? Notation::ModelParallel
+                                                         : Notation::DataParallel)
+                            == secondsPerEpoch,
+                        term.symbol.c_str());
                 if (!prediction.printed || servers > 1)
                     continue;
                 for (const Term& term : prediction.printed->terms)

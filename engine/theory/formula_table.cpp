@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/theory/formula_table.h"
+
+#include "engine/base/error.h"
+#include "engine/theory/coverage.h"
+#include "engine/theory/family_rules.h"
+#include "engine/theory/model_parallel.h"
+#include "engine/theory/sum.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace ringside::theory {
+
+namespace {
+
+Corrected peerShards(const Constants& c) {
+    Sum sum(c);
+    if (c.workers > 1) {
+        const double phase = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
+        sum.add(Part::Communication, "K (w-1) W/(w B)",
+            "reduce-scatter: each chunk goes to the worker that sums it", phase);
+        sum.add(Part::Communication, "K (w-1) W/(w B)",
+            "allgather: each worker sends its summed chunk to all others", phase);
+        sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
+    }
+    addLateness(sum, c);
+    return sum.take();
+}
+
+/// Surplus ranks fold in before the exchanges and get the sum after them: two transfers of W more.
+void addFolds(Sum& sum, const Constants& c) {
+    if (powerOf(c) == c.workers)
+        return;
+    sum.add(Part::Communication, "2 K W/B",
+        "w is not a power of two, so each extra worker sends its gradient to a partner and "
+        "receives the sum",
+        2 * c.modelBytes / c.bandwidth);
+    sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
+}
+
+Corrected recursiveDoubling(const Constants& c) {
+    Sum sum(c);
+    if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
+        sum.add(Part::Communication, "K log2(w) W/B",
+            "in each hop, pairs of workers exchange full-size partial sums",
+            exchanges * c.modelBytes / c.bandwidth);
+        sum.add(Part::Latency, "K log2(w) alpha", "one latency per hop", exchanges * c.latency);
+        addFolds(sum, c);
+    }
+    addLateness(sum, c);
+    return sum.take();
+}
+
+Corrected halvingDoubling(const Constants& c) {
+    Sum sum(c);
+    if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
+        const double power = powerOf(c);
+        sum.add(Part::Communication, "2 K (w-1) W/(w B)",
+            "reduce-scatter by recursive halving, then allgather by doubling",
+            2 * (power - 1) * c.modelBytes / (power * c.bandwidth));
+        sum.add(
+            Part::Latency, "2 K log2(w) alpha", "one latency per hop", 2 * exchanges * c.latency);
+        addFolds(sum, c);
+    }
+    addLateness(sum, c);
+    return sum.take();
+}
+
+int hypercubeHops(const Constants& c) {
+    return std::countr_zero(static_cast<unsigned>(powerOf(c)));
+}
+
+/// Full-size messages from a worker to its surplus partner: 1 unless w is a power of two.
+int foldMessages(const Constants& c) {
+    return powerOf(c) == c.workers ? 0 : 1;
+}
+
+double treeBytes(const Constants& c) { // an inner node of one tree is a leaf of the other
+    if (c.racks > 1 && c.racks < c.workers) // a rack's first worker also feeds its chain
+        return (std::min(c.racks, 4) / 2.0 + 1) * c.modelBytes;
+    return c.workers > 1 ? std::min(c.workers, 4) * c.modelBytes / 2 : 0;
+}
+
+constexpr auto unchunked = [](const Constants&) { return 1; };
+constexpr auto chunkPerServer = [](const Constants& c) { return c.servers; };
+constexpr auto withoutOptimizerState = [](const Constants& c) {
+    return Memory{2 * c.modelBytes, 2 * c.modelBytes};
+};
+constexpr auto neverExact = [](const Constants&) { return false; };
+constexpr auto isFullHypercube
+    = [](const Constants& c) { return c.racks == 1 && foldMessages(c) == 0; };
+constexpr const char* steadyStateOnly = "arXiv 1909.02061 has no equation for this architecture. "
+                                        "Ringside's formula describes the steady state.";
+
+template <ArchitectureKind kind>
+constexpr Formulas eagerFormulas{
+    .kind = kind,
+    .corrected = [](const Constants& c) { return eagerRound(kind, c); },
+    .notes = [](const Constants& c) { return Notes{roundTrigger(kind, c).condition}; },
+    .assumption = nullptr,
+    .isExact = neverExact, // activations travel as workers happen to be ready
+    .limit = eagerLimit,
+};
+
+template <ArchitectureKind kind>
+constexpr Formulas modelParallelFormulas{
+    .kind = kind,
+    .corrected = modelParallel,
+    .bytesPerStep = [](const Constants& c) { return modelParallelTraffic(c).bytes; },
+    .chunks = unchunked,
+    .messagesPerStep = [](const Constants& c) { return modelParallelTraffic(c).messages; },
+    .memory = modelParallelMemory,
+    .notes = modelParallelNotes,
+    .assumption = nullptr,
+    .isExact = [](const Constants& c) { return modelParallelLimit(c, 1e-9).empty(); },
+    .limit = [](const Scenario&,
+                 const Constants& c) { return modelParallelLimit(c, coverageTolerance / 2); },
+};
+
+constexpr Formulas formulaRows[]{
+    {
+        .kind = ArchitectureKind::Ps,
+        .corrected = parameterServer,
+        .printed = printedServer,
+        .printedFlaw
+        = "Eq. 10 of arXiv 1909.02061 counts only 1/w of the gradient, but each of the w "
+          "workers pushes its whole gradient. We assume that Eqs. 9 and 10 give the time per "
+          "step.",
+        .bytesPerStep = sentGradientBytes,
+        .chunks = chunkPerServer,
+        .memory = withoutOptimizerState,
+        .overlapped = overlappedPush,
+        .bucketNote = "Only the gradient push overlaps computation. The formula can be off by the "
+                      "transfer time of one or two packets.",
+        .notes = serverNotes,
+        .assumption = serverAssumption,
+        .isExact = serverRunIsExact,
+        .runSeconds = serverRunSeconds,
+        .limit = serverLimit,
+    },
+    {
+        .kind = ArchitectureKind::P2p,
+        .corrected = peerToPeer,
+        .printed = printedPeerToPeer,
+        .printedFlaw
+        = "We take Eqs. 16-18 of arXiv 1909.02061 to mean that a worker sends 1/w of its "
+          "gradient per step, at bandwidth B/(2(w-1)). In practice, it sends the full "
+          "gradient to all other workers.",
+        .bytesPerStep = [](const Constants& c) { return (c.workers - 1) * sentGradientBytes(c); },
+        .chunks = unchunked,
+        .bucketSeconds
+        = [](const Constants& c,
+              double bytes) { return (c.workers - 1) * (bytes / c.bandwidth) + c.latency; },
+        .coversStragglers = peersCoverStragglers,
+    },
+    {
+        .kind = ArchitectureKind::P2pSharded,
+        .corrected = peerShards,
+        .printedFlaw
+        = "Eqs. 16-18 of arXiv 1909.02061 may describe this architecture, but they appear to "
+          "ignore how many messages are sent.",
+    },
+    {
+        .kind = ArchitectureKind::Ring,
+        .corrected = ring,
+        .printed = printedRing,
+        .printedFlaw
+        = "In arXiv 1909.02061, Eq. 21 counts one allreduce per epoch, but training needs one "
+          "per step.",
+        .bytesPerStep =
+            [](const Constants& c) {
+                return c.compressedBytes > 0 ? (c.workers - 1) * c.compressedBytes
+                                             : allreduceBytes(c);
+            },
+        .chunks = [](const Constants& c) { return c.compressedBytes > 0 ? 1 : c.workers; },
+        .notes = ringNotes,
+        .assumption = ringAssumption,
+        .coversStragglers = ringCoversStragglers,
+        .coversRacks = ringCoversRacks,
+    },
+    {
+        .kind = ArchitectureKind::Sharded,
+        .corrected = shardedModel,
+        .bytesPerStep = shardedBytes,
+        .memory = shardedMemory,
+        .overlapped = overlappedUnits,
+        .coversStragglers
+        = [](const Constants& c) { return c.zeroStage == 1 && ringCoversStragglers(c); },
+        .coversRacks = shardedCoversRacks,
+    },
+    {
+        .kind = ArchitectureKind::RecursiveDoubling,
+        .corrected = recursiveDoubling,
+        .bytesPerStep
+        = [](const Constants& c) { return (hypercubeHops(c) + foldMessages(c)) * c.modelBytes; },
+        .chunks = unchunked,
+        .notes =
+            [](const Constants& c) {
+                return noteIf(foldMessages(c) > 0,
+                    "The worker count is not a power of two. Traffic is shown for the busiest "
+                    "worker, and the formula can be off by 25 %.");
+            },
+        .isExact = isFullHypercube,
+        .limit = hypercubeLimit,
+    },
+    {
+        .kind = ArchitectureKind::HalvingDoubling,
+        .corrected = halvingDoubling,
+        .bytesPerStep =
+            [](const Constants& c) {
+                return (2.0 * (powerOf(c) - 1) / powerOf(c) + foldMessages(c)) * c.modelBytes;
+            },
+        .chunks = powerOf,
+        .messagesPerStep
+        = [](const Constants& c) { return 2.0 * hypercubeHops(c) + foldMessages(c); },
+        .notes =
+            [](const Constants& c) {
+                return noteIf(foldMessages(c) > 0,
+                    "The worker count is not a power of two. Traffic is shown for the busiest "
+                    "worker, and the first step takes slightly longer than predicted.");
+            },
+        .isExact = isFullHypercube,
+        .limit = hypercubeLimit,
+    },
+    {
+        .kind = ArchitectureKind::Tree,
+        .corrected = doubleTree,
+        .bytesPerStep = treeBytes,
+        .chunks = [](const Constants&) { return 2; },
+        .messagesPerStep =
+            [](const Constants& c) {
+                return treeBytes(c) / std::min(c.modelBytes / 2, c.pieceBytes);
+            },
+        .notes =
+            [](const Constants& c) {
+                return noteIf(c.workers > 2 && c.racks == 1,
+                    "The formula is accurate to about 20 %. It is exact when latency dominates, "
+                    "the worker "
+                    "count is a power of two, and each tree sends one chunk.");
+            },
+        .isExact = neverExact, // workers do not end a step together
+        .limit = [](const Scenario&, const Constants& c) -> std::string_view {
+            return c.workers > 1 ? "The formula does not cover contention between the two trees."
+                                 : "";
+        },
+    },
+    {
+        .kind = ArchitectureKind::Hierarchical,
+        .corrected = hierarchical,
+        .messagesPerStep =
+            [](const Constants& c) {
+                const int rackSize = c.workers / c.racks;
+                return 2.0 * (rackSize + c.racks - 2)
+                    * static_cast<double>(std::max<std::size_t>(1, c.buckets.size()));
+            },
+        .bucketSeconds = hierarchicalSeconds,
+        .isExact = [](const Constants&) { return true; },
+    },
+    eagerFormulas<ArchitectureKind::EagerSolo>,
+    eagerFormulas<ArchitectureKind::EagerMajority>,
+    eagerFormulas<ArchitectureKind::EagerQuorum>,
+    {
+        .kind = ArchitectureKind::PsAsync,
+        .corrected = asynchronousServer,
+        .printedFlaw = steadyStateOnly,
+        .bytesPerStep = [](const Constants& c) { return c.modelBytes; },
+        .chunks = chunkPerServer,
+        .memory = withoutOptimizerState,
+        .assumption = asyncServerAssumption,
+        .isExact = neverExact,
+        .limit = asyncServerLimit,
+    },
+    {
+        .kind = ArchitectureKind::Gossip,
+        .corrected = gossip,
+        .printedFlaw = steadyStateOnly,
+        .bytesPerStep = [](const Constants& c) { return neighbourCount(c) * c.modelBytes; },
+        .chunks = unchunked,
+        .assumption = gossipAssumption,
+    },
+    {
+        .kind = ArchitectureKind::LocalSgd,
+        .corrected = localSgd,
+        .printedFlaw = steadyStateOnly,
+        .bytesPerStep =
+            [](const Constants& c) {
+                return allreduceBytes(c) * averagesPerEpoch(c)
+                    / static_cast<double>(std::max<Step>(1, c.stepsPerEpoch));
+            },
+        .assumption = localSgdAssumption,
+        .runSeconds = localSgdRunSeconds,
+    },
+    modelParallelFormulas<ArchitectureKind::Pipeline>,
+    modelParallelFormulas<ArchitectureKind::Tensor>,
+};
+
+} // namespace
+
+const Formulas& formulasOf(ArchitectureKind kind) {
+    const auto* const row = std::ranges::find(formulaRows, kind, &Formulas::kind);
+    if (row == std::end(formulaRows))
+        throw Error("formula_table.cpp lacks this architecture");
+    return *row;
+}
+
+} // namespace ringside::theory
