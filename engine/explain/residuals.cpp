@@ -113,6 +113,15 @@ double epochWith(const Residuals& found, double compute, double bandwidth, doubl
         / theory::stepSeconds(kind, found.constants);
 }
 
+/// By how many seconds an epoch grows per second of a batch's compute time.
+double computeSlope(const Residuals& run) {
+    if (!run.constants.partition || run.batchSeconds() <= 0)
+        return static_cast<double>(run.stepsPerEpoch * run.constants.accumulationSteps);
+    constexpr double change = 0.01; // the workers share a batch, and the bubble grows with it
+    return (epochWith(run, 1 + change, 1, 1) - run.model.epochSeconds)
+        / (change * run.batchSeconds());
+}
+
 void fillSensitivity(Residuals& found) {
     const double e = found.tolerance = theory::calibrationTolerance;
     const auto add = [&](const char* symbol, double c, double b, double l) {
@@ -211,18 +220,16 @@ void fitCompute(std::span<Residuals> runs) {
     // Every model here is K t_c + rest; the best t_c for sum ((K t + rest - T) / T)^2 is linear.
     double above = 0, below = 0;
     const auto rest = [](const Residuals& run) {
-        return run.model.epochSeconds
-            - static_cast<double>(run.stepsPerEpoch) * run.constants.computeSeconds;
+        return run.model.epochSeconds - computeSlope(run) * run.batchSeconds();
     };
     for (const Residuals& run : runs) {
-        const double slope = static_cast<double>(run.stepsPerEpoch) / run.measuredSeconds;
+        const double slope = computeSlope(run) / run.measuredSeconds;
         above += slope * (1 - rest(run) / run.measuredSeconds);
         below += slope * slope;
     }
     for (Residuals& run : runs) {
         run.fittedComputeSeconds = below > 0 ? std::max(0.0, above / below) : 0;
-        run.fittedSeconds
-            = static_cast<double>(run.stepsPerEpoch) * run.fittedComputeSeconds + rest(run);
+        run.fittedSeconds = computeSlope(run) * run.fittedComputeSeconds + rest(run);
         run.fittedRuns = runs.size();
     }
 }

@@ -54,6 +54,9 @@ struct Residuals {
     double bandLowSeconds = 0, bandHighSeconds = 0; ///< all constants wrong to the worst side
     std::vector<std::string> notes;
 
+    /// The compute time of one batch that the model uses.
+    double batchSeconds() const { return constants.computeSeconds / constants.accumulationSteps; }
+
     double part(GapPart which) const { return gap[static_cast<std::size_t>(which)]; }
     double deviation() const { return deviationFromModel(measuredSeconds, model.epochSeconds); }
     /// (model - measured) / measured.

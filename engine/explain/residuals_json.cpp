@@ -27,7 +27,7 @@ nlohmann::ordered_json residualsToJson(const Residuals& found) {
                 {"wait_s", found.model.waitSeconds}}},
         {"gap", gap},
         {"calibration",
-            {{"t_c_s", found.constants.computeSeconds}, {"source", found.source},
+            {{"t_c_s", found.batchSeconds()}, {"source", found.source},
                 {"bandwidth_bytes_per_s", found.constants.bandwidth},
                 {"latency_s", found.constants.latency}}},
         {"fitted",

@@ -144,12 +144,14 @@ StepCosts stepCosts(const Scenario& original, double measuredSeconds) {
     const double gradient = gradientSecondsHere(scenario, samples, train);
     Messages messages;
     Simulation simulation(scenario,
-        planOf(scenario, samples, measuredSeconds > 0 ? measuredSeconds : gradient), nullptr,
-        messages);
+        planOf(scenario, samples,
+            measuredSeconds > 0 ? measuredSeconds : gradient / scenario.training.accumulationSteps),
+        nullptr, messages);
     simulation.run();
     const auto count = static_cast<double>(steps);
     const double stepSeconds = simulation.end().seconds() / count;
-    return {stepSeconds, gradient, std::move(messages.all), count,
+    const int workersPerReplica = scenario.cluster.workers / replicaCount(scenario);
+    return {stepSeconds, gradient / workersPerReplica, std::move(messages.all), count,
         Time::fromSeconds(scenario.cluster.latencyS),
         stepSeconds * static_cast<double>(totalSteps(original, samples))};
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/sweep/deterministic_timing.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 
@@ -13,7 +14,7 @@ bool hasDeterministicTiming(const Scenario& scenario) {
             || straggler.kind == StragglerKind::RotatingSkew;
     };
     const ClusterSettings& cluster = scenario.cluster;
-    const bool drawsInitiator = scenario.architecture.kind == ArchitectureKind::EagerMajority;
+    const bool drawsInitiator = triggerOf(scenario.architecture.kind) == Trigger::Drawn;
     return cluster.emulate && cluster.jitterS == 0 && cluster.loss == 0 && !drawsInitiator
         && std::ranges::count(statedTimes, cluster.compute.kind) > 0
         && std::ranges::all_of(cluster.stragglers, isStated) && scenario.faults.empty()

@@ -5,6 +5,7 @@
 #include "engine/export/csv_cells.h"
 #include "engine/export/export_table.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/sweep/sweep_table.h"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ std::optional<RunResult> storedRunResult(const std::string& folder, const std::s
 void recountSamples(
     ResultCells& cells, const Scenario& scenario, const std::optional<std::string>& folder) {
     const bool assumptionHolds = !isEager(scenario.architecture.kind)
-        && scenario.architecture.kind != ArchitectureKind::PsAsync && scenario.faults.empty()
+        && !updatesOnArrival(scenario.architecture.kind) && scenario.faults.empty()
         && cells["outcome"] == "finished";
     if (assumptionHolds)
         cells["samples_processed"] = std::to_string(std::int64_t{integerInCell(cells["steps"])}
@@ -80,7 +81,7 @@ std::optional<CsvLine> migratedRow(const CsvLine& header, const CsvLine& row, co
     if (!place || repeat < 1)
         return std::nullopt;
     const std::size_t firstResult = firstResultColumn(plan);
-    ResultCells cells;
+    ResultCells cells{{"wait_bubble_s", decimal(0)}}; // tables without it have no pipelines
     for (const DeprecatedCell& cell : deprecatedRunCells({}))
         cells[std::string(cell.column)] = deprecatedCellText(cell);
     for (std::size_t i = firstResult; i < row.size(); ++i)

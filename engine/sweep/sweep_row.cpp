@@ -60,8 +60,9 @@ void addTimes(std::vector<std::string>& row, const RunResult& result, const RunM
     row.push_back(result.run.kind != RunKind::Simulated ? decimal(result.end.wallS) : "");
     for (const double seconds : {sums.compute, sums.exposed, sums.wait})
         row.push_back(decimal(seconds / workers));
-    for (const double seconds : sums.causes)
-        row.push_back(decimal(seconds / workers));
+    for (std::size_t cause = 0; cause < sums.causes.size(); ++cause)
+        if (static_cast<WaitCause>(cause) != WaitCause::Bubble)
+            row.push_back(decimal(sums.causes[cause] / workers));
     row.push_back(decimal(sums.bytes / workers / steps));
 }
 
@@ -82,6 +83,7 @@ std::vector<std::string> sweepColumns(const SweepPlan& plan) {
     columns.insert(columns.end(), resultColumns.begin(), resultColumns.end());
     for (const DeprecatedCell& cell : deprecatedRunCells({}))
         columns.emplace_back(cell.column);
+    columns.emplace_back("wait_bubble_s"); // last, so that no earlier column moves
     return columns;
 }
 
@@ -114,6 +116,8 @@ std::vector<std::string> sweepRow(
     row.emplace_back(model ? estimateSourceId(model->source) : "");
     for (const DeprecatedCell& cell : deprecatedRunCells(result.v1Timing))
         row.push_back(deprecatedCellText(cell));
+    row.push_back(decimal(sumsOf(result).causes[static_cast<std::size_t>(WaitCause::Bubble)]
+        / scenario.cluster.workers));
     return row;
 }
 

@@ -2,8 +2,10 @@
 #include "engine/sweep/sweep_time.h"
 
 #include "engine/base/usable_cores.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/topology.h"
+#include "engine/theory/model.h"
 
 #include <algorithm>
 #include <array>
@@ -16,6 +18,10 @@ namespace {
 /// Messages of all nodes in a step, about.
 double messagesOfStep(const Scenario& scenario) {
     const double workers = scenario.cluster.workers;
+    if (splitsModel(scenario.architecture.kind))
+        return workers
+            * theory::predict(scenario.architecture.kind, theory::constantsOf(scenario, 0, 1, {}))
+                  .messagesPerStepWorker;
     const bool ring = topologyOf(scenario.architecture.kind) == Topology::Ring
         || (isEager(scenario.architecture.kind)
             && scenario.architecture.collective == Collective::Ring);
@@ -29,7 +35,8 @@ double roughWallSeconds(const SweepPoint& point) {
     constexpr double simulatedMessage = 1.5e-6; ///< an event costs less than a frame
     const Scenario& scenario = point.scenario;
     const auto steps = static_cast<double>(totalSteps(scenario, assumedSampleCount(scenario)));
-    const double gradients = steps * scenario.cluster.workers * perGradient;
+    const double gradients
+        = steps * replicaCount(scenario) * scenario.training.accumulationSteps * perGradient;
     if (point.simulate)
         return 0.02 + steps * messagesOfStep(scenario) * simulatedMessage
             + (point.train ? gradients : 0);

@@ -208,7 +208,7 @@ QString residualText(const Residuals& found) {
                                 durationText(found.model.epochSeconds * found.wholeFactor)));
     html += QStringLiteral("<p>%1</p>")
                 .arg(ResidualText::tr("Compute time per batch: %1, %2. Steps analysed: %3.")
-                         .arg(durationText(found.constants.computeSeconds),
+                         .arg(durationText(found.batchSeconds()),
                              theoryText(found.source).toHtmlEscaped(),
                              QString::number(found.steps)));
     html += QStringLiteral("<p>%1</p><p>%2</p>").arg(fitText(found), sensitivityText(found));
