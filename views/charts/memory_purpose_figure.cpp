@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/memory_purpose_figure.h"
+
+#include "engine/scenario/memory_footprint.h"
+#include "views/charts/run_figures.h"
+#include "views/moment/stage_words.h"
+#include "views/session/run_store.h"
+#include "views/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+struct MemoryPurposeText {
+    Q_DECLARE_TR_FUNCTIONS(MemoryPurposeFigure)
+};
+
+struct MemoryPurpose {
+    const char* name;
+    const char* letter;
+    BarFill fill;
+    double MemoryFootprint::*bytes;
+};
+constexpr std::array<MemoryPurpose, 4> memoryPurposes{{
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "weights"), "W", BarFill::Solid,
+        &MemoryFootprint::weights},
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "gradients"), "G", BarFill::Diagonal,
+        &MemoryFootprint::gradients},
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "optimizer state"), "O", BarFill::Striped,
+        &MemoryFootprint::optimizerState},
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "activations"), "A", BarFill::Dotted,
+        &MemoryFootprint::activations},
+}};
+
+struct MemoryUnit {
+    double bytes;
+    const char* symbol;
+};
+MemoryUnit memoryUnitFor(double bytes) {
+    if (bytes >= 1e9)
+        return {1e9, "GB"};
+    return bytes >= 1e6 ? MemoryUnit{1e6, "MB"} : MemoryUnit{1e3, "kB"};
+}
+
+} // namespace
+
+Figure memoryPurposeFigure(const RunStore& store) {
+    Figure figure;
+    figure.title = MemoryPurposeText::tr("Memory by purpose");
+    if (store.empty()) {
+        figure.emptyText
+            = MemoryPurposeText::tr("Start a run to see each node's memory for weights, gradients, "
+                                    "optimizer state and activations.");
+        return figure;
+    }
+    const Scenario& scenario = store.scenario();
+    const int workers = scenario.cluster.workers;
+    FigureBars& bars = figure.bars;
+    bars.rowTitle = figure.y.title = MemoryPurposeText::tr("node");
+    bars.architecture = scenario.architecture.kind;
+    std::vector<MemoryFootprint> nodes;
+    for (Rank rank = 0; rank < workers + serverCount(scenario); ++rank) {
+        nodes.push_back(memoryFootprint(scenario, rank));
+        bars.rows << shortName(rank, workers);
+        bars.endTexts << bytesText(nodes.back().total());
+    }
+    const MemoryUnit unit
+        = memoryUnitFor(std::ranges::max(nodes, {}, &MemoryFootprint::total).total());
+    for (const MemoryPurpose& purpose : memoryPurposes) {
+        FigureBarPart part{
+            MemoryPurposeText::tr(purpose.name), QLatin1String(purpose.letter), purpose.fill, {}};
+        for (const MemoryFootprint& node : nodes)
+            part.values << node.*purpose.bytes / unit.bytes;
+        figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
+        bars.parts.push_back(std::move(part));
+    }
+    figure.x = niceAxis(0, longestBar(bars), 5);
+    figure.x.title = QLatin1String(unit.symbol);
+    figure.subtitle = (scenario.cluster.gradientBytes
+            ? MemoryPurposeText::tr("%1, without activations and temporary buffers")
+            : MemoryPurposeText::tr("%1, without temporary buffers"))
+                          .arg(figure.x.title);
+    return figure;
+}
+
+} // namespace ringside
