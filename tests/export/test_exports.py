@@ -99,6 +99,28 @@ class ExportTest(unittest.TestCase):
         self.call(f"export r.ringside --what {what} --to m.safetensors")
         return read_safetensors("m.safetensors")
 
+    def test_split_models_export_whole_weights_and_per_node_memory(self) -> None:
+        common = "--set model.layers=[5,8,8,8,3] --set training.batch=8 --set training.optimizer=adamw " \
+                 "--set training.learning_rate=0.001"
+        self.record(f"{common} --set cluster.workers=1")
+        expected = self.export()[0]
+        for kind in ("tensor", "pipeline"):
+            nodes = self.record(f"{common} --set architecture.kind={kind}")["nodes"]
+            for name, values in self.export()[0].items():
+                self.assertLess(max(abs(a - b) for a, b in zip(values, expected[name], strict=True)), 1e-5)
+        self.call("export r.ringside --what nodes --to n.csv")
+        self.assertEqual(column("n.csv", "peak_microbatches"), ["4", "3", "2", "1"])
+        self.assertEqual(list(map(float, column("n.csv", "activation_peak_bytes"))),
+                         [node["memory"]["activations_bytes"] for node in nodes])
+        bubbles = [node["wait_by_cause_s"]["P"] for node in nodes]
+        self.assertGreater(min(bubbles), 0)
+        for exported, bubble in zip(column("n.csv", "wait_bubble_s"), bubbles):
+            self.assertAlmostEqual(float(exported), bubble)
+        self.assertEqual(set(column("n.csv", "wait_unexplained_s")), {"0"})
+        self.call("export r.ringside --what trace --to trace.json")
+        names = {event["name"] for event in json.loads(Path("trace.json").read_text())["traceEvents"]}
+        self.assertLessEqual({"forward", "backward"}, names)
+
     def test_weights_reproduce_the_last_evaluation(self) -> None:
         cases = [(kind, "simulate --train") for kind in ("ring", "sharded", "ps-async", "eager-solo", "gossip")]
         for kind, command in [*cases, ("ps", "run")]:

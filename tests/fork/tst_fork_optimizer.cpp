@@ -8,19 +8,20 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <memory>
+
 using namespace ringside;
 
 class TestForkOptimizer : public QObject {
     Q_OBJECT
 private slots:
-    void init() { m_folder.emplace(); }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void continuesBitForBit_data() {
         QTest::addColumn<QString>("settings");
         for (const char* settings : {"architecture.kind=ring", "training.accumulation_steps=2",
                  "architecture.overlap=across_steps", "architecture.kind=ps architecture.servers=3",
-                 "architecture.kind=ps architecture.servers=3 "
-                 "architecture.placement=whole_variables",
+                 "architecture.kind=ps architecture.placement=whole_variables",
                  "architecture.kind=sharded architecture.zero_stage=1",
                  "architecture.kind=sharded architecture.zero_stage=2", "architecture.kind=sharded",
                  "architecture.kind=pipeline architecture.data_parallel=2",
@@ -89,7 +90,7 @@ private:
         return simulate(fork.scenario, options);
     }
 
-    std::optional<QTemporaryDir> m_folder;
+    std::unique_ptr<QTemporaryDir> m_folder;
 };
 
 QTEST_GUILESS_MAIN(TestForkOptimizer)

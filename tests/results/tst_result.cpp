@@ -106,9 +106,11 @@ void Result::hasTheKeysOfTheContract() {
         "node role rank compute_s exposed_communication_s wait_s wait_by_cause_s send_s receive_s "
         "finish_s "
         "bytes_sent bytes_received messages_sent gradients memory_held_bytes memory_peak_bytes "
-        "longest_late_streak "
+        "peak_microbatches activation_peak_bytes memory longest_late_streak "
         "longest_null_streak");
-    QCOMPARE(keysOf(json["nodes"][0]["wait_by_cause_s"]).join(' '), "S L H B C");
+    QCOMPARE(keysOf(json["nodes"][0]["wait_by_cause_s"]).join(' '), "S L H B P C");
+    QCOMPARE(keysOf(json["nodes"][0]["memory"]).join(' '),
+        "weights_bytes gradients_bytes optimizer_state_bytes activations_bytes");
     QCOMPARE(keysOf(json["ledger"]).join(' '), "produced on_time late pending dropped cut");
     QCOMPARE(json["nodes"][3]["node"].get<std::string>(), "server-0");
     QCOMPARE(json["nodes"][3]["role"].get<std::string>(), "server");
