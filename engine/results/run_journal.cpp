@@ -170,10 +170,12 @@ void RunJournal::keep(const SnapshotBook::Whole& whole) {
     if (m_recorder
         && (bytes <= most || !isSynchronous(m_scenario.architecture.kind) || !m_changes.empty()))
         m_finalWeights = whole.weights;
-    if (!m_recorder || isSynchronous(m_scenario.architecture.kind) || m_keptBytes + bytes > most)
+    const std::size_t withState = bytes + whole.optimizerState.size() * sizeof(float);
+    if (!m_recorder || isSynchronous(m_scenario.architecture.kind)
+        || m_keptBytes + withState > most)
         return;
-    m_keptBytes += bytes;
-    m_recorder->checkpoint({whole.step + 1, whole.weights, {}});
+    m_keptBytes += withState;
+    m_recorder->checkpoint({whole.step + 1, whole.weights, whole.optimizerState});
 }
 
 void RunJournal::plan(const ChangeEvent& event) {

@@ -22,6 +22,8 @@ public:
         std::vector<float> weights; ///< the mean, where replicas may differ
         /// Root of the mean squared distance of the replicas from their mean; 0 with one.
         double spread = 0;
+        std::vector<float>
+            optimizerState; ///< if snapshotsOptimizerState(); a mean like the weights
     };
     /// The whole weights once the last part is in. Parts beyond the parameters are ignored.
     std::optional<Whole> add(const Snapshot&);
@@ -40,9 +42,10 @@ private:
     using Parts = std::map<Rank, Part>; ///< of shards one for all
     bool isWhole(Step, const Parts&) const;
     Whole take(Step);
-    static Whole meanOf(Step, Parts&);
+    Whole meanOf(Step, Parts&) const;
 
     std::int64_t m_parameters;
+    std::int64_t m_values; ///< of a whole snapshot: the weights, then any optimizer state
     HandedOut m_handed;
     std::optional<ModelPartition> m_partition; ///< of a split model, whose parts come in rank order
     std::map<Rank, Step> m_living; ///< who hand out their own, and from which step on

@@ -114,7 +114,7 @@ template <>
 inline constexpr auto fieldTable<OuterSettings> = std::tuple{
     Field{"learning_rate", &OuterSettings::learningRate, "Outer learning rate",
         "Learning rate of DiLoCo's outer optimizer, which applies the workers' average weight "
-        "change; typically 0.7. Local steps use SGD here, whereas the DiLoCo paper uses AdamW.",
+        "change; typically 0.7. The DiLoCo paper uses AdamW for the local steps.",
         positive(1000)}
         .with(when::localSgd),
     Field{"momentum", &OuterSettings::momentum, "Outer momentum",

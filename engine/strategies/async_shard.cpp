@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/async_shard.h"
+#include "engine/strategies/snapshot_layout.h"
 
 #include <algorithm>
 #include <limits>
@@ -95,7 +96,20 @@ void AsyncShard::done() {
     ++m_version;
     const Step step = m_version / m_node.workers() - 1;
     if (m_trains && m_version % m_node.workers() == 0 && m_plan.evaluates(m_scenario, step))
-        m_node.trace().snapshot({m_node.rank(), step, m_node.now(), m_first, m_weights});
+        takeSnapshot(step);
+}
+
+void AsyncShard::takeSnapshot(Step step) {
+    const auto report = [&](std::int64_t first, std::span<const float> values) {
+        m_node.trace().snapshot({m_node.rank(), step, m_node.now(), first, values});
+    };
+    if (snapshotsOptimizerState(m_scenario)) {
+        const std::int64_t parameters = parameterCount(m_scenario.model.layers);
+        const bool isLast = index() + 1 == m_node.servers(); // its step count ends the state
+        report(parameters + optimizerSlots(m_scenario.training) * m_first,
+            isLast ? m_optimizer.serialized() : m_optimizer.values());
+    }
+    report(m_first, m_weights);
 }
 
 Step AsyncShard::advance(Rank worker, Step steps) {
@@ -191,8 +205,7 @@ bool AsyncShard::allAsked() const {
 
 void AsyncShard::handOutLast() {
     if (m_trains && m_version < m_plan.steps * m_node.workers())
-        m_node.trace().snapshot(
-            {m_node.rank(), m_plan.steps - 1, m_node.now(), m_first, m_weights});
+        takeSnapshot(m_plan.steps - 1);
 }
 
 } // namespace ringside

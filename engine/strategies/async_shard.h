@@ -75,6 +75,7 @@ private:
         bool lost = false, asked = false, retired = false;
     };
     void run() override;
+    void takeSnapshot(Step);
     Step slowestRose();
     std::int64_t takenOfLost() const;
     Step leastClock() const;

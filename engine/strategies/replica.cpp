@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/collectives/compression.h"
 #include "engine/scenario/architectures.h"
+#include "engine/strategies/snapshot_layout.h"
 
 namespace ringside {
 
@@ -324,8 +325,12 @@ void Replica::handOut(Step step) {
 }
 
 void Replica::reportWeights(Step step) {
-    if (m_train)
-        m_node.trace().snapshot({m_node.rank(), step, m_node.now(), 0, m_weights});
+    if (!m_train)
+        return;
+    if (snapshotsOptimizerState(m_scenario))
+        m_node.trace().snapshot(
+            {m_node.rank(), step, m_node.now(), m_parameters, m_optimizer.serialized()});
+    m_node.trace().snapshot({m_node.rank(), step, m_node.now(), 0, m_weights});
 }
 
 } // namespace ringside

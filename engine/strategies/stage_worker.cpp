@@ -128,7 +128,7 @@ Task<> StageWorker::finishStep() {
     }
     if (const Step index = m_step + m_plan.origin(); m_model)
         m_model->update({effectiveLearningRate(m_scenario, index, m_plan.stepsPerEpoch),
-            static_cast<double>(m_grid.replicas), index});
+            static_cast<double>(m_grid.replicas), firstUpdate(m_scenario, m_plan) + m_step});
     co_await m_node.sendsDone();
     reportStep();
 }

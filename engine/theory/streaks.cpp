@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/streaks.h"
+#include "engine/scenario/architectures.h"
 
 #include <cmath>
 #include <limits>
@@ -13,11 +14,11 @@ constexpr double infinite = std::numeric_limits<double>::infinity();
 
 double inTimeProbability(ArchitectureKind kind, int workers, int quorum, int place) {
     const double w = workers;
-    if (kind == ArchitectureKind::EagerSolo)
+    if (triggerOf(kind) == Trigger::First)
         return place == 0 ? 1 / w : (place == 1 ? 1.0 : 0.0);
-    if (kind == ArchitectureKind::EagerMajority)
+    if (triggerOf(kind) == Trigger::Drawn)
         return place == 0 ? (w + 1) / (2 * w) : (w - place + 1) / w;
-    if (kind == ArchitectureKind::EagerQuorum)
+    if (triggerOf(kind) == Trigger::Quorum)
         return place == 0 ? quorum / w : (place <= quorum ? 1.0 : 0.0);
     return 1;
 }

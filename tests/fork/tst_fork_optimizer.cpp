@@ -39,6 +39,23 @@ private slots:
             whole.end.weightsSha256);
     }
 
+    void checkpointsKeepTheState_data() {
+        QTest::addColumn<QString>("settings");
+        for (const char* settings : {"architecture.kind=eager-quorum architecture.quorum=4",
+                 "architecture.kind=ps-async architecture.servers=2 cluster.workers=1",
+                 "architecture.kind=local-sgd cluster.workers=1"})
+            QTest::newRow(settings) << settings;
+    }
+    /// In these scenarios the weights do not depend on timing.
+    void checkpointsKeepTheState() {
+        QFETCH(QString, settings);
+        const RunResult whole = record(settings + " training.batch=1000"
+            + (settings.contains("quorum") ? " training.batch=250" : ""));
+        Fork fork = prepareFork({path("whole"), 5, {}, {}});
+        QCOMPARE(serializedStepCount(fork.start.training->velocity), 5);
+        QCOMPARE(record(std::move(fork), "fork").end.weightsSha256, whole.end.weightsSha256);
+    }
+
     void theStepCountOutlastsAnotherBatchSize() {
         record("training.batch=250"); // 5 steps per epoch
         const Fork fork

@@ -55,7 +55,8 @@ TraceList trained(
 }
 
 std::vector<float> finalWeights(const Scenario& scenario, const TraceList& trace) {
-    const std::vector<float>& weights = trace.snapshots.rbegin()->second;
+    std::vector<float> weights = trace.snapshots.rbegin()->second;
+    weights.resize(std::size_t(parameterCount(scenario.model.layers))); // without optimizer state
     return splitsModel(scenario.architecture.kind) ? ModelPartition(scenario).assemble(weights)
                                                    : weights;
 }

@@ -68,7 +68,7 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     connect(&m_feed, &TallyFeed::changed, this, [this] {
         wanted({ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,
             ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
-            ChartKind::StepTimes});
+            ChartKind::StepTimes, ChartKind::Memory});
     });
     connect(&session, &Session::runReplaced, this, &ChartColumn::beginRun);
     connect(&session, &Session::scenarioChanged, this, &ChartColumn::setupChanged);
@@ -221,7 +221,7 @@ void ChartColumn::setupChanged() {
         ChartKind::EpochHistory, ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput,
         ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,
         ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
-        ChartKind::StepTimes});
+        ChartKind::StepTimes, ChartKind::Memory});
 }
 
 bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
