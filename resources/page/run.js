@@ -36,7 +36,7 @@ class Run {
     this.place = page.lesson ? 0 : place; // among those side by side
     this.hue = page.hues[place];
     this.length *= this.unit;
-    this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[13] }));
+    this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[13], diagrams: row[14] }));
     this.marks = data.marks.map(([number, time, words]) => ({ number, at: time * this.unit, words }));
     this.learning = data.learning.filter(point => point[1] !== null).map(([time, value]) => [time * this.unit, value]);
     this.handsIn = this.rounds.some(({ row }) => this.words[row[11]]); // eager workers do
@@ -55,7 +55,7 @@ class Run {
   unpack({ row, number, begin, length }, index) {
     const [, , , gaps, m, s, [lookTimes, lookNodes, looks], heads, cuts, updates, late, , phases] = row;
     const times = running(gaps).map(time => time * this.unit), starts = running(m[5]);
-    const round = { run: this, index, number, begin, length, phases,
+    const round = { run: this, index, number, begin, length, phases, schedule: row[15],
       late: late && { at: late[0] * this.unit, words: late[1] },
       updates: updates.map(i => times[i]),
       messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, full: m[2][i] & FULL, label: this.words[m[3][i]],
@@ -80,8 +80,13 @@ class Run {
     let done = flags & DEAD ? 0 : 1;
     if (state === COMPUTE && done) done = next ? clamp((t - states[index].at) / (next.at - states[index].at), 0, 1) : null;
     const text = word => this.words[word], work = text(parts), holds = work[0] === 'm';
+    const stored = work[0] === 'a' ? work.slice(1).split(' ').map(Number) : null;
+    if (stored) { // a pipeline stage: the arc shows the progress of one pass
+      const following = round.looks[node][round.looks[node].indexOf(cell) + 1];
+      done = state === COMPUTE && following && !(flags & DEAD) ? clamp((t - cell.at) / (following.at - cell.at), 0, 1) : 0;
+    }
     return { node, state: flags & DEAD ? FINISHED : state, done, flags, action: text(action), tag: text(tag), role: text(role), buffer: text(buffer), damage: text(damage),
-      detail: text(detail).replace('#', Math.floor((done || 0) * 100 + 1e-6)), parts: holds ? [] : work.split('').map(digit => digit / 4),
+      detail: text(detail).replace('#', Math.floor((done || 0) * 100 + 1e-6)), stored, parts: holds || stored ? [] : work.split('').map(digit => digit / 4),
       held: holds ? work.slice(1).split(' ').map(amount => amount / 1000) : null };
   }
 
@@ -96,7 +101,7 @@ class Run {
 
 /** Seconds on screen to time in a round: slow while messages travel, short where nothing does. */
 class Clock {
-  constructor({ length, messages, states, updates, typical }) {
+  constructor({ length, messages, states, updates, typical, schedule }) {
     const inside = t => t > 0 && t < length;
     const cuts = new Set([0, length, ...updates.filter(inside)]);
     for (const message of messages) for (const t of [message.start, message.end]) if (inside(t)) cuts.add(t);
@@ -109,8 +114,11 @@ class Clock {
         stretches[i].shortest = Math.min(stretches[i].shortest || long, long);
     }
     const moving = sumOf(stretches.map(one => one.shortest ? one.to - one.from : 0));
-    const base = moving ? Math.max(moving / 7, typical / 2.5) : Math.max(length / 4, 1e-12);
-    const folded = (x, steep) => x <= 0.3 ? x : 0.3 + steep * 0.4 * Math.log1p((x - 0.3) / 0.4);
+    // The passes of a split model all play at one speed, and take `schedule` seconds.
+    const inSequence = sumOf(stretches.map(one => one.shortest ? (one.to - one.from) / one.shortest : 0));
+    const perMessage = schedule ? Math.min(0.35, 30 / Math.max(inSequence, 1)) : 0.35;
+    const base = schedule ? Math.max(length / schedule, 1e-12) : moving ? Math.max(moving / 7, typical / 2.5) : Math.max(length / 4, 1e-12);
+    const folded = (x, steep) => schedule || x <= 0.3 ? x : 0.3 + steep * 0.4 * Math.log1p((x - 0.3) / 0.4);
     const still = steep => sumOf(stretches.map(one => one.shortest ? 0 : folded((one.to - one.from) / base, steep)));
     const least = still(0), most = still(1), steep = most > least ? clamp((3 - least) / (most - least), 0.05, 1) : 1;
     this.pieces = [];
@@ -121,7 +129,7 @@ class Clock {
     };
     for (const { from, to, shortest } of stretches) {
       const plain = (to - from) / base;
-      if (shortest) add(from, to, (to - from) / Math.min(base, shortest / 0.35), false);
+      if (shortest) add(from, to, (to - from) / Math.min(base, shortest / perMessage), false);
       else add(from, to, folded(plain, steep), folded(plain, steep) < 0.67 * plain);
       if (to < length && updates.includes(to)) add(to, to, 0.4, false);
     }
@@ -144,7 +152,7 @@ class Clock {
 
 /** A round and what others do meanwhile, as the clock wants it. */
 function together(round) {
-  const all = { length: round.length, messages: [...round.messages], states: [...round.states], updates: round.updates, typical: round.typical };
+  const all = { length: round.length, messages: [...round.messages], states: [...round.states], updates: round.updates, typical: round.typical, schedule: round.schedule };
   for (const run of runs) {
     if (run === round.run) continue;
     for (let i = run.indexAt(round.begin); i < run.rounds.length && run.rounds[i].begin < round.begin + round.length; ++i) {

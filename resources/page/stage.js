@@ -27,11 +27,55 @@ function marksAt(round, t, layout) {
   return { marks, crowd };
 }
 
+/** The groups and links of a split model. Links between racks are dashed. */
+function paintGrid(pen, { grid, links, k, frameScale }) {
+  for (const [[x, y, w, h], name, indent] of grid.groups) {
+    pen.fill(box(x, y, w, h, 7 * k), soft('track', 0.55));
+    if (name) pen.text(name, x + indent + 2 * frameScale, y + 8.5 * frameScale, 10.5 * frameScale, colour.secondary, true);
+  }
+  const paths = far => links.filter(link => link.far === far).map(link => link.d).join('');
+  pen.stroke(paths(0) + grid.connectors.map(ends => line(...ends)).join(''), soft('hue', 0.4), 1.6 * k);
+  if (paths(1)) pen.stroke(paths(1), soft('hue', 0.9), 1.6 * k, `${f(4 * k)} ${f(3.2 * k)}`);
+}
+
+/** A stored micro-batch. `use`: 0 stored, 1 being computed, 2 awaits its weight gradient. */
+function paintSlot(pen, x, y, w, h, use, label, k) {
+  const shape = box(x, y, w, h, 1.5 * k);
+  pen.fill(shape, [soft('hue', 0.3), colour.ink, colour.panel][use]);
+  pen.stroke(shape, use === 1 ? colour.ink : colour.hue, k, use === 2 ? '2 1.5' : '');
+  pen.text(label, x + w / 2, y + h / 2, (label.length > 1 ? 8.5 : 9.5) * k, use === 1 ? colour.panel : colour.text, true, 'center');
+}
+
+/** One slot per stored micro-batch, or a bar with their count where slots are too narrow. */
+function paintStored(pen, x, y, w, h, [capacity, ...stored], k) {
+  const gap = 1.8 * k, pitch = Math.min(20 * k, (w + gap) / Math.max(1, capacity));
+  if (pitch < 11.5 * k) {
+    pen.fill(box(x, y, w, h), colour.track);
+    if (stored.length) pen.fill(box(x, y, w * stored.length / capacity, h), soft('hue', 0.4));
+    pen.text(fill(say.stored, stored.length), x + w / 2, y + h / 2, 9.5 * k, colour.text, true, 'center');
+    return;
+  }
+  for (let i = 0; i < capacity; ++i)
+    if (i < stored.length) paintSlot(pen, x + i * pitch, y, pitch - gap, h, stored[i] % 3, String(Math.floor(stored[i] / 3) + 1), k);
+    else pen.fill(box(x + i * pitch, y, pitch - gap, h), soft('track', 0.7));
+}
+
+/** A sign of the key of a split model, 14 px high: square, circle, slot, dashed slot or dashed line. */
+function paintKeySign(pen, sign, label) {
+  if (sign === 4) pen.stroke(line(0, 7, 16, 7), colour.hue, 1.6, '4 2');
+  else if (sign >= 2) paintSlot(pen, 1, 1, 13, 12, sign === 3 ? 2 : 0, label, 1);
+  else {
+    pen.stroke(sign ? disc(7.5, 7, 6.2) : box(1.5, 1, 12, 12, 2), colour.hue, 1.5);
+    pen.text(label, 7.5, 7, 9, colour.text, true, 'center');
+  }
+}
+
 function paintLinks(pen, round, t, layout) {
   const many = layout.links.length > 60, texture = layout.links.length > 300, k = layout.k;
   let quiet = '';
   for (const path of layout.links) if (!texture || path.from < path.to) quiet += path.d;
-  if (layout.racks.length) { // wide links are fast, thin ones slow
+  if (layout.grid) paintGrid(pen, layout);
+  else if (layout.racks.length) { // wide links are fast, thin ones slow
     for (const { d, far } of layout.links) pen.stroke(d, far ? colour.hue : soft('hue', 0.24), (far ? 1.6 : 10) * k);
   } else pen.stroke(quiet, soft('hue', texture ? 0.09 : many ? 0.2 : 0.3), texture ? 0.6 : (layout.ring ? 3 : many ? 0.8 : 1.6) * k);
   if (layout.ring && round.run.workers > 2 && layout.markScale >= 0.6) {
@@ -48,10 +92,10 @@ function paintLinks(pen, round, t, layout) {
     if (t < message.start || message.control) continue;
     const path = layout.paths.get(laneOf(message));
     const warmth = Math.sqrt(message.bytes / round.largest) * Math.exp(-Math.max(0, t - message.end) / (0.7 * round.typical));
-    if (path && warmth > 0.03 && warmth > (heat.get(path) || 0)) heat.set(path, warmth);
+    if (path && !(layout.grid && path.far) && warmth > 0.03 && warmth > (heat.get(path) || 0)) heat.set(path, warmth);
   }
   for (const [path, warmth] of heat)
-    pen.stroke(path.d, soft('hue', Math.round(20 + 16 * warmth) / 100), (1.6 + (thickest - 1.6) * warmth) * k);
+    pen.stroke(path.d, soft('hue', Math.round((layout.grid ? 40 : 20) + 16 * warmth) / 100), (1.6 + (thickest - 1.6) * warmth) * k);
 }
 
 function paintMarks(pen, { marks, crowd }, layout, paused) {
@@ -137,21 +181,23 @@ function paintArc(pen, x, y, radius, width, look) {
 }
 
 function paintCard(pen, card, look, ringed) {
-  const [[x, y, w, h], style, k] = card, { name, server } = look, dead = look.flags & DEAD, culprit = look.flags & CULPRIT;
+  const [[x, y, w, h], style, k] = card, { name, server, title } = look, dead = look.flags & DEAD, culprit = look.flags & CULPRIT;
   if (style === 3) { paintDisc(pen, x + w / 2, y + h / 2, w / 2, k, look); return; }
   const radius = (server ? 4 : 8) * k, full = style === 0;
   if (ringed) pen.stroke(box(x - 5 * k, y - 5 * k, w + 10 * k, h + 10 * k, radius + 5 * k), soft('hue', 0.45), 5 * k);
   pen.fill(box(x, y, w, h, radius), dead ? colour.track : colour.panel);
   pen.stroke(box(x, y, w, h, radius), culprit ? colour.culprit : dead ? colour.secondary : colour.ink, (culprit ? 2.2 : 1.5) * k, dead ? '5 3' : '');
-  const a = x + (full ? 26 : 18.5) * k, b = y + (full ? 25 : 17) * k;
+  const top = y + (title ? 12 * k : 0), a = x + (full ? 26 : 18.5) * k, b = top + (full ? 25 : 17) * k;
+  if (title) pen.text(fitted(title, 9.5 * k, false, w - (look.stored ? 27 : 14) * k), x + 7 * k, y + 8.5 * k, 9.5 * k, colour.secondary);
   paintArc(pen, a, b, (full ? 16.5 : 12) * k, (full ? 5 : 3.6) * k, look);
   if (dead) paintCross(pen, a, b, (full ? 12.4 : 9) * k, soft('secondary', 0.45), 2 * k);
   pen.text(name, a, b, (full ? 12.5 : 10.5) * k * (name.length > 2 ? 0.84 : 1), colour.text, true, 'center');
   const holds = full && look.held && !dead;
   const left = x + (full ? 51 : 36) * k, room = x + w - (holds ? 44 : full ? 6 : 4) * k - left, size = (full ? 11 : 10.4) * k;
   const lines = full ? [12.7, 28.2] : [9.8, 22.6], late = culprit && look.state === COMPUTE;
-  pen.text(fitted(look.action, size, true, room), left, y + lines[0] * k, size, colour.text, true);
-  pen.text(fitted(look.detail, size, late, room), left, y + lines[1] * k, size, late ? colour['culprit-ink'] : colour.secondary, late);
+  const actionSize = size * clamp(room / Math.max(1, widthOf(look.action, size, true)), 0.88, 1); // shrinks before it is cut
+  pen.text(fitted(look.action, actionSize, true, room), left, top + lines[0] * k, actionSize, colour.text, true);
+  pen.text(fitted(look.detail, size, late, room), left, top + lines[1] * k, size, late ? colour['culprit-ink'] : colour.secondary, late);
   if (holds) pen.text(decimal(sumOf(look.held.slice(0, 4)).toFixed(2)) + ' W', x + w - 8 * k, y + lines[0] * k, size, colour.text, true, 'end');
   if (!dead && style < 2) paintWork(pen, card, look, left, room);
   paintPills(pen, card, look);
@@ -160,6 +206,11 @@ function paintCard(pen, card, look, ringed) {
 /** The state's pattern, and how far the parts of the node's work have come. */
 function paintWork(pen, [[x, y, w, h], style, k], look, left, room) {
   const state = look.flags & RECEIVES ? SEND : look.state, low = y + h, full = style === 0;
+  if (look.stored) {
+    paintState(pen, x + w - 19 * k, y + 5.5 * k, 12 * k, 7 * k, state, k);
+    paintStored(pen, x + (full ? 8 : 7) * k, low - (full ? 18 : 13.5) * k, w - (full ? 16 : 14) * k, (full ? 12.5 : 10.5) * k, look.stored, k);
+    return;
+  }
   if (full && look.held) {
     paintState(pen, x + w - 34 * k, y + 24 * k, 26 * k, 8 * k, state, k);
     paintHeld(pen, x + 10 * k, low - 21 * k, w - 20 * k, 13 * k, look.held, k);
@@ -198,6 +249,7 @@ function paintDisc(pen, x, y, radius, k, look) {
   pen.fill(disc(x, y, radius + edge / 2), culprit ? colour.culprit : colour.border);
   pen.fill(disc(x, y, radius - edge / 2), colour.panel);
   const come = look.held ? sumOf(look.held.slice(0, 4)) / Math.max(1, look.held[4])
+    : look.stored ? (look.stored.length - 1) / Math.max(1, look.stored[0])
     : look.server || look.parts.length < 2 ? 0 : sumOf(look.parts) / look.parts.length;
   if (come) pen.fill(level(x, y, r - width / 2, come), soft('hue', 0.34));
   if (look.state === SEND || look.flags & RECEIVES) pen.stroke(disc(x, y, r), colour.hue, width, `${f(0.7 * width)} ${f(0.45 * width)}`);
@@ -337,7 +389,7 @@ function paintStage(pen, round, t, layout, paused, over) {
   paintTrees(pen, round, t, layout);
   layout.cards.forEach((card, node) => {
     const server = node >= run.workers, ringed = server ? round.updates.some(update => same(update, t)) : t >= round.length;
-    paintCard(pen, card, { ...run.nodeAt(round, node, t), name: run.names[node], server }, ringed && !over);
+    paintCard(pen, card, { ...run.nodeAt(round, node, t), name: run.names[node], server, title: layout.grid && layout.grid.titles[node] }, ringed && !over);
     if (server) paintQueue(pen, round, t, node, card);
   });
   paintMarks(pen, marksAt(round, t, layout), layout, paused);

@@ -45,6 +45,8 @@ class Stage {
     for (const [state, word] of [[COMPUTE, say.compute], [SEND, say.send], [UPDATE, say.update], [WAIT, say.wait]])
       this.legend.append(legendEntry(word, pen => paintState(pen, 1, 1, 22, 12, state), 24));
     if (this.run.rounds.some(round => round.stragglers.length)) this.legend.append(legendEntry(say.slow, pen => paintRowName(pen, 'W', 7, true), 18));
+    for (const [sign, label, word] of this.run.gridKey)
+      if (sign < 2 || sign > 3 || this.layout.cards[0][1] < 2) this.legend.append(legendEntry(word, pen => paintKeySign(pen, sign, label), 16));
     const [who, number] = this.run.traffic;
     if (this.layout.inMiddle || !number) return;
     const traffic = document.createElement('b');
@@ -77,7 +79,7 @@ class Stage {
     const nodes = run.names.map((name, node) => {
       const look = run.nodeAt(round, node, t);
       const tag = look.detail.endsWith(look.tag) ? '' : look.tag;
-      return `${name}: ${[look.action, look.detail, tag, look.role, look.buffer, look.damage].filter(Boolean).join(', ')}.`;
+      return `${name}: ${[look.action, look.detail, tag, look.role, look.buffer, look.stored && fill(say.stored, look.stored.length - 1), look.damage].filter(Boolean).join(', ')}.`;
     });
     const cut = inForce(round.cuts, t), links = cut && cut.at <= t ? cut.links.map(([a, b]) => fill(say.cut, run.names[a], run.names[b])) : [];
     const moving = run.names.length > 12 ? [] : marksAt(round, t, this.layout).marks

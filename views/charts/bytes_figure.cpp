@@ -20,6 +20,25 @@ struct BytesFigureText {
     Q_DECLARE_TR_FUNCTIONS(TotalsFigures)
 };
 
+void addFormulaLegend(Figure& figure, const ArchitectureSettings& settings) {
+    if (splitsModel(settings.kind)) { // the sum of up to three kinds of traffic
+        figure.legend.push_back({.word = BytesFigureText::tr("formula for the busiest worker"),
+            .line = Qt::NoPen,
+            .tick = true});
+        return;
+    }
+    const bool likeRing = shardsState(settings.kind) && settings.zeroStage < 3;
+    const QString traffic = QString::fromUtf8(
+        architecture(likeRing ? ArchitectureKind::Ring : settings.kind).traffic);
+    figure.legend.push_back({BytesFigureText::tr("formula: %1 per worker per step").arg(traffic),
+        Qt::NoPen, Marker::None, {}, {}, true});
+    figure.legend.push_back({BytesFigureText::tr("W: gradient size; w: workers")});
+    if (traffic.contains(u'f'))
+        figure.legend.push_back({BytesFigureText::tr("f: last FSDP unit's fraction of the model")});
+    if (traffic.contains(u'H'))
+        figure.legend.push_back({BytesFigureText::tr("H: local steps per allreduce")});
+}
+
 } // namespace
 
 double closedFormBytes(const Scenario& scenario, std::int64_t samples, Rank rank, double steps) {
@@ -70,18 +89,9 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
                              .arg(large ? "GB" : "MB");
     }
     bars.parts.push_back(sent);
-    const QString traffic
-        = QString::fromUtf8(architecture(scenario.architecture.kind).traffic.data(),
-            qsizetype(architecture(scenario.architecture.kind).traffic.size()));
     figure.legend.push_back(
         {BytesFigureText::tr("sent"), Qt::NoPen, Marker::None, BarFill::Striped});
-    figure.legend.push_back({BytesFigureText::tr("formula: %1 per worker per step").arg(traffic),
-        Qt::NoPen, Marker::None, {}, {}, true});
-    figure.legend.push_back({BytesFigureText::tr("W: gradient size; w: workers")});
-    if (traffic.contains(u'f'))
-        figure.legend.push_back({BytesFigureText::tr("f: last FSDP unit's fraction of the model")});
-    if (traffic.contains(u'H'))
-        figure.legend.push_back({BytesFigureText::tr("H: local steps per allreduce")});
+    addFormulaLegend(figure, scenario.architecture);
     const double length = longestBar(bars);
     figure.x = niceAxis(0, length > 0 ? length : 1, 5);
     figure.x.title = large ? QStringLiteral("GB") : QStringLiteral("MB");

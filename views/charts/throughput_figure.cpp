@@ -78,8 +78,7 @@ Figure throughputFigure(const RunStore& store, const RunTotals* totals, Throughp
                                                      : ThroughputFigureText::tr("steps/s");
     const Scenario& scenario = store.scenario();
     const int workers = std::max(scenario.cluster.workers, 1);
-    const double factor
-        = unit == ThroughputUnit::Samples ? double(scenario.training.batch) * workers : 1;
+    const double factor = unit == ThroughputUnit::Samples ? double(globalBatch(scenario)) : 1;
     FigureSeries raw, mean;
     raw.name = ThroughputFigureText::tr("per step");
     raw.width = 1;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
 #include "views/charts/run_figures.h"
 #include "views/moment/stage_words.h"
 #include "views/session/run_store.h"
@@ -69,9 +70,10 @@ WaitUnit unitFor(const Table& waits) {
 }
 
 /// Names the cause if there is only one.
-QString waitText(const RunTotals& totals, std::size_t rank, double waited, double others) {
+QString waitText(
+    const RunTotals& totals, std::size_t rank, Rank last, double waited, double others) {
     const QString seconds = durationText(waited);
-    if (Rank(rank) == usualLast(totals) && waited < 0.5 * others)
+    if (Rank(rank) == last && waited < 0.5 * others)
         return TotalsFiguresText::tr("waits %1, last to arrive").arg(seconds);
     const WaitSums& waits = totals.waits[rank];
     const auto most = std::size_t(std::ranges::max_element(waits) - waits.begin());
@@ -128,8 +130,9 @@ Figure waitingFigure(const RunStore& store, const RunTotals* totals) {
         sums.push_back(sum);
     }
     const double mean = std::accumulate(sums.begin(), sums.end(), 0.0) / double(sums.size());
+    const Rank last = splitsModel(store.scenario().architecture.kind) ? noRank : usualLast(*totals);
     for (std::size_t rank = 0; rank < sums.size(); ++rank)
-        bars.endTexts << waitText(*totals, rank, sums[rank], mean);
+        bars.endTexts << waitText(*totals, rank, last, sums[rank], mean);
     keepUsedParts(figure);
     const double most = longestBar(bars);
     figure.x = niceAxis(0, most > 0 ? most : 1, 5);
@@ -169,6 +172,11 @@ Figure blameFigure(const RunStore& store, const RunTotals* totals) {
 Figure arrivalFigure(const RunStore& store, const RunTotals* totals) {
     Figure figure;
     figure.title = TotalsFiguresText::tr("Order of arrival");
+    if (splitsModel(store.scenario().architecture.kind)) {
+        figure.emptyText = TotalsFiguresText::tr(
+            "When the model is split, the schedule sets the order in which workers finish.");
+        return figure;
+    }
     const bool several = store.empty() || store.scenario().cluster.workers > 1;
     if (!totals || totals->arrivalRounds == 0 || !several) {
         figure.emptyText = several

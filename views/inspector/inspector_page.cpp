@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/inspector/inspector_page.h"
 
+#include "engine/scenario/architectures.h"
 #include "views/inspector/inspector_rows.h"
 #include "views/moment/change_words.h"
 #include "views/moment/cluster_damage.h"
@@ -195,9 +196,10 @@ InspectorPage roundPage(Step step, const RunStore& store, const RoundSlice& slic
     const QString arrival = isEager(store.scenario().architecture.kind)
         ? InspectorText::tr("The allreduce was triggered by %1.")
         : InspectorText::tr("%1 arrived last.");
-    page.summary += u' '
-        + (row.tie ? InspectorText::tr("Several workers arrived last at the same time.")
-                   : arrival.arg(longName(row.lastWorker, workers)));
+    if (!splitsModel(store.scenario().architecture.kind))
+        page.summary += u' '
+            + (row.tie ? InspectorText::tr("Several workers arrived last at the same time.")
+                       : arrival.arg(longName(row.lastWorker, workers)));
     if (slice.empty() || slice.round.step != step)
         return page;
     InspectorRows rows(workers, beginOf(slice));

@@ -4,6 +4,7 @@
 #include "engine/catalog/catalog.h"
 #include "views/scenario/choices.h"
 #include "views/scenario/scenario_field.h"
+#include "views/scenario/split_choices.h"
 #include "views/setup/field_editor.h"
 #include "views/words/catalog_words.h"
 
@@ -66,7 +67,7 @@ void LessonControls::addStragglers() {
 }
 
 void LessonControls::take(const Scenario& scenario) {
-    m_scenario = scenario;
+    m_scenario = withFittedSplit(m_scenario, scenario);
     for (FieldEditor* editor : m_editors)
         editor->show(m_scenario, {});
     emit edited(m_scenario);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/moment/compute_history.h"
 
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/model_partition.h"
+#include "engine/scenario/split_validation.h"
 #include "views/moment/stage_words.h"
 
 #include <QLocale>
@@ -28,6 +31,20 @@ QString slowdownText(double factor) {
 
 ComputeHistory::ComputeHistory(int workers)
     : m_workers(std::size_t(std::max(workers, 0))) { }
+
+ComputeHistory::ComputeHistory(const Scenario& scenario)
+    : ComputeHistory(scenario.cluster.workers) {
+    if (!splitsModel(scenario.architecture.kind) || !hasValidSplit(scenario))
+        return;
+    const ModelPartition partition(scenario);
+    for (std::size_t rank = 0; rank < m_workers.size(); ++rank) {
+        const GridPosition at = partition.grid().positionOf(Rank(rank));
+        double load = 0;
+        for (const PipelinePass& pass : stageSchedule(partition.grid(), at.stage))
+            load += partition.chunkTime(pass.kind, pass.chunk, at.tensorRank);
+        m_workers[rank].load = load > 0 ? load : 1;
+    }
+}
 
 void ComputeHistory::add(const StateEvent& event) {
     if (std::size_t(event.node) >= m_workers.size())
@@ -76,7 +93,7 @@ double ComputeHistory::secondsAt(Rank worker, Time moment) const {
 std::vector<double> ComputeHistory::factorsAt(Time moment) const {
     std::vector<double> factors(m_workers.size());
     for (std::size_t worker = 0; worker < factors.size(); ++worker)
-        factors[worker] = secondsAt(Rank(worker), moment);
+        factors[worker] = secondsAt(Rank(worker), moment) / m_workers[worker].load;
     std::vector<double> known = factors;
     std::erase(known, 0.0);
     const double median = lowerMedian(std::move(known));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/scenario.h"
 #include "engine/trace/events.h"
 
 #include <QString>
@@ -28,6 +29,8 @@ QString slowdownText(double factor);
 class ComputeHistory {
 public:
     explicit ComputeHistory(int workers = 0);
+    /// Where the model is split, a worker with a larger part is not a straggler.
+    explicit ComputeHistory(const Scenario&);
     /// Events of one node must arrive in order of time. Events of servers are ignored.
     void add(const StateEvent& event);
     void forgetBefore(Time moment);
@@ -48,6 +51,7 @@ private:
         std::optional<Gradient> current; ///< may be computed in several intervals, one per layer
         Step currentStep = 0;
         StateEvent last;
+        double load = 1; ///< its fraction of the compute time of a replica
     };
     std::vector<double> factorsAt(Time moment) const;
 

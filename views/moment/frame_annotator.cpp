@@ -34,7 +34,7 @@ FrameAnnotator::FrameAnnotator(const Scenario& scenario)
     : m_workers(scenario.cluster.workers)
     , m_buffers(scenario)
     , m_residuals(scenario)
-    , m_computes(m_workers) { }
+    , m_computes(scenario) { }
 
 void FrameAnnotator::add(const RunBatch& batch) {
     m_buffers.add(batch);

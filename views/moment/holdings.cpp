@@ -61,7 +61,9 @@ std::optional<Holding> holdingAt(
     const double weights = now->weights.value / whole;
     return Holding{.own = now->own.value / whole,
         .weights = weights,
-        .coming = std::min(weights, bytesComing(worker, slice, index, t) / whole),
+        .coming = index.zeroStage < 3
+            ? 0 // the allgather only overwrites what is there
+            : std::min(weights, bytesComing(worker, slice, index, t) / whole),
         .gradient = now->gradient.value / whole,
         .most = mostIn(rows) / whole};
 }
@@ -79,6 +81,8 @@ const MemoryEvent* exchangeAt(Rank worker, const RoundSlice& slice, Time t) {
 }
 
 QString unitText(const MemoryEvent& row, const SliceIndex& index) {
+    if (shardsState(index.kind) && index.zeroStage == 1)
+        return StageText::tr("all layers");
     return (index.unitsAreLayers ? StageText::tr("layer %1") : StageText::tr("unit %1"))
         .arg(row.unit + 1);
 }

@@ -37,6 +37,7 @@ QString unitPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
         if (computed && (!pass || computed->at > pass->at))
             pass = computed;
     }
+    furthest = furthest ? furthest : pass; // ZeRO stages 1 and 2 compute before any exchange
     if (!furthest || frame.at >= slice.round.end)
         return furthest ? StageText::tr("complete") : StageText::tr("computing");
     const bool backward = pass && pass->work == UnitWork::Backward;
@@ -46,6 +47,13 @@ QString unitPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
     frame.step = QStringLiteral("%1, %2").arg(direction, unit);
     if (computes)
         return StageText::tr("%1 through %2").arg(direction, unit);
+    if (index.zeroStage < 3) {
+        frame.step = unit;
+        return (furthest->work == UnitWork::Gather
+                ? StageText::tr("allgather of the updated weights, %1")
+                : StageText::tr("reduce-scatter of the gradients, %1"))
+            .arg(unit);
+    }
     return furthest->work == UnitWork::Gather
         ? StageText::tr("%1, allgather of %2 weights").arg(direction, unit)
         : StageText::tr("%1, reduce-scatter of %2 gradients").arg(direction, unit);

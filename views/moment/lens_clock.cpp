@@ -136,7 +136,24 @@ double movingSpeed(const Stretch& stretch, double base, const LensSettings& sett
         wanted * settings.factor, settings.slowest, std::max(settings.slowest, settings.fastest));
 }
 
+/// Shortens the time per message where hundreds follow each other, as in tensor allreduces.
+double secondsPerMessage(const std::vector<Stretch>& stretches, const LensSettings& settings) {
+    double inSequence = 0;
+    for (const Stretch& stretch : stretches)
+        inSequence += stretch.shortest > 0 ? stretch.length() / stretch.shortest : 0;
+    return std::min(settings.messageSeconds, 3 * settings.roundSeconds / std::max(inSequence, 1.0));
+}
+
 } // namespace
+
+double scheduleSeconds(const RoundSlice& slice) {
+    std::ptrdiff_t passes = 0;
+    for (const std::vector<MemoryEvent>& rows : slice.memory)
+        passes = std::max(passes, std::ranges::count_if(rows, [](const MemoryEvent& row) {
+            return row.microbatch >= 0 && row.work != UnitWork::Keep;
+        }));
+    return passes == 0 ? 0 : std::clamp(0.9 * static_cast<double>(passes), 8.0, 30.0);
+}
 
 std::vector<Time> updateTimes(const RoundSlice& slice) {
     std::map<Rank, Time> lastPush;
@@ -160,16 +177,21 @@ LensClock::LensClock(const RoundSlice& slice, const LensSettings& settings)
     : m_begin(slice.round.begin)
     , m_end(std::max(slice.round.end, slice.round.begin)) {
     const std::vector<Stretch> stretches = cut(slice);
-    const double base = baseSpeed(slice, stretches, settings);
+    const double schedule
+        = scheduleSeconds(slice) * settings.roundSeconds / LensSettings().roundSeconds;
+    const double base = schedule > 0 ? std::max((m_end - m_begin).seconds() / schedule, 1e-12)
+                                     : baseSpeed(slice, stretches, settings);
+    LensSettings pace = settings;
+    if (schedule > 0)
+        pace.messageSeconds = secondsPerMessage(stretches, settings);
     const double steepness = foldSteepness(stretches, base, settings);
     const std::vector<Time> updates = updateTimes(slice);
     for (const Stretch& stretch : stretches) {
         if (stretch.shortest > 0) {
-            append(
-                stretch.from, stretch.to, stretch.length() / movingSpeed(stretch, base, settings));
+            append(stretch.from, stretch.to, stretch.length() / movingSpeed(stretch, base, pace));
         } else {
             const double plain = stretch.length() / base;
-            const double seconds = folded(plain, steepness);
+            const double seconds = schedule > 0 ? plain : folded(plain, steepness);
             append(stretch.from, stretch.to, seconds / settings.factor);
             if (seconds < 0.67 * plain)
                 m_folds.push_back({stretch.from, stretch.to, m_pieces.back().screenFrom,

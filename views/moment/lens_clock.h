@@ -32,6 +32,7 @@ struct Fold {
 ///  for
 ///    its messageSeconds (the slowest request wins), within [slowest, fastest].
 ///  * While nothing travels: non-linear; a longer gap stays longer, the order is kept.
+///  * The passes of a split model are never shortened: see scheduleSeconds().
 ///  * At an update and at the end of the round the clock holds.
 /// at() never decreases; at(screenAt(t)) == t for every t of the round.
 class LensClock {
@@ -70,6 +71,10 @@ private:
     std::vector<Time> m_instants;
     std::vector<Time> m_stills;
 };
+
+/// Seconds on screen for a step of a split model, before short messages slow it down. Its passes
+/// are the subject, so all play at one speed. 0 for other steps.
+double scheduleSeconds(const RoundSlice&);
 
 /// When updates were complete in the round: the end of each server's update, or the arrival of its
 /// last push where an update takes no time. Sorted, each once.

@@ -109,7 +109,8 @@ LiveState liveStateOf(std::span<const RoundSlice> newest, std::span<const NodeAc
         live.nodes[node].messages = accounts[node].messagesSent;
     live.step = newest.back().round.step;
     live.roundsPerSecond = static_cast<double>(newest.size()) / seconds;
-    live.slow = mostOftenLast(newest, workers);
+    if (!splitsModel(scenario.architecture.kind))
+        live.slow = mostOftenLast(newest, workers);
     if (live.slow && !computesLongest(live.nodes, workers, *live.slow))
         live.slow.reset();
     return live;

@@ -71,6 +71,32 @@ Json treesData(const StageLayout& layout, const QPointF& origin) {
     return trees;
 }
 
+/// Of a split model: the cards' titles, the groups, and the lines from cards to outer lanes.
+Json gridData(const StageLayout& layout, const QPointF& origin) {
+    if (!layout.isGrid())
+        return nullptr;
+    Json titles = Json::array(), groups = Json::array(), connectors = Json::array();
+    for (const CardPlace& card : layout.cards)
+        titles.push_back(card.title.toStdString());
+    for (const GridPlaces::Group& group : layout.grid.groups)
+        groups.push_back(
+            Json::array({boxOf(group.box, origin), group.name.toStdString(), tenth(group.indent)}));
+    for (const QLineF& connector : layout.grid.connectors) {
+        const QLineF line = connector.translated(-origin);
+        connectors.push_back(
+            Json::array({tenth(line.x1()), tenth(line.y1()), tenth(line.x2()), tenth(line.y2())}));
+    }
+    return {{"titles", titles}, {"groups", groups}, {"connectors", connectors}};
+}
+
+Json gridKeyData(const Scenario& scenario) {
+    Json entries = Json::array();
+    for (const GridKeyEntry& entry : gridKey(scenario))
+        entries.push_back(
+            Json::array({int(entry.sign), entry.label.toStdString(), entry.text.toStdString()}));
+    return entries;
+}
+
 /// Places of everything on the stage, counted from its body's corner.
 Json layoutData(const Scenario& scenario, const QSizeF& size) {
     const StageLayout layout = layoutStage(scenario, QRectF(QPointF(), size));
@@ -92,7 +118,8 @@ Json layoutData(const Scenario& scenario, const QSizeF& size) {
         {"frameScale", layout.frameScale}, {"ring", layout.topology == Topology::Ring},
         {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
         {"racks", racksData(layout, origin)}, {"trees", treesData(layout, origin)},
-        {"disc", tenth(layout.discRadius)}, {"phases", boxOf(layout.phases, origin)}};
+        {"disc", tenth(layout.discRadius)}, {"phases", boxOf(layout.phases, origin)},
+        {"grid", gridData(layout, origin)}};
 }
 
 template <typename Texts>
@@ -271,12 +298,13 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
         {"links", textsData(std::array{links.inside, links.between, links.note})},
         {"phases", textsData(phaseWords())}, {"headings", textsData(treeHeadings())},
         {"flatRing", {links.flatRing, durationText(links.flatRing).toStdString()}},
-        {"memory", memoryKey(run.scenario())}, {"words", rounds.words()}, {"looks", rounds.looks()},
-        {"unit", rounds.unit()}, {"count", run.store.rounds().back().step + 1},
-        {"ends", epochEnds(run)}, {"marks", changeData(run, rounds)},
-        {"length", rounds.units(run.length())}, {"learning", learningData(run, rounds)},
-        {"accuracy", !isRegression(run.scenario())}, {"epochs", secondsData(run.epochStates)},
-        {"totals", totalsData(run)}, {"predicted", model.epoch.epochSeconds},
+        {"memory", memoryKey(run.scenario())}, {"gridKey", gridKeyData(run.scenario())},
+        {"words", rounds.words()}, {"looks", rounds.looks()}, {"unit", rounds.unit()},
+        {"count", run.store.rounds().back().step + 1}, {"ends", epochEnds(run)},
+        {"marks", changeData(run, rounds)}, {"length", rounds.units(run.length())},
+        {"learning", learningData(run, rounds)}, {"accuracy", !isRegression(run.scenario())},
+        {"epochs", secondsData(run.epochStates)}, {"totals", totalsData(run)},
+        {"predicted", model.epoch.epochSeconds},
         {"predictedBy", sourceText(model.source).toStdString()}};
 }
 

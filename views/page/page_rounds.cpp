@@ -4,6 +4,7 @@
 #include "engine/scenario/json_text.h"
 #include "views/moment/lens_clock.h"
 #include "views/moment/stage_words.h"
+#include "views/page/page_diagrams.h"
 #include "views/timeline/timeline_words.h"
 #include "views/words/number_text.h"
 
@@ -71,7 +72,8 @@ Json gaps(const Numbers& numbers) {
 }
 
 /// A digit a part: quarters that are done. Of a sharded model "m" and what the worker holds, in
-/// thousandths of W: own, here, coming, gradient, most.
+/// thousandths of W: own, here, coming, gradient, most. Of a pipeline stage "a", the number of
+/// slots, and for each stored micro-batch its index x 3 + its use.
 QString partsText(const NodeFrame& node) {
     QString text;
     if (const auto& held = node.holding) {
@@ -80,6 +82,11 @@ QString partsText(const NodeFrame& node) {
             {held->own, held->weights - held->coming, held->coming, held->gradient, held->most})
             amounts << QString::number(std::lround(1000 * amount));
         return QLatin1Char('m') + amounts.join(QLatin1Char(' '));
+    }
+    if (const auto& stored = node.activations) {
+        text = QStringLiteral("a%1").arg(stored->capacity);
+        for (const ActivationSlot& slot : stored->microbatches)
+            text += QStringLiteral(" %1").arg(3 * slot.microbatch + int(slot.use));
     }
     for (const double part : node.parts)
         text += QChar(u'0' + int(std::floor(part * 4 + 1e-9)));
@@ -157,7 +164,9 @@ std::string PageRounds::encode(std::size_t index) {
         updates.push_back(round.at(update));
     row.insert(row.end(),
         {updates, lastArrival(round), m_words.of(contributions(round.slice.round.step)),
-            phases(round), stragglers(round)});
+            phases(round), stragglers(round), pageDiagrams(m_run.scenario(), round.slice)});
+    if (const double seconds = scheduleSeconds(round.slice); seconds > 0)
+        row.push_back(seconds);
     return jsonText(row);
 }
 
@@ -242,7 +251,7 @@ Json PageRounds::lastArrival(const Round& round) const {
             arrivals.push_back({worker, *end});
     std::sort(arrivals.begin(), arrivals.end(),
         [](const Arrival& a, const Arrival& b) { return a.at < b.at; });
-    if (std::ssize(arrivals) < round.index.workers
+    if (splitsModel(round.index.kind) || std::ssize(arrivals) < round.index.workers
         || !lastStandsOut(arrivals, round.slice.round.begin))
         return 0;
     return Json::array({units(arrivals.back().at - round.slice.round.begin),

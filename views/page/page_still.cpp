@@ -77,6 +77,8 @@ std::string roundMarkup(const PageRun& run, Step round) {
     std::string links;
     for (const Link& link : linksOf(run.scenario()))
         links += 'M' + point(layout.path(link).p1()) + 'L' + point(layout.path(link).p2());
+    for (const QLineF& connector : layout.grid.connectors)
+        links += 'M' + point(connector.p1()) + 'L' + point(connector.p2());
     const QRectF& body = layout.body;
     return "<svg role=\"img\" aria-label=\""
         + escaped(architectureName(run.scenario().architecture.kind)) + "\" viewBox=\""

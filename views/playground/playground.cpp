@@ -6,10 +6,12 @@
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
+#include "views/scenario/split_choices.h"
 #include "views/words/catalog_words.h"
 #include "views/words/fault_text.h"
 
 #include <new>
+#include <utility>
 
 namespace ringside {
 
@@ -29,14 +31,19 @@ Json frameJson() {
 
 Json editedJson(const Json& request) {
     Scenario scenario = scenarioFromLink(request.at("scenario"));
-    if (request.contains("control"))
-        scenario = withControl(scenario, request.at("control"), request.at("index"));
+    QString notice;
+    if (request.contains("control")) {
+        const Scenario before = std::exchange(
+            scenario, withControl(scenario, request.at("control"), request.at("index")));
+        notice = request.at("control") == "preset" ? QString() : splitNotice(before, scenario);
+    }
     if (request.contains("set"))
         scenario = withoutStaleNotes(
             withSetting(scenario, request.at("set").get<std::string>()), scenario);
     requirePlayable(scenario);
     return {{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},
-        {"name", scenario.name}, {"notes", notesText(scenario).toStdString()},
+        {"name", scenario.name},
+        {"notes", (notice.isEmpty() ? notesText(scenario) : notice).toStdString()},
         {"trainable", !isTimingStudy(scenario)}, {"controls", controlsJson(scenario)}};
 }
 

@@ -10,6 +10,7 @@
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/scenario/choices.h"
+#include "views/scenario/split_choices.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
@@ -27,6 +28,7 @@ struct Control {
     QString text;
     int index = -1;
     bool slider = false;
+    bool hidden = false; ///< does not apply to the scenario
 };
 
 /// The built-in scenarios that the playground can run.
@@ -64,6 +66,12 @@ Scenario resized(Scenario scenario, ArchitectureKind kind, int workers) {
         workers -= workers % perNode;
     if (isEager(kind) != isEager(scenario.architecture.kind)) // so that epochs stay comparable
         scenario.training.epochBy = isEager(kind) ? EpochBy::Samples : EpochBy::Rounds;
+    if (splitsModel(kind)) {
+        const Scenario sized = theory::withWorkers(scenario, workers);
+        Scenario changed = scalingVariant(sized, sized.architecture.kind, workers).value_or(sized);
+        changed.architecture = scenario.architecture;
+        return withChosenKind(withFittedSplit(scenario, changed), kind);
+    }
     scenario = withKind(theory::withWorkers(scenario, workers), kind);
     return scalingVariant(scenario, kind, workers).value_or(scenario);
 }
@@ -119,6 +127,13 @@ std::vector<double> decades(int low, int high) {
     return values;
 }
 
+Control pipelineControl(
+    const char* id, const QString& label, std::vector<Choice> choices, const Scenario& scenario) {
+    Control control = listControl(id, label, std::move(choices), {}, scenario);
+    control.hidden = !hasFeature(scenario.architecture.kind, HasStages);
+    return control;
+}
+
 std::vector<Control> controlsOf(const Scenario& scenario) {
     const LinkSpeed speed = networkSpeed(scenario.cluster);
     return {presetControl(scenario), architectureControl(scenario),
@@ -139,10 +154,14 @@ std::vector<Control> controlsOf(const Scenario& scenario) {
                 setNetworkSpeed(changed.cluster, {rate, networkSpeed(changed.cluster).latencyS});
             }),
         sliderControl("latency", PlaygroundText::tr("Latency"), decades(-6, -1), speed.latencyS,
-            durationText, [](Scenario& changed, double seconds) {
+            durationText,
+            [](Scenario& changed, double seconds) {
                 setNetworkSpeed(
                     changed.cluster, {networkSpeed(changed.cluster).bandwidthBitsPerS, seconds});
-            })};
+            }),
+        pipelineControl("schedule", PlaygroundText::tr("Schedule"), scheduleChoices(), scenario),
+        pipelineControl("microbatches", PlaygroundText::tr("Micro-batches"),
+            microbatchChoices(scenario), scenario)};
 }
 
 } // namespace
@@ -154,8 +173,8 @@ nlohmann::json controlsJson(const Scenario& scenario) {
         for (const Choice& choice : control.choices)
             options.push_back(choice.text.toStdString());
         all.push_back({{"id", control.id}, {"label", control.label.toStdString()},
-            {"slider", control.slider}, {"options", options}, {"index", control.index},
-            {"text", control.text.toStdString()}});
+            {"slider", control.slider}, {"hidden", control.hidden}, {"options", options},
+            {"index", control.index}, {"text", control.text.toStdString()}});
     }
     return all;
 }
@@ -167,6 +186,8 @@ Scenario withControl(const Scenario& scenario, const std::string& id, std::size_
         throw Error("Unknown option of the control " + id + '.');
     Scenario changed = scenario;
     control->choices[index].apply(changed);
+    if (id == "schedule")
+        changed = withFittedSplit(scenario, changed);
     return id == "preset" ? changed : withoutStaleNotes(changed, scenario);
 }
 

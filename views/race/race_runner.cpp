@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/equal_work.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/settings.h"
@@ -77,7 +78,9 @@ void RaceRunner::start(
         } else {
             racer.scenario = scenario;
             racer.state = RacerState::Failed;
-            racer.reason = tr("does not support this scenario");
+            racer.reason = splitsModel(kind) == splitsModel(scenario.architecture.kind)
+                ? tr("does not support this scenario")
+                : tr("would train on different batches");
         }
         m_racers.push_back(std::move(racer));
     }

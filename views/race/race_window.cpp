@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/race/race_window.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/settings.h"
 #include "views/figure/chart_panel.h"
@@ -162,6 +163,21 @@ std::vector<ArchitectureKind> RaceWindow::chosen() const {
     return kinds;
 }
 
+/// Puts the scenario's architecture in a lane. A split model has other batches than data
+/// parallelism, so it races only against other splits.
+void RaceWindow::followKind() {
+    const ArchitectureKind kind = m_scenario.architecture.kind;
+    const ArchitectureKind previous = std::exchange(m_followedKind, kind);
+    if (splitsModel(kind) != splitsModel(previous)) {
+        std::vector<ArchitectureKind> kinds(defaultRacers.begin(), defaultRacers.end());
+        if (splitsModel(kind))
+            kinds = {ArchitectureKind::Pipeline, ArchitectureKind::Tensor};
+        setChosen(kinds);
+    }
+    if (previous != kind && std::ranges::count(chosen(), kind) == 0)
+        m_lanes.front()->box()->setKind(kind);
+}
+
 Scenario RaceWindow::nextScenario() const {
     Scenario scenario = m_scenario;
     if (scenario.cluster.stragglers.empty() && m_straggler->isChecked())
@@ -223,9 +239,8 @@ void RaceWindow::refresh() {
         return;
     const std::vector<Racer>& racers = m_runner.racers();
     const bool running = m_runner.running();
-    if (const ArchitectureKind kind = m_scenario.architecture.kind; !running
-        && std::exchange(m_followedKind, kind) != kind && std::ranges::count(chosen(), kind) == 0)
-        m_lanes.front()->box()->setKind(kind);
+    if (!running)
+        followKind();
     m_start->setText(running ? tr("&Stop") : tr("&Start"));
     m_straggler->setVisible(m_scenario.cluster.stragglers.empty());
     m_straggler->setEnabled(!running);

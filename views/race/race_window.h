@@ -45,6 +45,7 @@ protected:
     void showEvent(QShowEvent*) override { refresh(); }
 
 private:
+    void followKind();
     QBoxLayout* makeControls();
     QWidget* makeResults();
     void showLanes();

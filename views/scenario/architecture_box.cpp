@@ -18,11 +18,11 @@ std::vector<ArchitectureGroup> architectureGroups() {
         {ArchitectureBox::tr("Other allreduce algorithms"),
             {P2pSharded, RecursiveDoubling, HalvingDoubling, Tree, Hierarchical}},
         {ArchitectureBox::tr("Less synchronization"), {EagerQuorum, PsAsync, Gossip, LocalSgd}},
-        {ArchitectureBox::tr("Other"), {}}};
+        {ArchitectureBox::tr("Splitting the model"), {Sharded, Pipeline, Tensor}}};
     for (const Architecture& row : catalog())
         if (std::ranges::none_of(groups,
                 [&](const auto& group) { return std::ranges::count(group.kinds, row.kind) > 0; }))
-            groups.back().kinds.push_back(row.kind);
+            groups[1].kinds.push_back(row.kind); // a further collective
     return groups;
 }
 

@@ -2,12 +2,14 @@
 #include "views/scenario/choices.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/workloads.h"
 #include "views/scenario/forecast.h"
+#include "views/scenario/split_choices.h"
 #include "views/words/number_text.h"
 
 #include <QCoreApplication>
@@ -151,9 +153,7 @@ std::vector<Choice> stragglerChoices(const Scenario& scenario) {
     };
 }
 
-std::vector<Choice> modelChoices(const Scenario& scenario) {
-    if (isTimingStudy(scenario))
-        return timingStudyModels();
+static std::vector<Choice> shallowModels(const Scenario& scenario) {
     if (scenario.data.source == DataSource::FashionMini)
         return {modelChoice(QCoreApplication::translate("Choices", "small"), {196, 32, 10}),
             modelChoice(QCoreApplication::translate("Choices", "medium"), {196, 64, 10}),
@@ -171,10 +171,21 @@ std::vector<Choice> modelChoices(const Scenario& scenario) {
         modelChoice(QCoreApplication::translate("Choices", "large"), {784, 256, 64, 10})};
 }
 
+std::vector<Choice> modelChoices(const Scenario& scenario) {
+    if (isTimingStudy(scenario))
+        return timingStudyModels();
+    std::vector<Choice> models = shallowModels(scenario);
+    if (splitsModel(scenario.architecture.kind) || scenario.model.layers == deepLayers(scenario))
+        models.push_back(
+            modelChoice(QCoreApplication::translate("Choices", "deep"), deepLayers(scenario)));
+    return models;
+}
+
 std::vector<int> batchChoices(const Scenario& scenario) {
     std::vector<int> batches;
     for (int batch : {5, 10, 20, 25, 50, 100, 200, 250, 500, 1000})
-        if (std::int64_t(batch) * scenario.cluster.workers <= assumedSampleCount(scenario))
+        if (std::int64_t(batch) * scenario.training.accumulationSteps * replicaCount(scenario)
+            <= assumedSampleCount(scenario))
             batches.push_back(batch);
     if (std::find(batches.begin(), batches.end(), scenario.training.batch) == batches.end())
         batches.push_back(scenario.training.batch);

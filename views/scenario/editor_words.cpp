@@ -25,6 +25,11 @@ constexpr ChoiceText choices[]{
         QT_TRANSLATE_NOOP("ScenarioField", "first in, first out")},
     {"architecture.transmit", "first_layers_first",
         QT_TRANSLATE_NOOP("ScenarioField", "first layers first")},
+    {"architecture.schedule", "gpipe", QT_TRANSLATE_NOOP("ScenarioField", "GPipe")},
+    {"architecture.schedule", "1f1b", QT_TRANSLATE_NOOP("ScenarioField", "1F1B")},
+    {"architecture.schedule", "interleaved",
+        QT_TRANSLATE_NOOP("ScenarioField", "interleaved 1F1B")},
+    {"architecture.schedule", "zb-h1", QT_TRANSLATE_NOOP("ScenarioField", "zero bubble (ZB-H1)")},
     {"architecture.compression", "none", QT_TRANSLATE_NOOP("ScenarioField", "none")},
     {"architecture.compression", "top-k", QT_TRANSLATE_NOOP("ScenarioField", "top-k")},
     {"architecture.compression", "sign", QT_TRANSLATE_NOOP("ScenarioField", "sign (1-bit)")},
@@ -88,7 +93,13 @@ constexpr ChoiceText choices[]{
     {"data.deal", "shuffled", QT_TRANSLATE_NOOP("ScenarioField", "shuffled (IID)")},
     {"data.deal", "by_class", QT_TRANSLATE_NOOP("ScenarioField", "by class (non-IID)")},
     {"training.learning_rate_scaling", "none", QT_TRANSLATE_NOOP("ScenarioField", "none")},
-    {"training.learning_rate_scaling", "linear", QT_TRANSLATE_NOOP("ScenarioField", "× workers")},
+    {"training.learning_rate_scaling", "linear", QT_TRANSLATE_NOOP("ScenarioField", "× replicas")},
+    {"training.optimizer", "sgd", QT_TRANSLATE_NOOP("ScenarioField", "SGD")},
+    {"training.optimizer", "adam", QT_TRANSLATE_NOOP("ScenarioField", "Adam")},
+    {"training.optimizer", "adamw", QT_TRANSLATE_NOOP("ScenarioField", "AdamW")},
+    {"training.learning_rate_schedule", "constant", QT_TRANSLATE_NOOP("ScenarioField", "constant")},
+    {"training.learning_rate_schedule", "cosine",
+        QT_TRANSLATE_NOOP("ScenarioField", "cosine decay")},
     {"training.epoch_by", "rounds", QT_TRANSLATE_NOOP("ScenarioField", "rounds")},
     {"training.epoch_by", "samples", QT_TRANSLATE_NOOP("ScenarioField", "samples")},
 };
@@ -110,6 +121,8 @@ constexpr PathText nones[]{
 };
 constexpr PathText examples[]{
     {"architecture.buckets", "layers"},
+    {"architecture.stage_layers", "[2, 2, 2, 2]"},
+    {"architecture.layer_times", "flops"},
     {"architecture.units", "layers"},
     {"cluster.nodes", R"([{"node":"worker-2","bandwidth_bits_per_s":1e8}])"},
     {"cluster.compute.seconds", "[0.02, 0.02, 0.04]"},
@@ -133,6 +146,7 @@ constexpr UsualRange usualRanges[]{
     {"cluster.compute.seconds", 1e-6, 10, true},
     {"cluster.compute.mean_s", 1e-4, 10, true},
     {"training.learning_rate", 1e-4, 10, true},
+    {"training.adam_epsilon", 1e-12, 1},
 };
 
 template <typename Rows>

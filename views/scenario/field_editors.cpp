@@ -169,6 +169,14 @@ FieldEditorKind editorKind(const Setting& setting) {
             [](Scenario& scenario, int index) {
                 scenario.cluster.gradientBits = index == 1 ? 16 : 32;
             }};
+    if (setting.path == "architecture.zero_stage")
+        return ChoiceField{{QT_TRANSLATE_NOOP("ScenarioField", "1: optimizer state"),
+                               QT_TRANSLATE_NOOP("ScenarioField", "2: also gradients"),
+                               QT_TRANSLATE_NOOP("ScenarioField", "3: also weights (FSDP)")},
+            [](const Scenario& scenario) { return scenario.architecture.zeroStage - 1; },
+            [](Scenario& scenario, int index) {
+                scenario.architecture.zeroStage = std::clamp(index + 1, 1, 3);
+            }};
     switch (setting.type) {
     case SettingType::Number:
     case SettingType::WholeNumber:

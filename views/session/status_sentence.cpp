@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/status_sentence.h"
 
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/topology.h"
 #include "views/moment/change_words.h"
+#include "views/moment/compute_history.h"
 #include "views/words/catalog_words.h"
 #include "views/words/fault_text.h"
 #include "views/words/number_text.h"
@@ -100,8 +102,31 @@ QString StatusSentence::ofLiving(const RunStore& store) {
     const ArchitectureKind kind = store.scenario().architecture.kind;
     if (!hasCommonRounds(kind))
         return ofWaiting(store);
+    if (splitsModel(kind) && store.scenario().cluster.workers > 1)
+        return ofSplitModel(store);
     const QString late = lateness(store);
     return late.isEmpty() ? network(store) : late;
+}
+
+QString StatusSentence::ofSplitModel(const RunStore& store) {
+    const Shares shares = sharesOf(store);
+    if (shares.total <= 0)
+        return tr("Waiting for the first step.");
+    const QString busy = shareText(shares.compute / shares.total);
+    const QString usage = gridOf(store.scenario()).stages > 1
+        ? tr("Workers compute %1 of the time; the rest is pipeline bubble and communication.")
+              .arg(busy)
+        : tr("Workers compute %1 of the time and spend the rest in allreduces.").arg(busy);
+    std::vector<NodeAccount> accounts = store.accounts();
+    std::ranges::sort(accounts, {}, &NodeAccount::compute);
+    const double median = accounts[(accounts.size() - 1) / 2].compute.seconds();
+    const double factor = median > 0 ? accounts.back().compute.seconds() / median : 0;
+    if (factor < stragglerThreshold)
+        return usage;
+    return usage + u' '
+        + tr("Worker %1 computes %2× as long as the median.")
+              .arg(accounts.back().node)
+              .arg(QLocale().toString(factor, 'f', 1));
 }
 
 QString StatusSentence::lateness(const RunStore& store) {

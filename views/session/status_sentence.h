@@ -25,6 +25,7 @@ public:
 private:
     static QString ofLiving(const RunStore& store);
     static QString waitingFor(const ArchitectureSettings& settings);
+    static QString ofSplitModel(const RunStore& store);
     static QString lateness(const RunStore& store);
     static QString network(const RunStore& store);
 };

@@ -5,6 +5,7 @@
 #include "engine/scenario/settings.h"
 #include "views/scenario/architecture_box.h"
 #include "views/scenario/choice_list.h"
+#include "views/scenario/split_choices.h"
 #include "views/words/number_text.h"
 
 #include <QAbstractItemView>
@@ -67,7 +68,7 @@ SetupBar::SetupBar(QWidget* parent)
     setLocked({});
     connect(more, &QPushButton::clicked, this, &SetupBar::moreWanted);
     connect(m_architecture, &QComboBox::activated, this,
-        [this] { submit(withKind(m_scenario, m_architecture->kind())); });
+        [this] { submit(withChosenKind(m_scenario, m_architecture->kind())); });
     connect(m_workers, &QComboBox::activated, this, [this](int index) {
         submit(withWorkerCount(m_scenario, m_workers->itemData(index).toInt()));
     });
@@ -139,8 +140,9 @@ Scenario withChoice(Scenario scenario, const std::vector<Choice>& choices, int i
 Scenario withWorkerCount(Scenario scenario, int workers) {
     const std::vector<Choice> stragglers = stragglerChoices(scenario);
     const int preset = matching(stragglers, scenario);
+    const Scenario before = scenario;
     scenario.cluster.workers = workers;
-    return withFittingRacks(withChoice(scenario, stragglers, preset));
+    return withFittedSplit(before, withFittingRacks(withChoice(scenario, stragglers, preset)));
 }
 
 } // namespace ringside

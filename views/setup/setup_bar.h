@@ -42,7 +42,7 @@ void fillChoices(QComboBox* list, const std::vector<Choice>& choices, const Scen
     const QString& customText);
 /// Applies entry `index` of such a list.
 Scenario withChoice(Scenario scenario, const std::vector<Choice>& choices, int index);
-/// Changes the worker count, and adapts racks and the straggler preset to it.
+/// Changes the worker count, and adapts racks, the split and the straggler preset to it.
 Scenario withWorkerCount(Scenario scenario, int workers);
 
 } // namespace ringside

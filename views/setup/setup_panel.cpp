@@ -3,6 +3,9 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/settings.h"
+#include "engine/scenario/split_validation.h"
+#include "views/moment/split_text.h"
+#include "views/scenario/split_choices.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"
@@ -143,7 +146,9 @@ void SetupPanel::makeFacts(QVBoxLayout* column) {
     row->addWidget(m_data, 1);
     facts->addLayout(row);
     for (const char* path :
-        {"cluster.racks", "cluster.gpus_per_node", "cluster.between_racks.bandwidth_bits_per_s",
+        {"architecture.schedule", "architecture.microbatches", "architecture.virtual_stages",
+            "architecture.data_parallel", "architecture.tensor_parallel", "architecture.zero_stage",
+            "cluster.racks", "cluster.gpus_per_node", "cluster.between_racks.bandwidth_bits_per_s",
             "cluster.between_racks.shared", "architecture.piece_bytes", "training.epochs",
             "training.steps", "training.learning_rate", "seed"})
         addFact(facts, path);
@@ -242,7 +247,7 @@ void SetupPanel::connectControls() {
         send(changed);
     });
     connect(m_tried, &TriedList::chosen, this, [this](ArchitectureKind kind, int workers) {
-        send(withWorkerCount(withKind(m_scenario, kind), workers));
+        send(withWorkerCount(withChosenKind(m_scenario, kind), workers));
     });
     connect(m_model, &QComboBox::activated, this,
         [this](int index) { send(withChoice(m_scenario, modelChoices(m_scenario), index)); });
@@ -250,7 +255,7 @@ void SetupPanel::connectControls() {
 
 void SetupPanel::send(const Scenario& scenario) {
     if (!(scenario == m_scenario))
-        emit edited(scenario);
+        emit edited(m_live ? scenario : withFittedSplit(m_scenario, scenario));
 }
 
 void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measurements) {
@@ -264,6 +269,8 @@ void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measu
 }
 
 void SetupPanel::showLists() {
+    m_batch->setName(splitsModel(m_scenario.architecture.kind) ? tr("Per-replica batch")
+                                                               : tr("Per-worker batch"));
     m_batch->setValues(batchChoices(m_scenario), m_scenario.training.batch);
     fillChoices(m_model, modelChoices(m_scenario), m_scenario,
         tr("%1 (custom)").arg(modelText(m_scenario)));
@@ -277,6 +284,10 @@ void SetupPanel::showFacts() {
             : tr("%1 parameters, %2 per gradient")
                   .arg(countText(parameterCount(m_scenario.model.layers)),
                       bytesText(gradientBytes(m_scenario))));
+    if (splitsModel(m_scenario.architecture.kind) && hasValidSplit(m_scenario))
+        m_modelSize->setText(tr("%1 parameters; %2")
+                                 .arg(countText(parameterCount(m_scenario.model.layers)),
+                                     splitText(gridOf(m_scenario))));
     m_data->setText(dataText(m_scenario));
     showMore();
 }

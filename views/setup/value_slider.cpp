@@ -13,18 +13,18 @@ namespace ringside {
 
 ValueSlider::ValueSlider(const QString& name, QWidget* parent)
     : QWidget(parent)
+    , m_name(new QLabel(this))
     , m_text(new QLabel(this))
     , m_slider(new QSlider(Qt::Horizontal, this)) {
-    auto* label = new QLabel(name, this);
-    label->setObjectName(QStringLiteral("secondary"));
+    setName(name);
+    m_name->setObjectName(QStringLiteral("secondary"));
     m_text->setObjectName(QStringLiteral("value"));
     m_text->setTextFormat(Qt::PlainText);
     m_slider->setPageStep(1);
-    m_slider->setAccessibleName(name);
-    label->setBuddy(m_slider);
+    m_name->setBuddy(m_slider);
     setFocusProxy(m_slider);
     auto* words = new QHBoxLayout;
-    words->addWidget(label);
+    words->addWidget(m_name);
     words->addStretch();
     words->addWidget(m_text);
     auto* column = new QVBoxLayout(this);
@@ -36,6 +36,11 @@ ValueSlider::ValueSlider(const QString& name, QWidget* parent)
         showValue();
         emit chosen(value());
     });
+}
+
+void ValueSlider::setName(const QString& name) {
+    m_name->setText(name);
+    m_slider->setAccessibleName(name);
 }
 
 void ValueSlider::setValues(const std::vector<int>& values, int value) {

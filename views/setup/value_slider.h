@@ -16,6 +16,7 @@ class ValueSlider : public QWidget {
 public:
     explicit ValueSlider(const QString& name, QWidget* parent = nullptr);
 
+    void setName(const QString& name);
     /// Offers these values, ascending; `value` is one of them.
     void setValues(const std::vector<int>& values, int value);
     int value() const;
@@ -29,6 +30,7 @@ signals:
 private:
     void showValue();
 
+    QLabel* m_name;
     QLabel* m_text;
     QSlider* m_slider;
     QString m_pattern = QStringLiteral("%1");

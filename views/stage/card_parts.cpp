@@ -94,6 +94,9 @@ static double levelOf(const NodeFrame& node) {
         return node.holding->all() / std::max(1.0, node.holding->most);
     if (node.leftOver)
         return node.leftOver->rest;
+    if (node.activations)
+        return double(node.activations->microbatches.size())
+            / std::max(1, node.activations->capacity);
     return node.server || node.parts.size() < 2 ? 0 : finishedShare(node.parts);
 }
 

@@ -26,7 +26,8 @@ bool sameLook(const NodeFrame& a, const NodeFrame& b) {
         && a.detail == b.detail && a.tag == b.tag && a.role == b.role && a.damage == b.damage
         && a.machine == b.machine && a.buffer == b.buffer && a.culprit == b.culprit
         && a.waitingToSend == b.waitingToSend && a.leftOver == b.leftOver && a.holding == b.holding
-        && a.ringed == b.ringed && a.shares == b.shares && a.parts == b.parts;
+        && a.activations == b.activations && a.ringed == b.ringed && a.shares == b.shares
+        && a.parts == b.parts;
 }
 
 QPixmap draw(const StageStyle& style, const CardPlace& place, const NodeFrame& node, int workers,

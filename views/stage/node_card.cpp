@@ -2,6 +2,8 @@
 #include "views/stage/node_card.h"
 
 #include "views/moment/stage_words.h"
+#include "views/stage/card_pills.h"
+#include "views/stage/grid_painter.h"
 #include "views/stage/memory_bar.h"
 #include "views/theme/patterns.h"
 
@@ -124,79 +126,6 @@ bool isLive(const NodeFrame& node) {
         node.shares.begin(), node.shares.end(), [](double share) { return share > 0; });
 }
 
-/// A small label on the card's edge.
-void paintPill(QPainter& painter, const StageStyle& style, const QPointF& right,
-    const QString& words, const QColor& ground, const QColor& ink) {
-    painter.setFont(style.sized(9.5, true));
-    const double width = QFontMetricsF(painter.font()).horizontalAdvance(words) + 10 * style.scale;
-    const double height = 14 * style.scale;
-    const QRectF box(right.x() - width, right.y() - height / 2, width, height);
-    painter.setPen(ground == style.theme.panel ? QPen(style.hue, style.scale) : Qt::NoPen);
-    painter.setBrush(ground);
-    painter.drawRoundedRect(box, height / 2, height / 2);
-    painter.setPen(ink);
-    painter.drawText(box, Qt::AlignCenter | Qt::TextSingleLine, words);
-}
-
-/// Where the node is. Returns where its label ends.
-double paintMachine(
-    QPainter& painter, const StageStyle& style, const QPointF& left, const QString& machine) {
-    painter.setFont(style.sized(9.5, true));
-    const QFontMetricsF metrics(painter.font());
-    const QString words = metrics.elidedText(machine, Qt::ElideMiddle, 62 * style.scale);
-    const double right = left.x() + metrics.horizontalAdvance(words) + 10 * style.scale;
-    paintPill(painter, style, {right, left.y()}, words, style.theme.track, style.theme.text);
-    return right;
-}
-
-/// What was done to the node on purpose; dark, so that it is no culprit's mark.
-void paintDamage(QPainter& painter, const StageStyle& style, const QPointF& left, bool centred,
-    const NodeFrame& node) {
-    if (node.damage.isEmpty())
-        return;
-    painter.setFont(style.sized(9.5, true));
-    const double width
-        = QFontMetricsF(painter.font()).horizontalAdvance(node.damage) + 10 * style.scale;
-    paintPill(painter, style, {left.x() + (centred ? width / 2 : width), left.y()}, node.damage,
-        style.theme.text, style.theme.panel);
-}
-
-/// On the lower edge at the left: gradients that are ready and not handed in.
-void paintBuffer(
-    QPainter& painter, const StageStyle& style, const QRectF& card, const NodeFrame& node) {
-    painter.setFont(style.sized(9.5, true));
-    const double width
-        = QFontMetricsF(painter.font()).horizontalAdvance(node.buffer) + 10 * style.scale;
-    // A low card has its parts close to the edge.
-    const double below = (card.height() < 50 * style.scale ? 6 : 4) * style.scale;
-    paintPill(painter, style, {card.left() + 8 * style.scale + width, card.bottom() + below},
-        node.buffer, style.theme.panel, style.theme.text);
-}
-
-/// The colour never speaks alone: the culprit says so, and unsent messages are counted.
-void paintPills(
-    QPainter& painter, const StageStyle& style, const QRectF& card, const NodeFrame& node) {
-    const double right = card.right() - 8 * style.scale;
-    const double top = card.top() - 3 * style.scale; // clear of the words in the card
-    const bool both = !node.role.isEmpty() && !node.tag.isEmpty() && node.damage.isEmpty();
-    if (!node.tag.isEmpty())
-        paintPill(painter, style, {right, top},
-            both ? QStringLiteral("%1 \u00b7 %2").arg(node.role, node.tag) : node.tag,
-            style.culpritInk(), style.theme.panel);
-    else if (!node.role.isEmpty())
-        paintPill(painter, style, {right, top}, node.role, style.theme.panel, style.theme.text);
-    double left = card.left() + 8 * style.scale;
-    if (!node.machine.isEmpty())
-        left = paintMachine(painter, style, {left, top}, node.machine) + 3 * style.scale;
-    paintDamage(painter, style, {left, top}, false, node);
-    if (!node.buffer.isEmpty())
-        paintBuffer(painter, style, card, node);
-    if (node.waitingToSend > 0)
-        paintPill(painter, style, {right, card.bottom() + 3 * style.scale},
-            StageText::tr("%1 to send").arg(node.waitingToSend), style.theme.panel,
-            style.theme.text);
-}
-
 void paintFrame(QPainter& painter, const StageStyle& style, const QRectF& rect,
     const NodeFrame& node, bool highlighted) {
     const double radius = (node.server ? 4 : 8) * style.scale;
@@ -271,6 +200,10 @@ void paintFull(QPainter& painter, const StageStyle& style, const QRectF& rect,
             QRectF(rect.left() + inset, low + k, rect.width() - 2 * inset, 9 * k), node);
         return;
     }
+    if (node.activations)
+        return paintActivations(painter, style,
+            QRectF(rect.left() + 8 * k, low - k, rect.width() - 16 * k, 12.5 * k),
+            *node.activations);
     paintSwatch(painter, style, QRectF(rect.left() + 11 * k, low + 1.5 * k, 30 * k, 8.5 * k), node);
     // One part says nothing that the words do not.
     if (node.parts.size() > 1)
@@ -303,6 +236,10 @@ void paintCompact(QPainter& painter, const StageStyle& style, const QRectF& rect
             QRectF(low.left(), low.top(), rect.width() - 14 * k, low.height()), node);
         return;
     }
+    if (node.activations)
+        return paintActivations(painter, style,
+            QRectF(low.left(), low.top() - 2.5 * k, rect.width() - 14 * k, 10.5 * k),
+            *node.activations);
     paintSwatch(painter, style, low, node);
     if (node.holding)
         paintMemoryBar(painter, style,
@@ -312,6 +249,22 @@ void paintCompact(QPainter& painter, const StageStyle& style, const QRectF& rect
         paintParts(painter, style,
             QRectF(rect.left() + 36 * k, low.top(), rect.width() - 43 * k, low.height()),
             node.parts);
+}
+
+/// In a pipeline, the slots fill the bottom row, so the state's pattern is beside the title.
+void paintTitle(
+    QPainter& painter, const StageStyle& style, const CardPlace& place, const NodeFrame& node) {
+    const double k = style.scale;
+    QRectF row(place.rect.left() + 7 * k, place.rect.top() + 2.5 * k, place.rect.width() - 14 * k,
+        cardTitleHeight * k);
+    if (node.activations && !node.dead) {
+        paintSwatch(
+            painter, style, QRectF(row.right() - 12 * k, row.top() + 3 * k, 12 * k, 7 * k), node);
+        row.setRight(row.right() - 14 * k);
+    }
+    painter.setFont(style.sized(10));
+    painter.setPen(style.theme.secondary);
+    text(painter, row.adjusted(0, -2 * k, 0, 2 * k), Qt::AlignLeft | Qt::AlignVCenter, place.title);
 }
 
 /// Rank and state alone: the disc's edge carries the state's look.
@@ -385,10 +338,15 @@ void paintCard(QPainter& painter, const StageStyle& shared, const CardPlace& pla
         return;
     }
     paintFrame(painter, style, place.rect, node, highlighted);
+    QRectF body = place.rect;
+    if (!place.title.isEmpty()) {
+        paintTitle(painter, style, place, node);
+        body.setTop(body.top() + cardTitleHeight * style.scale);
+    }
     if (place.style == CardStyle::Full)
-        paintFull(painter, style, place.rect, node, workers);
+        paintFull(painter, style, body, node, workers);
     else
-        paintCompact(painter, style, place.rect, node, workers, place.style == CardStyle::Words);
+        paintCompact(painter, style, body, node, workers, place.style == CardStyle::Words);
     paintPills(painter, style, place.rect, node);
 }
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_captions.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
+#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/theory/model.h"
 #include "views/moment/stage_words.h"
 #include "views/words/number_text.h"
@@ -50,6 +53,31 @@ std::array<QString, 2> treeHeadings() {
         StageText::tr("First half of the gradient"), StageText::tr("Second half of the gradient")};
 }
 
+std::vector<GridKeyEntry> gridKey(const Scenario& scenario) {
+    using enum GridKeyEntry::Sign;
+    if (!splitsModel(scenario.architecture.kind))
+        return {};
+    const ParallelGrid grid = gridOf(scenario);
+    std::vector<GridKeyEntry> key;
+    const auto add
+        = [&](bool occurs, GridKeyEntry::Sign sign, const char* label, const QString& text) {
+              if (occurs)
+                  key.push_back({sign, QString::fromUtf8(label), text});
+          };
+    add(grid.stages > 1, Square, "F", StageText::tr("activations"));
+    add(grid.stages > 1, Circle, "B", StageText::tr("gradients"));
+    add(grid.tensorRanks > 1, Circle, "t", StageText::tr("tensor chunk"));
+    add(grid.replicas > 1, Circle, "c", StageText::tr("replica chunk"));
+    add(grid.stages > 1, Slot, "1", StageText::tr("stored micro-batch"));
+    add(grid.stages > 1 && grid.schedule == PipelineSchedule::ZeroBubbleH1, DashedSlot, "1",
+        StageText::tr("awaits weight gradient"));
+    add(grid.stages == 1 && grid.workers() > 1, Slot, "",
+        StageText::tr("one allreduce of the step"));
+    add(rackSize(scenario) < scenario.cluster.workers, DashedLine, "",
+        StageText::tr("between racks"));
+    return key;
+}
+
 double mostHeld(const Scenario& scenario, ArchitectureKind kind) {
     const theory::Constants constants
         = theory::constantsOf(scenario, 0, ComputeTimes(scenario, 0).meanSeconds(), {});
@@ -61,14 +89,22 @@ std::vector<MemoryRow> memoryRows(const Scenario& scenario) {
         return {};
     const std::vector<ModelUnit> units = unitsOf(scenario);
     const double workers = scenario.cluster.workers;
-    const bool momentum = scenario.training.momentum != 0;
+    const int stage = scenario.architecture.zeroStage, state = optimizerSlots(scenario.training);
     const double largest = std::ranges::max(units, {}, &ModelUnit::fraction).fraction;
-    return {{MemoryLook::Own,
-                momentum ? StageText::tr("own shard, with momentum") : StageText::tr("own shard"),
-                inModels((momentum ? 2 : 1) / workers)},
-        {MemoryLook::Weights, StageText::tr("gathered weights of one layer"),
-            inModels(largest * (1 - 1 / workers))},
-        {MemoryLook::Gradient, StageText::tr("gradient of one layer"), inModels(largest)},
+    const std::array own{StageText::tr("own shard"), StageText::tr("own shard, with momentum"),
+        StageText::tr("own shard, with optimizer state")};
+    const bool keepsShard = storesGradientShard(scenario);
+    const QString gradient = stage == 1 ? StageText::tr("whole gradient")
+        : keepsShard                    ? StageText::tr("gradient: own shard and one layer")
+                                        : StageText::tr("gradient of one layer");
+    return {
+        {MemoryLook::Own, own[static_cast<std::size_t>(state)], inModels((1 + state) / workers)},
+        {MemoryLook::Weights,
+            stage < 3 ? StageText::tr("all other weights")
+                      : StageText::tr("gathered weights of one layer"),
+            inModels((stage < 3 ? 1 : largest) * (1 - 1 / workers))},
+        {MemoryLook::Gradient, gradient,
+            inModels(largest + (keepsShard ? (1 - largest) / workers : 0))},
         {MemoryLook::Most, StageText::tr("peak memory"),
             inModels(mostHeld(scenario, ArchitectureKind::Sharded))}};
 }

@@ -22,6 +22,16 @@ std::array<QString, 5> phaseWords();
 /// Above the two trees of a double tree.
 std::array<QString, 2> treeHeadings();
 
+/// One entry of the key below the grid of a split model.
+struct GridKeyEntry {
+    enum class Sign : std::uint8_t { Square, Circle, Slot, DashedSlot, DashedLine };
+    Sign sign;
+    QString label; ///< inside the sign
+    QString text;
+};
+/// Only what can occur in the scenario, most important first. Empty unless the model is split.
+std::vector<GridKeyEntry> gridKey(const Scenario&);
+
 /// What a part of the bar means; the last is the pin.
 enum class MemoryLook : std::uint8_t { Own, Weights, Gradient, Most };
 

@@ -2,9 +2,11 @@
 #include "views/stage/stage_facts.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/split_validation.h"
 #include "engine/theory/model.h"
 #include "views/moment/holdings.h"
 #include "views/moment/left_overs.h"
+#include "views/moment/split_text.h"
 #include "views/moment/stage_words.h"
 #include "views/stage/stage_captions.h"
 #include "views/words/catalog_words.h"
@@ -89,15 +91,25 @@ static QString largestLayerWords(const theory::Constants& constants) {
               .arg(shareText(largest));
 }
 
+static TrafficSentence splitTraffic(const Scenario& scenario) {
+    if (!hasValidSplit(scenario))
+        return {};
+    const theory::Constants constants = theory::constantsOf(scenario, globalBatch(scenario), 1);
+    return {StageText::tr("the busiest worker sends"),
+        bytesText(theory::predict(scenario.architecture.kind, constants).bytesPerStepWorker),
+        StageText::tr("per step")};
+}
+
 TrafficSentence trafficSentence(const Scenario& scenario) {
     const double whole = gradientBytes(scenario);
     // A worker alone moves nothing.
     if (whole <= 0 || linksOf(scenario).empty())
         return {};
     const Architecture& info = architecture(scenario.architecture.kind);
+    if (splitsModel(info.kind))
+        return splitTraffic(scenario);
     // As many samples as one period of local steps takes, so that it has its one average.
-    const std::int64_t samples = std::int64_t{scenario.training.batch} * scenario.cluster.workers
-        * std::max(1, scenario.architecture.period);
+    const std::int64_t samples = globalBatch(scenario) * std::max(1, scenario.architecture.period);
     const theory::Constants constants = theory::constantsOf(scenario, samples, 1);
     const double sent = theory::predict(info.kind, constants).bytesPerStepWorker / whole;
     const auto number = [whole](double gradients) { return bytesText(gradients * whole); };
@@ -116,7 +128,8 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
     if (shardsState(info.kind)) {
         const double held = mostHeld(scenario, info.kind);
         const double ring = mostHeld(scenario, ArchitectureKind::Ring);
-        const QString uneven = largestLayerWords(constants);
+        const QString uneven
+            = scenario.architecture.zeroStage > 1 ? largestLayerWords(constants) : QString();
         return {StageText::tr("a worker holds at most"), number(held),
             StageText::tr("%1 × model size (unsharded: %2×)")
                 .arg(factor(held))
@@ -147,6 +160,12 @@ QString nodeFacts(
         return {};
     const NodeFrame& node = frame.nodes[static_cast<std::size_t>(rank)];
     QStringList lines{longName(node, index.workers), StageText::tr("Now: %1").arg(now(node))};
+    if (index.partition)
+        lines << gridPositionText(*index.partition, rank);
+    if (node.activations)
+        lines << StageText::tr("Stored micro-batches: %1 (%2 of activations)")
+                     .arg(node.activations->microbatches.size())
+                     .arg(bytesText(node.activations->bytes));
     if (!node.server)
         computeFact(lines, rank, slice, index);
     if (node.slowdown > 0)
@@ -232,6 +251,9 @@ QString nodeInWords(const NodeFrame& node) {
         words += QStringLiteral(", ") + node.role;
     if (!node.damage.isEmpty())
         words += QStringLiteral(", ") + node.damage;
+    if (node.activations)
+        words += QStringLiteral(", ")
+            + StageText::tr("%1 stored").arg(node.activations->microbatches.size());
     if (!node.buffer.isEmpty())
         words += QStringLiteral(", ") + node.buffer;
     return words;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_layout.h"
+#include "views/stage/grid_layout.h"
 #include "views/stage/rack_grid.h"
 
 #include <algorithm>
@@ -13,6 +14,10 @@ namespace ringside {
 
 QSizeF cardSize(CardStyle style, double scale, CardExtra extra) {
     const bool memory = extra == CardExtra::Memory, bars = extra == CardExtra::LeftOver;
+    if (extra == CardExtra::ModelPart && style == CardStyle::Full)
+        return QSizeF(146, 64 + cardTitleHeight) * scale;
+    if (extra == CardExtra::ModelPart && style != CardStyle::Disc)
+        return QSizeF(124, (style == CardStyle::Compact ? 44 : 32) + cardTitleHeight) * scale;
     switch (style) {
     case CardStyle::Full:
         return QSizeF(memory ? 158 : 126, memory ? 72 : bars ? 88 : 64) * scale;
@@ -258,8 +263,9 @@ void setMarkScale(StageLayout& layout) {
     }
 }
 
-/// Where the line from the middle of the card towards `other` leaves the card.
-QPointF edge(const CardPlace& card, const QPointF& from, const QPointF& other) {
+} // namespace
+
+QPointF cardEdge(const CardPlace& card, const QPointF& from, const QPointF& other) {
     const QPointF d = other - from;
     const double length = std::hypot(d.x(), d.y());
     if (length <= 0)
@@ -274,12 +280,12 @@ QPointF edge(const CardPlace& card, const QPointF& from, const QPointF& other) {
     return from + d * t;
 }
 
-} // namespace
-
 QLineF StageLayout::path(Link link, int tree) const {
     if (link.from < 0 || link.to < 0
         || static_cast<std::size_t>(std::max(link.from, link.to)) >= cards.size())
         return {};
+    if (isGrid())
+        return grid.lanes.contains(link) ? grid.lanes.at(link) : QLineF();
     if (hasTrees())
         return pathInTree(*this, link, tree);
     if (isBetweenRacks(link))
@@ -295,7 +301,7 @@ QLineF StageLayout::path(Link link, int tree) const {
         a += aside;
         b += aside;
     }
-    return {edge(from, a, b), edge(to, b, a)};
+    return {cardEdge(from, a, b), cardEdge(to, b, a)};
 }
 
 StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double words, bool plain) {
@@ -327,10 +333,13 @@ StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double wor
     const bool oneWay = layout.topology == Topology::Ring || layout.topology == Topology::Racks;
     layout.twoWay = !oneWay || pair;
     const bool crossed // links run through the middle
-        = layout.topology == Topology::Mesh || layout.topology == Topology::Hypercube
-        || layout.topology == Topology::Trees || layout.rackSize < layout.workers || eager;
+        = (!oneWay && layout.topology != Topology::Star && layout.topology != Topology::Neighbours)
+        || layout.rackSize < layout.workers || eager;
     layout.traffic = crossed || pair ? TrafficPlace::LegendRow : TrafficPlace::Middle;
-    placeNodes(layout, scenario, std::clamp(1.16 * size * words, 0.88, 3.2));
+    const double largest = std::clamp(1.16 * size * words, 0.88, 3.2);
+    if (placeInGrid(layout, scenario, largest))
+        return layout;
+    placeNodes(layout, scenario, largest);
     QRectF text(0, 0, 150 * layout.frameScale, 68 * layout.frameScale); // of the traffic
     text.moveCenter(layout.middle.center());
     if (std::ranges::any_of(

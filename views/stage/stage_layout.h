@@ -8,6 +8,7 @@
 #include <QRectF>
 
 #include <array>
+#include <map>
 #include <vector>
 
 namespace ringside {
@@ -15,9 +16,11 @@ namespace ringside {
 /// How much a node's picture holds: everything; a little of it; the words; the rank alone.
 enum class CardStyle { Full, Compact, Words, Disc };
 
-/// What cards have besides the usual: two bars for what compression leaves over, or one for what a
-/// worker of a sharded model holds.
-enum class CardExtra { None, LeftOver, Memory };
+/// What cards have besides the usual: two bars for what compression leaves over, one for what a
+/// worker of a sharded model holds, or a title that names its part of a split model.
+enum class CardExtra { None, LeftOver, Memory, ModelPart };
+/// Height of a card's title at scale 1.
+inline constexpr double cardTitleHeight = 12;
 
 /// Where the sentence about traffic stands.
 enum class TrafficPlace { Middle, LegendRow };
@@ -27,12 +30,26 @@ struct CardPlace {
     CardStyle style = CardStyle::Full;
     double scale = 1; ///< text is 11 px at 1
     QRectF queue; ///< servers: room for the stack of arriving messages
+    QString title = {}; ///< "stage 1: layers 3–4"
 };
 
 /// A rack, where workers stand in several.
 struct RackPlace {
     QRectF box;
     double head = 0; ///< height of the strip with its name
+};
+
+/// What the grid of a split model has besides its cards.
+struct GridPlaces {
+    struct Group {
+        QRectF box;
+        QString name; ///< "Replica 0" or "Rack 0"; empty where it has no room
+        double indent = 0; ///< of the name, which keeps it clear of the lanes
+    };
+    std::vector<Group> groups;
+    std::map<Link, QLineF> lanes; ///< where the messages of each link travel
+    std::vector<QLineF> connectors; ///< from the cards to the lanes that run past other cards
+    QRectF key; ///< a row below the body that explains marks and slots
 };
 
 /// Places of everything on the stage, in the coordinates of `area`. Cards never overlap and never
@@ -60,9 +77,12 @@ struct StageLayout {
     std::array<std::vector<QPointF>, 2> trees;
     double discRadius = 0;
 
+    GridPlaces grid;
+
+    bool isGrid() const { return !grid.lanes.empty(); }
     bool hasTrees() const { return !trees[0].empty(); }
     bool isBetweenRacks(Link link) const {
-        return !racks.empty() && link.from / rackSize != link.to / rackSize;
+        return (!racks.empty() || isGrid()) && link.from / rackSize != link.to / rackSize;
     }
     /// The lane of a link from edge of card to edge of card.
     QLineF path(Link, int tree = eitherTree) const;
@@ -81,6 +101,9 @@ bool placeInRacks(StageLayout&, const Scenario&, CardStyle);
 
 /// Where what goes to another rack travels, from the edge of one to the edge of the other.
 QLineF pathBetweenRacks(const StageLayout&, Link);
+
+/// Where the line from a point in a card to a point outside leaves the card.
+QPointF cardEdge(const CardPlace&, const QPointF& from, const QPointF& other);
 
 /// Both trees above, a card for each worker in rows below them.
 bool placeTrees(StageLayout&, CardStyle);

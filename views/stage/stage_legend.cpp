@@ -84,6 +84,8 @@ QString StagePainter::levelWords(const StageFrame& frame) const {
         return StageText::tr("fill: memory used");
     if (node.leftOver)
         return StageText::tr("fill: residual");
+    if (node.activations)
+        return StageText::tr("fill: stored");
     return node.parts.size() > 1 ? StageText::tr("fill: received") : QString();
 }
 

@@ -89,10 +89,12 @@ void paintBusyLinks(QPainter& painter, const StageStyle& style, const StageLayou
     const bool many = links.size() > 60;
     const double thickest = layout.topology == Topology::Ring ? 7.5 : many ? 1.6 : 5;
     for (const LinkFrame& link : links) {
-        if (link.heat < 0.03)
+        if (link.heat < 0.03
+            || (layout.isGrid() && layout.isBetweenRacks(link.link))) // keeps dashes
             continue;
-        painter.setPen(QPen(style.theme.soft(style.hue, 0.2 + 0.16 * link.heat),
-            (1.6 + (thickest - 1.6) * link.heat) * style.scale, Qt::SolidLine, Qt::RoundCap));
+        painter.setPen(
+            QPen(style.theme.soft(style.hue, (layout.isGrid() ? 0.4 : 0.2) + 0.16 * link.heat),
+                (1.6 + (thickest - 1.6) * link.heat) * style.scale, Qt::SolidLine, Qt::RoundCap));
         drawLanes(painter, layout, link.link, link.tree);
     }
     if (layout.topology == Topology::Ring && layout.workers <= 8)

@@ -2,6 +2,7 @@
 #include "views/stage/stage_painter.h"
 
 #include "views/moment/stage_words.h"
+#include "views/stage/grid_painter.h"
 #include "views/stage/node_card.h"
 #include "views/stage/stage_links.h"
 #include "views/theme/patterns.h"
@@ -58,7 +59,8 @@ StagePainter::StagePainter(
     , m_plain(plain)
     , m_links(linksOf(scenario))
     , m_traffic(trafficSentence(scenario))
-    , m_rackWords(rackWords(scenario)) { }
+    , m_rackWords(rackWords(scenario))
+    , m_gridKey(gridKey(scenario)) { }
 
 void StagePainter::paintGround(QPainter& painter) const {
     painter.setRenderHint(QPainter::Antialiasing);
@@ -72,7 +74,10 @@ void StagePainter::paintGround(QPainter& painter) const {
             Qt::AlignLeft | Qt::AlignVCenter, StageText::tr("Animation"));
     paintRacks(painter);
     paintTreeGround(painter);
-    paintQuietLinks(painter, m_style, m_layout, m_links);
+    if (m_layout.isGrid())
+        paintGridGround(painter, m_style, m_frame, m_layout, m_gridKey);
+    else
+        paintQuietLinks(painter, m_style, m_layout, m_links);
     paintRackWords(painter);
     paintLegend(painter);
 }

@@ -84,6 +84,7 @@ private:
     std::vector<Link> m_links;
     TrafficSentence m_traffic;
     RackWords m_rackWords;
+    std::vector<GridKeyEntry> m_gridKey;
 };
 
 } // namespace ringside

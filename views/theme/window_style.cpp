@@ -303,11 +303,28 @@ void paintGroups(QPainter& painter, Topology topology, const QColor& colour) {
     for (const QPointF& dot : dots)
         painter.drawEllipse(dot, 1.8, 1.8);
 }
+
+/// Layers as upright bars: a row of stages with an arrow, or each layer cut into slices.
+void paintSplitModel(QPainter& painter, bool stages, const QColor& colour) {
+    for (const double left : {2.0, 7.25, 12.5}) {
+        if (stages)
+            painter.fillRect(QRectF(left, 2, 3.5, 8.5), colour);
+        for (int slice = 0; !stages && slice < 3; ++slice)
+            painter.fillRect(QRectF(left, 2 + 5.25 * slice, 3.5, 3.5), colour);
+    }
+    if (!stages)
+        return;
+    painter.setPen(QPen(colour, 1.2));
+    painter.drawLine(QPointF(2, 14), QPointF(15.5, 14));
+    painter.drawPolyline(QPolygonF{{13, 12}, {15.5, 14}, {13, 16}});
+}
 } // namespace
 
 QIcon topologyIcon(ArchitectureKind kind, const QColor& colour, double ratio) {
     return drawnIcon(ratio, [&](QPainter& painter) {
         const Topology topology = topologyOf(kind);
+        if (topology == Topology::Grid)
+            return paintSplitModel(painter, hasFeature(kind, HasStages), colour);
         if (topology == Topology::Trees || topology == Topology::Racks)
             return paintGroups(painter, topology, colour);
         const int nodes = topology == Topology::Ring ? 6 : 4;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/timeline/lanes.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 
@@ -24,7 +25,8 @@ Lanes::Lanes(std::size_t intervalLimit)
 void Lanes::begin(const Scenario& scenario) {
     *this = Lanes(m_limit);
     m_workers = std::max(scenario.cluster.workers, 0);
-    m_computes = ComputeHistory(m_workers);
+    m_computes = ComputeHistory(scenario);
+    m_hasArrivals = !splitsModel(scenario.architecture.kind);
     m_lanes.resize(static_cast<std::size_t>(m_workers + std::max(serverCount(scenario), 0)));
 }
 

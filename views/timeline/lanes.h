@@ -36,6 +36,8 @@ public:
 
     const ComputeHistory& computes() const { return m_computes; }
     int workers() const { return m_workers; }
+    /// Whether the order in which workers finish computing matters; not where the model is split.
+    bool hasArrivals() const { return m_hasArrivals; }
     int nodes() const { return static_cast<int>(m_lanes.size()); }
     bool empty() const { return m_total == 0; }
     std::size_t count() const { return m_total; }
@@ -75,6 +77,7 @@ private:
 
     std::size_t m_limit;
     int m_workers = 0;
+    bool m_hasArrivals = true;
     std::vector<Lane> m_lanes;
     ComputeHistory m_computes;
     std::size_t m_total = 0;

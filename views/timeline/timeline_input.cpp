@@ -194,7 +194,7 @@ QString TimelineView::factsAt(const QPointF& pixel) const {
     if (const QString change = changeAt(point.x()); !change.isEmpty())
         return change;
     if (m_layout.header.contains(point) || m_layout.key.contains(point))
-        return timelineKey();
+        return timelineKey(m_store.scenario().architecture.kind);
     if (m_layout.strip.contains(point)) {
         const std::size_t round = m_axis.roundAt(moment);
         return arrivalFacts(

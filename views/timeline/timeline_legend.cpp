@@ -69,7 +69,7 @@ std::vector<TimelinePainter::LegendEntry> TimelinePainter::legendEntries(
     if (std::ranges::any_of(scene.changes,
             [&](const TimelineChange& change) { return seen(change.at, change.at); }))
         entries.push_back({Sign::Change, {}, StageText::tr("change or fault")});
-    if (!m_layout.strip.isEmpty() && scene.lanes.workers() > 1) {
+    if (!m_layout.strip.isEmpty() && scene.lanes.workers() > 1 && scene.lanes.hasArrivals()) {
         entries.push_back({Sign::Arrival, {}, StageText::tr("gradient ready")});
         entries.push_back({Sign::Tick, {}, StageText::tr("last to arrive")});
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/timeline/timeline_words.h"
 
+#include "engine/scenario/architectures.h"
 #include "views/moment/stage_words.h"
 #include "views/words/number_text.h"
 
@@ -114,7 +115,7 @@ QString columnFacts(
         .arg(percent(NodeState::Wait));
 }
 
-QString timelineKey() {
+QString timelineKey(ArchitectureKind kind) {
     QStringList lines{
         Words::tr("Solid: compute. Striped: send or receive. Dotted: update. Hatched: wait."),
         Words::tr("Drag the cursor to move within a step."),
@@ -123,12 +124,16 @@ QString timelineKey() {
         {WaitCause::Straggler, Words::tr("another worker was still computing")},
         {WaitCause::Link, Words::tr("a message was in transit")},
         {WaitCause::Hub, Words::tr("a server was serving other workers or applying an update")},
-        {WaitCause::Barrier, Words::tr("not enough workers were ready")}};
+        {WaitCause::Barrier, Words::tr("not enough workers were ready")},
+        {WaitCause::Bubble, Words::tr("another pipeline stage was still computing")}};
     for (const auto& [cause, words] : causes)
-        lines << QStringLiteral("  %1  %2: %3").arg(waitLetter(cause), causeWord(cause), words);
-    lines << Words::tr("Ticks below the lanes show when each worker finished computing. The thick "
-                       "tick marks the last worker.")
-          << Words::tr("Dashed vertical line: a fault or setting change took effect.")
+        if (cause != WaitCause::Bubble || hasFeature(kind, HasStages))
+            lines << QStringLiteral("  %1  %2: %3").arg(waitLetter(cause), causeWord(cause), words);
+    if (!splitsModel(kind))
+        lines << Words::tr(
+            "Ticks below the lanes show when each worker finished computing. The thick "
+            "tick marks the last worker.");
+    lines << Words::tr("Dashed vertical line: a fault or setting change took effect.")
           << Words::tr("Line between lanes: a message (visible when zoomed in).")
           << Words::tr("A bar at the end of a message line shows how uncertain the arrival time "
                        "is. The machines' clocks are not exactly in sync.")
@@ -160,7 +165,7 @@ QString timelineSubtitle(const TimelineAxis& axis, const AxisRange& range) {
 
 std::vector<Arrival> arrivalsOf(const Lanes& lanes, const TimelineAxis& axis, std::size_t round) {
     std::vector<Arrival> arrivals;
-    for (Rank worker = 0; worker < lanes.workers(); ++worker) {
+    for (Rank worker = 0; lanes.hasArrivals() && worker < lanes.workers(); ++worker) {
         // Its compute ends with the last piece of this step at or after the round's begin.
         const auto found = lanes.find(worker, axis.begin(round));
         const std::size_t first = found.value_or(0);

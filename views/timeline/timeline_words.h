@@ -19,7 +19,7 @@ QString columnFacts(
 /// "cluster time, rounds 811 to 813"; the rounds of which something is in range.
 QString timelineSubtitle(const TimelineAxis&, const AxisRange&);
 /// What all signs of the timeline mean, a line each, as a tool tip.
-QString timelineKey();
+QString timelineKey(ArchitectureKind);
 
 /// The end of a worker's compute in a round.
 struct Arrival {

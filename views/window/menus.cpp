@@ -10,6 +10,7 @@
 #include "views/help/manual_window.h"
 #include "views/machines/machines_window.h"
 #include "views/scenario/scenario_field.h"
+#include "views/scenario/split_choices.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
 #include "views/widgets/background.h"
@@ -188,7 +189,12 @@ EditMenu::EditMenu(Workbench& bench, const LiveChanges& live, SetupPanel* setup,
     connect(&bench.measurements, &Measurements::changed, this, show);
     connect(&live, &LiveChanges::changed, this, show);
     connect(&bench.session, &Session::stateChanged, this, &EditMenu::lock);
-    const auto edit = [this](const Scenario& scenario) { m_bench.setup.edit(scenario); };
+    const auto edit = [this](const Scenario& scenario) {
+        const QString notice = splitNotice(m_bench.session.scenario(), scenario);
+        m_bench.setup.edit(scenario);
+        if (!notice.isEmpty())
+            m_bench.say({notice});
+    };
     connect(setup, &SetupPanel::edited, this, edit);
     connect(bar, &SetupBar::edited, this, edit);
     connect(bar, &SetupBar::moreWanted, this, [this] { m_bench.tabs->drawer().toggle(m_setup); });

@@ -31,11 +31,12 @@ class ScenarioControls {
 
   /** @param {Control[]} controls */
   show(controls) {
-    for (const { id, options, index: selected, text } of controls) {
+    for (const { id, options, index: selected, text, hidden } of controls) {
       const control = this.#controls.get(id);
       if (!control) continue;
       const { input, output } = control;
       control.options = options;
+      input.parentElement?.toggleAttribute('hidden', hidden);
       if (input instanceof HTMLSelectElement) {
         const own = selected < 0 ? [Object.assign(new Option(text, '-1'), { disabled: true })] : [];
         input.replaceChildren(...own, ...options.map((option, i) => new Option(option, String(i))));

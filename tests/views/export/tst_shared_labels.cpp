@@ -36,6 +36,10 @@ Scenario cluster(ArchitectureKind kind, double factor = 2) {
     scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.02};
     if (factor != 1)
         scenario.cluster.stragglers = {{.worker = 3, .factor = factor}};
+    if (splitsModel(kind)) {
+        scenario.cluster.gradientBytes.reset();
+        scenario.model.layers = {196, 64, 64, 64, 10};
+    }
     return withKind(scenario, kind);
 }
 
@@ -102,7 +106,7 @@ private slots:
         QVERIFY(video.title().startsWith(architectureName(ArchitectureKind(kind))));
         const PageRun page = run.page();
         PageRounds rounds(page);
-        QVERIFY(rounds.encode(10).ends_with(",[3]]"));
+        QCOMPARE(nlohmann::json::parse(rounds.encode(10))[13].dump(), "[3]"); // the stragglers
         run.stage.setSlice(run.store.slice(10));
         QVERIFY(video.frames() > 0);
         for (qsizetype i = 0; i < video.frames(); ++i) {

@@ -6,6 +6,7 @@
 #include "views/page/page_choice.h"
 #include "views/page/page_export_form.h"
 #include "views/page/page_writer.h"
+#include "views/scenario/split_choices.h"
 #include "views/words/window_language.h"
 
 #include <QCryptographicHash>
@@ -72,7 +73,7 @@ private slots:
         QVERIFY(script.contains("class Clock"));
         QVERIFY(page.contains("script-src " + hashOf(script)));
         QVERIFY(page.contains("style-src " + hashOf(block(page, "<style>", "</style>"))));
-        QVERIFY(!page.contains("{{"));
+        QVERIFY(!QString::fromUtf8(page).contains(QRegularExpression(R"(\{\{[\w-]+\}\})")));
         // What the policy would refuse, and what would be asked for from elsewhere.
         static const QRegularExpression refused(
             QStringLiteral("<[^>]*\\s(style|on[a-z]+|src|href=\"[^#])="));
@@ -122,9 +123,9 @@ private slots:
         PageRequest request;
         request.runs = {recorded(scenarioFromJson(builtInScenarios().front().text), "first-run")};
         const QByteArray page = pageOf(request);
-        QVERIFY2(page.size() < 140'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 155'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
-        QVERIFY2(player < 80'000, qPrintable(QString::number(player)));
+        QVERIFY2(player < 90'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();
         QVERIFY2(still > 2000 && still < 50'000, qPrintable(QString::number(still)));
     }
@@ -135,8 +136,11 @@ private slots:
         Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
         scenario.training.epochs = 3;
         for (const Architecture& kind : catalog()) {
-            scenario.architecture.kind = kind.kind;
-            QTest::newRow(kind.id.data()) << scenario << 150'000;
+            scenario.architecture.kind
+                = splitsModel(kind.kind) ? ArchitectureKind::Ring : kind.kind;
+            QTest::newRow(kind.id.data())
+                << (splitsModel(kind.kind) ? withChosenKind(scenario, kind.kind) : scenario)
+                << (splitsModel(kind.kind) ? 300'000 : 160'000);
         }
         scenario.architecture.kind = ArchitectureKind::Ring;
         scenario.cluster.workers = 24;

@@ -30,6 +30,22 @@ private slots:
         }
     }
 
+    void pipelineHasControlsOfItsOwn() {
+        const auto edit = [&](const Json& from, const char* control, int index) {
+            return ask(
+                {{"op", "edit"}, {"scenario", from}, {"control", control}, {"index", index}});
+        };
+        QVERIFY(controlsJson(scenarioFromLink("first-run")).back()["hidden"]);
+        const Json pipeline = edit("first-run", "architecture", int(ArchitectureKind::Pipeline));
+        QVERIFY(pipeline["notes"].get<std::string>().ends_with("(4 stages, 5 micro-batches)."));
+        QVERIFY(!pipeline["controls"].back()["hidden"]);
+        const Json interleaved = edit(pipeline["link"], "schedule", 2);
+        QCOMPARE(interleaved["controls"].back()["options"].dump(), R"(["4","8","12","24"])");
+        const Scenario chosen
+            = scenarioFromLink(edit(interleaved["link"], "microbatches", 1)["link"]);
+        QCOMPARE(chosen.architecture.microbatches, 8);
+    }
+
     void anySequenceOfChoicesIsValidAndSurvivesTheLink() {
         QRandomGenerator random(1);
         Scenario scenario = scenarioFromLink("first-run");

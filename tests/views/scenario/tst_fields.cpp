@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The fields of a scenario in words and as orders, without the panel that shows them.
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/scenario/choices.h"
 #include "views/scenario/live_fields.h"
 #include "views/scenario/scenario_field.h"
+#include "views/scenario/split_choices.h"
 
 #include <nlohmann/json.hpp>
 
@@ -13,6 +15,7 @@
 #include <QTest>
 
 #include <functional>
+#include <utility>
 
 using namespace ringside;
 
@@ -39,6 +42,50 @@ private slots:
         QVERIFY(!differLiveOnly(before, after));
     }
 
+    void choosingASplitGivesARunnableScenario() {
+        for (const BuiltInScenario& builtIn : builtInScenarios())
+            for (const ArchitectureKind kind :
+                {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
+                const Scenario before = scenarioFromJson(builtIn.text);
+                const Scenario after = withChosenKind(before, kind);
+                const std::vector<Fault> errors = validate(after);
+                QVERIFY2(errors.empty(),
+                    errors.empty()
+                        ? ""
+                        : (before.name + ": " + errors[0].path + ' ' + errors[0].sentence).c_str());
+                QVERIFY2(
+                    replicaCount(after) < std::max(2, after.cluster.workers), before.name.c_str());
+                QVERIFY(before.model.layers == after.model.layers
+                    || splitNotice(before, after).contains(layersText(after.model.layers)));
+            }
+    }
+
+    void editsKeepTheSplitValid() {
+        Scenario scenario = withChosenKind(
+            scenarioFromJson(builtInScenarios().front().text), ArchitectureKind::Pipeline);
+        const auto edit = [&](const std::function<void(Scenario&)>& change) {
+            Scenario changed = scenario;
+            change(changed);
+            changed = withFittedSplit(scenario, changed);
+            return splitNotice(std::exchange(scenario, changed), changed);
+        };
+        QCOMPARE(edit([](Scenario& s) { s.cluster.workers = 16; }),
+            "The split was adjusted to fit: 2 replicas × 8 stages, 5 micro-batches, batch 25.");
+        edit([](Scenario& s) { s.cluster.workers = 4; });
+        QCOMPARE(gridOf(scenario).stages, 4); // the added replica is gone again
+        edit([](Scenario& s) { s.architecture.schedule = PipelineSchedule::Interleaved; });
+        QCOMPARE(gridOf(scenario).chunks(), 8);
+        QCOMPARE(scenario.training.batch, 24); // 25 has no multiple of 4 as a divisor
+        edit([](Scenario& s) { s.architecture.schedule = PipelineSchedule::GPipe; });
+        edit([](Scenario& s) { s.training.batch = 25; });
+        QCOMPARE(scenario.architecture.microbatches, 5);
+        QCOMPARE(edit([](Scenario& s) { s.architecture.dataParallel = 2; }), QString());
+        edit([](Scenario& s) { s.cluster.workers = 8; });
+        QCOMPARE(gridOf(scenario).replicas, 2); // the user's replicas stay
+        edit([](Scenario& s) { s.architecture.microbatches = 3; });
+        QCOMPARE(validate(scenario).at(0).path, "architecture.microbatches");
+    }
+
     void everyChoiceIsValidAndFoundAgain() {
         for (const BuiltInScenario& builtIn : builtInScenarios()) {
             const Scenario scenario = scenarioFromJson(builtIn.text);
@@ -47,6 +94,7 @@ private slots:
                 for (std::size_t i = 0; i < choices.size(); ++i) {
                     Scenario changed = scenario;
                     choices[i].apply(changed);
+                    changed = withFittedSplit(scenario, changed);
                     const auto faults = validate(changed);
                     QVERIFY2(faults.empty(),
                         faults.empty()

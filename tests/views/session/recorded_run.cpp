@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/views/session/recorded_run.h"
 
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/split_validation.h"
 #include "engine/simulated/simulate.h"
 
 namespace ringside {
@@ -19,7 +21,11 @@ Scenario smallScenario(ArchitectureKind kind, int workers, bool straggler, Step 
         scenario.cluster.compute.perWorker.push_back(
             0.018 + 0.0007 * ((i * 5) % 7) + (straggler && i == workers / 2 ? 0.016 : 0));
     scenario.training.steps = steps;
-    return scenario;
+    if (splitsModel(kind)) {
+        scenario.cluster.gradientBytes.reset();
+        scenario.model.layers = {196, 512, 512, 512, 10};
+    }
+    return withNearestValidSplit(scenario);
 }
 
 void record(const Scenario& scenario, const QString& path) {

@@ -42,6 +42,25 @@ private slots:
             QStringLiteral("No stragglers: communication takes 26 % of every step."));
     }
 
+    void nobodyArrivesLastInAPipeline() {
+        Scenario scenario = firstRun();
+        scenario.architecture.kind = ArchitectureKind::Pipeline;
+        scenario.architecture.microbatches = 5;
+        scenario.cluster.workers = 2;
+        RunStore store;
+        store.begin(scenario);
+        const auto s = Time::fromSeconds;
+        RunBatch batch;
+        batch.steps = {{0, 0, s(0), s(1), s(1)}, {1, 0, s(0.1), s(0.6), s(0.6)}};
+        batch.rounds.push_back({.end = s(1)});
+        batch.accounts = {{.node = 0, .compute = s(0.8), .wait = s(0.2)},
+            {.node = 1, .compute = s(0.4), .wait = s(0.6)}};
+        store.append(batch);
+        QCOMPARE(StatusSentence::ofRun(store),
+            "Workers compute 60 % of the time; the rest is pipeline bubble and communication. "
+            "Worker 0 computes 2.0× as long as the median.");
+    }
+
     void theLargestPartIsNotCalledMost() {
         RunStore store;
         store.begin(firstRun()); // of four workers
