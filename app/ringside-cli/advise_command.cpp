@@ -5,10 +5,12 @@
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/advice/advice.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/words.h"
 
 #include <cmath>
 #include <iostream>
@@ -51,10 +53,18 @@ std::string remedyText(const Advised& row, const Setup& now) {
         return "Batch size " + std::to_string(scenario.training.batch) + " instead of "
             + std::to_string(now.scenario.training.batch);
     case Remedy::Workers:
-        return "Double the workers to " + std::to_string(scenario.cluster.workers);
+        return "Double the workers to " + std::to_string(scenario.cluster.workers)
+            + (splitsModel(scenario.architecture.kind)
+                    ? ", as " + std::to_string(replicaCount(scenario)) + " replicas"
+                    : "");
     case Remedy::Compression:
         return "Compress gradients to " + percentText(scenario.architecture.keep)
             + " of their entries";
+    case Remedy::Microbatches:
+        return std::to_string(scenario.architecture.microbatches) + " micro-batches instead of "
+            + std::to_string(now.scenario.architecture.microbatches);
+    case Remedy::Schedule:
+        return "Pipeline schedule " + std::string(textOf(scenario.architecture.schedule));
     }
     return {};
 }

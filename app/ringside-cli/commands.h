@@ -53,6 +53,7 @@ void addExplainCommand(CLI::App&, Chosen&);
 void addReportCommand(CLI::App&, Chosen&);
 void addWhatIfCommand(CLI::App&, Chosen&);
 void addAdviseCommand(CLI::App&, Chosen&);
+void addLayoutsCommand(CLI::App&, Chosen&);
 void addLessonCommand(CLI::App&, Chosen&);
 
 } // namespace ringside

@@ -64,8 +64,8 @@ std::string pageOf(const std::string& file, const Residuals& found) {
         + std::string(architecture(found.scenario.architecture.kind).name) + ", "
         + std::to_string(workers) + (workers == 1 ? " worker" : " workers") + ", batch "
         + std::to_string(found.scenario.training.batch) + "; compute time per batch "
-        + timeText(found.constants.computeSeconds) + ", " + found.source + "\n\n"
-        + waterfallTable(found) + '\n' + fitLine(found)
+        + timeText(found.batchSeconds()) + ", " + found.source + "\n\n" + waterfallTable(found)
+        + '\n' + fitLine(found)
         + "predicted epoch time if compute time, bandwidth and latency are each "
         + percentText(found.tolerance) + " off: " + fixedText(found.bandLowSeconds, 4) + " to "
         + fixedText(found.bandHighSeconds, 4) + " s\n";

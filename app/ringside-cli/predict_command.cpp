@@ -2,6 +2,7 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/model_report.h"
+#include "app/ringside-cli/prediction_json.h"
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
@@ -10,11 +11,13 @@
 #include "engine/data/dataset.h"
 #include "engine/explain/calibration.h"
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/compute_times.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/nearest_name.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/split_validation.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workloads.h"
 #include "engine/theory/model.h"
@@ -27,66 +30,6 @@
 namespace ringside {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
-
-/// The formulas for the scenario's steps, and the model's estimate of an epoch.
-struct PredictedRow : theory::Prediction {
-    EpochEstimate model;
-    bool overlaps = false;
-};
-
-Json termsToJson(const std::vector<theory::Term>& terms) {
-    Json json = Json::array();
-    for (const theory::Term& term : terms)
-        json.push_back(
-            {{"symbol", term.symbol}, {"meaning", term.meaning}, {"seconds", term.seconds}});
-    return json;
-}
-
-Json printedToJson(const theory::Printed& printed, bool terms) {
-    Json json{{"compute_s", printed.computeSeconds},
-        {"communication_s", printed.communicationSeconds}, {"epoch_s", printed.epochSeconds},
-        {"source", printed.source}, {"equations", printed.equations}};
-    if (terms)
-        json["terms"] = termsToJson(printed.terms);
-    return json;
-}
-
-Json correctedToJson(const theory::Corrected& corrected, bool terms) {
-    Json json{{"compute_s", corrected.computeSeconds},
-        {"communication_s", corrected.communicationSeconds},
-        {"latency_s", corrected.latencySeconds}, {"wait_s", corrected.waitSeconds},
-        {"epoch_s", corrected.epochSeconds}};
-    if (terms)
-        json["terms"] = termsToJson(corrected.terms);
-    return json;
-}
-
-Json rowToJson(const PredictedRow& row, bool terms) {
-    return {{"architecture", architecture(row.architecture).id}, {"workers", row.workers},
-        {"printed", row.printed ? printedToJson(*row.printed, terms) : Json()},
-        {"corrected", correctedToJson(row.corrected, terms)}, {"model", estimateToJson(row.model)},
-        {"throughput_samples_per_s", row.model.samplesPerSecond}, {"step_s", row.model.stepSeconds},
-        {"scaling_efficiency", row.model.scalingEfficiency},
-        {"bytes_per_step_worker", row.bytesPerStepWorker}, {"notes", row.notes}};
-}
-
-/// Predictions as JSON text (rows, constants); with `terms` also the equations' terms. Of
-/// `constants` those are written that are the same in all rows.
-std::string predictionText(const std::vector<PredictedRow>& rows,
-    const theory::Constants& constants, const Calibration& computeTime, bool terms) {
-    Json json;
-    json["rows"] = Json::array();
-    for (const PredictedRow& row : rows)
-        json["rows"].push_back(rowToJson(row, terms));
-    json["constants"] = {{"t_c_s", computeTime.seconds}, {"source", computeTime.source},
-        {"samples", constants.samples}, {"batch", constants.batch}, {"servers", constants.servers},
-        {"model_bytes", constants.modelBytes}, {"bandwidth_bytes_per_s", constants.bandwidth},
-        {"latency_s", constants.latency}, {"update_s", constants.updateSeconds},
-        {"segment_bytes", constants.segmentBytes}};
-    return jsonText(json, 2) + '\n';
-}
 
 struct PredictArguments {
     ScenarioArgument scenario;
@@ -150,6 +93,11 @@ PredictedRow predictedRow(
                          theory::constantsOf(input.scenario, samples, input.computeSeconds)),
         estimateEpoch(input)};
     row.overlaps = variant.architecture.overlap != Overlap::None;
+    if (const ParallelGrid grid = gridOf(variant); splitsModel(row.architecture))
+        row.notes.push_back("Layout with " + std::to_string(row.workers) + " workers: d = "
+            + std::to_string(grid.replicas) + ", p = " + std::to_string(grid.stages) + ", t = "
+            + std::to_string(grid.tensorRanks) + ", m = " + std::to_string(grid.microbatches)
+            + "; global batch " + std::to_string(globalBatch(variant)) + '.');
     if (!row.model.formulaLimit.empty())
         row.notes.insert(row.notes.begin(), std::string(row.model.formulaLimit));
     return row;
@@ -232,7 +180,7 @@ std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) 
 /// Reports requested rows that are missing because they do not fit the nodes or racks.
 void checkRackFit(const Scenario& scenario, std::size_t rows, std::size_t requested) {
     const std::string kinds
-        = "an architecture that supports racks (ring, hierarchical, tree, sharded or local-sgd)";
+        = "an architecture that supports racks (" + idsWithFeature(SpansRacks) + ')';
     const bool nodes = scenario.cluster.gpusPerNode.has_value();
     const std::string remedy = nodes
         ? "Use a worker count that fills whole nodes and " + kinds + ", or pass --gpus-per-node 1"
@@ -247,6 +195,20 @@ void checkRackFit(const Scenario& scenario, std::size_t rows, std::size_t reques
         say("Configurations that do not fit the nodes are omitted. " + remedy + '.');
 }
 
+/// Why a pipeline or tensor row is missing although it fits the racks; nullopt if that is not so.
+std::optional<Fault> splitOmission(const Scenario& scenario, ArchitectureKind kind, int workers) {
+    Scenario variant = scenario;
+    variant.architecture.kind = kind;
+    if (!theory::fitsRacks(variant, workers))
+        return std::nullopt;
+    const std::vector<Fault> errors = splitContradictions(theory::withWorkers(variant, workers));
+    if (errors.empty())
+        return std::nullopt;
+    return Fault{errors.front().path,
+        errors.front().sentence + " (" + std::string(architecture(kind).id) + " with "
+            + std::to_string(workers) + " workers)"};
+}
+
 void addTerms(TextTable& table, const std::string& form, const std::vector<theory::Term>& terms) {
     for (const theory::Term& term : terms)
         table.add({"  " + form, term.symbol, term.meaning, secondsCell(term.seconds)});
@@ -258,6 +220,10 @@ std::string termTables(const std::vector<PredictedRow>& rows) {
           "latency\n"
           "t_c: compute time per batch; t_u: server update time; E[...]: expected value\n"
           "`ringside-cli catalog` explains further symbols.\n";
+    if (std::ranges::any_of(rows, splitsModel, &PredictedRow::architecture))
+        text += "With a split model: d: replicas; p: pipeline stages; t: tensor ranks; m: "
+                "micro-batches; v: virtual stages per worker;\n"
+                "L: layers; A: one micro-batch's activations between two layers\n";
     for (const PredictedRow& row : rows) {
         TextTable table({"  equation", "term", "meaning", "s per epoch"}, 3);
         if (row.printed)
@@ -294,6 +260,29 @@ std::string noteLines(const std::vector<PredictedRow>& rows) {
     return text;
 }
 
+std::vector<PredictedRow> predictedRows(const PredictArguments& arguments, const Scenario& scenario,
+    const std::vector<int>& counts, std::int64_t samples, const Calibration& calibration) {
+    const auto kinds = kindsOf(arguments.kinds);
+    std::vector<PredictedRow> rows;
+    std::vector<Fault> unsplittable;
+    for (const ArchitectureKind kind : kinds)
+        for (const int workers : counts)
+            if (const auto variant = scalingVariant(scenario, kind, workers))
+                rows.push_back(predictedRow(*variant, samples, calibration));
+            else if (const auto error = splitOmission(scenario, kind, workers))
+                unsplittable.push_back(*error);
+    if (rows.empty() && unsplittable.size() == kinds.size() * counts.size())
+        throw ScenarioError(unsplittable.front().path, unsplittable.front().sentence);
+    if (!unsplittable.empty() && !arguments.kinds.empty())
+        say("Impossible splits are omitted, such as " + unsplittable.front().path + ": "
+            + unsplittable.front().sentence + '.');
+    const auto expectedKinds = arguments.kinds.empty()
+        ? static_cast<std::size_t>(std::ranges::count_if(kinds, spansRacks))
+        : kinds.size();
+    checkRackFit(scenario, rows.size(), expectedKinds * counts.size() - unsplittable.size());
+    return rows;
+}
+
 int predictScenario(const PredictArguments& arguments) {
     const auto kinds = kindsOf(arguments.kinds);
     const Scenario scenario = arguments.scenario.load(
@@ -302,15 +291,8 @@ int predictScenario(const PredictArguments& arguments) {
     const std::int64_t samples = trainingSamples(scenario);
     const Calibration calibration = calibrationOrHost(scenario, arguments.calibration);
     const Calibration time = computeTimeOf(scenario, calibration);
-    std::vector<PredictedRow> rows;
-    for (const ArchitectureKind kind : kinds)
-        for (const int workers : counts)
-            if (const auto variant = scalingVariant(scenario, kind, workers))
-                rows.push_back(predictedRow(*variant, samples, calibration));
-    const auto expectedKinds = arguments.kinds.empty()
-        ? static_cast<std::size_t>(std::ranges::count_if(kinds, spansRacks))
-        : kinds.size();
-    checkRackFit(scenario, rows.size(), expectedKinds * counts.size());
+    const std::vector<PredictedRow> rows
+        = predictedRows(arguments, scenario, counts, samples, calibration);
     if (arguments.json) {
         const theory::Constants constants = theory::constantsOf(
             withHostLink(theory::withWorkers(scenario, counts.front()), calibration), samples,

@@ -68,17 +68,20 @@ void rankBy(Advice& advice, Ranking ranking) {
     advice.ranking = ranking;
     std::ranges::sort(advice.rows, {}, [&](const Advised& row) {
         return std::tuple(advice.secondsOf(row), row.epochSeconds, row.remedy,
-            row.setup.scenario.architecture.kind);
+            row.setup.scenario.architecture.kind, row.setup.scenario.architecture.schedule);
     });
     constexpr double worthwhile = 0.99; // or sending within a step is as good, and simpler
     const auto simpler = std::ranges::find(advice.rows, Remedy::Overlap, &Advised::remedy);
     const double within
         = simpler == advice.rows.end() ? advice.seconds() : advice.secondsOf(*simpler);
     std::array<bool, 2> found{};
+    bool foundSchedule = false;
     for (Advised& row : advice.rows)
         if (row.remedy == Remedy::Architecture)
             row.behind = (row.hopeless && ranking == Ranking::GoalTime)
                 || std::exchange(found[row.learnsAlike ? 1 : 0], true);
+        else if (row.remedy == Remedy::Schedule)
+            row.behind = std::exchange(foundSchedule, true);
         else if (row.remedy == Remedy::NextStep)
             row.behind = advice.secondsOf(row) > worthwhile * within;
 }

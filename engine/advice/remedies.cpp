@@ -4,8 +4,12 @@
 #include "engine/advice/what_if.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/equal_work.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/settings.h"
+#include "engine/scenario/split_validation.h"
+#include "engine/scenario/words.h"
 #include "engine/theory/order_statistics.h"
 
 namespace ringside {
@@ -77,6 +81,32 @@ void doubleBatch(Setup& setup) {
 
 void doubleWorkers(Setup& setup) {
     setup.scenario = theory::withWorkers(setup.scenario, 2 * setup.scenario.cluster.workers);
+    if (splitsModel(setup.scenario.architecture.kind))
+        setup.scenario.architecture.dataParallel *= 2;
+}
+
+/// The smallest valid count that is at least twice the present one, or else the largest.
+void addMicrobatches(Setup& setup) {
+    if (gridOf(setup.scenario).stages == 1)
+        return;
+    Scenario candidate = setup.scenario;
+    int& count = candidate.architecture.microbatches;
+    const int wanted = 2 * count;
+    while (setup.scenario.architecture.microbatches < wanted && ++count <= candidate.training.batch)
+        if (hasValidSplit(candidate))
+            setup.scenario.architecture.microbatches = count;
+}
+
+void addOtherSchedules(std::vector<Remedied>& remedies, const Setup& setup) {
+    if (gridOf(setup.scenario).stages == 1)
+        return;
+    for (const auto& schedule : vocabulary<PipelineSchedule>().words) {
+        Remedied changed{Remedy::Schedule, setup};
+        changed.setup.scenario.architecture.schedule = schedule.value;
+        if (schedule.value != setup.scenario.architecture.schedule
+            && validate(changed.setup.scenario).empty())
+            remedies.push_back(std::move(changed));
+    }
 }
 
 /// Those who compress already know what they want.
@@ -99,6 +129,7 @@ constexpr Row rows[]{
     {Remedy::NormalNodes, normaliseNodes},
     {Remedy::Overlap, overlap},
     {Remedy::NextStep, beginNextStep},
+    {Remedy::Microbatches, addMicrobatches},
     {Remedy::Batch, doubleBatch, false},
     {Remedy::Workers, doubleWorkers, false},
     {Remedy::Compression, compress, false},
@@ -125,10 +156,11 @@ std::vector<Remedied> remediesOf(const Setup& setup) {
         if (!(changed.setup.scenario == setup.scenario) && validate(changed.setup.scenario).empty())
             remedies.push_back(std::move(changed));
     }
+    addOtherSchedules(remedies, setup);
     const ArchitectureKind now = setup.scenario.architecture.kind;
     for (const Architecture& other : catalog())
         if (const auto changed = withArchitecture(setup.scenario, other.kind);
-            changed && other.kind != now)
+            changed && other.kind != now && splitsModel(other.kind) == splitsModel(now))
             remedies.push_back(
                 {Remedy::Architecture, {withEqualSamples(*changed), setup.measuredSeconds},
                     isSynchronous(now) && isSynchronous(other.kind)

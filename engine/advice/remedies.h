@@ -25,13 +25,15 @@ enum class Remedy : std::uint8_t {
     Overlap, ///< send while the backward pass still computes
     Architecture, ///< another one
     Batch, ///< of twice as many samples
-    Workers, ///< twice as many
+    Workers, ///< twice as many; a split model gets twice the replicas
     Compression, ///< only the largest entries of a gradient are sent
-    NextStep ///< begin the next step before all sums are there, first layers first
+    NextStep, ///< begin the next step before all sums are there, first layers first
+    Microbatches, ///< about twice as many
+    Schedule ///< another pipeline schedule
 };
-inline constexpr std::array<std::string_view, 12> remedyIds{"servers", "bandwidth", "latency",
+inline constexpr std::array<std::string_view, 14> remedyIds{"servers", "bandwidth", "latency",
     "steady_links", "processors", "normal_nodes", "overlap", "architecture", "batch", "workers",
-    "compression", "next_step"};
+    "compression", "next_step", "microbatches", "schedule"};
 
 struct Remedied {
     Remedy remedy = Remedy::Servers;
@@ -44,8 +46,8 @@ struct Remedied {
 /// All its times as many times as long.
 void multiplyTimes(ComputeSettings&, double factor);
 
-/// Every remedy that changes something and that the scenario can have; another architecture counts
-/// once for each that there is. The scenario has no plans (asPlanned()).
+/// Every remedy that changes something and that the scenario can have; each other architecture and
+/// pipeline schedule counts once. The scenario has no plans (asPlanned()).
 std::vector<Remedied> remediesOf(const Setup&);
 
 } // namespace ringside

@@ -86,7 +86,8 @@ void exempt(Scenario& scenario, Rank worker, double measuredSeconds, Step steps)
     for (Rank rank = 0; rank < scenario.cluster.workers; ++rank) {
         std::vector<double>& row = table.table.emplace_back();
         for (Step k = 0; k < steps; ++k)
-            row.push_back((rank == worker ? undelayed : delayed).of(rank, k).seconds());
+            row.push_back((rank == worker ? undelayed : delayed).of(rank, k).seconds()
+                / scenario.training.accumulationSteps);
     }
     scenario.cluster.compute = std::move(table);
     scenario.cluster.stragglers.clear();

@@ -1,2 +1,3 @@
 ringside_test(what_if)
 ringside_test(advice)
+ringside_test(layouts)

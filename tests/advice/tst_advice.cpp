@@ -212,7 +212,9 @@ void TestAdvice::theFirstIsTheSoonestAtTheGoal() {
     const auto first = std::ranges::find(advice.rows, Remedy::Architecture, &Advised::remedy);
     for (const Architecture& other : catalog()) {
         auto changed = withArchitecture(scenario, other.kind);
-        QVERIFY(changed);
+        QCOMPARE(changed.has_value(), !splitsModel(other.kind)); // a split has fewer replicas
+        if (!changed)
+            continue;
         changed->training.epochs = 3 * advice.goal->epochs;
         const RunResult run
             = simulate(*changed, {.train = true, .untilAccuracy = advice.goal->accuracy});

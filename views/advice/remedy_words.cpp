@@ -2,6 +2,7 @@
 #include "views/advice/remedy_words.h"
 
 #include "engine/advice/what_if.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/sample_count.h"
 #include "views/moment/stage_words.h"
@@ -54,6 +55,20 @@ bool differs(double now, double then) {
     return std::abs(then - now) >= 0.005 * now;
 }
 
+QString scheduleLabel(PipelineSchedule schedule) {
+    switch (schedule) {
+    case PipelineSchedule::GPipe:
+        return QStringLiteral("GPipe");
+    case PipelineSchedule::OneFOneB:
+        return QStringLiteral("1F1B");
+    case PipelineSchedule::ZeroBubbleH1:
+        return QStringLiteral("ZB-H1");
+    case PipelineSchedule::Interleaved:
+        break;
+    }
+    return AdviceText::tr("interleaved");
+}
+
 QString remedyName(const Advised& row, const Setup& now) {
     const Scenario& scenario = row.setup.scenario;
     switch (row.remedy) {
@@ -87,6 +102,12 @@ QString remedyName(const Advised& row, const Setup& now) {
         return AdviceText::tr("Twice the workers");
     case Remedy::Compression:
         return AdviceText::tr("Compress gradients");
+    case Remedy::Microbatches:
+        return AdviceText::tr("%1 micro-batches, not %2")
+            .arg(scenario.architecture.microbatches)
+            .arg(now.scenario.architecture.microbatches);
+    case Remedy::Schedule:
+        return AdviceText::tr("Schedule: %1").arg(scheduleLabel(scenario.architecture.schedule));
     }
     return {};
 }
@@ -116,9 +137,15 @@ QString remedyDetail(const Advised& row) {
     case Remedy::Batch:
         return AdviceText::tr("half the steps per epoch");
     case Remedy::Workers:
+        if (splitsModel(scenario.architecture.kind))
+            return AdviceText::tr("%1 replicas, half the steps").arg(replicaCount(scenario));
         return AdviceText::tr("%1 workers, half the steps").arg(scenario.cluster.workers);
     case Remedy::Compression:
         return AdviceText::tr("top-k, keeping %1").arg(shareText(scenario.architecture.keep));
+    case Remedy::Microbatches:
+        return AdviceText::tr("a smaller bubble");
+    case Remedy::Schedule:
+        return AdviceText::tr("same weight updates");
     }
     return {};
 }
@@ -172,6 +199,11 @@ Verdict globalBatchError(const Scenario& scenario) {
     const std::int64_t samples = assumedSampleCount(scenario);
     if (stepsPerEpoch(scenario, samples) > 0)
         return {};
+    if (globalBatch(scenario) != std::int64_t{scenario.cluster.workers} * scenario.training.batch)
+        return {AdviceText::tr("The global batch exceeds the data set"),
+            AdviceText::tr(
+                "A step needs %1 samples, but there are only %2. Use a smaller batch size.")
+                .arg(countText(globalBatch(scenario)), countText(samples))};
     return {AdviceText::tr("The global batch exceeds the data set"),
         AdviceText::tr("%1 × batch size %2 is more than the %3 training samples. Use fewer workers "
                        "or a smaller batch size.")

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/advice/layouts.h"
+
+#include "engine/base/side_by_side.h"
+#include "engine/node/node.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/compute_times.h"
+#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/split_validation.h"
+#include "engine/simulated/epoch_time.h"
+#include "engine/simulated/simulate.h"
+#include "engine/theory/model.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <tuple>
+
+namespace ringside {
+
+namespace {
+
+constexpr int maxLayoutMicrobatches = 64;
+constexpr double transfersPerLayout = 4e5; ///< to simulate the candidates of one layout
+
+/// Without what only some layouts could use, so that all train and communicate alike.
+Setup commonSetup(Setup setup) {
+    Scenario& scenario = setup.scenario;
+    clearPlans(scenario);
+    scenario.cluster.allreduceTable.reset();
+    std::erase_if(scenario.cluster.nodes, [&](const NodeOverride& link) {
+        return rankOf(link.node, scenario.cluster.workers) >= scenario.cluster.workers;
+    });
+    TrainingSettings& training = scenario.training;
+    if (training.learningRateScaling == LearningRateScaling::Linear) {
+        if (!updatesOnArrival(scenario.architecture.kind))
+            training.learningRate *= replicaCount(scenario);
+        training.learningRateScaling = LearningRateScaling::None;
+    }
+    return setup;
+}
+
+/// The replicas must divide the global batch, and the micro-batches each replica's part of it.
+Setup setupWithGrid(const Setup& common, const ParallelGrid& grid) {
+    Setup setup = common;
+    Scenario& scenario = setup.scenario;
+    ArchitectureSettings& settings = scenario.architecture = {};
+    const bool splits = grid.workers() > grid.replicas;
+    if (splits) {
+        settings.dataParallel = grid.replicas;
+        settings.layerTimes = common.scenario.architecture.layerTimes;
+        settings.kind = ArchitectureKind::Tensor;
+    }
+    if (splits && grid.stages * grid.microbatches > 1) {
+        settings.kind = ArchitectureKind::Pipeline;
+        settings.tensorParallel = grid.tensorRanks;
+        settings.microbatches = grid.microbatches;
+        settings.schedule = grid.schedule;
+        settings.virtualStages = std::max(grid.virtualStages, 2);
+    }
+    TrainingSettings& training = scenario.training;
+    training.accumulationSteps = splits ? 1 : grid.microbatches;
+    training.batch = static_cast<int>(std::min<std::int64_t>(
+        globalBatch(common.scenario) / grid.replicas / training.accumulationSteps,
+        std::numeric_limits<int>::max()));
+    const double factor = static_cast<double>(training.batch) / common.scenario.training.batch;
+    if (scenario.cluster.compute.kind != ComputeKind::PerSample)
+        multiplyTimes(scenario.cluster.compute, factor);
+    setup.measuredSeconds *= factor;
+    return setup;
+}
+
+/// The plainest form of a layout, with the reason if it is impossible.
+Layout checkedLayout(const Setup& common, const ParallelGrid& grid) {
+    if (globalBatch(common.scenario) % grid.replicas != 0)
+        return {.grid = grid, .status = LayoutStatus::UnevenBatch};
+    const Scenario scenario = setupWithGrid(common, grid).scenario;
+    const std::vector<Fault> errors = validate(scenario);
+    if (errors.empty())
+        return {.grid = grid};
+    Layout layout{.grid = grid, .status = LayoutStatus::Invalid, .error = errors.front()};
+    const bool hasOddLayers = scenario.model.layers.size() % 2 == 0;
+    if (layout.error.path.starts_with("model.layers["))
+        layout.status = LayoutStatus::NarrowLayer;
+    else if (layout.error.path == "model.layers")
+        layout.status = hasOddLayers && grid.tensorRanks > 1 ? LayoutStatus::OddLayers
+                                                             : LayoutStatus::TooFewLayers;
+    return layout;
+}
+
+Layout sizedLayout(Setup setup, const ParallelGrid& grid) {
+    Layout layout{.grid = grid, .setup = std::move(setup), .simulated = false};
+    const Scenario& scenario = layout.setup.scenario;
+    for (int stage = 0; stage < grid.stages; ++stage) // tensor rank 0 has the largest shards
+        layout.peakBytes = std::max(
+            layout.peakBytes, memoryFootprint(scenario, grid.rankAt({.stage = stage})).total());
+    return layout;
+}
+
+/// Every schedule with every micro-batch count.
+std::vector<Layout> layoutCandidates(const Setup& common, ParallelGrid grid) {
+    using enum PipelineSchedule;
+    constexpr std::pair<PipelineSchedule, int> schedules[]{
+        {OneFOneB, 1}, {GPipe, 1}, {ZeroBubbleH1, 1}, {Interleaved, 2}, {Interleaved, 4}};
+    const std::int64_t batch = globalBatch(common.scenario) / grid.replicas;
+    std::vector<Layout> candidates;
+    for (grid.microbatches = 1; grid.microbatches <= maxLayoutMicrobatches; ++grid.microbatches)
+        for (const auto& schedule : schedules) {
+            std::tie(grid.schedule, grid.virtualStages) = schedule;
+            if (batch % grid.microbatches != 0 || (grid.stages == 1 && grid.schedule != OneFOneB))
+                continue;
+            if (Setup setup = setupWithGrid(common, grid); hasValidSplit(setup.scenario))
+                candidates.push_back(sizedLayout(std::move(setup), grid));
+        }
+    return candidates;
+}
+
+void addFormulaTimes(std::vector<Layout>& candidates) {
+    // All candidates of a layout have the same compute time per step.
+    const Setup& first = candidates.front().setup;
+    const double stepSeconds = ComputeTimes(first.scenario, first.measuredSeconds).meanSeconds()
+        * first.scenario.training.accumulationSteps;
+    const theory::ComputeDraws draws = theory::computeDraws(first.scenario, first.measuredSeconds);
+    for (Layout& layout : candidates) {
+        const Scenario& scenario = layout.setup.scenario;
+        theory::Constants constants = theory::constantsOf(
+            scenario, 0, stepSeconds / scenario.training.accumulationSteps, draws);
+        constants.stepsPerEpoch = 1;
+        const theory::Corrected step
+            = theory::predict(scenario.architecture.kind, constants).corrected;
+        layout.stepSeconds = step.epochSeconds;
+        if (layout.grid.stages > 1 && step.epochSeconds > 0)
+            layout.bubbleFraction = step.waitSeconds / step.epochSeconds;
+    }
+}
+
+/// More steps where they differ from each other.
+Step layoutSteps(const Scenario& scenario) {
+    const bool random = theory::stepsDiffer(scenario) || scenario.cluster.jitterS > 0
+        || scenario.cluster.loss > 0;
+    return random ? 24 : 4;
+}
+
+void simulateLayout(Layout& layout, const KeepGoing& keepGoing) {
+    Scenario scenario = layout.setup.scenario;
+    const Step steps = layoutSteps(scenario);
+    scenario.training.steps = steps;
+    scenario.cluster.emulate = true;
+    const RunResult result = simulate(scenario,
+        {.measuredSeconds = layout.setup.measuredSeconds,
+            .keepGoing = keepGoing,
+            .samples = std::max(assumedSampleCount(scenario), globalBatch(scenario))});
+    if (result.end.outcome == Outcome::Stopped)
+        throw RunStopped();
+    const double seconds = result.end.cluster.seconds();
+    if (result.end.outcome != Outcome::Finished || seconds <= 0)
+        return;
+    double bubble = 0;
+    for (const WaitSums& waits : result.waits)
+        bubble += waits[static_cast<std::size_t>(WaitCause::Bubble)].seconds();
+    layout.stepSeconds = seconds / static_cast<double>(steps);
+    layout.bubbleFraction = bubble / scenario.cluster.workers / seconds;
+    layout.simulated = true;
+}
+
+/// Among equally fast layouts, the one with less memory wins.
+bool isBetterLayout(const Layout& one, const Layout& other) {
+    constexpr double rounding = 1e-6;
+    if (std::abs(one.stepSeconds - other.stepSeconds) > rounding * other.stepSeconds)
+        return one.stepSeconds < other.stepSeconds;
+    return one.peakBytes < other.peakBytes;
+}
+
+/// Simulates the candidates that the formulas favour, as many as the budget allows.
+Layout fastestLayout(std::vector<Layout> candidates, const KeepGoing& keepGoing) {
+    addFormulaTimes(candidates);
+    std::ranges::stable_sort(candidates, {}, &Layout::stepSeconds);
+    const Layout* best = &candidates.front();
+    double transfers = 0;
+    for (Layout& layout : candidates) {
+        const Scenario& scenario = layout.setup.scenario;
+        transfers += transfersPerStep(scenario) * static_cast<double>(layoutSteps(scenario));
+        if (transfers > (&layout == best ? 10 : 1) * transfersPerLayout)
+            break;
+        simulateLayout(layout, keepGoing);
+        if (layout.simulated && isBetterLayout(layout, *best))
+            best = &layout;
+    }
+    return *best;
+}
+
+Layout tunedLayout(
+    const Setup& common, const ParallelGrid& grid, double memoryLimit, const KeepGoing& keepGoing) {
+    if (keepGoing && !keepGoing())
+        throw RunStopped();
+    if (Layout plain = checkedLayout(common, grid); !plain.isPossible())
+        return plain;
+    std::vector<Layout> candidates = layoutCandidates(common, grid);
+    const double smallest = std::ranges::min_element(candidates, {}, &Layout::peakBytes)->peakBytes;
+    std::erase_if(candidates,
+        [&](const Layout& layout) { return layout.peakBytes > std::max(memoryLimit, smallest); });
+    if (grid.stages == 1) // without a pipeline, micro-batches save only memory
+        candidates.resize(1);
+    Layout best = fastestLayout(std::move(candidates), keepGoing);
+    best.status = smallest > memoryLimit ? LayoutStatus::OverLimit : LayoutStatus::Fits;
+    return best;
+}
+
+} // namespace
+
+std::vector<Layout> rankLayouts(
+    const Setup& setup, std::optional<double> memoryLimit, const KeepGoing& keepGoing) {
+    if (setup.scenario.cluster.gradientBytes)
+        throw ScenarioError("cluster.gradient_bytes",
+            "gives only the model's size, but layouts split the layers of model.layers. Set it to "
+            "null, or choose another scenario");
+    const int workers = setup.scenario.cluster.workers;
+    std::vector<ParallelGrid> grids;
+    for (int stages = 1; stages <= workers; ++stages)
+        for (int ranks = 1; stages * ranks <= workers; ++ranks)
+            if (workers % (stages * ranks) == 0)
+                grids.push_back({workers / (stages * ranks), stages, ranks});
+    const Setup common = commonSetup(setup);
+    const double limit = memoryLimit.value_or(std::numeric_limits<double>::infinity());
+    std::vector<Layout> layouts = sideBySide(grids.size(),
+        [&](std::size_t i) { return tunedLayout(common, grids[i], limit, keepGoing); });
+    std::ranges::stable_sort(layouts, {}, [](const Layout& layout) {
+        return std::tuple(layout.status, layout.stepSeconds, layout.peakBytes);
+    });
+    return layouts;
+}
+
+} // namespace ringside
