@@ -3,6 +3,8 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/settings.h"
 #include "views/words/fault_text.h"
@@ -11,6 +13,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -19,6 +22,32 @@ namespace {
 struct AdjustmentText {
     Q_DECLARE_TR_FUNCTIONS(AdjustedSetup)
 };
+
+/// Resolves what no split of the model can be combined with.
+Scenario withSplittableModel(Scenario scenario, QStringList& notes) {
+    if (!splitsModel(scenario.architecture.kind))
+        return scenario;
+    if (scenario.cluster.gradientBytes) {
+        notes << AdjustmentText::tr(
+            "Pipeline and tensor parallelism need the model's layers, not just a "
+            "gradient size. Ring allreduce is shown instead.");
+        scenario.architecture.kind = ArchitectureKind::Ring;
+    } else if (std::exchange(scenario.training.accumulationSteps, 1) > 1) {
+        notes << AdjustmentText::tr("Gradient accumulation is off, because the model is split.");
+    }
+    return scenario;
+}
+
+QString layoutNote(const Scenario& scenario) {
+    const ParallelGrid grid = gridOf(scenario);
+    return AdjustmentText::tr("Layout (data × pipeline × tensor): %1 × %2 × %3. Micro-batches: %4. "
+                              "Global batch: %5.")
+        .arg(grid.replicas)
+        .arg(grid.stages)
+        .arg(grid.tensorRanks)
+        .arg(grid.microbatches)
+        .arg(countText(globalBatch(scenario)));
+}
 
 Scenario fittedToNodes(Scenario scenario, QStringList& notes) {
     const ArchitectureKind kind = scenario.architecture.kind;
@@ -79,10 +108,8 @@ QStringList tableWarnings(const Scenario& scenario) {
 Scenario asTimingStudy(const Setup& setup) {
     constexpr std::int64_t assumedSteps = 10;
     Scenario scenario = setup.scenario;
-    const std::int64_t samples = assumedSampleCount(scenario),
-                       globalBatch
-        = std::int64_t(scenario.training.batch) * scenario.cluster.workers;
-    scenario.data = {.samples = samples < globalBatch ? assumedSteps * globalBatch : samples};
+    const std::int64_t samples = assumedSampleCount(scenario), perStep = globalBatch(scenario);
+    scenario.data = {.samples = samples < perStep ? assumedSteps * perStep : samples};
     scenario.cluster.emulate = true;
     if (scenario.cluster.compute.kind == ComputeKind::Measured)
         scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = setup.measuredSeconds};
@@ -92,7 +119,7 @@ Scenario asTimingStudy(const Setup& setup) {
 Scenario animatedScenario(const Setup& setup) {
     Scenario scenario = asTimingStudy(setup);
     clearPlans(scenario);
-    const bool local = scenario.architecture.kind == ArchitectureKind::LocalSgd;
+    const bool local = hasLocalSteps(scenario.architecture.kind);
     scenario.training.steps = local ? 2 * scenario.architecture.period : 5;
     return scenario;
 }
@@ -100,7 +127,10 @@ Scenario animatedScenario(const Setup& setup) {
 AdjustedSetup adjustedSetup(const Setup& requested) {
     AdjustedSetup result{requested, {}};
     Scenario& scenario = result.setup.scenario;
+    scenario = withSplittableModel(scenario, result.notes);
     scenario = fittedToNodes(scenario, result.notes);
+    if (splitsModel(scenario.architecture.kind))
+        result.notes << layoutNote(scenario);
     const std::int64_t samples = assumedSampleCount(scenario);
     const bool tooFewSamples = stepsPerEpoch(scenario, samples) < 1;
     if (tooFewSamples || isTimingStudy(scenario) || scenario.cluster.gradientBytes)
@@ -108,7 +138,7 @@ AdjustedSetup adjustedSetup(const Setup& requested) {
     if (tooFewSamples)
         result.notes << AdjustmentText::tr("The global batch (%1 × %2) exceeds the %3 samples, so "
                                            "epoch times assume a data set of %4 samples.")
-                            .arg(countText(scenario.cluster.workers),
+                            .arg(countText(globalBatch(scenario) / scenario.training.batch),
                                 countText(scenario.training.batch), countText(samples),
                                 countText(assumedSampleCount(scenario)));
     result.notes << tableWarnings(scenario);

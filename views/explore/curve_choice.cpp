@@ -61,7 +61,7 @@ CurveChoice::CurveChoice(QWidget* parent)
     for (const ArchitectureGroup& group : architectureGroups()) {
         for (const ArchitectureKind kind : group.kinds)
             column->addWidget(m_buttons[std::size_t(&architecture(kind) - catalog().data())]);
-        column->addSpacing(8);
+        column->addSpacing(4);
     }
     auto* presets = new QHBoxLayout;
     column->addLayout(presets);

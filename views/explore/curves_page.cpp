@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/curves_page.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "views/charts/run_figures.h"
 #include "views/explore/curve_choice.h"
@@ -9,6 +10,7 @@
 #include "views/words/number_text.h"
 
 #include <QGridLayout>
+#include <algorithm>
 
 namespace ringside {
 
@@ -66,7 +68,8 @@ void CurvesPage::showSummary(
     const Scenario& scenario, double computeSeconds, const std::optional<HostProfile>& host) {
     QStringList lines{bestSentence(scenario, computeSeconds, host),
         crossoverSentence(scenario, fastestBySize(scenario, computeSeconds))};
-    const std::int64_t maxWorkers = assumedSampleCount(scenario) / scenario.training.batch;
+    const std::int64_t maxWorkers = assumedSampleCount(scenario) / scenario.training.batch
+        / scenario.training.accumulationSteps;
     if (maxWorkers < exploreWorkers().back())
         lines << tr("Above %1 workers the global batch exceeds the data set. Increase its size to "
                     "extend the curves.")
@@ -74,6 +77,9 @@ void CurvesPage::showSummary(
     if (scenario.cluster.gpusPerNode || scenario.cluster.racks > 1)
         lines << tr("Points are omitted where the architecture or worker count does not fit the "
                     "nodes or racks.");
+    if (std::ranges::any_of(m_choice->shown(), splitsModel))
+        lines << tr("Pipeline and tensor parallelism: %1 Impossible splits are omitted.")
+                     .arg(splitScalingText(scenario));
     if (scenario.cluster.allreduceTable)
         lines << tr("Architectures without a ring allreduce use the network settings, not the "
                     "measured times.");

@@ -2,6 +2,8 @@
 #include "views/explore/equation_text.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/units.h"
@@ -38,9 +40,9 @@ QString row(const QStringList& cells, const char* tag = "td") {
 }
 
 /// The unit of a term; what is not seconds an epoch is the fault that the table is there to show.
-QString unitCell(const std::string& symbol, const Theme& theme) {
+QString unitCell(const std::string& symbol, theory::Notation notation, const Theme& theme) {
     try {
-        const theory::UnitOf unit = theory::unitOf(symbol);
+        const theory::UnitOf unit = theory::unitOf(symbol, notation);
         const QString text = latin(theory::unitText(unit));
         return unit == theory::secondsPerEpoch
             ? text
@@ -51,7 +53,8 @@ QString unitCell(const std::string& symbol, const Theme& theme) {
     }
 }
 
-QString termTable(const std::vector<theory::Term>& terms, double total, const Theme& theme) {
+QString termTable(const std::vector<theory::Term>& terms, double total, const Theme& theme,
+    theory::Notation notation = theory::Notation::DataParallel) {
     QString html = QStringLiteral("<table cellspacing=\"0\" cellpadding=\"4\" width=\"100%\">")
         + row({QCoreApplication::translate("EquationText", "term"),
                   QCoreApplication::translate("EquationText", "meaning"),
@@ -61,7 +64,7 @@ QString termTable(const std::vector<theory::Term>& terms, double total, const Th
     for (const theory::Term& term : terms)
         html += row({QStringLiteral("<code>%1</code>").arg(latin(term.symbol)),
             theoryText(term.meaning).toHtmlEscaped(), secondsText(term.seconds),
-            unitCell(term.symbol, theme)});
+            unitCell(term.symbol, notation, theme)});
     html += row(
         {QStringLiteral("<b>T</b>"), QCoreApplication::translate("EquationText", "per epoch"),
             QStringLiteral("<b>%1</b>").arg(secondsText(total)), QString()});
@@ -79,6 +82,20 @@ QString constantsLine(const theory::Constants& c) {
         .arg(c.stepsPerEpoch)
         .arg(bytesText(c.modelBytes), unitText(c.bandwidth * 8, Unit::BitsPerSecond),
             secondsText(c.latency), secondsText(c.computeSeconds));
+}
+
+QString gridLine(const Scenario& scenario) {
+    const ParallelGrid grid = gridOf(scenario);
+    return QCoreApplication::translate("EquationText",
+        "Replicas d = %1, pipeline stages p = %2, tensor ranks t = %3, micro-batches m = %4, "
+        "virtual stages v = %5, layers L = %6. A is the size of one micro-batch's activations "
+        "between two layers.")
+        .arg(grid.replicas)
+        .arg(grid.stages)
+        .arg(grid.tensorRanks)
+        .arg(grid.microbatches)
+        .arg(grid.virtualStages)
+        .arg(scenario.model.layers.size() - 1);
 }
 
 /// Each number against the model's: the formula's if it is `covered`, else the simulator's.
@@ -137,6 +154,9 @@ QString equationText(const Scenario& scenario, const theory::Constants& constant
         *simulatedEpoch /= whole;
     QString html = QStringLiteral("<h2>%1</h2><p>%2</p>")
                        .arg(architectureName(kind.kind).toHtmlEscaped(), constantsLine(constants));
+    const bool splits = splitsModel(kind.kind);
+    if (splits)
+        html += QStringLiteral("<p>%1</p>").arg(gridLine(scenario));
     const std::string limit(theory::formulaLimit(scenario, constants));
     html += comparison(prediction, simulatedEpoch, measured, runKindText(kindOfProcesses(scenario)),
         limit.empty());
@@ -158,7 +178,8 @@ QString equationText(const Scenario& scenario, const theory::Constants& constant
     }
     html += QStringLiteral("<h3>%1</h3>")
                 .arg(QCoreApplication::translate("EquationText", "Corrected"))
-        + termTable(prediction.corrected.terms, prediction.corrected.epochSeconds, theme)
+        + termTable(prediction.corrected.terms, prediction.corrected.epochSeconds, theme,
+            splits ? theory::Notation::ModelParallel : theory::Notation::DataParallel)
         + QStringLiteral("<h3>%1</h3><ul>")
               .arg(QCoreApplication::translate("EquationText", "Corrections and limitations"));
     for (const std::string& note : prediction.notes)

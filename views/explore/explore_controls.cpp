@@ -2,6 +2,7 @@
 #include "views/explore/explore_controls.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/settings.h"
@@ -16,6 +17,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include <QScrollArea>
 #include <algorithm>
 
 namespace ringside {
@@ -57,6 +59,18 @@ ExploreControls::ExploreControls(QWidget* parent)
     column->addStretch();
     for (QComboBox* list : findChildren<QComboBox*>())
         list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+}
+
+QWidget* ExploreControls::createScrollArea() {
+    auto* scroll = new QScrollArea; // a low screen has no room for all of them
+    scroll->setWidget(this);
+    scroll->setWidgetResizable(true);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    scroll->setMinimumWidth(250);
+    return scroll;
 }
 
 QuantitySlider* ExploreControls::addSlider(const QString& name, const char* path, double low,
@@ -321,8 +335,10 @@ void ExploreControls::showWorkload() {
         0, workload ? tr("Reset to the scenario") : tr("Model: %1").arg(modelText(scenario)));
     m_workload->setCurrentIndex(workload ? int(workload - workloads().data()) + 1 : 0);
     m_halfPrecision->setChecked(scenario.cluster.gradientBits == 16);
-    m_halfPrecision->setEnabled(
-        m_halfPrecision->isChecked() || scenario.architecture.compression == Compression::None);
+    const bool splits = splitsModel(scenario.architecture.kind); // sizes follow from the layers
+    m_halfPrecision->setEnabled(m_halfPrecision->isChecked()
+        || (scenario.architecture.compression == Compression::None && !splits));
+    m_size->setEnabled(!splits);
     m_batch->setValue(scenario.training.batch);
     m_size->setValue(gradientBytes(scenario));
     m_compute->setValue(setup().measuredSeconds);

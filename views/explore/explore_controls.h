@@ -30,6 +30,8 @@ public:
     void makeOneSlow();
     void setWorkers(int workers);
     void setTheme(const Theme& theme) { m_kind->setTheme(theme); }
+    /// A new scroll area that owns these controls.
+    QWidget* createScrollArea();
 
 signals:
     void changed();

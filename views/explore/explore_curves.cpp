@@ -2,6 +2,7 @@
 #include "views/explore/explore_curves.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
@@ -28,13 +29,23 @@ ExploreCurve curveOf(const Scenario& scenario, ArchitectureKind kind, double com
     curve.kind = kind;
     for (std::size_t i = 0; i < exploreWorkers().size(); ++i) {
         const int workers = exploreWorkers()[i];
-        const Scenario here = withWorkers(scenario, kind, workers);
+        const std::optional<Scenario> here = splitsModel(kind)
+            ? scalingVariant(scenario, kind, workers)
+            : withWorkers(scenario, kind, workers);
+        if (!here) {
+            curve.forecasts.emplace_back();
+            curve.bytesPerStep.push_back(NAN);
+            continue;
+        }
         const theory::Constants constants
-            = theory::constantsOf(here, assumedSampleCount(here), computeSeconds, draws[i]);
+            = theory::constantsOf(*here, assumedSampleCount(*here), computeSeconds, draws[i]);
         curve.forecasts.push_back(
             forecast({scenario, computeSeconds, nullptr, host}, kind, workers, &draws[i]));
         curve.bytesPerStep.push_back(theory::predict(kind, constants).bytesPerStepWorker);
     }
+    if (splitsModel(kind) && kind == scenario.architecture.kind)
+        curve.own
+            = forecast({scenario, computeSeconds, nullptr, host}, kind, scenario.cluster.workers);
     return curve;
 }
 
@@ -58,7 +69,7 @@ std::vector<ExploreCurve> exploreCurves(
 
 namespace {
 
-/// The synchronous architecture with the shortest step for a gradient of this size.
+/// The synchronous data-parallel architecture with the shortest step for a gradient of this size.
 ArchitectureKind fastestAt(const Scenario& scenario, double computeSeconds, double bytes) {
     Scenario here = scenario;
     here.cluster.gradientBytes = bytes;
@@ -66,7 +77,8 @@ ArchitectureKind fastestAt(const Scenario& scenario, double computeSeconds, doub
     std::optional<ArchitectureKind> best;
     double least = 0;
     for (const Architecture& row : catalog()) {
-        if (!isSynchronous(row.kind) || (rackCount(scenario.cluster) > 1 && !spansRacks(row.kind)))
+        if (!isSynchronous(row.kind) || splitsModel(row.kind)
+            || (rackCount(scenario.cluster) > 1 && !spansRacks(row.kind)))
             continue;
         here.architecture.kind = row.kind;
         // Nothing is drawn: who is late costs synchronous kinds the same.

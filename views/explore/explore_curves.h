@@ -22,7 +22,10 @@ const std::vector<int>& exploreWorkers();
 struct ExploreCurve {
     ArchitectureKind kind = ArchitectureKind::Ring;
     std::vector<std::optional<Forecast>> forecasts;
-    std::vector<double> bytesPerStep; ///< payload sent by a worker in a step
+    std::vector<double> bytesPerStep; ///< of one worker; NaN where the split is impossible
+    /// At the scenario's own worker count, if it splits the model: its replicas may divide no count
+    /// of the curve.
+    std::optional<Forecast> own;
 };
 /// Every architecture of the catalog by formula; all work of one slider's move. Stragglers are in
 /// it: synchronous kinds wait for the slowest of the step (mean over steps), eager ones for their
@@ -69,5 +72,8 @@ QString bestSentence(
     const Scenario& scenario, double computeSeconds, const std::optional<HostProfile>& host = {});
 /// The same as a sentence: "With 8 workers: below 110 kB recursive doubling is fastest, ..."
 QString crossoverSentence(const Scenario& scenario, const std::vector<FastestBelow>& parts);
+
+/// What the curves of pipeline and tensor parallelism vary.
+QString splitScalingText(const Scenario& scenario);
 
 } // namespace ringside

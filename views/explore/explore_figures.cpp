@@ -42,6 +42,8 @@ std::vector<FigureSeries> predictedSeries(
     std::vector<ModelPoint> points;
     for (std::size_t i = 0; i < exploreWorkers().size(); ++i) {
         const int workers = exploreWorkers()[i];
+        if (std::isnan(curve.bytesPerStep[i])) // the model cannot be split among these workers
+            continue;
         if (quantity == ExploreQuantity::Traffic)
             points.push_back({workers, {place(workers), curve.bytesPerStep[i] / 1e6}});
         else if (const auto& known = curve.forecasts[i];
@@ -200,7 +202,31 @@ void fitAxes(Figure& figure) {
         usePowers(figure);
 }
 
+void addOwnPoint(Figure& figure, const Scenario& scenario, const Forecast& own) {
+    const ArchitectureKind kind = scenario.architecture.kind;
+    const int workers = scenario.cluster.workers;
+    std::erase_if(
+        figure.series, [](const FigureSeries& series) { return series.points.isEmpty(); });
+    const bool hasCurve = std::ranges::count(figure.series, kind, &FigureSeries::architecture) > 0;
+    FigureSeries point
+        = modelCurve(kind, {{workers, {place(workers), own.epochSeconds}, own}}, 1, false).front();
+    point.line = Qt::NoPen;
+    point.marker = markerOf(kind);
+    if (hasCurve)
+        point.endLabel.clear();
+    figure.series.push_back(std::move(point));
+    figure.legend.push_back({splitScalingText(scenario)});
+    fitAxes(figure);
+    figure.x.high = std::ceil(figure.x.high);
+}
+
 } // namespace
+
+QString splitScalingText(const Scenario& scenario) {
+    return QCoreApplication::translate(
+        "Explore", "More workers split the model further (replicas: %1).")
+        .arg(scenario.architecture.dataParallel);
+}
 
 bool ExploreLook::shows(ArchitectureKind kind) const {
     return shown.empty() || std::find(shown.begin(), shown.end(), kind) != shown.end();
@@ -255,6 +281,9 @@ Figure yourEpochFigure(const Scenario& scenario, std::vector<ExploreCurve> curve
     Figure figure = exploreFigure(ExploreQuantity::EpochTime, scenario, curves, {}, measurements,
         {{own, other.value_or(own)}, {}});
     figure.title = QCoreApplication::translate("Explore", "Epoch time vs. workers");
+    for (const ExploreCurve& curve : curves)
+        if (curve.own)
+            addOwnPoint(figure, scenario, *curve.own);
     double first = place(workers);
     for (FigureSeries& series : figure.series) {
         if (series.architecture == own)
@@ -264,6 +293,7 @@ Figure yourEpochFigure(const Scenario& scenario, std::vector<ExploreCurve> curve
             first = std::min(first, series.points.front().x());
     }
     figure.x.low = std::floor(first);
+    figure.x.high = std::max(figure.x.high, figure.x.low + 1);
     figure.marks = {{place(workers), workersText(workers)}};
     return figure;
 }

@@ -8,6 +8,7 @@
 #include "views/explore/equation_text.h"
 #include "views/explore/explore_controls.h"
 #include "views/explore/explore_footer.h"
+#include "views/explore/layouts_page.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/background_estimates.h"
@@ -17,7 +18,6 @@
 #include "views/words/number_text.h"
 
 #include <QLabel>
-#include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -41,14 +41,6 @@ ExploreWindow::ExploreWindow(
     , m_footer(new ExploreFooter)
     , m_equations(new MarkupView) {
     setObjectName(QStringLiteral("explore"));
-    auto* scroll = new QScrollArea; // a low screen has no room for all of them
-    scroll->setWidget(m_controls);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    scroll->setMinimumWidth(250);
     m_pages->addWidget(makeAnswers());
     m_pages->addWidget(new QWidget); // see scalingPage()
     m_pages->addWidget(m_curvesPage);
@@ -56,10 +48,11 @@ ExploreWindow::ExploreWindow(
     m_equations->setObjectName(QStringLiteral("paper"));
     m_equations->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_pages->addWidget(m_equations);
+    m_pages->addWidget(new QWidget); // see layoutsPage()
     auto* middle = new QHBoxLayout;
     middle->setContentsMargins(10, 6, 10, 6);
     middle->setSpacing(10);
-    middle->addWidget(scroll, 1);
+    middle->addWidget(m_controls->createScrollArea(), 1);
     auto* results = new QVBoxLayout;
     results->addWidget(m_notes);
     results->addWidget(m_pages, 1);
@@ -111,6 +104,26 @@ ScalingPage& ExploreWindow::scalingPage() {
     return *m_scaling;
 }
 
+LayoutsPage& ExploreWindow::layoutsPage() {
+    if (m_layouts)
+        return *m_layouts;
+    m_layouts = new LayoutsPage;
+    m_layouts->setTheme(m_theme);
+    auto* holder = new QVBoxLayout(m_pages->widget(int(Page::Layouts)));
+    holder->setContentsMargins({});
+    holder->addWidget(m_layouts);
+    connect(m_layouts, &LayoutsPage::changed, this, &ExploreWindow::showState);
+    connect(m_layouts, &LayoutsPage::animationWanted, this,
+        [this](const Setup& setup) { emit animationWanted(animatedScenario(setup)); });
+    return *m_layouts;
+}
+
+void ExploreWindow::adopt(bool run) {
+    const Layout* layout = shows(Page::Layouts) ? layoutsPage().selected() : nullptr;
+    const Scenario chosen = layout ? layout->setup.scenario : scenario();
+    run&& isTimingStudy(chosen) ? animate(chosen) : emit adopted(chosen, run);
+}
+
 void ExploreWindow::animate(const Scenario& variant) {
     emit animationWanted(animatedScenario({variant, m_controls->setup().measuredSeconds}));
 }
@@ -125,10 +138,7 @@ void ExploreWindow::connectParts() {
         scalingPage().setOtherNetwork(networkNamed(other.toStdString()));
         shows(Page::Scaling) ? takeSetup() : emit scalingWanted();
     });
-    connect(m_footer, &ExploreFooter::adopted, this, [this](bool run) {
-        run&& isTimingStudy(scenario()) ? animate(scenario())
-                                        : emit adopted(Scenario(scenario()), run);
-    });
+    connect(m_footer, &ExploreFooter::adopted, this, &ExploreWindow::adopt);
     connect(m_footer, &ExploreFooter::validationWanted, this,
         [this] { emit manualWanted(QStringLiteral("guide/validation.md")); });
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this,
@@ -196,7 +206,7 @@ void ExploreWindow::hideEvent(QHideEvent*) {
 
 /// Starts only what the current page shows.
 void ExploreWindow::startSimulations() {
-    if (shows(Page::Scaling)) {
+    if (shows(Page::Scaling) || shows(Page::Layouts)) {
         m_adviceDue = m_adviceDue || m_advisor.busy();
         return m_advisor.cancel();
     }
@@ -228,6 +238,8 @@ void ExploreWindow::setTheme(const Theme& theme) {
     m_curvesPage->setTheme(theme);
     m_advice->setTheme(theme);
     m_slowNodes->setTheme(theme);
+    if (m_layouts)
+        m_layouts->setTheme(theme);
     showEquations();
 }
 
@@ -263,6 +275,8 @@ void ExploreWindow::computeCurves() {
     const double seconds = m_controls->setup().measuredSeconds;
     if (shows(Page::Scaling))
         scalingPage().showSetup(asked());
+    else if (shows(Page::Layouts))
+        layoutsPage().showSetup(asked());
     else if (!shows(Page::Equations))
         m_curves = exploreCurves(plotted(), seconds, host());
     if (shows(Page::Curves))
@@ -334,6 +348,9 @@ void ExploreWindow::showAdvice() {
 }
 
 void ExploreWindow::showState() {
+    if (shows(Page::Layouts))
+        return m_footer->setTexts(runKindText(RunKind::Simulated), layoutsPage().selectionText(),
+            tr("Compute time is assumed to be proportional to the number of samples."));
     const QString pending = tr("Showing predictions until the simulation finishes …");
     if (shows(Page::Scaling))
         return m_footer->setTexts(sourceText(scalingPage().curves()[0].selected.estimate.source),

@@ -21,6 +21,7 @@ class AdvicePanel;
 class ChartPanel;
 class ExploreControls;
 class ExploreFooter;
+class LayoutsPage;
 class MarkupView;
 class ScalingPage;
 class SlowNodesPanel;
@@ -32,7 +33,7 @@ class SlowNodesPanel;
 class ExploreWindow : public QWidget {
     Q_OBJECT
 public:
-    enum class Page { Advice, Scaling, Curves, Equations };
+    enum class Page { Advice, Scaling, Curves, Equations, Layouts };
 
     /// `coordinator`: the ringside-cli program; `runs`: the folder in which tried set-ups are kept.
     ExploreWindow(Measurements& measurements, const QString& coordinator, const QString& runs,
@@ -84,6 +85,8 @@ private:
     QWidget* makeAnswers();
     /// Created on first use.
     ScalingPage& scalingPage();
+    LayoutsPage& layoutsPage();
+    void adopt(bool run);
     void animate(const Scenario& variant);
     void connectParts();
     void takeSetup();
@@ -122,6 +125,7 @@ private:
     SlowNodesPanel* m_slowNodes;
     CurvesPage* m_curvesPage;
     ScalingPage* m_scaling = nullptr;
+    LayoutsPage* m_layouts = nullptr;
     QLabel* m_notes;
     ExploreFooter* m_footer;
     MarkupView* m_equations;

@@ -2,8 +2,10 @@
 #include "views/explore/scaling_curves.h"
 
 #include "engine/advice/advice.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/split_validation.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/explore/explore_curves.h"
 #include "views/scenario/background_estimates.h"
@@ -117,6 +119,9 @@ NetworkComparison compareNetworks(const Setup& setup, const LinkPreset& other) {
     setups[1].scenario.cluster.allreduceTable.reset();
     NetworkComparison curves;
     for (const int workers : scalingWorkers(setup.scenario.cluster)) {
+        if (workers != setup.scenario.cluster.workers
+            && !hasValidSplit(theory::withWorkers(setup.scenario, workers)))
+            continue;
         const ComputeDraws draws = computeDraws(setup.scenario, workers, setup.measuredSeconds);
         for (std::size_t i = 0; i < curves.size(); ++i) {
             const ModelInput input = scalingInput(setups[i], workers);
@@ -177,12 +182,15 @@ Figure scalingFigure(ScalingQuantity quantity, const NetworkComparison& curves) 
     figure.series[1].line = Qt::DashLine;
     figure.series[1].marker = Marker::Triangle;
     figure.x = {ScalingText::tr("workers"), 0,
-        2 * std::ceil(figure.series[0].points.back().x() / 2), 2, QStringLiteral("%.0f"), 2};
+        std::max(2.0, 2 * std::ceil(figure.series[0].points.back().x() / 2)), 2,
+        QStringLiteral("%.0f"), 2};
     figure.y = scalingAxis(quantity, figure.series);
     figure.subtitle = figure.y.title;
     figure.marks = {{std::log2(scenario.cluster.workers), countText(scenario.cluster.workers)}};
     figure.stamps = QStringList{modelText(scenario), architectureName(scenario.architecture.kind),
-        ScalingText::tr("batch size %1 per worker").arg(scenario.training.batch),
+        (splitsModel(scenario.architecture.kind) ? ScalingText::tr("batch size %1 per replica")
+                                                 : ScalingText::tr("batch size %1 per worker"))
+            .arg(scenario.training.batch),
         ScalingText::tr("GPUs per node: %1").arg(scenario.cluster.gpusPerNode.value_or(1)),
         ScalingText::tr("%1-bit gradients").arg(scenario.cluster.gradientBits),
         stragglerText(scenario), ScalingText::tr("timing estimates")};

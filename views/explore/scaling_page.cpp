@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/scaling_page.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/simulated/epoch_time.h"
+#include "views/explore/explore_curves.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/choice_list.h"
@@ -125,6 +127,9 @@ void ScalingPage::showSetup(const Setup& setup) {
     for (std::size_t i = 0; i < m_charts.size(); ++i)
         m_charts[i]->setFigure(scalingFigure(scalingQuantities[i], m_curves));
     QStringList hints{tr("The batch size per worker is constant. Click a point to select it.")};
+    if (splitsModel(setup.scenario.architecture.kind))
+        hints = {splitScalingText(setup.scenario),
+            tr("The global batch is constant, and impossible splits are omitted.")};
     if (const auto& table = setup.scenario.cluster.allreduceTable)
         hints << tr("Only the first network uses the table, and only %1 workers were measured.")
                      .arg(table->workers);

@@ -73,7 +73,7 @@ private slots:
         scenario.training.steps = 7; // a short run; its epochs would be as long as ever
         scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.02};
         for (const Architecture& row : catalog()) {
-            if (!isSynchronous(row.kind))
+            if (!isSynchronous(row.kind) || splitsModel(row.kind))
                 continue;
             for (const int workers : {64, 128}) {
                 Scenario here = scenario;
@@ -301,6 +301,10 @@ private slots:
         for (std::size_t i = 0; i < even.size(); ++i) {
             const auto& before = even[i].forecasts[3];
             const auto& after = uneven[i].forecasts[3]; // 8 workers
+            if (splitsModel(even[i].kind)) { // three layers make neither 8 stages nor pairs
+                QVERIFY(!before && std::isnan(even[i].bytesPerStep[3]));
+                continue;
+            }
             QVERIFY(before && after);
             if (even[i].kind == ArchitectureKind::Ring) {
                 const double late = 3 * 0.0698 * 60000 / (8 * 100);

@@ -6,7 +6,9 @@
 #include "views/charts/chart_catalog.h"
 #include "views/explain/residuals_window.h"
 #include "views/explore/explore_controls.h"
+#include "views/explore/explore_footer.h"
 #include "views/explore/explore_window.h"
+#include "views/explore/layouts_page.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/session/short_simulation.h"
@@ -20,6 +22,7 @@
 #include <QTabBar>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeWidget>
 
 #include <cmath>
 
@@ -116,7 +119,8 @@ private slots:
             QCOMPARE(withWorkload(segmented, workload), builtIn);
             QVERIFY(linkPresetOf(clusterNetworks(), networkSpeed(builtIn.cluster)));
             for (const Architecture& row : catalog())
-                QVERIFY2(validate(withKind(builtIn, row.kind)).empty(), row.id.data());
+                if (!splitsModel(row.kind)) // a workload has no layers to split
+                    QVERIFY2(validate(withKind(builtIn, row.kind)).empty(), row.id.data());
         }
     }
 
@@ -197,6 +201,48 @@ private slots:
         QVERIFY(!loss.stamps.join(' ').contains("Fashion"));
         m_window.tabs().select(Tab::WhatIf);
         QCOMPARE(scaling().curves()[0].network, QString("Ethernet 10 Gbit/s"));
+    }
+
+    void layoutsAreRankedAndAdopted() {
+        Scenario scenario;
+        scenario.model.layers = {196, 64, 64, 64, 10};
+        scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.01};
+        m_window.part<WhatIfTab>().advise(scenario);
+        page()->setPage(ExploreWindow::Page::Layouts);
+        const auto* layouts = page()->findChild<LayoutsPage*>();
+        QTRY_VERIFY_WITH_TIMEOUT(layouts->selected(), 60'000);
+        QCOMPARE(layouts->findChild<QTreeWidget*>()->topLevelItemCount(), 6);
+        type("Memory per worker", "150 kB");
+        QVERIFY(layouts->pending());
+        QTRY_VERIFY_WITH_TIMEOUT(layouts->selected(), 60'000);
+        const Layout best = *layouts->selected();
+        QVERIFY(best.peakBytes <= 150e3 && best.grid.replicas < 4);
+        const Scenario before = m_window.session().scenario();
+        emit page()->findChild<ExploreFooter*>()->adopted(false);
+        QCOMPARE(gridOf(m_window.session().scenario()), best.grid);
+        m_window.session().setScenario(before);
+    }
+
+    void splitModelsStayValidOnEveryPage() {
+        using enum ExploreWindow::Page;
+        for (const ArchitectureKind kind : {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
+            m_window.part<WhatIfTab>().advise(withKind(Scenario(), kind));
+            for (const auto shown : {Advice, Scaling, Curves, Equations, Layouts})
+                for (const char* workers : {"1", "7", "48", "1024"}) {
+                    page()->setPage(shown);
+                    type("Workers", workers);
+                    QCOMPARE(page()->scenario().architecture.kind, kind);
+                    QCOMPARE(page()->scenario().cluster.workers, QString(workers).toInt());
+                    QVERIFY2(validate(page()->scenario()).empty(), qPrintable(notes()));
+                    QVERIFY(notes().contains("Layout"));
+                }
+        }
+        Scenario sized = resNet();
+        sized.architecture.kind = ArchitectureKind::Pipeline;
+        m_window.part<WhatIfTab>().advise(sized);
+        QCOMPARE(page()->scenario().architecture.kind, ArchitectureKind::Ring);
+        QVERIFY(notes().contains("need the model's layers"));
+        m_window.part<WhatIfTab>().showExplore();
     }
 
     void pagesFitWithoutNestedTabs() {

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/explore/layouts_page.h"
+
+#include "views/advice/remedy_words.h"
+#include "views/explore/quantity_slider.h"
+#include "views/widgets/plain_label.h"
+#include "views/words/fault_text.h"
+#include "views/words/number_text.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QHeaderView>
+#include <QPainter>
+#include <QPushButton>
+#include <QStyledItemDelegate>
+#include <QTreeWidget>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+enum LayoutColumn : std::uint8_t {
+    GridColumn,
+    ScheduleColumn,
+    MicrobatchColumn,
+    StepColumn,
+    BarColumn,
+    BubbleColumn,
+    MemoryColumn,
+    NoteColumn
+};
+constexpr int numberColumns[]{MicrobatchColumn, StepColumn, BubbleColumn, MemoryColumn};
+constexpr int barLengthRole = Qt::UserRole, barColourRole = Qt::UserRole + 1;
+
+/// Draws a cell's value from 0 to 1 as a bar.
+class StepBarDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+        const QModelIndex& index) const override {
+        QStyledItemDelegate::paint(painter, option, index);
+        if (const double length = index.data(barLengthRole).toDouble(); length > 0)
+            painter->fillRect(QRectF(option.rect.left() + 6, option.rect.center().y() - 4,
+                                  std::max(1.0, length * (option.rect.width() - 12)), 10),
+                index.data(barColourRole).value<QColor>());
+    }
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const override {
+        return {90, option.fontMetrics.height() + 10};
+    }
+};
+
+QString layoutLabel(const ParallelGrid& grid) {
+    return QStringLiteral("%1 × %2 × %3").arg(grid.replicas).arg(grid.stages).arg(grid.tensorRanks);
+}
+
+QString layoutRemark(const Layout& layout, const Scenario& scenario) {
+    const ParallelGrid& grid = layout.grid;
+    switch (layout.status) {
+    case LayoutStatus::Fits:
+        return {};
+    case LayoutStatus::OverLimit:
+        return LayoutsPage::tr("over the limit");
+    case LayoutStatus::UnevenBatch:
+        return LayoutsPage::tr("impossible: %1 replicas do not divide the global batch")
+            .arg(grid.replicas);
+    case LayoutStatus::TooFewLayers:
+        return LayoutsPage::tr("impossible: needs %1 layers, but the model has %2")
+            .arg(grid.stages * grid.layersPerBlock())
+            .arg(scenario.model.layers.size() - 1);
+    case LayoutStatus::OddLayers:
+        return LayoutsPage::tr("impossible: tensor parallelism needs an even number of layers");
+    case LayoutStatus::NarrowLayer:
+        return LayoutsPage::tr("impossible: a hidden layer has fewer than %1 units")
+            .arg(grid.tensorRanks);
+    case LayoutStatus::Invalid:
+        break;
+    }
+    return faultText(layout.error);
+}
+
+void fillLayoutRow(QTreeWidgetItem& item, const Layout& layout) {
+    const ParallelGrid& grid = layout.grid;
+    const QString none = QStringLiteral("–");
+    QString schedule = grid.stages > 1 ? scheduleLabel(grid.schedule) : none;
+    if (grid.virtualStages > 1)
+        schedule += QStringLiteral(", v = %1").arg(grid.virtualStages);
+    item.setText(GridColumn, layoutLabel(grid));
+    item.setText(ScheduleColumn, schedule);
+    item.setText(MicrobatchColumn, QString::number(grid.microbatches));
+    item.setText(StepColumn,
+        (layout.simulated ? QString() : QStringLiteral("≈ ")) + durationText(layout.stepSeconds));
+    if (!layout.simulated)
+        item.setToolTip(StepColumn, LayoutsPage::tr("Estimated by formula: too large to simulate"));
+    item.setText(BubbleColumn, grid.stages > 1 ? shareText(layout.bubbleFraction) : none);
+    item.setText(MemoryColumn, bytesText(layout.peakBytes));
+    for (const int column : numberColumns)
+        item.setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+}
+
+QString layoutsSentence(const LayoutSearch::Result& result) {
+    const Scenario& scenario = result.request.setup.scenario;
+    if (scenario.cluster.gradientBytes)
+        return LayoutsPage::tr(
+            "Layouts need the model's layers, but this scenario has only a gradient size.");
+    if (result.layouts.empty())
+        return result.errors.empty() ? QString() : faultText(result.errors.front());
+    const Layout& best = result.layouts.front();
+    const QString subject
+        = LayoutsPage::tr("%1, global batch %2: ")
+              .arg(workersText(scenario.cluster.workers), countText(globalBatch(scenario)));
+    if (best.status != LayoutStatus::Fits)
+        return subject + LayoutsPage::tr("no layout fits.");
+    return subject
+        + LayoutsPage::tr("%1 is fastest, with %2 per step and %3 per worker.")
+              .arg(layoutLabel(best.grid), durationText(best.stepSeconds),
+                  bytesText(best.peakBytes));
+}
+
+} // namespace
+
+LayoutsPage::LayoutsPage(QWidget* parent)
+    : QWidget(parent)
+    , m_answer(wrappedLabel({}, "lessonValue", this))
+    , m_limited(new QCheckBox(tr("Limit the memory")))
+    , m_limit(new QuantitySlider(
+          tr("Memory per worker"), Unit::Bytes, 1e4, 1e9, QuantitySlider::Scale::Logarithmic))
+    , m_table(new QTreeWidget)
+    , m_animate(new QPushButton(tr("Animate"))) {
+    m_limit->setLimits(1, 1e15);
+    m_limit->setValue(1e6);
+    m_table->setAccessibleName(tr("Layouts"));
+    m_table->setHeaderLabels({tr("Data × pipeline × tensor"), tr("Schedule"), tr("Micro-batches"),
+        tr("Step time"), QString(), tr("Bubble"), tr("Peak memory"), QString()});
+    for (const int column : numberColumns)
+        m_table->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+    m_table->setUniformRowHeights(true);
+    m_table->setRootIsDecorated(false);
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setAllColumnsShowFocus(true);
+    m_table->setItemDelegateForColumn(BarColumn, new StepBarDelegate(m_table));
+    m_table->header()->setSectionsMovable(false);
+    m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_animate->setToolTip(tr("Simulates a few steps and shows them in the Run tab"));
+
+    auto* controls = new QHBoxLayout;
+    controls->setSpacing(16);
+    controls->addWidget(m_limited);
+    controls->addWidget(m_limit, 1);
+    controls->addStretch(1);
+    controls->addWidget(m_animate);
+    auto* panel = new QFrame;
+    panel->setObjectName(QStringLiteral("panel"));
+    auto* inside = new QVBoxLayout(panel);
+    inside->setContentsMargins(14, 10, 14, 10);
+    inside->addWidget(m_answer);
+    inside->addLayout(controls);
+    inside->addWidget(m_table, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->addWidget(panel, 1);
+    column->addWidget(wrappedLabel(
+        tr("All layouts train on the same global batch. Each uses its fastest schedule and "
+           "micro-batch "
+           "count that fit. Memory covers weights, gradients, optimizer state and activations."),
+        "secondary", this));
+
+    connect(m_limited, &QCheckBox::clicked, this, &LayoutsPage::search);
+    connect(m_limit, &QuantitySlider::moved, this, [this] {
+        m_limited->setChecked(true);
+        search();
+    });
+    connect(&m_search, &LayoutSearch::finished, this, &LayoutsPage::showResult);
+    connect(m_table, &QTreeWidget::currentItemChanged, this, &LayoutsPage::showSelection);
+    connect(m_table, &QTreeWidget::itemDoubleClicked, m_animate, &QPushButton::click);
+    connect(m_animate, &QPushButton::clicked, this, [this] {
+        if (const Layout* layout = selected())
+            emit animationWanted(layout->setup);
+    });
+}
+
+void LayoutsPage::showSetup(const Setup& setup) {
+    m_setup = setup;
+    search();
+}
+
+void LayoutsPage::setTheme(const Theme& theme) {
+    m_theme = theme;
+    showResult();
+}
+
+const Layout* LayoutsPage::selected() const {
+    const std::vector<Layout>& layouts = m_search.result().layouts;
+    const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
+    return !pending() && row < layouts.size() && layouts[row].isPossible() ? &layouts[row]
+                                                                           : nullptr;
+}
+
+QString LayoutsPage::selectionText() const {
+    if (pending())
+        return tr("Simulating the layouts …");
+    const Layout* layout = selected();
+    return layout
+        ? tr("The buttons on the right use the selected layout, %1.").arg(layoutLabel(layout->grid))
+        : tr("No layout is selected, so the buttons on the right use the sliders' scenario.");
+}
+
+void LayoutsPage::search() {
+    if (m_setup)
+        m_search.request(
+            {*m_setup, m_limited->isChecked() ? std::optional(m_limit->value()) : std::nullopt});
+    showSelection();
+}
+
+void LayoutsPage::showResult() {
+    const LayoutSearch::Result& result = m_search.result();
+    m_answer->setText(layoutsSentence(result));
+    m_table->clear();
+    double slowest = 0;
+    for (const Layout& layout : result.layouts)
+        slowest = std::max(slowest, layout.stepSeconds);
+    for (const Layout& layout : result.layouts) {
+        auto* item = new QTreeWidgetItem(m_table);
+        const bool fits = layout.status == LayoutStatus::Fits;
+        const QString remark = layoutRemark(layout, result.request.setup.scenario);
+        if (layout.isPossible()) {
+            fillLayoutRow(*item, layout);
+            item->setText(NoteColumn, remark);
+        } else {
+            item->setText(GridColumn, layoutLabel(layout.grid) + QStringLiteral(" – ") + remark);
+            item->setFirstColumnSpanned(true);
+        }
+        item->setData(BarColumn, barLengthRole, slowest > 0 ? layout.stepSeconds / slowest : 0);
+        item->setData(
+            BarColumn, barColourRole, fits ? m_theme.ink : m_theme.soft(m_theme.ink, 0.35));
+        for (int column = 0; !fits && column <= NoteColumn; ++column)
+            item->setForeground(column, m_theme.secondary);
+    }
+    m_table->setCurrentItem(m_table->topLevelItem(0));
+    showSelection();
+}
+
+void LayoutsPage::showSelection() {
+    m_animate->setEnabled(selected() != nullptr);
+    emit changed();
+}
+
+} // namespace ringside

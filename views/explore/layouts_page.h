@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/explore/layout_search.h"
+#include "views/theme/theme.h"
+
+#include <QWidget>
+
+class QCheckBox;
+class QLabel;
+class QPushButton;
+class QTreeWidget;
+
+namespace ringside {
+
+class QuantitySlider;
+
+/// The data x pipeline x tensor layouts of the workers, ranked by step time under a memory limit.
+class LayoutsPage : public QWidget {
+    Q_OBJECT
+public:
+    explicit LayoutsPage(QWidget* parent = nullptr);
+
+    void showSetup(const Setup& setup);
+    void setTheme(const Theme& theme);
+    bool pending() const { return m_search.busy(); }
+    /// Null while the search runs, or if no possible layout is selected.
+    const Layout* selected() const;
+    /// What the buttons that adopt a scenario apply to.
+    QString selectionText() const;
+
+signals:
+    /// The selection or pending() has changed.
+    void changed();
+    void animationWanted(const ringside::Setup& setup);
+
+protected:
+    void showEvent(QShowEvent*) override { search(); }
+    void hideEvent(QHideEvent*) override { m_search.cancel(); }
+
+private:
+    void search();
+    void showResult();
+    void showSelection();
+
+    LayoutSearch m_search;
+    std::optional<Setup> m_setup;
+    Theme m_theme = Theme::light();
+    QLabel* m_answer;
+    QCheckBox* m_limited;
+    QuantitySlider* m_limit;
+    QTreeWidget* m_table;
+    QPushButton* m_animate;
+};
+
+} // namespace ringside
