@@ -129,3 +129,25 @@ function paintState(pen, x, y, w, h, state, k = 1) {
   }
 }
 
+
+/** A stored micro-batch. `use`: 0 stored, 1 being computed, 2 awaits its weight gradient. */
+function paintSlot(pen, x, y, w, h, use, label, k) {
+  const shape = box(x, y, w, h, 1.5 * k);
+  pen.fill(shape, [soft('hue', 0.3), colour.ink, colour.panel][use]);
+  pen.stroke(shape, use === 1 ? colour.ink : colour.hue, k, use === 2 ? '2 1.5' : '');
+  pen.text(label, x + w / 2, y + h / 2, (label.length > 1 ? 8.5 : 9.5) * k, use === 1 ? colour.panel : colour.text, true, 'center');
+}
+
+/** One slot per stored micro-batch, or a bar with their count where slots are too narrow. */
+function paintStored(pen, x, y, w, h, [capacity, ...stored], k) {
+  const gap = 1.8 * k, pitch = Math.min(20 * k, (w + gap) / Math.max(1, capacity));
+  if (pitch < 11.5 * k) {
+    pen.fill(box(x, y, w, h), colour.track);
+    if (stored.length) pen.fill(box(x, y, w * stored.length / capacity, h), soft('hue', 0.4));
+    pen.text(fill(say.stored, stored.length), x + w / 2, y + h / 2, 9.5 * k, colour.text, true, 'center');
+    return;
+  }
+  for (let i = 0; i < capacity; ++i)
+    if (i < stored.length) paintSlot(pen, x + i * pitch, y, pitch - gap, h, stored[i] % 3, String(Math.floor(stored[i] / 3) + 1), k);
+    else pen.fill(box(x + i * pitch, y, pitch - gap, h), soft('track', 0.7));
+}

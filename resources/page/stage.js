@@ -38,38 +38,6 @@ function paintGrid(pen, { grid, links, k, frameScale }) {
   if (paths(1)) pen.stroke(paths(1), soft('hue', 0.9), 1.6 * k, `${f(4 * k)} ${f(3.2 * k)}`);
 }
 
-/** A stored micro-batch. `use`: 0 stored, 1 being computed, 2 awaits its weight gradient. */
-function paintSlot(pen, x, y, w, h, use, label, k) {
-  const shape = box(x, y, w, h, 1.5 * k);
-  pen.fill(shape, [soft('hue', 0.3), colour.ink, colour.panel][use]);
-  pen.stroke(shape, use === 1 ? colour.ink : colour.hue, k, use === 2 ? '2 1.5' : '');
-  pen.text(label, x + w / 2, y + h / 2, (label.length > 1 ? 8.5 : 9.5) * k, use === 1 ? colour.panel : colour.text, true, 'center');
-}
-
-/** One slot per stored micro-batch, or a bar with their count where slots are too narrow. */
-function paintStored(pen, x, y, w, h, [capacity, ...stored], k) {
-  const gap = 1.8 * k, pitch = Math.min(20 * k, (w + gap) / Math.max(1, capacity));
-  if (pitch < 11.5 * k) {
-    pen.fill(box(x, y, w, h), colour.track);
-    if (stored.length) pen.fill(box(x, y, w * stored.length / capacity, h), soft('hue', 0.4));
-    pen.text(fill(say.stored, stored.length), x + w / 2, y + h / 2, 9.5 * k, colour.text, true, 'center');
-    return;
-  }
-  for (let i = 0; i < capacity; ++i)
-    if (i < stored.length) paintSlot(pen, x + i * pitch, y, pitch - gap, h, stored[i] % 3, String(Math.floor(stored[i] / 3) + 1), k);
-    else pen.fill(box(x + i * pitch, y, pitch - gap, h), soft('track', 0.7));
-}
-
-/** A sign of the key of a split model, 14 px high: square, circle, slot, dashed slot or dashed line. */
-function paintKeySign(pen, sign, label) {
-  if (sign === 4) pen.stroke(line(0, 7, 16, 7), colour.hue, 1.6, '4 2');
-  else if (sign >= 2) paintSlot(pen, 1, 1, 13, 12, sign === 3 ? 2 : 0, label, 1);
-  else {
-    pen.stroke(sign ? disc(7.5, 7, 6.2) : box(1.5, 1, 12, 12, 2), colour.hue, 1.5);
-    pen.text(label, 7.5, 7, 9, colour.text, true, 'center');
-  }
-}
-
 function paintLinks(pen, round, t, layout) {
   const many = layout.links.length > 60, texture = layout.links.length > 300, k = layout.k;
   let quiet = '';

@@ -87,6 +87,15 @@ class Stage {
     return [this.title(round, t, over) + '.', ...(over ? [] : [...nodes, ...links, ...moving])];
   }
 }
+/** A sign of the key of a split model, 14 px high: square, circle, slot, dashed slot or dashed line. */
+function paintKeySign(pen, sign, label) {
+  if (sign === 4) pen.stroke(line(0, 7, 16, 7), colour.hue, 1.6, '4 2');
+  else if (sign >= 2) paintSlot(pen, 1, 1, 13, 12, sign === 3 ? 2 : 0, label, 1);
+  else {
+    pen.stroke(sign ? disc(7.5, 7, 6.2) : box(1.5, 1, 12, 12, 2), colour.hue, 1.5);
+    pen.text(label, 7.5, 7, 9, colour.text, true, 'center');
+  }
+}
 function legendEntry(word, paint, width) {
   const entry = document.createElement('span'), pen = new SvgPen(width, 14);
   paint(pen);

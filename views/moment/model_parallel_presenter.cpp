@@ -9,11 +9,18 @@
 #include "views/moment/stage_words.h"
 
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 
 namespace ringside {
 
 namespace {
+
+const ModelPartition& partitionOf(const SliceIndex& index) {
+    if (!index.partition)
+        throw std::logic_error("the scenario of this slice does not split the model");
+    return *index.partition;
+}
 
 bool startsPass(const MemoryEvent& row) {
     return passKindOf(row.work).has_value();
@@ -65,6 +72,7 @@ std::vector<ActivationSlot> storedAfter(std::span<const MemoryEvent> rows) {
             live.erase(slot);
     }
     std::vector<ActivationSlot> stored;
+    stored.reserve(live.size());
     for (const auto& [chunk, slot] : live)
         stored.push_back(slot);
     return stored;
@@ -84,7 +92,7 @@ int peakStored(const RoundSlice& slice) {
 
 /// One part per allreduce of the step, in order: how much of it has arrived.
 void allreduceParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
-    const ParallelGrid& grid = index.partition->grid();
+    const ParallelGrid& grid = partitionOf(index).grid();
     std::vector<int> hops;
     int previous = -2;
     for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
@@ -105,8 +113,8 @@ void allreduceParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& 
 /// The layers that a worker in this pass is computing, or whose result it is allreducing.
 LayerRange activeLayers(const NodeFrame& node, const MemoryEvent& pass, const RoundSlice& slice,
     const SliceIndex& index, Time t) {
-    const ParallelGrid& grid = index.partition->grid();
-    const LayerRange all = index.partition->layersOf(pass.unit);
+    const ParallelGrid& grid = partitionOf(index).grid();
+    const LayerRange all = partitionOf(index).layersOf(pass.unit);
     if (grid.tensorRanks == 1)
         return all;
     const bool backward = pass.work != UnitWork::Forward;
@@ -127,11 +135,11 @@ LayerRange activeLayers(const NodeFrame& node, const MemoryEvent& pass, const Ro
 
 void describePass(NodeFrame& node, const MemoryEvent& pass, const RoundSlice& slice,
     const SliceIndex& index, Time t) {
-    const ParallelGrid& grid = index.partition->grid();
+    const ParallelGrid& grid = partitionOf(index).grid();
     const bool summing = grid.tensorRanks > 1 && node.state != NodeState::Compute;
     node.action = summing ? StageText::tr("tensor allreduce") : workText(pass.work);
     if (grid.virtualStages > 1 && !summing)
-        node.action += u' ' + layerRangeText({index.partition->layersOf(pass.unit)}, true);
+        node.action += u' ' + layerRangeText({partitionOf(index).layersOf(pass.unit)}, true);
     if (pass.step > slice.round.step)
         node.detail = StageText::tr("next step");
     else if (grid.stages > 1 || grid.microbatches > 1)
@@ -166,7 +174,7 @@ void describeGap(NodeFrame& node, const MemoryEvent& next, const RoundSlice& sli
     for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)])
         if (const MessageEvent& message = slice.messages[i]; message.queued <= t
             && message.kind == (forward ? MessageKind::Forward : MessageKind::Backward)
-            && message.part == input.encode(index.partition->grid())) {
+            && message.part == input.encode(partitionOf(index).grid())) {
             node.action = StageText::tr("receiving %1").arg(label);
             node.detail = StageText::tr("from %1").arg(shortName(message.from, index.workers));
             return;
@@ -198,7 +206,7 @@ StepProgress stepProgress(const RoundSlice& slice, const SliceIndex& index, Time
             note(*row);
             progress.reducing |= row->work == UnitWork::Reduce;
             if (startsPass(*row))
-                progress.busyStages.insert(index.partition->grid().positionOf(rank).stage);
+                progress.busyStages.insert(partitionOf(index).grid().positionOf(rank).stage);
         }
     }
     return progress;
@@ -237,7 +245,7 @@ public:
     }
 
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
-        const ParallelGrid& grid = index.partition->grid();
+        const ParallelGrid& grid = partitionOf(index).grid();
         if (message.kind == MessageKind::TensorChunk)
             return QStringLiteral("t%1").arg(
                 TensorPart::decode(grid, message.part).ringPart % grid.tensorRanks);
@@ -249,7 +257,7 @@ public:
 
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
-        if (index.partition->grid().stages == 1)
+        if (partitionOf(index).grid().stages == 1)
             return allreduceParts(node, slice, index, t);
         const PassCursor cursor(node.rank, slice, t);
         node.activations = {storedAfter(cursor.past), peakStored(slice),
@@ -280,7 +288,7 @@ public:
         } else if (node.state != NodeState::Wait) {
             Presenter::describeNode(node, traffic, slice, index, t);
         } else {
-            const bool bubble = index.partition->grid().stages > 1 && t < slice.round.end;
+            const bool bubble = partitionOf(index).grid().stages > 1 && t < slice.round.end;
             node.action = bubble ? StageText::tr("pipeline bubble") : StageText::tr("step done");
             node.detail = bubble ? StageText::tr("step done") : StageText::tr("ready");
         }
@@ -288,7 +296,7 @@ public:
 
     QString phase(
         StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) const override {
-        const ParallelGrid& grid = index.partition->grid();
+        const ParallelGrid& grid = partitionOf(index).grid();
         const StepProgress progress = stepProgress(slice, index, frame.at);
         if (!progress.passesLeft)
             return progress.reducing ? StageText::tr("gradient allreduce among the replicas")

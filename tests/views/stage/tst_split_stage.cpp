@@ -135,11 +135,13 @@ private slots:
                 expected);
             std::size_t peak = 0;
             for (const StageFrame& frame : frames) {
-                peak = std::max(peak, card(frame).activations->microbatches.size());
+                peak = std::max(peak,
+                    card(frame).activations.value_or(StoredActivations()).microbatches.size());
                 QVERIFY(!card(frame).culprit);
             }
             QCOMPARE(int(peak), memoryFootprint(scenario, rank).microbatches);
-            QVERIFY(int(peak) <= card(frames.front()).activations->capacity);
+            QVERIFY(int(peak)
+                <= card(frames.front()).activations.value_or(StoredActivations()).capacity);
         }
     }
 
