@@ -39,6 +39,18 @@
         <source>The global batch (%1 × %2) exceeds the %3 samples, so epoch times assume a data set of %4 samples.</source>
         <translation>Der globale Batch (%1 × %2) übersteigt die %3 Samples; die Epochenzeiten gelten daher für einen Datensatz mit %4 Samples.</translation>
     </message>
+    <message>
+        <source>Pipeline and tensor parallelism need the model&apos;s layers, not just a gradient size. Ring allreduce is shown instead.</source>
+        <translation>Pipeline- und Tensor-Parallelität brauchen die Schichten des Modells, nicht nur eine Gradientengröße. Stattdessen wird Ring-Allreduce gezeigt.</translation>
+    </message>
+    <message>
+        <source>Gradient accumulation is off, because the model is split.</source>
+        <translation>Die Gradientenakkumulation ist aus, weil das Modell aufgeteilt ist.</translation>
+    </message>
+    <message>
+        <source>Layout (data × pipeline × tensor): %1 × %2 × %3. Micro-batches: %4. Global batch: %5.</source>
+        <translation>Layout (Daten × Pipeline × Tensor): %1 × %2 × %3. Mikro-Batches: %4. Globaler Batch: %5.</translation>
+    </message>
 </context>
 <context>
     <name>AdviceText</name>
@@ -245,6 +257,26 @@
     <message>
         <source>%1 × batch size %2 is more than the %3 training samples. Use fewer workers or a smaller batch size.</source>
         <translation>%1 × Batchgröße %2 übersteigt die %3 Trainings-Samples. Wählen Sie weniger Worker oder eine kleinere Batchgröße.</translation>
+    </message>
+    <message>
+        <source>%1 micro-batches, not %2</source>
+        <translation>%1 Mikro-Batches statt %2</translation>
+    </message>
+    <message>
+        <source>Schedule: %1</source>
+        <translation>Schedule: %1</translation>
+    </message>
+    <message>
+        <source>%1 replicas, half the steps</source>
+        <translation>%1 Replikate, halbe Schrittzahl</translation>
+    </message>
+    <message>
+        <source>a smaller bubble</source>
+        <translation>eine kleinere Blase</translation>
+    </message>
+    <message>
+        <source>A step needs %1 samples, but there are only %2. Use a smaller batch size.</source>
+        <translation>Ein Schritt braucht %1 Samples, es gibt aber nur %2. Eine kleinere Batchgröße hilft.</translation>
     </message>
 </context>
 <context>
@@ -794,6 +826,62 @@
         <source>VGG-16 on 64 GPUs (timing study)</source>
         <translation>VGG-16 auf 64 GPUs (Zeitstudie)</translation>
     </message>
+    <message>
+        <source>Adam keeps two values per weight, so a replica needs 16 bytes per parameter. With ZeRO stage 2, each of eight workers keeps all weights but only an eighth of the gradients and optimizer state: 5.5 bytes per parameter. Try stages 1 and 3. arXiv 1910.02054.</source>
+        <translation>Adam speichert zwei Werte pro Gewicht; ein Replikat braucht daher 16 Bytes pro Parameter. Mit ZeRO-Stufe 2 behält jeder der acht Worker alle Gewichte, aber nur ein Achtel der Gradienten und des Optimiererzustands: 5,5 Bytes pro Parameter. Probieren Sie die Stufen 1 und 3. arXiv 1910.02054.</translation>
+    </message>
+    <message>
+        <source>Adam with ZeRO stage 2</source>
+        <translation>Adam mit ZeRO-Stufe 2</translation>
+    </message>
+    <message>
+        <source>Data, pipeline and tensor parallelism combined</source>
+        <translation>Daten-, Pipeline- und Tensor-Parallelität kombiniert</translation>
+    </message>
+    <message>
+        <source>Each of four workers holds a quarter of every layer. A step needs seven allreduces of activations or their gradients, and no computation overlaps them. Try a slower network. arXiv 1909.08053.</source>
+        <translation>Jeder der vier Worker hält ein Viertel jeder Schicht. Ein Schritt braucht sieben Allreduces von Aktivierungen oder deren Gradienten, und keine Berechnung überlappt sie. Probieren Sie ein langsameres Netzwerk. arXiv 1909.08053.</translation>
+    </message>
+    <message>
+        <source>Each worker holds a slice of every layer, as in Megatron-LM. Each pair of layers needs an allreduce in both passes.</source>
+        <translation>Jeder Worker hält einen Teil jeder Schicht, wie in Megatron-LM. Jedes Schichtpaar braucht in beiden Durchläufen ein Allreduce.</translation>
+    </message>
+    <message>
+        <source>Each worker holds consecutive layers. Micro-batches flow forward through the stages, and their gradients flow back.</source>
+        <translation>Jeder Worker hält aufeinanderfolgende Schichten. Mikro-Batches laufen vorwärts durch die Stufen, ihre Gradienten zurück.</translation>
+    </message>
+    <message>
+        <source>Eight layers run on four stages, and each batch is split into eight micro-batches. The stages idle while the pipeline fills and drains: the bubble. Try the other schedules and more micro-batches. Every layer takes the same time, as in the textbook diagrams. arXiv 2104.04473.</source>
+        <translation>Acht Schichten laufen auf vier Stufen, und jeder Batch wird in acht Mikro-Batches geteilt. Während sich die Pipeline füllt und leert, sind Stufen untätig: die Blase. Probieren Sie die anderen Schedules und mehr Mikro-Batches. Jede Schicht braucht gleich lange, wie in den Lehrbuchdiagrammen. arXiv 2104.04473.</translation>
+    </message>
+    <message>
+        <source>Eight workers form two replicas, each with two pipeline stages of two tensor ranks. Each stage fills one rack, so the allreduces use fast links, and only the pipeline&apos;s activations and gradients cross the slow uplink. arXiv 2104.04473.</source>
+        <translation>Acht Worker bilden zwei Replikate mit je zwei Pipeline-Stufen aus zwei Tensor-Rängen. Jede Stufe füllt ein Rack: Die Allreduces nutzen schnelle Verbindungen, und nur die Aktivierungen und Gradienten der Pipeline laufen über den langsamen Uplink. arXiv 2104.04473.</translation>
+    </message>
+    <message>
+        <source>Pipeline parallelism</source>
+        <translation>Pipeline-Parallelität</translation>
+    </message>
+    <message>
+        <source>Pipeline parallelism: four stages, 1F1B</source>
+        <translation>Pipeline-Parallelität: vier Stufen, 1F1B</translation>
+    </message>
+    <message>
+        <source>Tensor parallelism</source>
+        <translation>Tensor-Parallelität</translation>
+    </message>
+    <message>
+        <source>Tensor parallelism on four workers</source>
+        <translation>Tensor-Parallelität mit vier Workern</translation>
+    </message>
+    <message>
+        <source>pipeline</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>tensor</source>
+        <translation>Tensor</translation>
+    </message>
 </context>
 <context>
     <name>ChartCatalog</name>
@@ -945,6 +1033,38 @@
         <source>A timing study trains nothing, so it has no accuracy or loss.</source>
         <translation>Eine Zeitstudie trainiert nicht und hat daher weder Genauigkeit noch Loss.</translation>
     </message>
+    <message>
+        <source>Memory by purpose</source>
+        <translation>Speicher nach Verwendung</translation>
+    </message>
+    <message>
+        <source>Each node&apos;s memory for weights, gradients, optimizer state and activations</source>
+        <translation>Speicher jedes Knotens für Gewichte, Gradienten, Optimiererzustand und Aktivierungen</translation>
+    </message>
+    <message>
+        <source>Pipeline schedule</source>
+        <translation>Pipeline-Schedule</translation>
+    </message>
+    <message>
+        <source>The passes of each micro-batch in one step, and the bubble</source>
+        <translation>Die Durchläufe jedes Mikro-Batches in einem Schritt und die Blase</translation>
+    </message>
+    <message>
+        <source>Memory over time</source>
+        <translation>Speicherverlauf</translation>
+    </message>
+    <message>
+        <source>How each worker&apos;s memory changes during one step</source>
+        <translation>Wie sich der Speicherbedarf jedes Workers in einem Schritt ändert</translation>
+    </message>
+    <message>
+        <source>%1 batches per step</source>
+        <translation>%1 Batches pro Schritt</translation>
+    </message>
+    <message>
+        <source>ZeRO stage %1</source>
+        <translation>ZeRO-Stufe %1</translation>
+    </message>
 </context>
 <context>
     <name>Choices</name>
@@ -1067,6 +1187,10 @@
     <message>
         <source>%1 samples, timing only</source>
         <translation>%1 Samples, nur Zeiten</translation>
+    </message>
+    <message>
+        <source>deep</source>
+        <translation>tief</translation>
     </message>
 </context>
 <context>
@@ -1937,6 +2061,10 @@
         <source>arXiv 1909.02061, %1 (quoted second-hand)</source>
         <translation>arXiv 1909.02061, %1 (aus zweiter Hand zitiert)</translation>
     </message>
+    <message>
+        <source>Replicas d = %1, pipeline stages p = %2, tensor ranks t = %3, micro-batches m = %4, virtual stages v = %5, layers L = %6. A is the size of one micro-batch&apos;s activations between two layers.</source>
+        <translation>Replikate d = %1, Pipeline-Stufen p = %2, Tensor-Ränge t = %3, Mikro-Batches m = %4, virtuelle Stufen v = %5, Schichten L = %6. A ist die Größe der Aktivierungen eines Mikro-Batches zwischen zwei Schichten.</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>
@@ -2040,6 +2168,10 @@
         <source>Fastest architecture with %1, by time to process the whole data set: %2</source>
         <translation>Schnellste Architektur (%1, Zeit für den ganzen Datensatz): %2</translation>
     </message>
+    <message>
+        <source>More workers split the model further (replicas: %1).</source>
+        <translation>Mehr Worker teilen das Modell weiter auf (Replikate: %1).</translation>
+    </message>
 </context>
 <context>
     <name>FigureExport</name>
@@ -2115,6 +2247,29 @@
     <message>
         <source>The figure list %1 is empty. Delete the file to start a new list.</source>
         <translation>%1 ist leer. Löschen Sie die Datei, um eine neue Abbildungsliste anzulegen.</translation>
+    </message>
+</context>
+<context>
+    <name>FigureSpans</name>
+    <message>
+        <source>run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>start, %1</source>
+        <translation>Beginn, %1</translation>
+    </message>
+    <message>
+        <source>end, %1</source>
+        <translation>Ende, %1</translation>
+    </message>
+    <message>
+        <source>micro-batch</source>
+        <translation>Mikro-Batch</translation>
     </message>
 </context>
 <context>
@@ -2461,10 +2616,6 @@
         <translation>Ein Teil des Modells, meist eine Schicht, der als Ganzes berechnet und ausgetauscht wird.</translation>
     </message>
     <message>
-        <source>A process that holds a replica of the model and computes gradients.</source>
-        <translation>Ein Prozess, der ein Replikat des Modells hält und Gradienten berechnet.</translation>
-    </message>
-    <message>
         <source>A random delay that is added to the latency of each message.</source>
         <translation>Eine zufällige Verzögerung zusätzlich zur Latenz jeder Nachricht.</translation>
     </message>
@@ -2521,16 +2672,8 @@
         <translation>Bei DiLoCo ein Optimizer-Schritt auf der gemittelten Gewichtsänderung, mit eigener Lernrate und eigenem Momentum.</translation>
     </message>
     <message>
-        <source>One mini-batch per worker, the gradient exchange and the update. The GUI counts steps from 1; run files and scenarios count from 0.</source>
-        <translation>Ein Mini-Batch pro Worker, der Gradientenaustausch und das Update. Die GUI zählt ab 1, Laufdateien und Szenarien zählen ab 0.</translation>
-    </message>
-    <message>
         <source>One stage of a collective. A ring allreduce of 4 workers has 6 hops.</source>
         <translation>Eine Stufe einer kollektiven Operation. Ein Ring-Allreduce mit 4 Workern hat 6 Hops.</translation>
-    </message>
-    <message>
-        <source>One worker&apos;s copy of the model.</source>
-        <translation>Die Modellkopie eines Workers.</translation>
     </message>
     <message>
         <source>Real processes and gradients, with compute and network times taken from the scenario.</source>
@@ -2591,10 +2734,6 @@
     <message>
         <source>The root mean squared distance of the replicas from their mean.</source>
         <translation>Die Wurzel des mittleren quadrierten Abstands der Replikate von ihrem Mittel.</translation>
-    </message>
-    <message>
-        <source>The samples from which one worker computes one gradient. The batch size is per worker.</source>
-        <translation>Die Samples, aus denen ein Worker einen Gradienten berechnet. Die Batchgröße gilt pro Worker.</translation>
     </message>
     <message>
         <source>The sum of the gradients that a worker has computed but not yet contributed.</source>
@@ -2765,16 +2904,72 @@
         <translation>Der Worker, der eine Eager-SGD-Runde startet: der schnellste, ein zufälliger oder der, der das Quorum vollmacht.</translation>
     </message>
     <message>
-        <source>Time in which a node is blocked and not sending. The timeline marks the cause with a letter: straggler (S), link (L), server queue (H) or barrier (B).</source>
-        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Ein Buchstabe zeigt die Ursache: Straggler (S), Link (L), Server-Queue (H) oder Barriere (B).</translation>
-    </message>
-    <message>
         <source>Time spent waiting for a server that is serving other workers or applying an update. Exported data labels this wait &quot;hub&quot;.</source>
         <translation>Warten auf einen Server, der mit anderen Workern oder seinem Update beschäftigt ist. In Exporten heißt es hub.</translation>
     </message>
     <message>
         <source>Time that a node spends sending and that does not overlap its computation.</source>
         <translation>Zeit, in der ein Knoten sendet, ohne zugleich zu rechnen.</translation>
+    </message>
+    <message>
+        <source>A process that computes gradients. It holds a replica of the model, or a part of one.</source>
+        <translation>Ein Prozess, der Gradienten berechnet. Er hält ein Replikat oder einen Teil davon.</translation>
+    </message>
+    <message>
+        <source>Consecutive layers that one worker computes in pipeline parallelism. With the interleaved schedule, a worker has several virtual stages.</source>
+        <translation>Aufeinanderfolgende Schichten, die ein Worker bei Pipeline-Parallelität berechnet. Beim verschränkten Schedule hat ein Worker mehrere virtuelle Stufen.</translation>
+    </message>
+    <message>
+        <source>One copy of the model: on one worker or, with pipeline or tensor parallelism, split across several.</source>
+        <translation>Eine Kopie des Modells: auf einem Worker oder, bei Pipeline- oder Tensor-Parallelität, auf mehrere verteilt.</translation>
+    </message>
+    <message>
+        <source>One mini-batch per replica, the gradient exchange and the update. The GUI counts steps from 1; run files and scenarios count from 0.</source>
+        <translation>Ein Mini-Batch pro Replikat, der Austausch der Gradienten und das Update. Die GUI zählt Schritte ab 1, Laufdateien und Szenarien zählen ab 0.</translation>
+    </message>
+    <message>
+        <source>One of the equal parts into which a pipeline splits a mini-batch, so that several stages can work at once.</source>
+        <translation>Einer der gleich großen Teile, in die eine Pipeline einen Mini-Batch zerlegt, damit mehrere Stufen gleichzeitig arbeiten können.</translation>
+    </message>
+    <message>
+        <source>One of the workers that each hold a slice of the same layers in tensor parallelism.</source>
+        <translation>Einer der Worker, die bei Tensor-Parallelität je einen Teil derselben Schichten halten.</translation>
+    </message>
+    <message>
+        <source>The outputs of a layer. A worker stores them from the forward pass until the backward pass needs them.</source>
+        <translation>Die Ausgaben einer Schicht. Ein Worker speichert sie vom Vorwärtsdurchlauf, bis der Rückwärtsdurchlauf sie braucht.</translation>
+    </message>
+    <message>
+        <source>The samples from which one replica computes one gradient. The batch size is per replica.</source>
+        <translation>Die Samples, aus denen ein Replikat einen Gradienten berechnet. Die Batchgröße gilt pro Replikat.</translation>
+    </message>
+    <message>
+        <source>Time in which a node is blocked and not sending. The timeline marks the cause with a letter: straggler (S), link (L), server queue (H), barrier (B) or pipeline bubble (P).</source>
+        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Die Zeitleiste markiert die Ursache mit einem Buchstaben: Straggler (S), Link (L), Server-Queue (H), Barriere (B) oder Pipeline-Blase (P).</translation>
+    </message>
+    <message>
+        <source>Time in which a pipeline stage is idle, mainly while the pipeline fills and drains.</source>
+        <translation>Zeit, in der eine Pipeline-Stufe untätig ist, vor allem während sich die Pipeline füllt und leert.</translation>
+    </message>
+    <message>
+        <source>activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>micro-batch</source>
+        <translation>Mikro-Batch</translation>
+    </message>
+    <message>
+        <source>pipeline bubble</source>
+        <translation>Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>stage</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>tensor rank</source>
+        <translation>Tensor-Rang</translation>
     </message>
 </context>
 <context>
@@ -3303,6 +3498,18 @@
     <message>
         <source>Scaling efficiency</source>
         <translation>Skalierungseffizienz</translation>
+    </message>
+    <message>
+        <source>Time in which a worker does not compute</source>
+        <translation>Zeitanteil, in dem ein Worker nicht rechnet</translation>
+    </message>
+    <message>
+        <source>Peak activation memory per worker (× model size)</source>
+        <translation>Maximaler Speicher für Aktivierungen pro Worker (× Modellgröße)</translation>
+    </message>
+    <message>
+        <source>Micro-batches stored at once</source>
+        <translation>Gleichzeitig gespeicherte Mikro-Batches</translation>
     </message>
 </context>
 <context>
@@ -3886,6 +4093,45 @@
     </message>
 </context>
 <context>
+    <name>MemoryPurposeFigure</name>
+    <message>
+        <source>weights</source>
+        <translation>Gewichte</translation>
+    </message>
+    <message>
+        <source>gradients</source>
+        <translation>Gradienten</translation>
+    </message>
+    <message>
+        <source>optimizer state</source>
+        <translation>Optimiererzustand</translation>
+    </message>
+    <message>
+        <source>activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>Memory by purpose</source>
+        <translation>Speicher nach Verwendung</translation>
+    </message>
+    <message>
+        <source>Start a run to see each node&apos;s memory for weights, gradients, optimizer state and activations.</source>
+        <translation>Starten Sie einen Lauf, um den Speicher jedes Knotens für Gewichte, Gradienten, Optimiererzustand und Aktivierungen zu sehen.</translation>
+    </message>
+    <message>
+        <source>node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>%1, without activations and temporary buffers</source>
+        <translation>%1, ohne Aktivierungen und temporäre Puffer</translation>
+    </message>
+    <message>
+        <source>%1, without temporary buffers</source>
+        <translation>%1, ohne temporäre Puffer</translation>
+    </message>
+</context>
+<context>
     <name>ModelCurve</name>
     <message>
         <source>%1, %2: %3 per epoch, %4. %5</source>
@@ -4313,6 +4559,25 @@
         <source>Scripts are disabled in this preview, so the animation repeats a single step. To play the whole run, open the file in a browser. On an iPhone or iPad, the file must be served from a website.</source>
         <translation>In dieser Vorschau sind Skripte deaktiviert, daher wiederholt die Animation einen Schritt. Öffnen Sie die Datei im Browser, um den ganzen Lauf abzuspielen (auf iPhone und iPad über eine Webseite statt über „Dateien“).</translation>
     </message>
+    <message>
+        <source>Pipeline schedule</source>
+        <translation>Pipeline-Schedule</translation>
+    </message>
+    <message>
+        <source>Memory over time</source>
+        <translation>Speicherverlauf</translation>
+    </message>
+    <message>
+        <source>%1 stored</source>
+        <translation>%1 gespeichert</translation>
+    </message>
+</context>
+<context>
+    <name>PipelineSchedule</name>
+    <message>
+        <source>interleaved</source>
+        <translation>verschachtelt</translation>
+    </message>
 </context>
 <context>
     <name>Playground</name>
@@ -4591,6 +4856,22 @@
     <message>
         <source>A step has %1 messages, but the playground shows at most %2. Try fewer workers.</source>
         <translation>Ein Schritt hat %1 Nachrichten, aber der Playground zeigt höchstens %2. Versuchen Sie es mit weniger Workern.</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Schedule</translation>
+    </message>
+    <message>
+        <source>Micro-batches</source>
+        <translation>Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>Schedule as SVG</source>
+        <translation>Schedule als SVG</translation>
+    </message>
+    <message>
+        <source>Only pipeline and tensor parallelism have a schedule.</source>
+        <translation>Nur Pipeline- und Tensor-Parallelität haben einen Schedule.</translation>
     </message>
 </context>
 <context>
@@ -5027,6 +5308,10 @@
     <message>
         <source>timing estimates</source>
         <translation>geschätzte Zeiten</translation>
+    </message>
+    <message>
+        <source>batch size %1 per replica</source>
+        <translation>Batchgröße %1 pro Replikat</translation>
     </message>
 </context>
 <context>
@@ -5491,10 +5776,6 @@
         <translation>Klassen (non-IID)</translation>
     </message>
     <message>
-        <source>× workers</source>
-        <translation>× Worker</translation>
-    </message>
-    <message>
         <source>via messages</source>
         <translation>Nachrichten</translation>
     </message>
@@ -5565,10 +5846,6 @@
     <message>
         <source>Batch per worker</source>
         <translation>Batch pro Worker</translation>
-    </message>
-    <message>
-        <source>Batch size per worker: the number of samples in one gradient.</source>
-        <translation>Batchgröße pro Worker: die Anzahl der Samples in einem Gradienten.</translation>
     </message>
     <message>
         <source>Chunk</source>
@@ -5787,10 +6064,6 @@
         <translation>Momentum-Faktor von SGD, von 0 bis unter 1.</translation>
     </message>
     <message>
-        <source>SGD step size, applied to the mean gradient.</source>
-        <translation>SGD-Schrittweite, angewendet auf den mittleren Gradienten.</translation>
-    </message>
-    <message>
         <source>Send order</source>
         <translation>Sendefolge</translation>
     </message>
@@ -5825,10 +6098,6 @@
     <message>
         <source>Test every</source>
         <translation>Testen alle</translation>
-    </message>
-    <message>
-        <source>The algorithm that workers use to exchange gradients or weights.</source>
-        <translation>Der Algorithmus, mit dem die Worker Gradienten oder Gewichte austauschen.</translation>
     </message>
     <message>
         <source>The allreduce algorithm used in each eager-SGD round.</source>
@@ -5871,16 +6140,8 @@
         <translation>Obergrenze</translation>
     </message>
     <message>
-        <source>Use the learning rate as given, or multiply it by the number of workers (linear scaling).</source>
-        <translation>Die Lernrate unverändert verwenden oder mit der Anzahl der Worker multiplizieren (lineare Skalierung).</translation>
-    </message>
-    <message>
         <source>Wait budget</source>
         <translation>Wartebudget</translation>
-    </message>
-    <message>
-        <source>Weight decay (L2 penalty) coefficient, from 0 to 1.</source>
-        <translation>Koeffizient des Weight Decay (L2-Strafterm), von 0 bis 1.</translation>
     </message>
     <message>
         <source>Weight init</source>
@@ -6073,10 +6334,6 @@
     <message>
         <source>Compute times in seconds: one row per worker, one value per step. The values repeat if the run has more steps.</source>
         <translation>Rechenzeiten in Sekunden: eine Zeile pro Worker, ein Wert pro Schritt. Nach ihrem letzten Wert beginnt eine Zeile von vorn.</translation>
-    </message>
-    <message>
-        <source>Learning rate of DiLoCo&apos;s outer optimizer, which applies the workers&apos; average weight change; typically 0.7. Local steps use SGD here, whereas the DiLoCo paper uses AdamW.</source>
-        <translation>Lernrate des äußeren DiLoCo-Optimierers, der die mittlere Gewichtsänderung der Worker anwendet; üblich ist 0,7. Lokale Schritte nutzen hier SGD, im DiLoCo-Artikel AdamW.</translation>
     </message>
     <message>
         <source>Makes every nth allreduce round wait for all workers (a full round); 0 = never.</source>
@@ -6346,6 +6603,218 @@
         <source>Workers per machine, instead of a number of racks. Each machine is modelled as a rack, so its size stays the same when the number of workers changes.</source>
         <translation>Worker pro Rechner, anstelle einer Anzahl von Racks. Jeder Rechner wird als Rack modelliert, dessen Größe gleich bleibt, wenn sich die Anzahl der Worker ändert.</translation>
     </message>
+    <message>
+        <source>GPipe</source>
+        <translation>GPipe</translation>
+    </message>
+    <message>
+        <source>1F1B</source>
+        <translation>1F1B</translation>
+    </message>
+    <message>
+        <source>interleaved 1F1B</source>
+        <translation>verschränktes 1F1B</translation>
+    </message>
+    <message>
+        <source>zero bubble (ZB-H1)</source>
+        <translation>Zero Bubble (ZB-H1)</translation>
+    </message>
+    <message>
+        <source>× replicas</source>
+        <translation>× Replikate</translation>
+    </message>
+    <message>
+        <source>SGD</source>
+        <translation>SGD</translation>
+    </message>
+    <message>
+        <source>Adam</source>
+        <translation>Adam</translation>
+    </message>
+    <message>
+        <source>AdamW</source>
+        <translation>AdamW</translation>
+    </message>
+    <message>
+        <source>constant</source>
+        <translation>konstant</translation>
+    </message>
+    <message>
+        <source>cosine decay</source>
+        <translation>Kosinus-Abfall</translation>
+    </message>
+    <message>
+        <source>1: optimizer state</source>
+        <translation>1: Optimiererzustand</translation>
+    </message>
+    <message>
+        <source>2: also gradients</source>
+        <translation>2: auch Gradienten</translation>
+    </message>
+    <message>
+        <source>3: also weights (FSDP)</source>
+        <translation>3: auch Gewichte (FSDP)</translation>
+    </message>
+    <message>
+        <source>Adam beta 1</source>
+        <translation>Adam: Beta 1</translation>
+    </message>
+    <message>
+        <source>Adam beta 2</source>
+        <translation>Adam: Beta 2</translation>
+    </message>
+    <message>
+        <source>Adam epsilon</source>
+        <translation>Adam: Epsilon</translation>
+    </message>
+    <message>
+        <source>Added to the denominator of Adam&apos;s update for numerical stability.</source>
+        <translation>Wird für numerische Stabilität zum Nenner von Adams Update addiert.</translation>
+    </message>
+    <message>
+        <source>After the warm-up, the learning rate stays constant or follows half a cosine down to 0 at the end of the run.</source>
+        <translation>Nach dem Warm-up bleibt die Lernrate konstant oder fällt entlang eines halben Kosinus bis zum Ende des Laufs auf 0.</translation>
+    </message>
+    <message>
+        <source>Applies only to Adam and AdamW.</source>
+        <translation>Gilt nur für Adam und AdamW.</translation>
+    </message>
+    <message>
+        <source>Applies only to pipeline and tensor parallelism.</source>
+        <translation>Gilt nur für Pipeline- und Tensor-Parallelität.</translation>
+    </message>
+    <message>
+        <source>Applies only to pipeline parallelism.</source>
+        <translation>Gilt nur für Pipeline-Parallelität.</translation>
+    </message>
+    <message>
+        <source>Applies only to the SGD optimizer.</source>
+        <translation>Gilt nur für den Optimierer SGD.</translation>
+    </message>
+    <message>
+        <source>Applies only to the fully sharded architecture with ZeRO stage 3.</source>
+        <translation>Gilt nur für Fully Sharded mit ZeRO-Stufe 3.</translation>
+    </message>
+    <message>
+        <source>Applies only to the interleaved pipeline schedule.</source>
+        <translation>Gilt nur für den verschränkten Pipeline-Schedule.</translation>
+    </message>
+    <message>
+        <source>Batch size per worker. With pipeline or tensor parallelism, it is the batch size per replica.</source>
+        <translation>Batchgröße pro Worker. Bei Pipeline- oder Tensor-Parallelität gilt sie pro Replikat.</translation>
+    </message>
+    <message>
+        <source>Data-parallel replicas</source>
+        <translation>Replikate</translation>
+    </message>
+    <message>
+        <source>Decay rate of Adam&apos;s running average of the gradient.</source>
+        <translation>Abklingrate von Adams gleitendem Mittel des Gradienten.</translation>
+    </message>
+    <message>
+        <source>Decay rate of Adam&apos;s running average of the squared gradient.</source>
+        <translation>Abklingrate von Adams gleitendem Mittel des quadrierten Gradienten.</translation>
+    </message>
+    <message>
+        <source>Gradient accumulation</source>
+        <translation>Gradientenakkumulation</translation>
+    </message>
+    <message>
+        <source>How the compute time is divided among the layers: by floating-point operations (flops), equally (equal), or as one list [forward, input gradient, weight gradient] per layer, with fractions that add up to 1.</source>
+        <translation>Wie sich die Rechenzeit auf die Schichten verteilt: nach Gleitkommaoperationen (flops), gleichmäßig (equal) oder als eine Liste [vorwärts, Eingabegradient, Gewichtsgradient] pro Schicht, mit Anteilen, die zusammen 1 ergeben.</translation>
+    </message>
+    <message>
+        <source>How the workers divide the training and exchange their results.</source>
+        <translation>Wie die Worker das Training aufteilen und ihre Ergebnisse austauschen.</translation>
+    </message>
+    <message>
+        <source>Layer times</source>
+        <translation>Zeiten der Schichten</translation>
+    </message>
+    <message>
+        <source>Layers per stage</source>
+        <translation>Schichten pro Stufe</translation>
+    </message>
+    <message>
+        <source>Learning rate of DiLoCo&apos;s outer optimizer, which applies the workers&apos; average weight change; typically 0.7. The DiLoCo paper uses AdamW for the local steps.</source>
+        <translation>Lernrate von DiLoCos äußerem Optimierer, der die mittlere Gewichtsänderung der Worker anwendet; typisch ist 0,7. Das DiLoCo-Paper verwendet AdamW für die lokalen Schritte.</translation>
+    </message>
+    <message>
+        <source>Learning rate schedule</source>
+        <translation>Verlauf der Lernrate</translation>
+    </message>
+    <message>
+        <source>Micro-batches</source>
+        <translation>Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>Number of batches whose gradients are averaged before one exchange and one update.</source>
+        <translation>Anzahl der Batches, deren Gradienten vor einem Austausch und einem Update gemittelt werden.</translation>
+    </message>
+    <message>
+        <source>Number of copies of the split model. Each trains on its own batch, and a ring allreduce sums their gradients.</source>
+        <translation>Anzahl der Kopien des aufgeteilten Modells. Jede trainiert mit ihrem eigenen Batch, und ein Ring-Allreduce summiert ihre Gradienten.</translation>
+    </message>
+    <message>
+        <source>Number of equal parts into which a pipeline splits each batch. More micro-batches give a smaller bubble.</source>
+        <translation>Anzahl gleich großer Teile, in die eine Pipeline jeden Batch zerlegt. Mehr Mikro-Batches verkleinern die Blase.</translation>
+    </message>
+    <message>
+        <source>Number of layers in each (virtual) stage, such as [1, 1, 2]. If not set, the layers are split evenly, and the first stages take the remainder.</source>
+        <translation>Anzahl der Schichten in jeder (virtuellen) Stufe, etwa [1, 1, 2]. Ohne Angabe werden die Schichten gleichmäßig verteilt; den Rest erhalten die ersten Stufen.</translation>
+    </message>
+    <message>
+        <source>Number of separate groups of layers on each worker of an interleaved pipeline.</source>
+        <translation>Anzahl getrennter Schichtgruppen auf jedem Worker einer verschränkten Pipeline.</translation>
+    </message>
+    <message>
+        <source>Number of workers that share each pipeline stage. The number of stages is workers / (replicas x tensor ranks).</source>
+        <translation>Anzahl der Worker, die sich eine Pipeline-Stufe teilen. Die Zahl der Stufen ist Worker / (Replikate x Tensor-Ränge).</translation>
+    </message>
+    <message>
+        <source>Optimizer</source>
+        <translation>Optimierer</translation>
+    </message>
+    <message>
+        <source>Pipeline schedule</source>
+        <translation>Pipeline-Schedule</translation>
+    </message>
+    <message>
+        <source>SGD, Adam or AdamW, as PyTorch defines them. Adam usually needs a learning rate near 0.001.</source>
+        <translation>SGD, Adam oder AdamW, wie PyTorch sie definiert. Adam braucht meist eine Lernrate um 0,001.</translation>
+    </message>
+    <message>
+        <source>Step size of the optimizer, applied to the mean gradient.</source>
+        <translation>Schrittweite des Optimierers, angewendet auf den mittleren Gradienten.</translation>
+    </message>
+    <message>
+        <source>Tensor ranks</source>
+        <translation>Tensor-Ränge</translation>
+    </message>
+    <message>
+        <source>The order in which a stage runs the forward and backward passes of its micro-batches.</source>
+        <translation>Die Reihenfolge, in der eine Stufe die Vorwärts- und Rückwärtsdurchläufe ihrer Mikro-Batches ausführt.</translation>
+    </message>
+    <message>
+        <source>Use the learning rate as given, or multiply it by the number of replicas (linear scaling).</source>
+        <translation>Die Lernrate unverändert verwenden oder mit der Zahl der Replikate multiplizieren (lineare Skalierung).</translation>
+    </message>
+    <message>
+        <source>Virtual stages</source>
+        <translation>Virtuelle Stufen</translation>
+    </message>
+    <message>
+        <source>Weight decay coefficient, from 0 to 1: an L2 penalty, or decoupled decay with AdamW.</source>
+        <translation>Koeffizient des Weight Decay, von 0 bis 1: eine L2-Strafe oder, bei AdamW, entkoppelter Weight Decay.</translation>
+    </message>
+    <message>
+        <source>What is sharded across the workers: 1 the optimizer state, 2 also the gradients, 3 also the weights (FSDP).</source>
+        <translation>Was auf die Worker verteilt wird: 1 der Optimiererzustand, 2 auch die Gradienten, 3 auch die Gewichte (FSDP).</translation>
+    </message>
+    <message>
+        <source>ZeRO stage</source>
+        <translation>ZeRO-Stufe</translation>
+    </message>
 </context>
 <context>
     <name>ShortSimulation</name>
@@ -6372,6 +6841,21 @@
     <message>
         <source>This changes the step time.</source>
         <translation>Das ändert die Schrittzeit.</translation>
+    </message>
+</context>
+<context>
+    <name>SplitChoices</name>
+    <message>
+        <source>A timing study has no layers to split, so this is the default scenario with the model %1 (%2).</source>
+        <translation>Eine Zeitstudie hat keine Schichten zum Aufteilen. Dies ist daher das Standardszenario mit dem Modell %1 (%2).</translation>
+    </message>
+    <message>
+        <source>The model had too few layers to split. It is now %1 (%2).</source>
+        <translation>Das Modell hatte zu wenige Schichten zum Aufteilen. Es ist jetzt %1 (%2).</translation>
+    </message>
+    <message>
+        <source>The split was adjusted to fit: %1, batch %2.</source>
+        <translation>Die Aufteilung wurde angepasst: %1, Batch %2.</translation>
     </message>
 </context>
 <context>
@@ -7371,6 +7855,190 @@
         <source>Kill (ends this run; see More &gt; If a worker dies)</source>
         <translation>Beenden (beendet den Lauf; siehe Mehr &gt; Wenn ein Worker ausfällt)</translation>
     </message>
+    <message>
+        <source>allreduce, %1 of %2 messages received</source>
+        <translation>Allreduce, %1 von %2 Nachrichten empfangen</translation>
+    </message>
+    <message>
+        <source>all layers</source>
+        <translation>alle Schichten</translation>
+    </message>
+    <message>
+        <source>input gradient</source>
+        <translation>Eingabegradient</translation>
+    </message>
+    <message>
+        <source>weight gradient</source>
+        <translation>Gewichtsgradient</translation>
+    </message>
+    <message>
+        <source>allgather of the updated weights, %1</source>
+        <translation>Allgather der aktualisierten Gewichte, %1</translation>
+    </message>
+    <message>
+        <source>reduce-scatter of the gradients, %1</source>
+        <translation>Reduce-Scatter der Gradienten, %1</translation>
+    </message>
+    <message>
+        <source>tensor allreduce</source>
+        <translation>Tensor-Allreduce</translation>
+    </message>
+    <message>
+        <source>micro-batch %1</source>
+        <translation>Mikro-Batch %1</translation>
+    </message>
+    <message>
+        <source>pipeline bubble</source>
+        <translation>Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>backward passes</source>
+        <translation>Rückwärtsdurchläufe</translation>
+    </message>
+    <message>
+        <source>forward passes</source>
+        <translation>Vorwärtsdurchläufe</translation>
+    </message>
+    <message>
+        <source>warm-up</source>
+        <translation>Anlaufphase</translation>
+    </message>
+    <message>
+        <source>steady state</source>
+        <translation>stationäre Phase</translation>
+    </message>
+    <message>
+        <source>cool-down</source>
+        <translation>Auslaufphase</translation>
+    </message>
+    <message>
+        <source>%1, tensor allreduce after %2</source>
+        <translation>%1, Tensor-Allreduce nach %2</translation>
+    </message>
+    <message>
+        <source>replica allreduce</source>
+        <translation>Replikat-Allreduce</translation>
+    </message>
+    <message>
+        <source>gradient allreduce among the replicas</source>
+        <translation>Gradienten-Allreduce zwischen den Replikaten</translation>
+    </message>
+    <message>
+        <source>%1 of %2 stages busy</source>
+        <translation>%1 von %2 Stufen beschäftigt</translation>
+    </message>
+    <message>
+        <source>layers %1</source>
+        <translation>Schichten %1</translation>
+    </message>
+    <message>
+        <source>stage %1: %2</source>
+        <translation>Stufe %1: %2</translation>
+    </message>
+    <message>
+        <source>%1, slice %2/%3</source>
+        <translation>%1, Teil %2/%3</translation>
+    </message>
+    <message>
+        <source>Replica %1, stage %2, tensor rank %3: %4 parameters of %5</source>
+        <translation>Replikat %1, Stufe %2, Tensor-Rang %3: %4 Parameter (%5)</translation>
+    </message>
+    <message>
+        <source>%1 replicas</source>
+        <translation>%1 Replikate</translation>
+    </message>
+    <message>
+        <source>%1 stages</source>
+        <translation>%1 Stufen</translation>
+    </message>
+    <message>
+        <source>%1 tensor ranks</source>
+        <translation>%1 Tensor-Ränge</translation>
+    </message>
+    <message>
+        <source>%1 replicas of the unsplit model</source>
+        <translation>%1 Replikate des ungeteilten Modells</translation>
+    </message>
+    <message>
+        <source>one worker with the whole model</source>
+        <translation>ein Worker mit dem ganzen Modell</translation>
+    </message>
+    <message>
+        <source>%1 virtual stages per worker</source>
+        <translation>%1 virtuelle Stufen pro Worker</translation>
+    </message>
+    <message>
+        <source>%1 micro-batches</source>
+        <translation>%1 Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>Replica %1</source>
+        <translation>Replikat %1</translation>
+    </message>
+    <message>
+        <source>%1 stored</source>
+        <translation>%1 gespeichert</translation>
+    </message>
+    <message>
+        <source>activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>gradients</source>
+        <translation>Gradienten</translation>
+    </message>
+    <message>
+        <source>tensor chunk</source>
+        <translation>Tensor-Chunk</translation>
+    </message>
+    <message>
+        <source>replica chunk</source>
+        <translation>Replikat-Chunk</translation>
+    </message>
+    <message>
+        <source>stored micro-batch</source>
+        <translation>gespeicherter Mikro-Batch</translation>
+    </message>
+    <message>
+        <source>awaits weight gradient</source>
+        <translation>Gewichtsgradient steht aus</translation>
+    </message>
+    <message>
+        <source>one allreduce of the step</source>
+        <translation>ein Allreduce des Schritts</translation>
+    </message>
+    <message>
+        <source>between racks</source>
+        <translation>zwischen Racks</translation>
+    </message>
+    <message>
+        <source>own shard, with optimizer state</source>
+        <translation>eigener Shard, mit Optimiererzustand</translation>
+    </message>
+    <message>
+        <source>whole gradient</source>
+        <translation>ganzer Gradient</translation>
+    </message>
+    <message>
+        <source>gradient: own shard and one layer</source>
+        <translation>Gradient: eigener Shard und eine Schicht</translation>
+    </message>
+    <message>
+        <source>all other weights</source>
+        <translation>alle übrigen Gewichte</translation>
+    </message>
+    <message>
+        <source>per step</source>
+        <translation>pro Schritt</translation>
+    </message>
+    <message>
+        <source>Stored micro-batches: %1 (%2 of activations)</source>
+        <translation>Gespeicherte Mikro-Batches: %1 (%2 Aktivierungen)</translation>
+    </message>
+    <message>
+        <source>fill: stored</source>
+        <translation>Füllung: gespeichert</translation>
+    </message>
 </context>
 <context>
     <name>StatusSentence</name>
@@ -7461,6 +8129,132 @@
     <message>
         <source>the first worker to finish its gradient starts the allreduce.</source>
         <translation>der erste Worker mit fertigem Gradienten startet das Allreduce.</translation>
+    </message>
+    <message>
+        <source>Workers compute %1 of the time; the rest is pipeline bubble and communication.</source>
+        <translation>Die Worker rechnen %1 der Zeit; der Rest ist Pipeline-Blase und Kommunikation.</translation>
+    </message>
+    <message>
+        <source>Workers compute %1 of the time and spend the rest in allreduces.</source>
+        <translation>Die Worker rechnen %1 der Zeit; der Rest entfällt auf Allreduces.</translation>
+    </message>
+    <message>
+        <source>Worker %1 computes %2× as long as the median.</source>
+        <translation>Worker %1 rechnet %2× so lange wie der Median.</translation>
+    </message>
+</context>
+<context>
+    <name>StepDiagram</name>
+    <message>
+        <source>forward</source>
+        <translation>vorwärts</translation>
+    </message>
+    <message>
+        <source>weight gradient</source>
+        <translation>Gewichtsgradient</translation>
+    </message>
+    <message>
+        <source>backward</source>
+        <translation>rückwärts</translation>
+    </message>
+    <message>
+        <source>input gradient</source>
+        <translation>Eingabegradient</translation>
+    </message>
+    <message>
+        <source>allreduce</source>
+        <translation>Allreduce</translation>
+    </message>
+    <message>
+        <source>Tensor split</source>
+        <translation>Tensor-Aufteilung</translation>
+    </message>
+    <message>
+        <source>One stage</source>
+        <translation>Eine Stufe</translation>
+    </message>
+    <message>
+        <source>%1: %2, bubble %3 (formula %4)</source>
+        <translation>%1: %2, Blase %3 (Formel %4)</translation>
+    </message>
+    <message>
+        <source>%1: %2, allreduce %3</source>
+        <translation>%1: %2, Allreduce %3</translation>
+    </message>
+    <message>
+        <source>underlined: second virtual stage</source>
+        <translation>unterstrichen: zweite virtuelle Stufe</translation>
+    </message>
+    <message>
+        <source>underlined: every second virtual stage</source>
+        <translation>unterstrichen: jede zweite virtuelle Stufe</translation>
+    </message>
+    <message>
+        <source>%1: activations up to %2</source>
+        <translation>%1: Aktivierungen bis %2</translation>
+    </message>
+    <message>
+        <source>activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>right: their peak + model state</source>
+        <translation>rechts: ihr Maximum + Modellzustand</translation>
+    </message>
+    <message>
+        <source>Peak %1, without activations</source>
+        <translation>Maximum %1, ohne Aktivierungen</translation>
+    </message>
+    <message>
+        <source>weights and optimizer state</source>
+        <translation>Gewichte und Optimiererzustand</translation>
+    </message>
+    <message>
+        <source>gradients</source>
+        <translation>Gradienten</translation>
+    </message>
+</context>
+<context>
+    <name>StepFigure</name>
+    <message>
+        <source>step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>time (ms)</source>
+        <translation>Zeit (ms)</translation>
+    </message>
+    <message>
+        <source>time (s)</source>
+        <translation>Zeit (s)</translation>
+    </message>
+    <message>
+        <source>Pipeline schedule</source>
+        <translation>Pipeline-Schedule</translation>
+    </message>
+    <message>
+        <source>Start a run with pipeline or tensor parallelism to see the passes of a step.</source>
+        <translation>Starten Sie einen Lauf mit Pipeline- oder Tensor-Parallelität, um die Durchläufe eines Schritts zu sehen.</translation>
+    </message>
+    <message>
+        <source>formula: %1</source>
+        <translation>Formel: %1</translation>
+    </message>
+    <message>
+        <source>Memory over time</source>
+        <translation>Speicherverlauf</translation>
+    </message>
+    <message>
+        <source>Start a run with pipeline parallelism, tensor parallelism or sharding to see how memory changes during a step.</source>
+        <translation>Starten Sie einen Lauf mit Pipeline-Parallelität, Tensor-Parallelität oder Sharding, um den Speicherverlauf in einem Schritt zu sehen.</translation>
+    </message>
+    <message>
+        <source>bytes</source>
+        <translation>Bytes</translation>
     </message>
 </context>
 <context>
@@ -8176,10 +8970,6 @@
         <translation>Die Worker-Zahl ist keine Zweierpotenz. Die Datenmenge gilt für den größten Sender, und die Formel kann um 25 % abweichen.</translation>
     </message>
     <message>
-        <source>We know of no equation for this architecture in arXiv 1909.02061.</source>
-        <translation>Wir kennen in arXiv 1909.02061 keine Gleichung für diese Architektur.</translation>
-    </message>
-    <message>
         <source>With varying compute times the formula is an upper bound, because delays partly even out between averaging steps.</source>
         <translation>Bei schwankenden Rechenzeiten ist die Formel eine obere Schranke, weil sich Verzögerungen zwischen den Mittelungen teils ausgleichen.</translation>
     </message>
@@ -8302,10 +9092,6 @@
     <message>
         <source>The formula ignores the straggler&apos;s time in the server queue, so an epoch often takes 10 % longer than predicted.</source>
         <translation>Die Formel ignoriert die Zeit des Stragglers in der Server-Queue; eine Epoche dauert oft 10 % länger als vorhergesagt.</translation>
-    </message>
-    <message>
-        <source>The time h saved by overlap depends on when each gradient bucket is ready. The published equations have no overlap term.</source>
-        <translation>Der Zeitgewinn h durch Überlappung hängt davon ab, wann jeder Bucket fertig ist. Die publizierten Gleichungen haben keinen Term für Überlappung.</translation>
     </message>
     <message>
         <source>With fewer workers than servers, the formula can be off by the transfer time of one or two packets.</source>
@@ -8567,6 +9353,106 @@
         <source>the links within racks are the bottleneck for every chunk</source>
         <translation>die Links innerhalb der Racks sind für jeden Chunk der Engpass</translation>
     </message>
+    <message>
+        <source>A step has m micro-batches, and each worker has v virtual stages. A stage&apos;s time per micro-batch is t_F forward and t_B = t_I + t_W backward, for the input and weight gradients.</source>
+        <translation>Ein Schritt hat m Mikro-Batches, jeder Worker v virtuelle Stufen. Pro Mikro-Batch braucht eine Stufe vorwärts t_F und rückwärts t_B = t_I + t_W für Eingabe- und Gewichtsgradient.</translation>
+    </message>
+    <message>
+        <source>For messages between racks, B and alpha are the inter-rack bandwidth per worker and the inter-rack latency.</source>
+        <translation>Für Nachrichten zwischen Racks sind B und alpha die Bandbreite pro Worker und die Latenz zwischen den Racks.</translation>
+    </message>
+    <message>
+        <source>The 1F1B formula does not cover different latencies between the stages.</source>
+        <translation>Die 1F1B-Formel berücksichtigt keine unterschiedlichen Latenzen zwischen den Stufen.</translation>
+    </message>
+    <message>
+        <source>The 1F1B formula is a lower bound, because activations and gradients compete for the same links.</source>
+        <translation>Die 1F1B-Formel ist eine untere Schranke, weil Aktivierungen und Gradienten um dieselben Verbindungen konkurrieren.</translation>
+    </message>
+    <message>
+        <source>The ZB-H1 formula does not cover weight gradients that take longer than the forward pass or the input gradient.</source>
+        <translation>Die ZB-H1-Formel gilt nicht, wenn der Gewichtsgradient länger dauert als der Forward-Pass oder der Eingabegradient.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover allreduces that overlap the messages and passes of other stages.</source>
+        <translation>Die Formel berücksichtigt keine Allreduces, die sich mit Nachrichten und Passes anderer Stufen überlappen.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover groups of workers that are spread unevenly over racks.</source>
+        <translation>Die Formel berücksichtigt keine Worker-Gruppen, die ungleich auf Racks verteilt sind.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover shards or chunks of unequal size.</source>
+        <translation>Die Formel berücksichtigt keine ungleich großen Shards oder Chunks.</translation>
+    </message>
+    <message>
+        <source>The formula needs a valid split of the model.</source>
+        <translation>Die Formel braucht eine gültige Aufteilung des Modells.</translation>
+    </message>
+    <message>
+        <source>The formula of this pipeline schedule does not cover stages of unequal length.</source>
+        <translation>Die Formel dieses Pipeline-Schedules berücksichtigt keine ungleich langen Stufen.</translation>
+    </message>
+    <message>
+        <source>The formula of this pipeline schedule only estimates the time of messages between stages.</source>
+        <translation>Die Formel dieses Pipeline-Schedules schätzt die Dauer der Nachrichten zwischen den Stufen nur.</translation>
+    </message>
+    <message>
+        <source>The model cannot be split like this, so the formula uses the nearest valid split.</source>
+        <translation>So lässt sich das Modell nicht aufteilen; die Formel verwendet die nächste gültige Aufteilung.</translation>
+    </message>
+    <message>
+        <source>With gradient accumulation, t_c in the formula is the compute time of all batches of a step.</source>
+        <translation>Mit Gradientenakkumulation ist t_c in der Formel die Rechenzeit aller Batches eines Schritts.</translation>
+    </message>
+    <message>
+        <source>a later stage has more parameters, and its allreduce delays the next step by time h</source>
+        <translation>eine spätere Stufe hat mehr Parameter; ihr Allreduce verzögert den nächsten Schritt um die Zeit h</translation>
+    </message>
+    <message>
+        <source>activations and their gradients, A bytes each, cross between stages on the critical path</source>
+        <translation>Aktivierungen und ihre Gradienten (je A Byte) wechseln auf dem kritischen Pfad die Stufe</translation>
+    </message>
+    <message>
+        <source>after the update: allgather of each unit&apos;s weights</source>
+        <translation>nach dem Update: Allgather der Gewichte jeder Einheit</translation>
+    </message>
+    <message>
+        <source>each worker accumulates the gradients of several mini-batches per step</source>
+        <translation>jeder Worker akkumuliert pro Schritt die Gradienten mehrerer Mini-Batches</translation>
+    </message>
+    <message>
+        <source>formula_table.cpp lacks this architecture</source>
+        <translation>Diese Architektur fehlt in formula_table.cpp</translation>
+    </message>
+    <message>
+        <source>micro-batches queue for a link that is slower than the stages</source>
+        <translation>Mikro-Batches stauen sich vor einer Verbindung, die langsamer ist als die Stufen</translation>
+    </message>
+    <message>
+        <source>pipeline bubble: stages are idle while the pipeline fills and drains</source>
+        <translation>Pipeline-Blase: Stufen stehen still, während sich die Pipeline füllt und leert</translation>
+    </message>
+    <message>
+        <source>ring allreduce of the first worker&apos;s gradient (W_1 bytes) among the d replicas</source>
+        <translation>Ring-Allreduce des Gradienten des ersten Workers (W_1 Byte) über die d Replikate</translation>
+    </message>
+    <message>
+        <source>tensor allreduces lengthen the passes on the critical path</source>
+        <translation>Tensor-Allreduces verlängern die Passes auf dem kritischen Pfad</translation>
+    </message>
+    <message>
+        <source>the L layers need L-1 ring allreduces of activations or their gradients, A bytes on average</source>
+        <translation>die L Schichten brauchen L-1 Ring-Allreduces von Aktivierungen oder deren Gradienten, im Mittel A Byte</translation>
+    </message>
+    <message>
+        <source>the model is split unevenly, and the busiest worker computes for t_max per step</source>
+        <translation>das Modell ist ungleich aufgeteilt; der am stärksten belastete Worker rechnet t_max pro Schritt</translation>
+    </message>
+    <message>
+        <source>the p stages and t tensor ranks of a replica share the computation of each batch</source>
+        <translation>die p Stufen und t Tensor-Ränge eines Replikats teilen sich die Berechnung jedes Batches</translation>
+    </message>
 </context>
 <context>
     <name>ThroughputFigure</name>
@@ -8782,6 +9668,14 @@ Kein einzelner Worker war Letzter.</translation>
         <source>Drag the cursor to move within a step.</source>
         <translation>Ziehen Sie den Cursor, um sich innerhalb eines Schritts zu bewegen.</translation>
     </message>
+    <message>
+        <source>%1 in the pipeline bubble, while %2 was computing in another stage.</source>
+        <translation>%1 in der Pipeline-Blase, während %2 in einer anderen Stufe rechnete.</translation>
+    </message>
+    <message>
+        <source>another pipeline stage was still computing</source>
+        <translation>eine andere Pipeline-Stufe rechnete noch</translation>
+    </message>
 </context>
 <context>
     <name>TotalsFigures</name>
@@ -8936,6 +9830,14 @@ Kein einzelner Worker war Letzter.</translation>
         <source>so far</source>
         <translation>bisher</translation>
     </message>
+    <message>
+        <source>formula for the busiest worker</source>
+        <translation>Formel für den am stärksten belasteten Worker</translation>
+    </message>
+    <message>
+        <source>When the model is split, the schedule sets the order in which workers finish.</source>
+        <translation>Bei einem aufgeteilten Modell bestimmt der Schedule, in welcher Reihenfolge die Worker fertig werden.</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -9007,6 +9909,10 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>server queue</source>
         <translation>Server-Queue</translation>
+    </message>
+    <message>
+        <source>pipeline bubble</source>
+        <translation>Pipeline-Blase</translation>
     </message>
 </context>
 <context>
@@ -9217,12 +10123,12 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Weniger Synchronisation</translation>
     </message>
     <message>
-        <source>Other</source>
-        <translation>Sonstige</translation>
-    </message>
-    <message>
         <source>Architecture</source>
         <translation>Architektur</translation>
+    </message>
+    <message>
+        <source>Splitting the model</source>
+        <translation>Modell aufteilen</translation>
     </message>
 </context>
 <context>
@@ -9962,6 +10868,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Architectures without a ring allreduce use the network settings, not the measured times.</source>
         <translation>Architekturen ohne Ring-Allreduce nutzen die Netzeinstellungen statt der gemessenen Zeiten.</translation>
     </message>
+    <message>
+        <source>Pipeline and tensor parallelism: %1 Impossible splits are omitted.</source>
+        <translation>Pipeline- und Tensor-Parallelität: %1 Unmögliche Aufteilungen fehlen.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::DataExportForm</name>
@@ -10321,6 +11231,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>These times come from formulas, because the scenario is too large to simulate here.</source>
         <translation>Diese Zeiten stammen aus Formeln, da das Szenario für eine Simulation hier zu groß ist.</translation>
+    </message>
+    <message>
+        <source>Compute time is assumed to be proportional to the number of samples.</source>
+        <translation>Die Rechenzeit gilt als proportional zur Zahl der Samples.</translation>
     </message>
 </context>
 <context>
@@ -10915,6 +11829,109 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
             <numerusform>Die Bibliothek enthält %n weiteren unvollständigen Lauf.</numerusform>
             <numerusform>Die Bibliothek enthält %n weitere unvollständige Läufe.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ringside::LayoutsPage</name>
+    <message>
+        <source>over the limit</source>
+        <translation>über dem Limit</translation>
+    </message>
+    <message>
+        <source>impossible: %1 replicas do not divide the global batch</source>
+        <translation>unmöglich: Der globale Batch ist nicht durch %1 Replikate teilbar</translation>
+    </message>
+    <message>
+        <source>impossible: needs %1 layers, but the model has %2</source>
+        <translation>unmöglich: braucht %1 Schichten, das Modell hat %2</translation>
+    </message>
+    <message>
+        <source>impossible: tensor parallelism needs an even number of layers</source>
+        <translation>unmöglich: Tensor-Parallelität braucht eine gerade Zahl von Schichten</translation>
+    </message>
+    <message>
+        <source>impossible: a hidden layer has fewer than %1 units</source>
+        <translation>unmöglich: Eine verborgene Schicht hat weniger als %1 Neuronen</translation>
+    </message>
+    <message>
+        <source>Estimated by formula: too large to simulate</source>
+        <translation>Per Formel geschätzt: zu groß zum Simulieren</translation>
+    </message>
+    <message>
+        <source>Layouts need the model&apos;s layers, but this scenario has only a gradient size.</source>
+        <translation>Layouts brauchen die Schichten des Modells, aber dieses Szenario hat nur eine Gradientengröße.</translation>
+    </message>
+    <message>
+        <source>%1, global batch %2: </source>
+        <translation>%1, globaler Batch %2: </translation>
+    </message>
+    <message>
+        <source>no layout fits.</source>
+        <translation>Kein Layout passt.</translation>
+    </message>
+    <message>
+        <source>%1 is fastest, with %2 per step and %3 per worker.</source>
+        <translation>%1 ist am schnellsten, mit %2 pro Schritt und %3 pro Worker.</translation>
+    </message>
+    <message>
+        <source>Limit the memory</source>
+        <translation>Speicher begrenzen</translation>
+    </message>
+    <message>
+        <source>Memory per worker</source>
+        <translation>Speicher pro Worker</translation>
+    </message>
+    <message>
+        <source>Animate</source>
+        <translation>Animieren</translation>
+    </message>
+    <message>
+        <source>Layouts</source>
+        <translation>Layouts</translation>
+    </message>
+    <message>
+        <source>Data × pipeline × tensor</source>
+        <translation>Daten × Pipeline × Tensor</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Schedule</translation>
+    </message>
+    <message>
+        <source>Micro-batches</source>
+        <translation>Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Bubble</source>
+        <translation>Blase</translation>
+    </message>
+    <message>
+        <source>Peak memory</source>
+        <translation>Max. Speicher</translation>
+    </message>
+    <message>
+        <source>Simulates a few steps and shows them in the Run tab</source>
+        <translation>Simuliert einige Schritte und zeigt sie im Tab „Lauf“</translation>
+    </message>
+    <message>
+        <source>All layouts train on the same global batch. Each uses its fastest schedule and micro-batch count that fit. Memory covers weights, gradients, optimizer state and activations.</source>
+        <translation>Alle Layouts trainieren mit demselben globalen Batch. Jedes nutzt die schnellste passende Kombination aus Schedule und Mikro-Batches. Der Speicher umfasst Gewichte, Gradienten, Optimiererzustand und Aktivierungen.</translation>
+    </message>
+    <message>
+        <source>Simulating the layouts …</source>
+        <translation>Die Layouts werden simuliert …</translation>
+    </message>
+    <message>
+        <source>The buttons on the right use the selected layout, %1.</source>
+        <translation>Die Schaltflächen rechts verwenden das gewählte Layout, %1.</translation>
+    </message>
+    <message>
+        <source>No layout is selected, so the buttons on the right use the sliders&apos; scenario.</source>
+        <translation>Ohne gewähltes Layout verwenden die Schaltflächen rechts das Szenario der Regler.</translation>
     </message>
 </context>
 <context>
@@ -12532,6 +13549,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>does not support this scenario</source>
         <translation>unterstützt dieses Szenario nicht</translation>
     </message>
+    <message>
+        <source>would train on different batches</source>
+        <translation>würde mit anderen Batches trainieren</translation>
+    </message>
 </context>
 <context>
     <name>ringside::RaceWindow</name>
@@ -13040,6 +14061,10 @@ bei %2</translation>
         <source>Only the first network uses the table, and only %1 workers were measured.</source>
         <translation>Nur das erste Netz nutzt die Tabelle, und gemessen wurde nur mit %1 Workern.</translation>
     </message>
+    <message>
+        <source>The global batch is constant, and impossible splits are omitted.</source>
+        <translation>Der globale Batch ist konstant; unmögliche Aufteilungen fehlen.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ScalingRuns</name>
@@ -13363,6 +14388,14 @@ bei %2</translation>
     <message>
         <source>%1 per gradient. Run simulates the timing and trains nothing.</source>
         <translation>%1 pro Gradient. „Start“ simuliert die Zeiten, ohne zu trainieren.</translation>
+    </message>
+    <message>
+        <source>Per-replica batch</source>
+        <translation>Batch pro Replikat</translation>
+    </message>
+    <message>
+        <source>%1 parameters; %2</source>
+        <translation>%1 Parameter; %2</translation>
     </message>
 </context>
 <context>
@@ -14298,6 +15331,10 @@ bei %2</translation>
     <message>
         <source>A run is in progress. Stop it first.</source>
         <translation>Ein Lauf ist aktiv. Stoppen Sie ihn zuerst.</translation>
+    </message>
+    <message>
+        <source>Layouts</source>
+        <translation>Layouts</translation>
     </message>
 </context>
 <context>

@@ -322,7 +322,9 @@ inline constexpr auto rowTable<CheckpointRow> = RowTable{"checkpoint",
             "rounds", &CheckpointRow::rounds, "steps completed, or 0 for a fork's initial weights"},
         Column{"weights", &CheckpointRow::weights,
             "model weights averaged over the replicas, as little-endian float32"},
-        Column{"velocity", &CheckpointRow::velocity, "momentum buffer, or empty"},
+        Column{"velocity", &CheckpointRow::velocity,
+            "optimizer state, or empty: the momentum buffer, or Adam's two moments per weight "
+            "followed by two floats for the step count"},
     }}.later();
 
 /// The rows that are numbered by the one `seq` of the record, in the order in which they came.

@@ -246,7 +246,7 @@ constexpr Architecture architectureRows[]{
         .traffic = "2 v m A",
         .formula = "(m + p - 1) t_c/(m p) + 2(p-1) (A/B + alpha)",
         .unit = "micro-batch",
-        .style = {0xD55E00, Circle, {8, 3, 1, 3}},
+        .style = {0x2F6FED, Circle, {8, 3, 1, 3}},
     },
     {
         .kind = ArchitectureKind::Tensor,

@@ -208,6 +208,8 @@ Scenario withKind(Scenario scenario, ArchitectureKind kind) {
     scenario.architecture.kind = kind;
     if (!spansRacks(kind) && rackCount(scenario.cluster) > 1)
         scenario = withOneGpuPerNode(std::move(scenario));
+    if (splitsModel(kind))
+        scenario.training.accumulationSteps = 1;
     scenario = withNearestValidSplit(std::move(scenario));
     for (const Fault& fault : validate(scenario))
         if (const Setting* field = setting(fault.path);

@@ -297,7 +297,7 @@ function present({ run, panel: name, key, value }) {
 }
 /** On a phone the picture is below the words. */
 function lookAt(name) {
-  const card = name === 'timeline' ? $('lanes').parentNode : name === 'contributions' ? $('hand-in') : name === 'stage' ? $('stages') : $('charts');
+  const card = diagramIds.includes(name) ? $(name) : name === 'timeline' ? $('lanes').parentNode : name === 'contributions' ? $('hand-in') : name === 'stage' ? $('stages') : $('charts');
   const { top, bottom } = card.getBoundingClientRect();
   if (top < 0 || bottom > innerHeight) card.scrollIntoView({ block: 'nearest', behavior: calm.matches ? 'auto' : 'smooth' });
 }

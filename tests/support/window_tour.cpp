@@ -189,7 +189,7 @@ void WindowTour::visitExplore() {
         m_window.part<WhatIfTab>().showExplore();
         settle(8); // simulations follow the formulas
     });
-    for (const int page : {1, 2, 3})
+    for (const int page : {1, 2, 3, 4})
         show(QStringLiteral("explore-%1").arg(page),
             [this, page] { m_window.part<WhatIfTab>().select(page); });
 }

@@ -55,20 +55,6 @@ bool differs(double now, double then) {
     return std::abs(then - now) >= 0.005 * now;
 }
 
-QString scheduleLabel(PipelineSchedule schedule) {
-    switch (schedule) {
-    case PipelineSchedule::GPipe:
-        return QStringLiteral("GPipe");
-    case PipelineSchedule::OneFOneB:
-        return QStringLiteral("1F1B");
-    case PipelineSchedule::ZeroBubbleH1:
-        return QStringLiteral("ZB-H1");
-    case PipelineSchedule::Interleaved:
-        break;
-    }
-    return AdviceText::tr("interleaved");
-}
-
 QString remedyName(const Advised& row, const Setup& now) {
     const Scenario& scenario = row.setup.scenario;
     switch (row.remedy) {
@@ -107,7 +93,7 @@ QString remedyName(const Advised& row, const Setup& now) {
             .arg(scenario.architecture.microbatches)
             .arg(now.scenario.architecture.microbatches);
     case Remedy::Schedule:
-        return AdviceText::tr("Schedule: %1").arg(scheduleLabel(scenario.architecture.schedule));
+        return AdviceText::tr("Schedule: %1").arg(scheduleName(scenario.architecture.schedule));
     }
     return {};
 }

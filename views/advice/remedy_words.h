@@ -36,6 +36,4 @@ Verdict slowNodesVerdict(const SlowNodes&, const Scenario&);
 /// "worker 3", "the slow workers".
 QString slowNodesName(const SlowNodes&, const Scenario&);
 
-QString scheduleLabel(PipelineSchedule);
-
 } // namespace ringside

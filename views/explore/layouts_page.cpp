@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/layouts_page.h"
 
-#include "views/advice/remedy_words.h"
 #include "views/explore/quantity_slider.h"
 #include "views/widgets/plain_label.h"
+#include "views/words/catalog_words.h"
 #include "views/words/fault_text.h"
 #include "views/words/number_text.h"
 
@@ -83,7 +83,7 @@ QString layoutRemark(const Layout& layout, const Scenario& scenario) {
 void fillLayoutRow(QTreeWidgetItem& item, const Layout& layout) {
     const ParallelGrid& grid = layout.grid;
     const QString none = QStringLiteral("–");
-    QString schedule = grid.stages > 1 ? scheduleLabel(grid.schedule) : none;
+    QString schedule = grid.stages > 1 ? scheduleName(grid.schedule) : none;
     if (grid.virtualStages > 1)
         schedule += QStringLiteral(", v = %1").arg(grid.virtualStages);
     item.setText(GridColumn, layoutLabel(grid));

@@ -179,6 +179,12 @@ QString factTitle(const std::string& fact) {
         return LessonText::tr("Data sent per worker per step (× gradient size)");
     if (name == QLatin1String("memory"))
         return LessonText::tr("Peak memory per worker (× model size)");
+    if (name == QLatin1String("idle"))
+        return LessonText::tr("Time in which a worker does not compute");
+    if (name == QLatin1String("activations"))
+        return LessonText::tr("Peak activation memory per worker (× model size)");
+    if (name == QLatin1String("peak_microbatches"))
+        return LessonText::tr("Micro-batches stored at once");
     if (name.startsWith(QLatin1String("on_time.")))
         return LessonText::tr("Rounds in which worker %1 is on time").arg(number);
     if (name.startsWith(QLatin1String("streak.")))

@@ -4,6 +4,7 @@
 #include "engine/theory/pipeline_bubble.h"
 #include "engine/trace/pass_timeline.h"
 #include "views/moment/stage_words.h"
+#include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
 #include <QCoreApplication>
@@ -87,16 +88,11 @@ void addPass(LaneDiagram& diagram, const ParallelGrid& grid, const RoundSlice& s
     }
 }
 
-QString scheduleName(const ParallelGrid& grid) {
+QString splitName(const ParallelGrid& grid) {
     if (grid.stages == 1)
         return grid.tensorRanks > 1 ? StepDiagramText::tr("Tensor split")
                                     : StepDiagramText::tr("One stage");
-    if (grid.schedule == PipelineSchedule::Interleaved)
-        return StepDiagramText::tr("Interleaved");
-    if (grid.schedule == PipelineSchedule::GPipe)
-        return QStringLiteral("GPipe");
-    return grid.schedule == PipelineSchedule::OneFOneB ? QStringLiteral("1F1B")
-                                                       : QStringLiteral("ZB-H1");
+    return capital(scheduleName(grid.schedule));
 }
 
 QString scheduleHeading(
@@ -104,14 +100,14 @@ QString scheduleHeading(
     const QString step = durationText(diagram.seconds);
     if (grid.stages > 1)
         return StepDiagramText::tr("%1: %2, bubble %3 (formula %4)")
-            .arg(scheduleName(grid), step, shareText(measuredBubble(slice)),
+            .arg(splitName(grid), step, shareText(measuredBubble(slice)),
                 shareText(theory::idealBubbleFraction(grid)));
     double inAllreduce = 0;
     for (const DiagramLane& lane : diagram.lanes)
         for (const DiagramBox& box : lane.boxes)
             inAllreduce += box.microbatch == 0 ? box.end - box.begin : 0;
     return StepDiagramText::tr("%1: %2, allreduce %3")
-        .arg(scheduleName(grid), step,
+        .arg(splitName(grid), step,
             shareText(inAllreduce / diagram.seconds / static_cast<double>(diagram.lanes.size())));
 }
 
@@ -213,7 +209,7 @@ LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
         }
     if (isSplit) {
         diagram.heading = StepDiagramText::tr("%1: activations up to %2")
-                              .arg(scheduleName(grid), bytesText(highest));
+                              .arg(splitName(grid), bytesText(highest));
         diagram.keys = {{Shade::Dark, StepDiagramText::tr("activations")}};
         diagram.remark = StepDiagramText::tr("right: their peak + model state");
     } else {

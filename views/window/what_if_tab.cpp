@@ -12,7 +12,7 @@
 namespace ringside {
 
 namespace {
-constexpr int adviceSubTab = 0, scalingSubTab = 1, explainSubTab = 4;
+constexpr int adviceSubTab = 0, scalingSubTab = 1, explainSubTab = 5;
 } // namespace
 
 WhatIfTab::WhatIfTab(Workbench& bench)
@@ -23,7 +23,7 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     , m_explorer(new LazyPage<ExploreWindow>([this] { return createExplorer(); }))
     , m_explanation(new LazyPage<ResidualsWindow>([this] { return createExplanation(); })) {
     for (const QString& title : {tr("What would help most"), tr("Scaling"), tr("Curves"),
-             tr("Equations"), tr("Explain a run")})
+             tr("Equations"), tr("Layouts"), tr("Explain a run")})
         m_tabs->addTab(title);
     m_tabs->setAccessibleName(tr("What if"));
     m_tabs->setExpanding(false);

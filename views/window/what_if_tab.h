@@ -20,7 +20,7 @@ class WhatIfTab : public QObject {
 public:
     explicit WhatIfTab(Workbench& bench);
 
-    /// Shows a sub-tab: 0 advice, 1 scaling, 2 curves, 3 equations, 4 explanation.
+    /// Shows a sub-tab: 0 advice, 1 scaling, 2 curves, 3 equations, 4 layouts, 5 explanation.
     void select(int index);
     /// Shows advice for the displayed run, or else for the current scenario.
     void showExplore();

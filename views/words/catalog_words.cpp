@@ -69,6 +69,15 @@ QString architectureSummary(ArchitectureKind kind) {
     return translated(architecture(kind).summary);
 }
 
+QString scheduleName(PipelineSchedule schedule) {
+    if (schedule == PipelineSchedule::Interleaved)
+        return QCoreApplication::translate("PipelineSchedule", "interleaved");
+    if (schedule == PipelineSchedule::GPipe)
+        return QStringLiteral("GPipe");
+    return schedule == PipelineSchedule::OneFOneB ? QStringLiteral("1F1B")
+                                                  : QStringLiteral("ZB-H1");
+}
+
 QString runKindText(RunKind kind) {
     return translated(runKindIds[static_cast<std::size_t>(kind)]);
 }

@@ -20,6 +20,8 @@ QString architectureNameInSentence(ArchitectureKind);
 QString architectureShortName(ArchitectureKind);
 /// One sentence.
 QString architectureSummary(ArchitectureKind);
+/// "GPipe", "interleaved".
+QString scheduleName(PipelineSchedule);
 /// "measured", "emulated", "simulated".
 QString runKindText(RunKind);
 /// Title of a built-in scenario.

@@ -77,6 +77,11 @@ function connectFiles(lab) {
     paintTimeline(pen, index, $('lanes').clientWidth);
     saveSvg('timeline', say.timeline, pen.root);
   };
+  $('svg-schedule').onclick = () => {
+    const drawing = /** @type {SVGSVGElement | null} */ ($('schedule').querySelector('.drawing svg'));
+    if (drawing) saveSvg('schedule', say.schedule, drawing);
+    else setText($('done'), say['no-schedule']);
+  };
   for (const figure of $('charts').children)
     figure.querySelector('button')?.addEventListener('click', () => {
       const chart = /** @type {SVGSVGElement} */ (figure.querySelector('.chart svg'));

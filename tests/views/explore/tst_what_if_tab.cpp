@@ -246,7 +246,7 @@ private slots:
     }
 
     void pagesFitWithoutNestedTabs() {
-        for (int index = 0; index < 5; ++index)
+        for (int index = 0; index < 6; ++index)
             m_window.part<WhatIfTab>().select(index);
         QVERIFY(m_window.findChild<ResidualsWindow*>()->text().contains("no run"));
         QVERIFY(!page()->findChild<QTabBar*>());
