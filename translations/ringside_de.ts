@@ -1495,6 +1495,18 @@
         <source>Data checksum</source>
         <translation>Prüfsumme der Daten</translation>
     </message>
+    <message>
+        <source>peak model state, largest node</source>
+        <translation>maximaler Modellzustand, größter Knoten</translation>
+    </message>
+    <message>
+        <source>peak activations, largest node</source>
+        <translation>maximale Aktivierungen, größter Knoten</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Speicher</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonTable</name>
@@ -4129,6 +4141,10 @@
     <message>
         <source>%1, without temporary buffers</source>
         <translation>%1, ohne temporäre Puffer</translation>
+    </message>
+    <message>
+        <source>largest worker of the run</source>
+        <translation>größter Worker des Laufs</translation>
     </message>
 </context>
 <context>
@@ -8213,6 +8229,10 @@
         <source>gradients</source>
         <translation>Gradienten</translation>
     </message>
+    <message>
+        <source>stage %1</source>
+        <translation>Stufe %1</translation>
+    </message>
 </context>
 <context>
     <name>StepFigure</name>
@@ -8255,6 +8275,10 @@
     <message>
         <source>bytes</source>
         <translation>Bytes</translation>
+    </message>
+    <message>
+        <source>Passes of a step</source>
+        <translation>Durchläufe eines Schritts</translation>
     </message>
 </context>
 <context>
@@ -9452,6 +9476,14 @@
     <message>
         <source>the p stages and t tensor ranks of a replica share the computation of each batch</source>
         <translation>die p Stufen und t Tensor-Ränge eines Replikats teilen sich die Berechnung jedes Batches</translation>
+    </message>
+    <message>
+        <source>The time h saved by overlap depends on when each gradient bucket is ready. The published equations have no overlap term.</source>
+        <translation>Der Zeitgewinn h durch Überlappung hängt davon ab, wann jeder Bucket fertig ist. Die publizierten Gleichungen haben keinen Term für Überlappung.</translation>
+    </message>
+    <message>
+        <source>We know of no equation for this architecture in arXiv 1909.02061.</source>
+        <translation>Wir kennen in arXiv 1909.02061 keine Gleichung für diese Architektur.</translation>
     </message>
 </context>
 <context>
@@ -11906,10 +11938,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Schrittzeit</translation>
     </message>
     <message>
-        <source>Bubble</source>
-        <translation>Blase</translation>
-    </message>
-    <message>
         <source>Peak memory</source>
         <translation>Max. Speicher</translation>
     </message>
@@ -11932,6 +11960,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>No layout is selected, so the buttons on the right use the sliders&apos; scenario.</source>
         <translation>Ohne gewähltes Layout verwenden die Schaltflächen rechts das Szenario der Regler.</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>Leerlauf</translation>
     </message>
 </context>
 <context>

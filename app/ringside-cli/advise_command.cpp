@@ -12,6 +12,7 @@
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/words.h"
 
+#include <algorithm>
 #include <cmath>
 #include <iostream>
 
@@ -125,6 +126,10 @@ std::string toText(const Advice& advice, bool all) {
             add(remedyText(row, advice.setup) + (row.predicted ? " (predicted)" : ""),
                 row.epochSeconds, changeText(advice.epochSeconds, row.epochSeconds), row.goal,
                 !row.hopeless);
+    const auto isEagerRow
+        = [](const Advised& row) { return isEager(row.setup.scenario.architecture.kind); };
+    if (std::ranges::none_of(advice.rows, isEagerRow))
+        return table.text();
     return table.text()
         + "To keep the comparison fair, eager-SGD processes as many samples per epoch as "
           "synchronous SGD.\n";

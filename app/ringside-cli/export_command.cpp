@@ -147,7 +147,9 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--clock", chart.clock, "X axis of learning curves: seconds or epochs", "CLOCK");
     add("--throughput", chart.throughput,
         "Whether the throughput chart counts samples or rounds per second", "UNIT");
-    add("--rounds", chart.rounds, "Steps to show in an animation or page, such as 3 or 3..5",
+    add("--rounds", chart.rounds,
+        "Steps to show in an animation or page, such as 3 or 3..5, or the step of a schedule or "
+        "memory-over-time chart",
         "ROUNDS");
     add("--speed", chart.speed, "Playback speed of an animation; 2 is twice as fast (default: 1)",
         "X");

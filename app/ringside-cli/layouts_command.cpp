@@ -72,7 +72,7 @@ nlohmann::ordered_json layoutToJson(const Layout& layout, const Scenario& scenar
     if (layout.isPossible())
         json.update(Json{{"schedule", grid.stages > 1 ? Json(textOf(grid.schedule)) : Json()},
             {"virtual_stages", grid.virtualStages}, {"microbatches", grid.microbatches},
-            {"step_s", layout.stepSeconds}, {"bubble_fraction", layout.bubbleFraction},
+            {"step_s", layout.stepSeconds}, {"idle_fraction", layout.idleFraction},
             {"peak_memory_bytes", layout.peakBytes},
             {"source", layout.simulated ? "simulated" : "approximate"},
             {"scenario", scenarioToJson(layout.setup.scenario)}});
@@ -80,7 +80,7 @@ nlohmann::ordered_json layoutToJson(const Layout& layout, const Scenario& scenar
 }
 
 std::string layoutsText(const std::vector<Layout>& layouts, const Scenario& scenario) {
-    TextTable table({"data x pipeline x tensor", "schedule", "micro-batches", "step time", "bubble",
+    TextTable table({"data x pipeline x tensor", "schedule", "micro-batches", "step time", "idle",
                         "peak memory", ""},
         2);
     std::string impossible;
@@ -96,7 +96,7 @@ std::string layoutsText(const std::vector<Layout>& layouts, const Scenario& scen
             schedule += ", v = " + std::to_string(grid.virtualStages);
         table.add({layoutName(grid), schedule, std::to_string(grid.microbatches),
             timeText(layout.stepSeconds) + (layout.simulated ? "" : "*"),
-            grid.stages > 1 ? percentText(layout.bubbleFraction) : "-", byteText(layout.peakBytes),
+            percentText(layout.idleFraction), byteText(layout.peakBytes),
             layoutReason(layout, scenario)});
         estimates = estimates || !layout.simulated;
     }

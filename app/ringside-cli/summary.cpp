@@ -4,6 +4,7 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/model_report.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/equal_work.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
@@ -74,6 +75,15 @@ std::string workLines(const RunResult& result) {
         + " gradients computed, " + fixedText(metrics.samplesPerSecond, 0) + " samples/s";
     if (!result.epochs.empty() && result.run.kind == RunKind::Simulated)
         text += ", " + timeText(metrics.epochSeconds) + " per epoch";
+    if (splitsModel(scenario.architecture.kind) && metrics.steps > 0) {
+        const double seconds = result.end.cluster.seconds();
+        double compute = 0;
+        for (const NodeAccount& account : result.accounts)
+            compute += account.compute.seconds() / scenario.cluster.workers;
+        text += "\nstep time: " + timeText(seconds / static_cast<double>(metrics.steps))
+            + "; workers are idle or communicate for " + fixedText(100 * (1 - compute / seconds), 1)
+            + " % of it";
+    }
     const std::int64_t synchronous = metrics.steps * scenario.cluster.workers;
     if (result.eager && !hasSampleEpochs(scenario) && isUnequalWork(metrics.gradients, synchronous))
         text += "; a synchronous run computes " + std::to_string(synchronous)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/exports.h"
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
 #include "app/ringside-draw/former_labels.h"
 #include "engine/base/error.h"
@@ -39,11 +40,10 @@ void warnOfOmittedRuns(const Figure& figure, const std::vector<std::string>& fil
                 figure.runs, QFileInfo(QString::fromStdString(file)).fileName(), &FigureRun::file)
             == figure.runs.end())
             say("warning: " + file
-                + " is not in the chart. Runs can share a chart only if they used real processes "
-                  "and matching settings. The chart must be epoch-time, accuracy or loss; schedule "
-                  "and memory-over-time take any "
-                  "runs with a split model. To "
-                  "compare other runs, use `ringside-cli report` or `sweep`.");
+                + " is not in the chart. The charts epoch-time, accuracy and loss combine runs "
+                  "that used real processes and matching settings; memory, schedule and "
+                  "memory-over-time combine any runs that have such data. To compare other runs, "
+                  "use `ringside-cli report` or `sweep`.");
 }
 
 void readRun(const std::string& path, RunStore& store, std::optional<RunTally>* tally) {
@@ -177,6 +177,16 @@ std::string columnNamed(const char* option, const std::optional<std::string>& na
         "must be one of " + known.join(QStringLiteral(", ")).toStdString() + "; got " + *name);
 }
 
+Step singleStep(const std::string& text, const RunStore& run) {
+    const RoundRange range = roundsFrom(text);
+    if (range.first != range.last || !run.indexOf(range.first) || !run.holds(range.first))
+        throw ScenarioError("--rounds",
+            "must be one step for this chart, from "
+                + std::to_string(run.oldestRound().value_or(0) + 1) + " to "
+                + std::to_string(run.rounds().size()) + ", got " + text);
+    return range.first;
+}
+
 /// Makes a figure with many lanes tall enough for their names and numbers.
 void fitHeightToRows(FigureStyle& style, const Figure& figure) {
     constexpr double millimetresPerPoint = 25.4 / 72, linesPerRow = 1.3;
@@ -204,8 +214,16 @@ void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
     ChartData data{scenario, runs.store, runs.measurements, &totals};
     for (const RunStore& other : runs.others)
         data.otherRuns.push_back(&other);
+    if (options.rounds
+        && (recipe.chart == ChartKind::Schedule || recipe.chart == ChartKind::MemoryOverTime))
+        data.step = singleStep(*options.rounds, runs.store);
     const Figure figure = makeFigure(recipe.chart, data, recipe.choice);
-    if (figure.bars.headings.size() - figure.bars.headings.count(QString()) < std::ssize(runFiles))
+    if (figure.isEmpty())
+        say("warning: this run has no data for the chart " + std::string(chartInfo(recipe.chart).id)
+            + '.');
+    if (recipe.chart != ChartKind::Memory
+        && figure.bars.headings.size() - figure.bars.headings.count(QString())
+            < std::ssize(runFiles))
         warnOfOmittedRuns(figure, runFiles);
     if (!figure.bars.spans.empty()
         && (!options.size || options.size->find('x') == std::string::npos))

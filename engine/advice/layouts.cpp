@@ -130,8 +130,8 @@ void addFormulaTimes(std::vector<Layout>& candidates) {
         const theory::Corrected step
             = theory::predict(scenario.architecture.kind, constants).corrected;
         layout.stepSeconds = step.epochSeconds;
-        if (layout.grid.stages > 1 && step.epochSeconds > 0)
-            layout.bubbleFraction = step.waitSeconds / step.epochSeconds;
+        if (step.epochSeconds > 0)
+            layout.idleFraction = 1 - step.computeSeconds / step.epochSeconds;
     }
 }
 
@@ -156,11 +156,11 @@ void simulateLayout(Layout& layout, const KeepGoing& keepGoing) {
     const double seconds = result.end.cluster.seconds();
     if (result.end.outcome != Outcome::Finished || seconds <= 0)
         return;
-    double bubble = 0;
-    for (const WaitSums& waits : result.waits)
-        bubble += waits[static_cast<std::size_t>(WaitCause::Bubble)].seconds();
+    double compute = 0;
+    for (const NodeAccount& account : result.accounts)
+        compute += account.compute.seconds();
     layout.stepSeconds = seconds / static_cast<double>(steps);
-    layout.bubbleFraction = bubble / scenario.cluster.workers / seconds;
+    layout.idleFraction = 1 - compute / scenario.cluster.workers / seconds;
     layout.simulated = true;
 }
 
@@ -213,8 +213,8 @@ std::vector<Layout> rankLayouts(
     const Setup& setup, std::optional<double> memoryLimit, const KeepGoing& keepGoing) {
     if (setup.scenario.cluster.gradientBytes)
         throw ScenarioError("cluster.gradient_bytes",
-            "gives only the model's size, but layouts split the layers of model.layers. Set it to "
-            "null, or choose another scenario");
+            "gives only the model's size, but layouts need its layers. Use a scenario whose "
+            "model.layers is the real model, such as pipeline");
     const int workers = setup.scenario.cluster.workers;
     std::vector<ParallelGrid> grids;
     for (int stages = 1; stages <= workers; ++stages)

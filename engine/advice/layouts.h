@@ -30,7 +30,7 @@ struct Layout {
     // The rest is set only if the layout is possible.
     Setup setup;
     double stepSeconds = 0;
-    double bubbleFraction = 0; ///< of the workers' time, spent waiting for another stage to compute
+    double idleFraction = 0; ///< of the workers' time, in which they do not compute
     double peakBytes = 0; ///< of the fullest worker, activations included
     bool simulated = true; ///< else too large for that, and estimated by formula
 

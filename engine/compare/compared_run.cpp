@@ -3,6 +3,7 @@
 
 #include "engine/record/round_reader.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/parallel_grid.h"
 
 #include <algorithm>
 
@@ -62,6 +63,13 @@ std::optional<TimeShares> timeShares(const RunResult& result) {
         sums.wait += account.wait.seconds();
         whole += (account.compute + account.exposedCommunication + account.wait + account.update)
                      .seconds();
+        if (gridOf(result.scenario).stages > 1 && result.end.outcome == Outcome::Finished) {
+            const double draining
+                = (result.end.cluster - account.finish).seconds(); // in the last step
+            sums.waitByCause[static_cast<std::size_t>(WaitCause::Bubble)] += draining;
+            sums.wait += draining;
+            whole += draining;
+        }
         if (static_cast<std::size_t>(account.node) < result.waits.size())
             for (std::size_t cause = 0; cause < waitCauseCount; ++cause)
                 sums.waitByCause[cause]

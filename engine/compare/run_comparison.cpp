@@ -137,6 +137,21 @@ void addTraffic(Rows& rows) {
         [](const RunResult& r) { return finite(bytesSentIn(r)); });
 }
 
+void addMemory(Rows& rows) {
+    const auto largest = [](Bytes NodeAccount::*amount) {
+        return [amount](const RunResult& result) {
+            double bytes = 0;
+            for (const NodeAccount& account : result.accounts)
+                bytes = std::max(bytes, (account.*amount).value);
+            return bytes > 0 ? Value(bytes) : std::nullopt;
+        };
+    };
+    rows.add("memory_peak_bytes", "peak model state, largest node", ComparedGroup::Memory,
+        ComparedUnit::Bytes, Better::Less, largest(&NodeAccount::memoryPeak));
+    rows.add("activation_peak_bytes", "peak activations, largest node", ComparedGroup::Memory,
+        ComparedUnit::Bytes, Better::Less, largest(&NodeAccount::activationPeak));
+}
+
 void addLearning(Rows& rows, const Value& target) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Learning;
@@ -250,6 +265,7 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
     addSpeed(rows);
     addTime(rows);
     addTraffic(rows);
+    addMemory(rows);
     addLearning(rows, comparison.targetAccuracy);
     addTrust(rows);
     comparison.cautions = cautionsFor(comparison.first, comparison.second);

@@ -14,7 +14,7 @@
 
 namespace ringside {
 
-enum class ComparedGroup : std::uint8_t { Speed, Time, Traffic, Learning, Trust };
+enum class ComparedGroup : std::uint8_t { Speed, Time, Traffic, Memory, Learning, Trust };
 enum class ComparedUnit : std::uint8_t { Seconds, Share, Bytes, PerSecond, Number };
 /// Which way is better: a smaller or a larger value; Neither where that depends.
 enum class Better : std::uint8_t { Less, More, Neither };

@@ -12,7 +12,8 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<std::string_view, 5> groupIds{"speed", "time", "traffic", "learning", "trust"};
+constexpr std::array<std::string_view, 6> groupIds{
+    "speed", "time", "traffic", "memory", "learning", "trust"};
 constexpr std::array<std::string_view, 5> unitIds{"s", "share", "B", "1/s", ""};
 constexpr std::array<std::string_view, 3> betterIds{"less", "more", "neither"};
 constexpr std::array<std::string_view, 9> cautionIds{"different-kinds", "different-data",

@@ -19,7 +19,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 /// "Time of an update" within a line of text.
 std::string withinText(std::string label) {
-    if (!label.empty())
+    if (!label.empty() && !label.starts_with("ZeRO") && !label.starts_with("Adam"))
         label.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(label.front())));
     return label;
 }

@@ -2,8 +2,8 @@
 #include "engine/scenario/split_validation.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/model_partition.h"
 #include "engine/scenario/object_reader.h"
-#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/words.h"
 
 #include <algorithm>
@@ -105,15 +105,13 @@ SplitError splitError(const Scenario& scenario) {
     return std::nullopt;
 }
 
-/// Divisors of `number` up to `limit`, those with the ratio to `wanted` closest to 1 first.
+/// Divisors of `number` up to `limit`, by distance from `wanted`; the smaller wins a tie.
 std::vector<int> divisorsNear(int number, int wanted, int limit) {
     std::vector<int> divisors;
     for (int divisor = 1; divisor <= std::min(number, limit); ++divisor)
         if (number % divisor == 0)
             divisors.push_back(divisor);
-    std::ranges::stable_sort(divisors, {}, [&](int divisor) {
-        return static_cast<double>(std::max(divisor, wanted)) / std::min(divisor, wanted);
-    });
+    std::ranges::stable_sort(divisors, {}, [&](int divisor) { return std::abs(divisor - wanted); });
     return divisors;
 }
 
@@ -157,8 +155,18 @@ bool fitGrid(Scenario& scenario, const ArchitectureSettings& wanted) {
     return false;
 }
 
+std::string stageLayersText(const ModelPartition& partition) {
+    std::string text;
+    for (int chunk = 0; chunk < partition.grid().chunks(); ++chunk) {
+        const LayerRange layers = partition.layersOf(chunk);
+        text += (chunk == 0 ? "[" : ", ") + to_string(layers.end - layers.first);
+    }
+    return text + ']';
+}
+
 /// "data_parallel 2, microbatches 4"
-std::string changedFields(const ArchitectureSettings& from, const ArchitectureSettings& to) {
+std::string changedFields(const ArchitectureSettings& from, const Scenario& valid) {
+    const ArchitectureSettings& to = valid.architecture;
     std::string text;
     const auto add = [&](bool changed, const std::string& field) {
         if (changed)
@@ -170,7 +178,8 @@ std::string changedFields(const ArchitectureSettings& from, const ArchitectureSe
         "tensor_parallel " + to_string(to.tensorParallel));
     add(from.virtualStages != to.virtualStages, "virtual_stages " + to_string(to.virtualStages));
     add(from.microbatches != to.microbatches, "microbatches " + to_string(to.microbatches));
-    add(from.stageLayers != to.stageLayers, "stage_layers null");
+    add(from.stageLayers != to.stageLayers,
+        "stage_layers " + stageLayersText(ModelPartition(valid)));
     return text;
 }
 
@@ -218,7 +227,7 @@ std::vector<Fault> splitContradictions(const Scenario& scenario) {
     if (SplitError error = splitError(scenario))
         errors.push_back({error->path,
             error->sentence + ". The nearest valid split has "
-                + changedFields(a, withNearestValidSplit(scenario).architecture)});
+                + changedFields(a, withNearestValidSplit(scenario))});
     if (SplitError error = layerTimesError(scenario))
         errors.push_back(*error);
     if (scenario.cluster.gradientBytes)

@@ -86,7 +86,7 @@ constexpr Synonyms synonymTable[]{
     {"architecture.schedule", "gpipe", "afab ScheduleGPipe"},
     {"architecture.schedule", "1f1b", "pipedream-flush Schedule1F1B"},
     {"architecture.schedule", "interleaved", "interleaved-1f1b ScheduleInterleaved1F1B"},
-    {"architecture.schedule", "zb-h1", "zero-bubble zb zb1p"},
+    {"architecture.schedule", "zb-h1", "zero-bubble zb zb1p ScheduleInterleavedZeroBubble"},
     {"training.learning_rate_schedule", "cosine", "cosine_annealing CosineAnnealingLR"},
     {"architecture.overlap", "within_step", "true yes on"},
     {"architecture.transmit", "in_order", "fifo"},

@@ -61,7 +61,7 @@ private slots:
             }
             QVERIFY(std::abs(compute - 8 * 0.01) < 1e-8); // every layout does the same work
             QCOMPARE(layout.peakBytes, peak);
-            QCOMPARE(layout.bubbleFraction > 0, layout.grid.stages > 1);
+            QVERIFY(std::abs(layout.idleFraction - (1 - 0.01 / layout.stepSeconds)) < 1e-6);
         }
     }
 

@@ -17,13 +17,12 @@ private slots:
             QVERIFY(ids.insert(row.id).second);
             QCOMPARE(&architecture(row.kind), &row);
             QCOMPARE(row.id, wordOf(row.kind));
-            QVERIFY(row.topology == topologyOf(row.kind));
-            QCOMPARE(row.hasServers, row.topology == Topology::Star);
-            QCOMPARE(row.outlivesWorkers, outlivesWorkers(row.kind));
+            QCOMPARE(row.trigger != Trigger::None, row.family == Family::Eager);
+            QCOMPARE(row.topology == Topology::Grid, row.family == Family::ModelParallel);
         }
         // The reader's words are the kinds there are: each has a row.
         std::size_t words = 0;
-        for (int kind = 0; kind <= static_cast<int>(ArchitectureKind::LocalSgd); ++kind) {
+        for (int kind = 0; kind <= static_cast<int>(catalog().back().kind); ++kind) {
             const std::string_view word = wordOf(static_cast<ArchitectureKind>(kind));
             QVERIFY(word.empty() || ids.contains(word));
             words += !word.empty();

@@ -48,7 +48,7 @@ class Manual(unittest.TestCase):
     def test_named_fields_exist(self):
         reference = (DOCS / "reference/scenario.md").read_text()
         for page in PAGES + TOP:
-            for field in re.findall(r"`((?:architecture|cluster|training)\.[a-z_.]+)", page.read_text()):
+            for field in re.findall(r"`((?:architecture|cluster|training)\.[a-z0-9_.]+)", page.read_text()):
                 self.assertTrue(re.search(rf"`{re.escape(field)}[`.\[]", reference), f"{page}: {field}")
 
     def test_every_column_of_a_sweep_is_described(self):

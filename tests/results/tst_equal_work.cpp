@@ -207,7 +207,7 @@ private slots:
 
     void everyArchitectureProcessesTheSameSamples() {
         for (const Architecture& entry : catalog()) {
-            const auto run = record(soloWith({"architecture.kind=" + std::string(entry.id)}));
+            const auto run = record(withKind(soloWith({}), entry.kind));
             const RunMetrics metrics = runMetrics(run.result);
             QVERIFY(metrics.samples >= 15000);
             QVERIFY(metrics.samples <= (isEager(entry.kind) ? 15750 : 15000));
@@ -270,4 +270,5 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestEqualWork)
+#include "engine/scenario/settings.h"
 #include "tst_equal_work.moc"

@@ -34,7 +34,7 @@ private slots:
 };
 
 void RoundBookTest::completesARoundWithItsLastWorker() {
-    RoundBook book(3, 10, 10);
+    RoundBook book({.replicas = 3}, 10, 10);
     QVERIFY(!book.step(stepOf(2, 0, 50, 3)).round);
     QVERIFY(!book.step(stepOf(1, 0, 70, 2)).round);
     const auto round = book.step(stepOf(0, 0, 60, 1)).round;
@@ -64,7 +64,7 @@ void RoundBookTest::seesTies() {
     QFETCH(QList<int>, ends);
     QFETCH(int, worker);
     QFETCH(bool, tie);
-    RoundBook book(3, 10, 10);
+    RoundBook book({.replicas = 3}, 10, 10);
     book.step(stepOf(0, 0, ends[0]));
     book.step(stepOf(1, 0, ends[1]));
     const auto round = book.step(stepOf(2, 0, ends[2])).round;
@@ -73,7 +73,7 @@ void RoundBookTest::seesTies() {
 }
 
 void RoundBookTest::seesReplicasDiffer() {
-    RoundBook book(2, 10, 10);
+    RoundBook book({.replicas = 2}, 10, 10);
     book.step(stepOf(0, 0, 5));
     QVERIFY(book.step(stepOf(1, 0, 5)).round->identical);
     QVERIFY(book.replicasIdentical());
@@ -87,7 +87,7 @@ void RoundBookTest::seesReplicasDiffer() {
 }
 
 void RoundBookTest::takesWorkersThatAreAhead() {
-    RoundBook book(2, 10, 10);
+    RoundBook book({.replicas = 2}, 10, 10);
     book.step(stepOf(0, 0, 5));
     book.step(stepOf(0, 1, 5));
     QCOMPARE(book.step(stepOf(1, 0, 6)).round->step, 0);
@@ -96,7 +96,7 @@ void RoundBookTest::takesWorkersThatAreAhead() {
 }
 
 void RoundBookTest::ignoresRepeatsAndStrangers() {
-    RoundBook book(2, 10, 10);
+    RoundBook book({.replicas = 2}, 10, 10);
     book.step(stepOf(0, 0, 5));
     QVERIFY(!book.step(stepOf(0, 0, 5)).round);
     QVERIFY(!book.step(stepOf(2, 0, 5)).round);
@@ -106,7 +106,7 @@ void RoundBookTest::ignoresRepeatsAndStrangers() {
 }
 
 void RoundBookTest::makesEpochs() {
-    RoundBook book(1, 3, 7);
+    RoundBook book({.replicas = 1}, 3, 7);
     QVERIFY(!book.step(stepOf(0, 0, 5, 1)).epoch);
     QVERIFY(!book.step(stepOf(0, 1, 5, 2)).epoch);
     const auto first = book.step(stepOf(0, 2, 5, 6)).epoch;
@@ -124,20 +124,20 @@ void RoundBookTest::makesEpochs() {
 }
 
 void RoundBookTest::holdsTheLastEpochUntilTheEnd() {
-    RoundBook book(1, 2, 2);
+    RoundBook book({.replicas = 1}, 2, 2);
     book.step(stepOf(0, 0, 5));
     QVERIFY(!book.step(stepOf(0, 1, 5)).epoch);
     const auto last = book.finishAt(Time{999});
     QVERIFY(last.has_value());
     QCOMPARE(last->end, Time{999});
     QVERIFY(!book.finishAt(Time{999}));
-    RoundBook early(1, 1, 1);
+    RoundBook early({.replicas = 1}, 1, 1);
     early.step(stepOf(0, 0, 50));
     QCOMPARE(early.finishAt(Time{1})->end, Time{60}); // never before its last round
 }
 
 void RoundBookTest::leavesAnEpochThatIsCutOff() {
-    RoundBook book(1, 3, 4);
+    RoundBook book({.replicas = 1}, 3, 4);
     for (Step step = 0; step < 4; ++step)
         QCOMPARE(book.step(stepOf(0, step, 5)).epoch.has_value(), step == 2);
     QVERIFY(!book.finishAt(Time{999}));

@@ -163,8 +163,8 @@ private slots:
         QCOMPARE(faultOf({overlap, "architecture.kind=p2p"}), QString());
         QCOMPARE(faultOf({"architecture.kind=ps", overlap}), QString());
         QVERIFY(faultOf({"architecture.kind=recursive-doubling", overlap})
-                    .startsWith("architecture.overlap: \"within_step\" is available with ring, "
-                                "hierarchical, sharded, p2p, ps and gossip"));
+                    .startsWith("architecture.overlap: \"within_step\" is available with ps, "
+                                "p2p, ring, sharded, hierarchical and gossip"));
         const char* across = "architecture.overlap=across_steps";
         QCOMPARE(faultOf({"architecture.transmit=first_layers_first", across}), QString());
         QVERIFY(faultOf({"architecture.kind=ps", across})

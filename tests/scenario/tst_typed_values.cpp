@@ -92,7 +92,7 @@ private slots:
                  {"bandwidth=1,500 Mbit/s", "ambiguous"}, {"steps=100,200", "ambiguous"},
                  {"data.header_line=None", "ambiguous"}, {"steps=10\u00B3", "unknown unit"},
                  {"loss=mse", "\"cluster.loss\" or \"model.loss\""},
-                 {"training.optimizer=adam", "only with SGD"},
+                 {"training.optimizer=rmsprop", "sgd, adam and adamw"},
                  {"cluster.latency_ms=5", "value is in s"},
                  {"cluster.bandwith=1G", "bandwidth_bits_per_s"},
                  {"cluster.compute.cv=1", "log-normal"}})

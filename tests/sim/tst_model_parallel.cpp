@@ -207,11 +207,11 @@ private slots:
         };
         QCOMPARE(errorOf({1, 4, 1, 5}, 4),
             "architecture.microbatches: a batch of 24 samples cannot be split evenly into 5 "
-            "micro-batches. The nearest valid split has microbatches 6");
-        QVERIFY(errorOf({3, 2, 1, 4}, 8).endsWith("has data_parallel 4"));
+            "micro-batches. The nearest valid split has microbatches 4");
+        QVERIFY(errorOf({3, 2, 1, 4}, 8).endsWith("has data_parallel 2"));
         QVERIFY(errorOf({1, 16, 1, 4}, 16).endsWith("has data_parallel 2"));
         QVERIFY(
-            errorOf({1, 4, 1, 6, PipelineSchedule::Interleaved}, 4).endsWith("has microbatches 8"));
+            errorOf({1, 4, 1, 6, PipelineSchedule::Interleaved}, 4).endsWith("has microbatches 4"));
         QVERIFY(
             errorOf({1, 1, 1, 4, PipelineSchedule::Interleaved}, 1).endsWith("has schedule 1f1b"));
         QVERIFY(errorOf({1, 1, 14, 1}, 14).startsWith("model.layers[7]: 13 hidden units"));

@@ -181,7 +181,7 @@ void Cli::predictsRows() {
     QCOMPARE(seen.mid(0, 4).join(' '), QStringLiteral("ps1 ps2 ps3 ps8"));
     kinds.removeDuplicates(); // four numbers of workers for each architecture
     QVERIFY(kinds.contains(QStringLiteral("sharded")));
-    QCOMPARE(rows.size(), 4 * kinds.size());
+    QCOMPARE(rows.size(), 4 * kinds.size() - 2); // two layers make no pipeline of 3 or 8 stages
     QCOMPARE(json.value("constants")["source"].toString(), QStringLiteral("stated"));
     QCOMPARE(json.value("constants")["t_c_s"].toDouble(), 0.02);
     // Eight peers: K = 25 steps of t_c + 7 W/B + alpha.
@@ -220,8 +220,9 @@ void Cli::catalogIsTheScenariosWords() {
     QVERIFY(rows.size() >= 13);
     for (const QJsonValue& row : rows) {
         const QString kind = row["id"].toString();
-        const QStringList whole{
-            "scenario", "validate", "first-run", "--set", "architecture.kind=" + kind};
+        const QStringList whole{"scenario", "validate", "first-run", "--set",
+            "architecture.kind=" + kind, "--set", "model.layers=196-8-8-8-10", "--set",
+            "training.batch=24"};
         QCOMPARE(m_cli.call(whole).out, QByteArray("valid\n"));
     }
 }

@@ -144,8 +144,12 @@ private slots:
             = R"( --set cluster.stragglers=[{"kind":"fixed","worker":3,"factor":2}])";
         for (const Architecture& row : catalog()) {
             const QString kind = QString::fromUtf8(row.id);
-            QTest::newRow(qPrintable(kind)) << kind << QString();
-            QTest::newRow(qPrintable(kind + ", straggler")) << kind << slow;
+            const QString split = splitsModel(row.kind) // the same global batch
+                ? QString(" --set model.layers=196-8-8-8-10 --set training.batch=%1")
+                      .arg(workers * batch)
+                : QString();
+            QTest::newRow(qPrintable(kind)) << kind << split;
+            QTest::newRow(qPrintable(kind + ", straggler")) << kind << QString(slow + split);
             if (isEager(row.kind))
                 QTest::newRow(qPrintable(kind + ", equal samples"))
                     << kind << QString(slow + " --set training.epoch_by=samples");

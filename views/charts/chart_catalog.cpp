@@ -8,6 +8,7 @@
 #include "views/charts/run_figures.h"
 #include "views/charts/step_figures.h"
 #include "views/moment/change_words.h"
+#include "views/moment/split_text.h"
 #include "views/scenario/choices.h"
 #include "views/session/measurements.h"
 #include "views/session/run_store.h"
@@ -118,7 +119,7 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
     case ChartKind::StepTimes:
         return stepTimeFigure(data.store);
     case ChartKind::Memory:
-        return memoryPurposeFigure(data.store);
+        return runs.size() > 1 ? memoryPurposeFigure(runs) : memoryPurposeFigure(data.store);
     }
     return epochTimeFigure(data.scenario, data.measurements,
         choice.architectures.value_or(relevantArchitectures(data.scenario, data.measurements)),
@@ -137,14 +138,14 @@ QStringList trustStamps(const RunStore& store) {
 }
 
 /// The settings that decide a run's memory; plain SGD on single batches needs no mention.
-QStringList optimizerStamps(const Scenario& scenario) {
+QStringList optimizerStamps(const Scenario& scenario, bool isOneRun) {
     const TrainingSettings& training = scenario.training;
     QStringList stamps;
     if (training.accumulationSteps > 1)
         stamps << ChartCatalogText::tr("%1 batches per step").arg(training.accumulationSteps);
     if (training.optimizer != Optimizer::Sgd)
         stamps << QLatin1String(training.optimizer == Optimizer::Adam ? "Adam" : "AdamW");
-    if (shardsState(scenario.architecture.kind))
+    if (shardsState(scenario.architecture.kind) && isOneRun)
         stamps << ChartCatalogText::tr("ZeRO stage %1").arg(scenario.architecture.zeroStage);
     return stamps;
 }
@@ -156,6 +157,11 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
     if (ofRun) {
         stamps << architectureName(scenario.architecture.kind)
                << workersText(scenario.cluster.workers);
+        const ParallelGrid grid = gridOf(scenario);
+        if (splitsModel(scenario.architecture.kind))
+            stamps << splitText(grid);
+        if (grid.stages > 1 && data.otherRuns.empty())
+            stamps << scheduleName(grid.schedule);
     }
     stamps << networkText(scenario);
     // Of a run that was changed while it went on the set-up tells only how it began.
@@ -166,7 +172,7 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
     if (changed)
         stamps << changedText(data.store.changes(), scenario.cluster.workers);
     stamps << modelText(scenario) << ChartCatalogText::tr("batch %1").arg(scenario.training.batch)
-           << optimizerStamps(scenario) << dataText(scenario);
+           << optimizerStamps(scenario, data.otherRuns.empty()) << dataText(scenario);
     if (shown)
         stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);
     else if (!ofRun) {

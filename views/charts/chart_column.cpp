@@ -217,6 +217,9 @@ void ChartColumn::learningChanged() {
 }
 
 void ChartColumn::setupChanged() {
+    if (m_session.state() == SessionState::Idle
+        && !splitsModel(m_session.scenario().architecture.kind))
+        openChartsOfSplitModel(false);
     wanted({ChartKind::Schedule, ChartKind::MemoryOverTime, ChartKind::EpochTime,
         ChartKind::EpochHistory, ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput,
         ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/memory_purpose_figure.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/parallel_grid.h"
 #include "views/charts/run_figures.h"
 #include "views/moment/stage_words.h"
 #include "views/session/run_store.h"
+#include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
 #include <QCoreApplication>
@@ -47,35 +50,23 @@ MemoryUnit memoryUnitFor(double bytes) {
     return bytes >= 1e6 ? MemoryUnit{1e6, "MB"} : MemoryUnit{1e3, "kB"};
 }
 
-} // namespace
-
-Figure memoryPurposeFigure(const RunStore& store) {
+Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QStringList& names,
+    const std::vector<MemoryFootprint>& footprints) {
     Figure figure;
     figure.title = MemoryPurposeText::tr("Memory by purpose");
-    if (store.empty()) {
-        figure.emptyText
-            = MemoryPurposeText::tr("Start a run to see each node's memory for weights, gradients, "
-                                    "optimizer state and activations.");
-        return figure;
-    }
-    const Scenario& scenario = store.scenario();
-    const int workers = scenario.cluster.workers;
     FigureBars& bars = figure.bars;
-    bars.rowTitle = figure.y.title = MemoryPurposeText::tr("node");
+    bars.rowTitle = figure.y.title = rowTitle;
     bars.architecture = scenario.architecture.kind;
-    std::vector<MemoryFootprint> nodes;
-    for (Rank rank = 0; rank < workers + serverCount(scenario); ++rank) {
-        nodes.push_back(memoryFootprint(scenario, rank));
-        bars.rows << shortName(rank, workers);
-        bars.endTexts << bytesText(nodes.back().total());
-    }
+    bars.rows = names;
+    for (const MemoryFootprint& footprint : footprints)
+        bars.endTexts << bytesText(footprint.total());
     const MemoryUnit unit
-        = memoryUnitFor(std::ranges::max(nodes, {}, &MemoryFootprint::total).total());
+        = memoryUnitFor(std::ranges::max(footprints, {}, &MemoryFootprint::total).total());
     for (const MemoryPurpose& purpose : memoryPurposes) {
         FigureBarPart part{
             MemoryPurposeText::tr(purpose.name), QLatin1String(purpose.letter), purpose.fill, {}};
-        for (const MemoryFootprint& node : nodes)
-            part.values << node.*purpose.bytes / unit.bytes;
+        for (const MemoryFootprint& footprint : footprints)
+            part.values << footprint.*purpose.bytes / unit.bytes;
         figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
         bars.parts.push_back(std::move(part));
     }
@@ -86,6 +77,48 @@ Figure memoryPurposeFigure(const RunStore& store) {
             : MemoryPurposeText::tr("%1, without temporary buffers"))
                           .arg(figure.x.title);
     return figure;
+}
+
+QString memoryRowName(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    if (shardsState(settings.kind))
+        return QStringLiteral("ZeRO-%1").arg(settings.zeroStage);
+    return gridOf(scenario).stages > 1 ? scheduleName(settings.schedule)
+                                       : architectureShortName(settings.kind);
+}
+
+} // namespace
+
+Figure memoryPurposeFigure(const RunStore& store) {
+    if (store.empty())
+        return {.title = MemoryPurposeText::tr("Memory by purpose"),
+            .emptyText
+            = MemoryPurposeText::tr("Start a run to see each node's memory for weights, gradients, "
+                                    "optimizer state and activations.")};
+    const Scenario& scenario = store.scenario();
+    const int workers = scenario.cluster.workers;
+    QStringList names;
+    std::vector<MemoryFootprint> nodes;
+    for (Rank rank = 0; rank < workers + serverCount(scenario); ++rank) {
+        names << shortName(rank, workers);
+        nodes.push_back(memoryFootprint(scenario, rank));
+    }
+    return stackedMemory(scenario, MemoryPurposeText::tr("node"), names, nodes);
+}
+
+Figure memoryPurposeFigure(std::span<const RunStore* const> runs) {
+    QStringList names;
+    std::vector<MemoryFootprint> largest(runs.size());
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        const Scenario& scenario = runs[i]->scenario();
+        names << QStringLiteral("%1, %2").arg(
+            memoryRowName(scenario), workersText(scenario.cluster.workers));
+        for (Rank rank = 0; rank < scenario.cluster.workers; ++rank)
+            largest[i] = std::ranges::max(
+                largest[i], memoryFootprint(scenario, rank), {}, &MemoryFootprint::total);
+    }
+    return stackedMemory(runs.front()->scenario(),
+        MemoryPurposeText::tr("largest worker of the run"), names, largest);
 }
 
 } // namespace ringside

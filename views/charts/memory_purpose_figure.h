@@ -3,11 +3,15 @@
 
 #include "views/figure/figure.h"
 
+#include <span>
+
 namespace ringside {
 
 class RunStore;
 
 /// Each node's memory, stacked as weights, gradients, optimizer state and peak activations.
 Figure memoryPurposeFigure(const RunStore&);
+/// One bar per run, for its largest worker.
+Figure memoryPurposeFigure(std::span<const RunStore* const> runs);
 
 } // namespace ringside

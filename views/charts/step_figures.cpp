@@ -130,6 +130,8 @@ Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step>
             "Start a run with pipeline or tensor parallelism to see the passes of a step.");
         return figure;
     }
+    if (gridOf(first).stages == 1)
+        figure.title = StepFigureText::tr("Passes of a step");
     figure.subtitle = stepText(runs, step);
     if (const ParallelGrid grid = gridOf(first); runs.size() == 1 && grid.stages > 1) {
         const std::string_view formula = theory::bubbleFormula(grid.schedule);

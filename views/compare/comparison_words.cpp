@@ -23,7 +23,7 @@ struct Named {
     const char* id;
     const char* name;
 };
-constexpr std::array<Named, 17> names{{
+constexpr std::array<Named, 19> names{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("Comparison", "time per full epoch")},
     {"round_s", QT_TRANSLATE_NOOP("Comparison", "step time")},
     {"samples_per_s", QT_TRANSLATE_NOOP("Comparison", "samples per second")},
@@ -37,6 +37,8 @@ constexpr std::array<Named, 17> names{{
     {"bytes_per_round", QT_TRANSLATE_NOOP("Comparison", "payload per step, all nodes")},
     {"busiest_node_bytes_per_round",
         QT_TRANSLATE_NOOP("Comparison", "payload per step, busiest sender")},
+    {"memory_peak_bytes", QT_TRANSLATE_NOOP("Comparison", "peak model state, largest node")},
+    {"activation_peak_bytes", QT_TRANSLATE_NOOP("Comparison", "peak activations, largest node")},
     {"bytes_total", QT_TRANSLATE_NOOP("Comparison", "total payload")},
     {"train_loss", QT_TRANSLATE_NOOP("Comparison", "training loss, last epoch")},
     {"test_loss", QT_TRANSLATE_NOOP("Comparison", "final test loss")},
@@ -131,6 +133,8 @@ QString groupName(ComparedGroup group) {
         return ComparisonText::tr("Worker time breakdown");
     case ComparedGroup::Traffic:
         return ComparisonText::tr("Traffic");
+    case ComparedGroup::Memory:
+        return ComparisonText::tr("Memory");
     case ComparedGroup::Learning:
         return ComparisonText::tr("Learning");
     case ComparedGroup::Trust:

@@ -27,11 +27,11 @@ enum LayoutColumn : std::uint8_t {
     MicrobatchColumn,
     StepColumn,
     BarColumn,
-    BubbleColumn,
+    IdleColumn,
     MemoryColumn,
     NoteColumn
 };
-constexpr int numberColumns[]{MicrobatchColumn, StepColumn, BubbleColumn, MemoryColumn};
+constexpr int numberColumns[]{MicrobatchColumn, StepColumn, IdleColumn, MemoryColumn};
 constexpr int barLengthRole = Qt::UserRole, barColourRole = Qt::UserRole + 1;
 
 /// Draws a cell's value from 0 to 1 as a bar.
@@ -93,7 +93,7 @@ void fillLayoutRow(QTreeWidgetItem& item, const Layout& layout) {
         (layout.simulated ? QString() : QStringLiteral("≈ ")) + durationText(layout.stepSeconds));
     if (!layout.simulated)
         item.setToolTip(StepColumn, LayoutsPage::tr("Estimated by formula: too large to simulate"));
-    item.setText(BubbleColumn, grid.stages > 1 ? shareText(layout.bubbleFraction) : none);
+    item.setText(IdleColumn, shareText(layout.idleFraction));
     item.setText(MemoryColumn, bytesText(layout.peakBytes));
     for (const int column : numberColumns)
         item.setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
@@ -132,7 +132,7 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     m_limit->setValue(1e6);
     m_table->setAccessibleName(tr("Layouts"));
     m_table->setHeaderLabels({tr("Data × pipeline × tensor"), tr("Schedule"), tr("Micro-batches"),
-        tr("Step time"), QString(), tr("Bubble"), tr("Peak memory"), QString()});
+        tr("Step time"), QString(), tr("Idle"), tr("Peak memory"), QString()});
     for (const int column : numberColumns)
         m_table->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     m_table->setUniformRowHeights(true);

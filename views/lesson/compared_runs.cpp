@@ -126,9 +126,10 @@ QString controlWords(const Scenario& scenario, const std::vector<std::string>& p
     return words.join('\n');
 }
 
-Try simulatedTry(const Scenario& scenario, bool train) {
+Try simulatedTry(const Scenario& scenario, bool train, const QString& record) {
     try {
         SimulateOptions options;
+        options.recordPath = record.toStdString();
         options.train = train;
         return {RunFacts(simulate(scenario, options)), {}};
     } catch (const Error& error) {

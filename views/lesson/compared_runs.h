@@ -51,6 +51,7 @@ struct Try {
     RunFacts facts;
     QString fault; ///< why there are none; empty: there are
 };
-Try simulatedTry(const Scenario& scenario, bool train);
+/// Writes a run file if `record` is not empty.
+Try simulatedTry(const Scenario& scenario, bool train, const QString& record = {});
 
 } // namespace ringside

@@ -67,7 +67,9 @@ void LessonControls::addStragglers() {
 }
 
 void LessonControls::take(const Scenario& scenario) {
-    m_scenario = withFittedSplit(m_scenario, scenario);
+    // An impossible split that the student typed must give its error, not another experiment.
+    const bool isNewKind = scenario.architecture.kind != m_scenario.architecture.kind;
+    m_scenario = isNewKind ? withFittedSplit(m_scenario, scenario) : scenario;
     for (FieldEditor* editor : m_editors)
         editor->show(m_scenario, {});
     emit edited(m_scenario);

@@ -136,9 +136,19 @@ void LessonWindow::showTries() {
 /// Simulates what the learner has set; of several wishes the newest counts.
 void LessonWindow::tryScenario(const Scenario& scenario) {
     m_wanted = scenario;
+    const int number = ++m_tries;
+    QString record; // a chart of one step follows the settings
+    if (m_shown.panel == "schedule" || m_shown.panel == "memory-over-time") {
+        if (!m_tryFolder)
+            m_tryFolder = std::make_shared<QTemporaryDir>();
+        record = m_tryFolder->filePath(QStringLiteral("%1.ringside").arg(number));
+    }
     inBackground(
-        this, [scenario, train = m_compared->trains()] { return simulatedTry(scenario, train); },
-        [this, scenario, number = ++m_tries, page = m_pages](const Try& tried) {
+        this,
+        [scenario, record, folder = m_tryFolder, train = m_compared->trains()] {
+            return simulatedTry(scenario, train, record);
+        },
+        [this, scenario, record, number, page = m_pages](const Try& tried) {
             if (number != m_tries || page != m_pages)
                 return;
             if (!tried.fault.isEmpty())
@@ -146,6 +156,8 @@ void LessonWindow::tryScenario(const Scenario& scenario) {
             m_note->clear();
             m_compared->add(scenario, tried.facts, false);
             m_wantedSeconds = tried.facts.clusterSeconds();
+            if (!record.isEmpty() && !m_panels->isRunning())
+                m_panels->look(m_shown, record);
             showTries();
         });
 }

@@ -9,6 +9,7 @@
 
 #include <QWidget>
 
+#include <QTemporaryDir>
 #include <functional>
 #include <memory>
 #include <set>
@@ -149,6 +150,7 @@ private:
     std::unique_ptr<ComparedRuns> m_compared; ///< on this page
     Scenario m_wanted, m_ran; ///< with the learner's settings: now, and in the newest run
     double m_wantedSeconds = 10; ///< that a run of it takes
+    std::shared_ptr<QTemporaryDir> m_tryFolder; ///< shared with the simulations that write to it
     int m_tries = 0; ///< of several that are simulated the newest counts
     int m_pages = 0; ///< that were turned
 

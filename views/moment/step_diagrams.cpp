@@ -41,6 +41,18 @@ std::vector<PassSpan> passesOfStep(const RoundSlice& slice, std::size_t worker) 
     return spans;
 }
 
+/// Steps overlap without a barrier, so the time per step can be shorter than the diagram. The first
+/// stage has no gap between two steps.
+double stepPeriod(const ParallelGrid& grid, const RoundSlice& slice) {
+    const int workers = grid.workers() / grid.stages;
+    double sum = 0;
+    for (int worker = 0; worker < workers; ++worker)
+        if (const auto spans = passesOfStep(slice, static_cast<std::size_t>(worker));
+            !spans.empty())
+            sum += (spans.back().end - spans.front().begin).seconds();
+    return sum > 0 ? sum / workers : stepSeconds(slice);
+}
+
 int keyIndex(LaneDiagram& diagram, const DiagramKey& key) {
     const auto found = std::ranges::find(diagram.keys, key.name, &DiagramKey::name);
     if (found != diagram.keys.end())
@@ -73,7 +85,7 @@ void addPass(LaneDiagram& diagram, const ParallelGrid& grid, const RoundSlice& s
             .end = (end - slice.round.begin).seconds()};
         if (span.pass && !(blocked && grid.tensorRanks > 1)) {
             box.key = keyIndex(diagram, passKey(span.pass->kind));
-            box.microbatch = span.pass->microbatch + 1;
+            box.microbatch = grid.stages * grid.microbatches > 1 ? span.pass->microbatch + 1 : 0;
             box.underlined = span.pass->chunk / grid.stages % 2 == 1;
         } else {
             box.key = keyIndex(diagram, {Shade::Striped, StepDiagramText::tr("allreduce")});
@@ -97,18 +109,22 @@ QString splitName(const ParallelGrid& grid) {
 
 QString scheduleHeading(
     const ParallelGrid& grid, const RoundSlice& slice, const LaneDiagram& diagram) {
-    const QString step = durationText(diagram.seconds);
+    const double period = stepPeriod(grid, slice);
+    const QString step = durationText(period);
     if (grid.stages > 1)
         return StepDiagramText::tr("%1: %2, bubble %3 (formula %4)")
-            .arg(splitName(grid), step, shareText(measuredBubble(slice)),
+            .arg(splitName(grid), step, shareText(measuredBubble(grid, slice)),
                 shareText(theory::idealBubbleFraction(grid)));
     double inAllreduce = 0;
     for (const DiagramLane& lane : diagram.lanes)
         for (const DiagramBox& box : lane.boxes)
-            inAllreduce += box.microbatch == 0 ? box.end - box.begin : 0;
+            if (diagram.keys[static_cast<std::size_t>(box.key)].shade == Shade::Striped)
+                inAllreduce += box.end - box.begin;
+    if (inAllreduce == 0)
+        return QStringLiteral("%1: %2").arg(splitName(grid), step);
     return StepDiagramText::tr("%1: %2, allreduce %3")
         .arg(splitName(grid), step,
-            shareText(inAllreduce / diagram.seconds / static_cast<double>(diagram.lanes.size())));
+            shareText(inAllreduce / period / static_cast<double>(diagram.lanes.size())));
 }
 
 /// What changes during a step, in the order of the diagram's keys. A split model's other memory is
@@ -157,13 +173,13 @@ bool hasMemoryRows(const Scenario& scenario, const RoundSlice& slice) {
 
 } // namespace
 
-double measuredBubble(const RoundSlice& slice) {
+double measuredBubble(const ParallelGrid& grid, const RoundSlice& slice) {
     double busy = 0;
     for (std::size_t worker = 0; worker < slice.memory.size(); ++worker)
         for (const PassSpan& span : passesOfStep(slice, worker))
             busy += (span.end - span.begin).seconds();
     return std::max(
-        0.0, 1 - busy / (stepSeconds(slice) * static_cast<double>(slice.memory.size())));
+        0.0, 1 - busy / (stepPeriod(grid, slice) * static_cast<double>(slice.memory.size())));
 }
 
 LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
@@ -173,6 +189,9 @@ LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
     LaneDiagram diagram{.seconds = stepSeconds(slice)};
     for (const Rank worker : diagramRanks(grid)) {
         diagram.lanes.push_back({.name = shortName(worker, grid.workers())});
+        if (grid.stages > 1 && grid.stages < grid.workers())
+            diagram.lanes.back().note
+                = StepDiagramText::tr("stage %1").arg(grid.positionOf(worker).stage);
         for (const PassSpan& span : passesOfStep(slice, static_cast<std::size_t>(worker)))
             addPass(diagram, grid, slice, worker, span);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/parallel_grid.h"
 #include "views/moment/round_slice.h"
 
 #include <QString>
@@ -48,6 +49,6 @@ LaneDiagram scheduleDiagram(const Scenario&, const RoundSlice&);
 LaneDiagram memoryDiagram(const Scenario&, const RoundSlice&);
 
 /// The fraction of the step in which workers are in no pass and no allreduce.
-double measuredBubble(const RoundSlice&);
+double measuredBubble(const ParallelGrid&, const RoundSlice&);
 
 } // namespace ringside

@@ -73,7 +73,7 @@ private slots:
         const RunStore store = simulatedStore(textbookPipeline(PipelineSchedule(schedule)));
         const LaneDiagram diagram = scheduleDiagram(store.scenario(), store.slice(1));
         QCOMPARE(laneText(diagram, 1), secondStage);
-        QVERIFY(std::abs(measuredBubble(store.slice(1)) - bubble) < 1e-4);
+        QVERIFY(std::abs(measuredBubble(gridOf(store.scenario()), store.slice(1)) - bubble) < 1e-4);
         const int percent = int(std::lround(100 * bubble));
         QCOMPARE(diagram.heading.count(QString::number(percent)), 2); // measured and formula
     }
@@ -84,7 +84,17 @@ private slots:
         scenario.cluster.latencyS = 1e-3;
         const RunStore store = simulatedStore(scenario);
         QCOMPARE(laneText(scheduleDiagram(scenario, store.slice(1)), 0),
-            "F1 A F1 A F1 A F1 A B1 A B1 A B1 A B1");
+            "F A F A F A F A B A B A B A B");
+    }
+
+    /// The other ranks start a step while the straggler still finishes the one before.
+    void headingHasTheTimePerStep() {
+        Scenario scenario = textbookPipeline(PipelineSchedule::GPipe);
+        scenario.architecture.kind = ArchitectureKind::Tensor;
+        scenario.cluster.stragglers = {{.worker = 1, .factor = 4}};
+        const LaneDiagram diagram = scheduleDiagram(scenario, simulatedStore(scenario).slice(1));
+        QVERIFY(diagram.seconds > 0.1);
+        QVERIFY2(diagram.heading.contains(": 96"), qPrintable(diagram.heading));
     }
 
     /// The second stage has two layers of 64 inputs, and a micro-batch has 24 samples.

@@ -114,7 +114,7 @@ private slots:
 
     void tabLeadsFromTheSearchToItsResult() {
         QVERIFY(activate(*m_window));
-        m_window->part<EditMenu>().findSetting("warm-up");
+        m_window->part<EditMenu>().findSetting("warmup_epochs");
         QTest::keyClick(m_window->focusWidget(), Qt::Key_Tab);
         QCOMPARE(m_window->focusWidget()->accessibleName(), "Warm-up");
         QTest::keyClick(m_window->focusWidget(), Qt::Key_Backtab);
