@@ -42,7 +42,8 @@ Texts wordsOfModels(const std::filesystem::path& folder) {
     Texts texts;
     for (const auto& entry : std::filesystem::directory_iterator(folder)) {
         const auto name = entry.path().filename();
-        if ((entry.path().extension() != ".cpp" && name != "formula_table.h") || name == "units.cpp")
+        if ((entry.path().extension() != ".cpp" && name != "formula_table.h")
+            || name == "units.cpp")
             continue; // these say nothing of terms
         std::ifstream file(entry.path());
         const std::string source

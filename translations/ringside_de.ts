@@ -839,8 +839,8 @@
         <translation>Daten-, Pipeline- und Tensor-Parallelität kombiniert</translation>
     </message>
     <message>
-        <source>Each of four workers holds a quarter of every layer. A step needs seven allreduces of activations or their gradients, and no computation overlaps them. Try a slower network. arXiv 1909.08053.</source>
-        <translation>Jeder der vier Worker hält ein Viertel jeder Schicht. Ein Schritt braucht sieben Allreduces von Aktivierungen oder deren Gradienten, und keine Berechnung überlappt sie. Probieren Sie ein langsameres Netzwerk. arXiv 1909.08053.</translation>
+        <source>Each of four workers holds a quarter of every layer. A step needs seven allreduces of activations or their gradients, and no computation overlaps them. Try a faster network. arXiv 1909.08053.</source>
+        <translation>Jeder der vier Worker hält ein Viertel jeder Schicht. Ein Schritt braucht sieben Allreduces von Aktivierungen oder deren Gradienten, und keine Berechnung überlappt sie. Probieren Sie ein schnelleres Netzwerk. arXiv 1909.08053.</translation>
     </message>
     <message>
         <source>Each worker holds a slice of every layer, as in Megatron-LM. Each pair of layers needs an allreduce in both passes.</source>

@@ -59,13 +59,15 @@ test('every architecture has the native times and animation', async () => {
   const { controls } = await edited('first-run', {}), { options } = controls.find(control => control.id === 'architecture');
   assert.equal(options.length, JSON.parse(cli('catalog', '--json')).length);
   for (const index of options.keys()) {
-    const { file } = await edited('first-run', { control: 'architecture', index }, { control: 'stragglers', index: 3 }, { set: 'epochs=2' });
+    // The deep ReLU model of a split would amplify the builds' rounding differences.
+    const { file } = await edited('first-run', { control: 'architecture', index }, { control: 'stragglers', index: 3 }, { set: 'epochs=2' },
+      { set: 'model.activation=tanh' });
     await compareWithNative(`architecture-${index}`, file, index % 2 ? 'de' : 'en');
   }
 });
 
 test('racks, compression, random times and faults equal the native ones', async () => {
-  for (const name of ['two-racks', 'top-k', 'video-like', 'fully-sharded', 'first-layers-first', 'spiral'])
+  for (const name of ['two-racks', 'top-k', 'video-like', 'fully-sharded', 'first-layers-first', 'spiral', '3d-parallel', 'zero-adam'])
     await compareWithNative(name, (await edited(name, { set: 'steps=12' })).file, 'en');
   const faults = 'faults=[{"at":{"step":2},"node":"worker-1","action":"kill"},{"at":{"step":6},"node":"worker-1","action":"restart"}]';
   const { file } = await edited('first-run', ...['architecture.kind=eager-majority', 'on_death=continue', 'steps=20', 'jitter_s=0.001', faults].map(set => ({ set })));

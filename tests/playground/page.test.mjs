@@ -46,6 +46,16 @@ test('trains, cancels, and exports what it shows', async () => {
   }
 });
 
+test('shows and exports the schedule of a pipeline', async () => {
+  tab = await Tab.open(browser);
+  await tab.page.waitForSelector('#schedule[hidden]');
+  await tab.choose('#control-architecture', 'Pipeline');
+  await tab.waitForText('#schedule', '1F1B');
+  await tab.setField('schedule=gpipe');
+  await tab.waitForText('#memory-over-time', 'GPipe');
+  assert.match(await tab.download('#svg-schedule', 'schedule.svg'), /GPipe: .* bubble/);
+});
+
 test('compares two scenarios and keeps both in the link', async () => {
   tab = await Tab.open(browser);
   await tab.choose('#control-stragglers', '× 2');

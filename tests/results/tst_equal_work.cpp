@@ -7,6 +7,7 @@
 #include "engine/record/epoch_index.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/settings.h"
 #include "engine/simulated/simulate.h"
 #include "engine/strategies/gradient_counter.h"
 
@@ -270,5 +271,4 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestEqualWork)
-#include "engine/scenario/settings.h"
 #include "tst_equal_work.moc"

@@ -168,8 +168,8 @@ private slots:
         const char* across = "architecture.overlap=across_steps";
         QCOMPARE(faultOf({"architecture.transmit=first_layers_first", across}), QString());
         QVERIFY(faultOf({"architecture.kind=ps", across})
-                    .startsWith("architecture.overlap: \"across_steps\" is available with ring and "
-                                "p2p"));
+                    .startsWith("architecture.overlap: \"across_steps\" is available with p2p and "
+                                "ring"));
         QVERIFY(
             faultOf({"architecture.transmit=first_layers_first", across, "cluster.sharing=fifo"})
                 .startsWith("architecture.transmit: "));
