@@ -2,6 +2,7 @@
 #include "engine/strategies/run_plan.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/split_validation.h"
 #include "engine/strategies/live_change.h"
 
 #include <algorithm>
@@ -25,6 +26,8 @@ bool RunPlan::evaluates(const Scenario& scenario, Step step) const {
 
 RunPlan planOf(const Scenario& scenario, std::int64_t samples, double measuredSeconds,
     std::shared_ptr<const TrainingStart> start) {
+    if (const std::vector<Fault> errors = splitContradictions(scenario); !errors.empty())
+        throw ScenarioError(errors);
     requireSentMessages(scenario);
     RunPlan plan;
     plan.samples = samples;

@@ -217,6 +217,10 @@ private slots:
         QVERIFY(errorOf({1, 1, 14, 1}, 14).startsWith("model.layers[7]: 13 hidden units"));
     }
 
+    void anImpossibleSplitNeverRuns() {
+        QVERIFY_THROWS_EXCEPTION(ScenarioError, planOf(splitScenario({1, 4, 1, 7}), 5000, 0));
+    }
+
     void theNearestSplitRunsAsScheduled() {
         std::mt19937 random(39);
         for (int trial = 0; trial < 300; ++trial) {
