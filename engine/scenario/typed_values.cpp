@@ -216,7 +216,7 @@ void normalizeScalar(
     const std::string word = lookupKey(scalarText(value));
     if (field.type == SettingType::List && isListedIn(word, "layers flops equal"))
         value = word;
-    else if (field.path != "architecture.layer_times")
+    else if (path != "architecture.layer_times")
         normalizeNumber(value, field, path, errors);
 }
 
