@@ -125,7 +125,8 @@ int ringside::commandLine(int argc, char** argv) {
             ringside::addScenarioCommand, ringside::addCatalogCommand, ringside::addImportCommand,
             ringside::addExportCommand, ringside::addSweepCommand, ringside::addExplainCommand,
             ringside::addReportCommand, ringside::addWhatIfCommand, ringside::addAdviseCommand,
-            ringside::addLayoutsCommand, ringside::addLessonCommand, ringside::addSystemCommand})
+            ringside::addLayoutsCommand, ringside::addLessonCommand, ringside::addCheckCommand,
+            ringside::addAssignmentCommand, ringside::addSystemCommand})
         add(program, chosen);
     refuseEmptyWords(program);
     if (const auto code = readArguments(program, argc, argv))

@@ -54,6 +54,8 @@ void addReportCommand(CLI::App&, Chosen&);
 void addWhatIfCommand(CLI::App&, Chosen&);
 void addAdviseCommand(CLI::App&, Chosen&);
 void addLayoutsCommand(CLI::App&, Chosen&);
+void addCheckCommand(CLI::App&, Chosen&);
+void addAssignmentCommand(CLI::App&, Chosen&);
 void addLessonCommand(CLI::App&, Chosen&);
 
 } // namespace ringside

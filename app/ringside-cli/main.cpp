@@ -13,9 +13,10 @@
 
 namespace {
 
-constexpr std::array<std::string_view, 20> computing{"run", "join", "gather", "fork", "simulate",
+constexpr std::array<std::string_view, 22> computing{"run", "join", "gather", "fork", "simulate",
     "predict", "calibrate", "inspect", "compare", "scenario", "catalog", "sweep", "explain",
-    "whatif", "advise", "layouts", "lesson", "import", "system", "--version"};
+    "whatif", "advise", "layouts", "lesson", "check", "assignment", "import", "system",
+    "--version"};
 
 bool draws(int argc, char** argv) {
     const std::string_view command = argc > 1 ? argv[1] : "", part = argc > 2 ? argv[2] : "";

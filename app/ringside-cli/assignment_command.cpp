@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/commands.h"
+#include "app/ringside-cli/interruption.h"
+#include "app/ringside-cli/messages.h"
+#include "engine/base/export_file.h"
+#include "engine/base/shown_text.h"
+#include "engine/export/export_table.h"
+#include "engine/python/assignment.h"
+#include "engine/python/submission_folder.h"
+
+#include <filesystem>
+#include <iostream>
+
+namespace ringside {
+
+namespace {
+
+struct AssignmentArguments {
+    std::string name, folder, table;
+    bool runCode = false;
+};
+
+int startAssignment(const AssignmentArguments& arguments) {
+    const std::filesystem::path folder
+        = arguments.folder.empty() ? arguments.name : arguments.folder;
+    std::error_code error;
+    for (const python::AssignmentFile& file : python::ringAssignmentFiles())
+        if (std::filesystem::exists(folder / file.name, error))
+            throw FileError(
+                (folder / file.name).string() + " exists already; choose another folder.");
+    std::filesystem::create_directories(folder, error);
+    for (const python::AssignmentFile& file : python::ringAssignmentFiles())
+        writeFile(folder / file.name, file.text);
+    std::cout << "Read " << shownText((folder / "HANDOUT.md").string()) << std::endl;
+    return exitCode::done;
+}
+
+python::Grade gradeSubmission(
+    const python::PythonLauncher& launcher, const python::Submission& submission) {
+    if (!submission.isPython)
+        return {0, {"Not graded: no Python file was found. Archives and notebooks are not read"}};
+    try {
+        return python::gradeRingAllreduce(python::checkAllreduce(launcher, submission.file));
+    } catch (const FileError& error) {
+        return {0, {error.what()}};
+    }
+}
+
+int gradeAssignment(const AssignmentArguments& arguments) {
+    if (!arguments.runCode)
+        throw ScenarioError("--run-code",
+            "this option is required, because grading runs every submitted file with your "
+            "permissions. This is "
+            "not a sandbox; use a container or a separate account");
+    const std::filesystem::path folder = arguments.folder;
+    const auto submissions = python::findSubmissions(folder, python::ringFileName);
+    if (submissions.empty())
+        throw FileError(folder.string() + " contains no .py files.");
+    if (std::filesystem::path(arguments.table).extension() != ".csv")
+        throw ScenarioError("--to", "must end with .csv, got " + arguments.table);
+    Interruption interruption;
+    const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
+    ExportFile target(arguments.table);
+    ExportTable table(
+        target, TableFormat::Csv, {"student", "file", "points", "max_points", "feedback"});
+    for (const python::Submission& submission : submissions) {
+        const python::Grade grade = gradeSubmission(launcher, submission);
+        std::string feedback = grade.points > 0 ? "The sum is correct." : "";
+        for (const std::string& reason : grade.deductions)
+            feedback += (feedback.empty() ? "" : " ") + sentence(reason);
+        table.row({submission.student, submission.file.lexically_relative(folder).string(),
+            submission.isPython ? Cell(std::int64_t{grade.points}) : Cell(),
+            std::int64_t{python::maxPoints}, shownText(feedback)});
+        const std::string points
+            = std::to_string(grade.points) + " of " + std::to_string(python::maxPoints);
+        std::cout << shownText(submission.student) << ": "
+                  << (submission.isPython ? points : feedback) << std::endl;
+    }
+    table.end();
+    target.commit();
+    return exitCode::done;
+}
+
+void addAssignmentName(CLI::App& command, AssignmentArguments& arguments) {
+    addValue(command, "NAME", arguments.name, "The assignment")
+        ->required()
+        ->check(CLI::IsMember({std::string(python::ringAssignment)}));
+}
+
+} // namespace
+
+void addAssignmentCommand(CLI::App& program, Chosen& chosen) {
+    CLI::App* command
+        = program.add_subcommand("assignment", "Hand out and grade a programming assignment");
+    command->require_subcommand(1);
+    const auto [start, toStart] = addCommand(*command, chosen, "start",
+        "Write the handout, a starter file and type stubs", startAssignment);
+    addAssignmentName(start, toStart);
+    addValue(start, "FOLDER", toStart.folder, "Where to write them (default: NAME)");
+    const auto [grade, toGrade] = addCommand(*command, chosen, "grade",
+        "Check every Python file in a folder and write points and feedback as CSV",
+        gradeAssignment);
+    addAssignmentName(grade, toGrade);
+    addValue(
+        grade, "FOLDER", toGrade.folder, "Holds STUDENT.py or STUDENT/ring.py for each student")
+        ->required();
+    addValue(grade, "--to", toGrade.table, "The CSV file to write", "FILE")->required();
+    grade.add_flag(
+        "--run-code", toGrade.runCode, "Agree to run the submissions. This is not a sandbox");
+}
+
+} // namespace ringside

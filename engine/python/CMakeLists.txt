@@ -1,0 +1,22 @@
+ringside_depends(engine/base engine/collectives engine/node engine/scenario engine/sim engine/strategies engine/trace)
+ringside_room(LINK nlohmann_json::nlohmann_json)
+
+set(definitions "")
+foreach(entry "workerScript|worker.py" "typeStubs|ringside.pyi" "ringHandout|ring_allreduce_handout.md"
+    "ringStarter|ring_allreduce_starter.py")
+  string(REPLACE "|" ";" parts "${entry}")
+  list(GET parts 0 name)
+  list(GET parts 1 file)
+  set(file ${PROJECT_SOURCE_DIR}/resources/python/${file})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+  file(READ ${file} text)
+  string(APPEND definitions "const char* const ${name} = R\"python(${text})python\";\n")
+endforeach()
+file(CONFIGURE OUTPUT python_files.cpp @ONLY CONTENT [[
+// Generated from resources/python; do not edit.
+#include "engine/python/python_files.h"
+
+namespace ringside::python {
+@definitions@} // namespace ringside::python
+]])
+target_sources(engine-python PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/python_files.cpp)

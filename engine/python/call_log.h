@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/ids.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ringside::python {
+
+/// An isend or irecv; send and recv are one of these and its wait.
+struct Request {
+    bool isSend = false;
+    Rank peer = 0;
+    int tag = 0;
+    int line = 0;
+    std::size_t length = 0;
+    std::size_t sequence = 0; ///< among the rank's requests with this direction, peer and tag
+};
+
+struct LoggedWait {
+    std::size_t request = 0;
+    std::size_t posted = 0; ///< requests that existed at that time
+    int line = 0;
+};
+
+/// A message about a line of the user's file.
+struct Finding {
+    std::string kind; ///< for programs: "deadlock"
+    std::string text;
+    Rank rank = noRank;
+    int line = 0;
+};
+
+/// What one rank did during an allreduce.
+struct CallLog {
+    std::vector<Request> requests;
+    std::vector<LoggedWait> waits;
+    bool returned = false; ///< otherwise it is in its last wait
+    std::vector<Finding> warnings;
+};
+
+/// "W2 at ring.py:9", or "W2" if the line is unknown.
+std::string locationText(Rank, const std::string& file, int line);
+
+/// Why the ranks that have not returned wait forever: a cycle, or a chain to a rank that returned.
+Finding explainDeadlock(const std::vector<CallLog>&, const std::string& file);
+/// The deadlock of a finished allreduce if a send waited until its receive is posted.
+std::optional<Finding> unbufferedDeadlock(const std::vector<CallLog>&, const std::string& file);
+/// The first message that nobody received and the first request that nobody waited for.
+std::vector<Finding> unfinishedRequests(const std::vector<CallLog>&, const std::string& file);
+/// The request of the peer that matches `request` of `rank`; null if there is none.
+const Request* matchingRequest(const std::vector<CallLog>&, Rank rank, const Request& request);
+
+} // namespace ringside::python

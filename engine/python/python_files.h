@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// The files of resources/python, embedded by CMakeLists.txt.
+namespace ringside::python {
+
+extern const char* const workerScript;
+extern const char* const typeStubs;
+extern const char* const ringHandout;
+extern const char* const ringStarter;
+
+} // namespace ringside::python

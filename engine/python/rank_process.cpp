@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/python/rank_process.h"
+
+#include "engine/node/node.h"
+#include "engine/python/python_files.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstring>
+#include <ctime>
+#include <sstream>
+#include <utility>
+
+namespace ringside::python {
+
+namespace {
+
+constexpr int maxPayloadBytes = 16 << 20;
+constexpr std::size_t keptOutputBytes = 1000, maxOutputBytes = 8 << 20;
+/// Between two calls. Waiting for a processor counts as neither.
+constexpr int maxBusySeconds = 10, maxIdleSeconds = 10;
+constexpr int pollMilliseconds = 100;
+constexpr rlim_t maxAddressSpace = 4ULL << 30;
+
+void requireSystemCall(bool succeeded) {
+    if (!succeeded)
+        throw Error(std::string("cannot start Python: ") + std::strerror(errno));
+}
+
+std::vector<std::string> childEnvironment() {
+    std::vector<std::string> variables{"PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1",
+        "OMP_NUM_THREADS=1", "OPENBLAS_NUM_THREADS=1", "MKL_NUM_THREADS=1"};
+    for (char** entry = environ; *entry; ++entry) {
+        const std::string_view text = *entry, name = text.substr(0, text.find('=') + 1);
+        if (std::ranges::none_of(variables, [&](const auto& set) { return set.starts_with(name); }))
+            variables.emplace_back(text);
+    }
+    return variables;
+}
+
+std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
+    std::vector<char*> pointers(texts.size() + 1);
+    std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
+    return pointers;
+}
+
+/// In the child, after fork: `descriptors` become 0 to 4.
+[[noreturn]] void becomeInterpreter(pid_t parent, const char* folder,
+    std::array<int, 5> descriptors, char* const* arguments, char* const* environment) {
+    sigset_t none;
+    sigemptyset(&none);
+    sigprocmask(SIG_SETMASK, &none, nullptr);
+    const rlimit memory{maxAddressSpace, maxAddressSpace}, noCore{0, 0};
+    setrlimit(RLIMIT_AS, &memory);
+    setrlimit(RLIMIT_CORE, &noCore);
+    if (setsid() < 0 || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent
+        || chdir(folder) != 0)
+        _exit(127);
+    for (int& descriptor : descriptors) // above the targets, so that none is overwritten
+        descriptor = fcntl(descriptor, F_DUPFD_CLOEXEC, 10);
+    for (int target = 0; target < 5; ++target)
+        dup2(descriptors[static_cast<std::size_t>(target)], target);
+    execve(arguments[0], arguments, environment);
+    _exit(127);
+}
+
+std::vector<std::string> pythonCandidates() {
+    const char* const chosen = std::getenv("RINGSIDE_PYTHON");
+    const std::string name = chosen && *chosen ? chosen : "python3";
+    if (name.find('/') != std::string::npos)
+        return {std::filesystem::absolute(name)};
+    const char* const path = std::getenv("PATH");
+    std::istringstream folders(path ? path : "");
+    std::vector<std::string> programs;
+    // A relative entry could name a program among the submissions.
+    for (std::string folder; std::getline(folders, folder, ':');)
+        if (const std::string program = std::filesystem::path(folder) / name;
+            folder.starts_with('/') && access(program.c_str(), X_OK) == 0)
+            programs.push_back(program);
+    return programs;
+}
+
+} // namespace
+
+RankProcess::RankProcess(const std::string& program, std::function<bool()> keepGoing)
+    : m_keepGoing(std::move(keepGoing)) {
+    try {
+        start(program);
+    } catch (...) {
+        release();
+        throw;
+    }
+}
+
+RankProcess::~RankProcess() {
+    release();
+}
+
+void RankProcess::start(const std::string& program) {
+    std::string folder = std::filesystem::temp_directory_path() / "ringside-python-XXXXXX";
+    requireSystemCall(mkdtemp(folder.data()) != nullptr);
+    m_folder = folder;
+    m_lineFile = memfd_create("line", MFD_CLOEXEC);
+    requireSystemCall(m_lineFile >= 0 && ftruncate(m_lineFile, sizeof(std::int32_t)) == 0);
+    std::array<int, 2> sockets{-1, -1}, output{-1, -1};
+    const int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
+    const bool opened = input >= 0
+        && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets.data()) == 0
+        && pipe2(output.data(), O_CLOEXEC) == 0 && fcntl(output[0], F_SETFL, O_NONBLOCK) == 0;
+    m_socket = sockets[0];
+    m_outputPipe = output[0];
+    std::vector<std::string> arguments{program, "-c", workerScript}, variables = childEnvironment();
+    const std::vector<char*> argv = nullTerminated(arguments), envp = nullTerminated(variables);
+    const pid_t parent = getpid();
+    m_pid = opened ? fork() : -1;
+    if (m_pid == 0)
+        becomeInterpreter(parent, folder.c_str(),
+            {input, output[1], output[1], sockets[1], m_lineFile}, argv.data(), envp.data());
+    const int error = errno;
+    for (const int descriptor : {input, sockets[1], output[1]})
+        close(descriptor);
+    errno = error;
+    requireSystemCall(m_pid > 0);
+}
+
+void RankProcess::release() {
+    if (m_pid > 0) {
+        kill(m_pid, SIGKILL); // it may not have its group yet
+        kill(-m_pid, SIGKILL);
+        waitpid(m_pid, nullptr, 0);
+    }
+    for (const int descriptor : {m_socket, m_outputPipe, m_lineFile})
+        close(descriptor);
+    std::error_code ignored;
+    if (!m_folder.empty())
+        std::filesystem::remove_all(m_folder, ignored);
+}
+
+Frame RankProcess::read() {
+    Frame frame;
+    transfer(std::as_writable_bytes(std::span(&frame.header, 1)), {});
+    if (frame.header.payloadBytes < 0 || frame.header.payloadBytes > maxPayloadBytes)
+        fail("sent a message of more than 16 MiB");
+    frame.payload.resize(static_cast<std::size_t>(frame.header.payloadBytes));
+    transfer(std::as_writable_bytes(std::span(frame.payload)), {});
+    return frame;
+}
+
+void RankProcess::write(FrameHeader header, std::span<const std::byte> payload) {
+    header.payloadBytes = static_cast<std::int32_t>(payload.size());
+    transfer({}, std::as_bytes(std::span(&header, 1)));
+    transfer({}, payload);
+}
+
+/// Fills `in` or sends `out`, and meanwhile watches the interpreter.
+void RankProcess::transfer(std::span<std::byte> in, std::span<const std::byte> out) {
+    const double start = processorSeconds();
+    double used = start;
+    for (int idlePolls = 0; !in.empty() || !out.empty();) {
+        if (m_keepGoing && !m_keepGoing())
+            throw RunStopped();
+        const ssize_t count = in.empty()
+            ? send(m_socket, out.data(), out.size(), MSG_DONTWAIT | MSG_NOSIGNAL)
+            : recv(m_socket, in.data(), in.size(), MSG_DONTWAIT);
+        if (count > 0) {
+            in = in.subspan(std::min(in.size(), static_cast<std::size_t>(count)));
+            out = out.subspan(std::min(out.size(), static_cast<std::size_t>(count)));
+            continue;
+        }
+        if (count == 0 || (errno != EAGAIN && errno != EINTR))
+            failAfterExit();
+        std::array<pollfd, 2> watched{
+            {{m_socket, static_cast<short>(in.empty() ? POLLOUT : POLLIN), 0},
+                {m_outputPipe, POLLIN, 0}}};
+        const bool timedOut = poll(watched.data(), watched.size(), pollMilliseconds) == 0;
+        drainOutput();
+        const double before = std::exchange(used, processorSeconds());
+        // Short sleeps in a loop use a little processor time.
+        idlePolls += timedOut && used - before < 0.002 ? 1 : 0;
+        if (m_outputBytes > maxOutputBytes)
+            fail("wrote more than 8 MiB of output");
+        if (used - start > maxBusySeconds)
+            fail("computed for more than 10 s without communicating or returning");
+        if (idlePolls * pollMilliseconds > maxIdleSeconds * 1000)
+            fail("slept or was blocked for more than 10 s outside a call of comm");
+    }
+}
+
+void RankProcess::drainOutput() {
+    std::array<char, 65536> buffer{};
+    const ssize_t count
+        = m_outputPipe < 0 ? -1 : ::read(m_outputPipe, buffer.data(), buffer.size());
+    if (count == 0)
+        close(std::exchange(m_outputPipe, -1));
+    if (count <= 0)
+        return;
+    m_outputBytes += static_cast<std::size_t>(count);
+    m_output.append(buffer.data(),
+        std::min(static_cast<std::size_t>(count), keptOutputBytes - m_output.size()));
+}
+
+std::string RankProcess::takeOutput() {
+    drainOutput();
+    if (std::exchange(m_outputBytes, 0) > m_output.size())
+        m_output += " ...";
+    return std::exchange(m_output, {});
+}
+
+double RankProcess::processorSeconds() const {
+    clockid_t clock = 0;
+    timespec time{};
+    if (clock_getcpuclockid(m_pid, &clock) != 0 || clock_gettime(clock, &time) != 0)
+        return 0;
+    return static_cast<double>(time.tv_sec) + 1e-9 * static_cast<double>(time.tv_nsec);
+}
+
+void RankProcess::fail(const std::string& text) const {
+    std::int32_t line = 0;
+    throw CodeError(text, pread(m_lineFile, &line, sizeof line, 0) == sizeof line ? line : 0);
+}
+
+void RankProcess::failAfterExit() const {
+    kill(m_pid, SIGKILL); // in case it only closed the socket; an exit keeps its status
+    siginfo_t end{};
+    waitid(P_PID, static_cast<id_t>(m_pid), &end, WEXITED | WNOWAIT);
+    if (end.si_code == CLD_EXITED)
+        fail("Python exited with code " + std::to_string(end.si_status)
+            + " before the function returned");
+    fail("Python crashed with signal " + std::to_string(end.si_status) + " ("
+        + strsignal(end.si_status) + ')');
+}
+
+PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
+    : m_keepGoing(std::move(keepGoing)) {
+    std::string tried;
+    for (const std::string& program : pythonCandidates()) {
+        try {
+            RankProcess(program, m_keepGoing).read();
+            m_program = program;
+            return;
+        } catch (const CodeError&) {
+            tried += (tried.empty() ? " Tried: " : ", ") + program;
+        }
+    }
+    throw ScenarioError("Python",
+        "this command needs Python 3.10 or later with NumPy. Install it (on Debian: apt install "
+        "python3-numpy; or pip install numpy), or set RINGSIDE_PYTHON to an interpreter that has "
+        "it."
+            + tried);
+}
+
+std::vector<std::unique_ptr<RankProcess>> PythonLauncher::start(
+    int count, const std::string& fileName, const std::string& source) const {
+    std::vector<std::unique_ptr<RankProcess>> processes(static_cast<std::size_t>(count));
+    for (auto& process : processes) // they load NumPy in parallel
+        process = std::make_unique<RankProcess>(m_program, m_keepGoing);
+    const std::string payload = fileName + '\0' + source;
+    for (const auto& process : processes) {
+        process->read();
+        process->write({}, std::as_bytes(std::span(payload)));
+        process->takeOutput();
+    }
+    return processes;
+}
+
+} // namespace ringside::python
