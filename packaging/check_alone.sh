@@ -48,7 +48,7 @@ named_since() {
 
 # Sources that have changed, the newest first; but for trials by hand, which no build knows the flags of. For a header its source, which includes it before anything else.
 changed_since() {
-    named_since "$1" | grep -E '\.(h|cpp)$' | grep -vE '^(tests/(soak|bench|tools)|app/ringside-web|packaging/bundle)/' | while read -r file; do
+    named_since "$1" | grep -E '\.(h|cpp)$' | grep -vE '^(tests/(soak|bench|tools)|app/ringside-web|packaging/bundle|translations)/' | while read -r file; do
         if [ -f "${file%.h}.cpp" ]; then file=${file%.h}.cpp; fi
         [ ! -f "$file" ] || echo "$file"
     done | awk '!seen[$0]++'

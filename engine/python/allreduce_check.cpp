@@ -8,6 +8,7 @@
 #include "engine/python/sum_diagnosis.h"
 #include "engine/sim/virtual_cluster.h"
 #include "engine/strategies/run_plan.h"
+#include "engine/trace/events.h"
 
 #include <algorithm>
 

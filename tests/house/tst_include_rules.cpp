@@ -29,7 +29,8 @@ Rules projectRules() {
                 {"engine/prediction", "engine/scenario", "engine/process", "engine/record",
                     "engine/results", "engine/library", "engine/compare", "engine/export",
                     "engine/run", "engine/hosts", "engine/explain", "engine/sweep", "engine/lesson",
-                    "engine/table", "engine/data", "engine/import", "views", "app"}},
+                    "engine/table", "engine/data", "engine/import", "engine/python", "views",
+                    "app"}},
             {"CLI/", {"app"}}}};
     const QRegularExpression depends(R"(ringside_depends\(([^)]*)\))");
     for (const SourceFile& file : sourceFiles({"engine", "views", "app"}, {"CMakeLists.txt"}))

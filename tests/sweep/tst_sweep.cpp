@@ -210,6 +210,7 @@ private slots:
             Scenario scenario = smallPlan().base;
             scenario.architecture.kind = architecture.kind;
             scenario.cluster.racks = architecture.kind == ArchitectureKind::Hierarchical ? 2 : 1;
+            scenario.model.layers = {196, 32, 32, 32, 10}; // enough for four stages
             scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.01};
             scenario.cluster.stragglers = {{.kind = StragglerKind::LinearSkew, .stepS = 0.0037}};
             scenario.training.steps = 20;
