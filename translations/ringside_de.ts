@@ -1507,6 +1507,10 @@
         <source>Memory</source>
         <translation>Speicher</translation>
     </message>
+    <message>
+        <source>Python code</source>
+        <translation>Python-Code</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonTable</name>
@@ -8055,6 +8059,52 @@
         <source>fill: stored</source>
         <translation>Füllung: gespeichert</translation>
     </message>
+    <message>
+        <source>line %1</source>
+        <translation>Zeile %1</translation>
+    </message>
+    <message>
+        <source>send to %1</source>
+        <translation>send an %1</translation>
+    </message>
+    <message>
+        <source>recv from %1</source>
+        <translation>recv von %1</translation>
+    </message>
+    <message>
+        <source>forward, mb %1</source>
+        <comment>mb: micro-batch index</comment>
+        <translation>forward, MB %1</translation>
+    </message>
+    <message>
+        <source>backward, mb %1</source>
+        <comment>mb: micro-batch index</comment>
+        <translation>backward, MB %1</translation>
+    </message>
+    <message>
+        <source>returned</source>
+        <translation>zurückgekehrt</translation>
+    </message>
+    <message>
+        <source>error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Python code, %1 of %2 messages received</source>
+        <translation>Python-Code, %1 von %2 Nachrichten empfangen</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
+    </message>
+    <message>
+        <source>Python error in %1</source>
+        <translation>Python-Fehler in %1</translation>
+    </message>
+    <message>
+        <source>Deadlock in %1: %2. Each arrow means &quot;waits for&quot;.</source>
+        <translation>Deadlock in %1: %2. Jeder Pfeil bedeutet „wartet auf“.</translation>
+    </message>
 </context>
 <context>
     <name>StatusSentence</name>
@@ -10658,6 +10708,33 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
 </context>
 <context>
+    <name>ringside::ConsentDialog</name>
+    <message>
+        <source>Run this Python code?</source>
+        <translation>Diesen Python-Code ausführen?</translation>
+    </message>
+    <message>
+        <source>Ringside will run %1 now, and again whenever the file is saved.</source>
+        <translation>Ringside führt %1 jetzt aus und nach jedem Speichern der Datei erneut.</translation>
+    </message>
+    <message>
+        <source>This scenario contains the Python code %1.</source>
+        <translation>Dieses Szenario enthält den Python-Code %1.</translation>
+    </message>
+    <message>
+        <source>This is not a sandbox: the code has your permissions, so it can read, change and send your files. Run it only if you wrote it or trust its author.</source>
+        <translation>Dies ist keine Sandbox: Der Code hat Ihre Rechte und kann Ihre Dateien lesen, ändern und versenden. Führen Sie ihn nur aus, wenn er von Ihnen oder aus einer vertrauenswürdigen Quelle stammt.</translation>
+    </message>
+    <message>
+        <source>Run the code</source>
+        <translation>Code ausführen</translation>
+    </message>
+    <message>
+        <source>Do not run</source>
+        <translation>Nicht ausführen</translation>
+    </message>
+</context>
+<context>
     <name>ringside::ConsoleWindow</name>
     <message>
         <source>Situation</source>
@@ -11404,12 +11481,16 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Datei öffnen</translation>
     </message>
     <message>
-        <source>Supported files (*.ringside *.json *.csv *.html *.gz *.txt *.log *.out)</source>
-        <translation>Unterstützte Dateien (*.ringside *.json *.csv *.html *.gz *.txt *.log *.out)</translation>
-    </message>
-    <message>
         <source>Profiler traces and benchmarks (*.json *.gz *.txt *.log *.out)</source>
         <translation>Profiler-Traces und Benchmarks (*.json *.gz *.txt *.log *.out)</translation>
+    </message>
+    <message>
+        <source>Supported files (*.ringside *.json *.csv *.html *.py *.gz *.txt *.log *.out)</source>
+        <translation>Unterstützte Dateien (*.ringside *.json *.csv *.html *.py *.gz *.txt *.log *.out)</translation>
+    </message>
+    <message>
+        <source>Python files (*.py)</source>
+        <translation>Python-Dateien (*.py)</translation>
     </message>
 </context>
 <context>
@@ -13392,6 +13473,21 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     </message>
 </context>
 <context>
+    <name>ringside::PythonRuns</name>
+    <message>
+        <source>Close the Python file</source>
+        <translation>Python-Datei schließen</translation>
+    </message>
+    <message>
+        <source>The previous settings do not fit this code, so the example &quot;%1&quot; was loaded.</source>
+        <translation>Die bisherigen Einstellungen passen nicht zu diesem Code; daher wurde das Beispiel „%1“ geladen.</translation>
+    </message>
+    <message>
+        <source>Load the Python file</source>
+        <translation>Python-Datei laden</translation>
+    </message>
+</context>
+<context>
     <name>ringside::QuantitySlider</name>
     <message>
         <source>Click to type a value</source>
@@ -14493,6 +14589,40 @@ bei %2</translation>
     </message>
 </context>
 <context>
+    <name>ringside::SourcePanel</name>
+    <message>
+        <source>Show where it stopped</source>
+        <translation>Abbruchstelle zeigen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Remove the Python code and use the built-in algorithm</source>
+        <translation>Den Python-Code entfernen und den eingebauten Algorithmus verwenden</translation>
+    </message>
+    <message>
+        <source>Runs again when you save it</source>
+        <translation>Läuft nach dem Speichern erneut</translation>
+    </message>
+    <message>
+        <source>Stored in the scenario</source>
+        <translation>Im Szenario gespeichert</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::SourceView</name>
+    <message>
+        <source>Python source</source>
+        <translation>Python-Quelltext</translation>
+    </message>
+    <message>
+        <source>%1 on line %2</source>
+        <translation>%1 in Zeile %2</translation>
+    </message>
+</context>
+<context>
     <name>ringside::SpeedPanel</name>
     <message>
         <source>Emulation is off, so the run time depends on the real machines and network. Each link is measured before the run.</source>
@@ -14563,6 +14693,10 @@ bei %2</translation>
     <message>
         <source>The processes are starting and connecting.</source>
         <translation>Die Prozesse starten und verbinden sich miteinander.</translation>
+    </message>
+    <message>
+        <source>The workers communicate as your Python code says.</source>
+        <translation>Die Worker kommunizieren so, wie Ihr Python-Code es vorgibt.</translation>
     </message>
 </context>
 <context>

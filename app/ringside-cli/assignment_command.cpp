@@ -6,10 +6,14 @@
 #include "engine/base/shown_text.h"
 #include "engine/export/export_table.h"
 #include "engine/python/assignment.h"
+#include "engine/python/python_files.h"
 #include "engine/python/submission_folder.h"
+#include "engine/scenario/python_code.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
+#include <utility>
 
 namespace ringside {
 
@@ -18,29 +22,35 @@ namespace {
 struct AssignmentArguments {
     std::string name, folder, table;
     bool runCode = false;
+
+    const python::Assignment& assignment() const {
+        return *std::ranges::find(python::assignments(), name, &python::Assignment::name);
+    }
 };
 
 int startAssignment(const AssignmentArguments& arguments) {
     const std::filesystem::path folder
         = arguments.folder.empty() ? arguments.name : arguments.folder;
+    const python::Assignment& assignment = arguments.assignment();
+    const std::pair<const char*, const char*> files[]{{"HANDOUT.md", assignment.handout},
+        {assignment.fileName, assignment.starter}, {"ringside.pyi", python::typeStubs}};
     std::error_code error;
-    for (const python::AssignmentFile& file : python::ringAssignmentFiles())
-        if (std::filesystem::exists(folder / file.name, error))
-            throw FileError(
-                (folder / file.name).string() + " exists already; choose another folder.");
+    for (const auto& [name, text] : files)
+        if (std::filesystem::exists(folder / name, error))
+            throw FileError((folder / name).string() + " exists already; choose another folder.");
     std::filesystem::create_directories(folder, error);
-    for (const python::AssignmentFile& file : python::ringAssignmentFiles())
-        writeFile(folder / file.name, file.text);
+    for (const auto& [name, text] : files)
+        writeFile(folder / name, text);
     std::cout << "Read " << shownText((folder / "HANDOUT.md").string()) << std::endl;
     return exitCode::done;
 }
 
-python::Grade gradeSubmission(
+python::Grade gradeSubmission(const python::Assignment& assignment,
     const python::PythonLauncher& launcher, const python::Submission& submission) {
     if (!submission.isPython)
         return {0, {"Not graded: no Python file was found. Archives and notebooks are not read"}};
     try {
-        return python::gradeRingAllreduce(python::checkAllreduce(launcher, submission.file));
+        return assignment.grade(assignment.check(launcher, readPythonFile(submission.file)));
     } catch (const FileError& error) {
         return {0, {error.what()}};
     }
@@ -50,10 +60,9 @@ int gradeAssignment(const AssignmentArguments& arguments) {
     if (!arguments.runCode)
         throw ScenarioError("--run-code",
             "this option is required, because grading runs every submitted file with your "
-            "permissions. This is "
-            "not a sandbox; use a container or a separate account");
+            "permissions. This is not a sandbox; use a container or a separate account");
     const std::filesystem::path folder = arguments.folder;
-    const auto submissions = python::findSubmissions(folder, python::ringFileName);
+    const auto submissions = python::findSubmissions(folder, arguments.assignment().fileName);
     if (submissions.empty())
         throw FileError(folder.string() + " contains no .py files.");
     if (std::filesystem::path(arguments.table).extension() != ".csv")
@@ -64,8 +73,8 @@ int gradeAssignment(const AssignmentArguments& arguments) {
     ExportTable table(
         target, TableFormat::Csv, {"student", "file", "points", "max_points", "feedback"});
     for (const python::Submission& submission : submissions) {
-        const python::Grade grade = gradeSubmission(launcher, submission);
-        std::string feedback = grade.points > 0 ? "The sum is correct." : "";
+        const python::Grade grade = gradeSubmission(arguments.assignment(), launcher, submission);
+        std::string feedback = grade.points > 0 ? "The result is correct." : "";
         for (const std::string& reason : grade.deductions)
             feedback += (feedback.empty() ? "" : " ") + sentence(reason);
         table.row({submission.student, submission.file.lexically_relative(folder).string(),
@@ -82,9 +91,12 @@ int gradeAssignment(const AssignmentArguments& arguments) {
 }
 
 void addAssignmentName(CLI::App& command, AssignmentArguments& arguments) {
+    std::vector<std::string> names;
+    for (const python::Assignment& assignment : python::assignments())
+        names.emplace_back(assignment.name);
     addValue(command, "NAME", arguments.name, "The assignment")
         ->required()
-        ->check(CLI::IsMember({std::string(python::ringAssignment)}));
+        ->check(CLI::IsMember(names));
 }
 
 } // namespace
@@ -101,8 +113,8 @@ void addAssignmentCommand(CLI::App& program, Chosen& chosen) {
         "Check every Python file in a folder and write points and feedback as CSV",
         gradeAssignment);
     addAssignmentName(grade, toGrade);
-    addValue(
-        grade, "FOLDER", toGrade.folder, "Holds STUDENT.py or STUDENT/ring.py for each student")
+    addValue(grade, "FOLDER", toGrade.folder,
+        "Holds STUDENT.py, or a folder STUDENT with the file, for each student")
         ->required();
     addValue(grade, "--to", toGrade.table, "The CSV file to write", "FILE")->required();
     grade.add_flag(

@@ -5,6 +5,7 @@
 #include "engine/base/shown_text.h"
 #include "engine/python/assignment.h"
 #include "engine/python/check_report.h"
+#include "engine/python/step_check.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 
@@ -20,19 +21,33 @@ struct PythonCheckArguments {
     bool json = false;
 };
 
-std::string allreduceCostTable(const std::vector<python::AllreduceCost>& costs) {
-    std::vector<std::string> heads{"workers", "max sent", "x optimum", "your time"};
+std::string numberList(const std::vector<int>& numbers) {
+    std::string text;
+    for (const int number : numbers)
+        text += (text.empty() ? "" : " ") + std::to_string(number);
+    return text;
+}
+
+std::string pythonCostTable(const python::CheckResult& result) {
+    const std::vector<python::Cost>& costs = result.costs;
+    const bool isPipeline = !costs.front().microbatches.empty();
+    std::vector<std::string> heads{
+        "workers", "max sent", result.length > 0 ? "x optimum" : "x built-in", "your time"};
     for (const python::BuiltInTime& time : costs.front().builtIn)
         heads.emplace_back(time.architecture);
+    if (isPipeline)
+        heads.emplace_back("stored micro-batches by stage");
     TextTable table(heads);
-    for (const python::AllreduceCost& cost : costs) {
+    for (const python::Cost& cost : costs) {
         std::vector<std::string> cells{std::to_string(cost.workers), byteText(cost.bytes),
             fixedText(cost.bytes / cost.optimalBytes, 2), timeText(cost.seconds)};
         for (const python::BuiltInTime& time : cost.builtIn)
             cells.push_back(timeText(time.seconds));
+        if (isPipeline)
+            cells.push_back(numberList(cost.microbatches));
         table.add(std::move(cells));
     }
-    return "Cost of " + byteText(4.0 * python::costLength) + " on a simulated network ("
+    return "Cost of " + result.workload + " on a simulated network ("
         + bitRateText(python::checkBandwidthBitsPerS) + ", latency "
         + timeText(python::checkLatencyS) + "), compared with the built-in algorithms:\n"
         + table.text();
@@ -48,30 +63,39 @@ std::string printedOutputText(const python::CheckResult& result) {
     return text.empty() ? text : "\nOutput of the last test:\n" + text;
 }
 
-std::string pythonCheckText(const python::CheckResult& result, const python::Grade& grade) {
+std::string pythonCheckText(
+    const python::CheckResult& result, const python::Assignment* assignment) {
     std::string text = result.file
-        + (result.failure ? " is not correct.\n" : " is correct for 1 to 8 workers.\n\n");
-    if (!result.failure)
-        text += allreduceCostTable(result.costs) + "\nPoints in the assignment "
-            + python::ringAssignment + ": " + std::to_string(grade.points) + " of "
-            + std::to_string(python::maxPoints) + ".\n";
-    for (const std::string& reason : grade.deductions)
-        text += sentence(reason) + '\n';
-    if (result.failure)
+        + (result.failure ? " is not correct.\n" + sentence(python::failureText(result)) + '\n'
+                          : " is correct for 1 to 8 workers.\n\n" + pythonCostTable(result));
+    if (assignment && !result.failure) {
+        const python::Grade grade = assignment->grade(result);
+        text += std::string("\nPoints in the assignment ") + assignment->name + ": "
+            + std::to_string(grade.points) + " of " + std::to_string(python::maxPoints) + ".\n";
+        for (const std::string& reason : grade.deductions)
+            text += sentence(reason) + '\n';
+    } else {
         for (const python::Finding& warning : result.warnings)
             text += "Warning: " + sentence(warning.text) + '\n';
+    }
     return text + printedOutputText(result);
 }
 
 int checkPythonFile(const PythonCheckArguments& arguments) {
+    const PythonCode code = readPythonFile(arguments.file);
     Interruption interruption;
     const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
-    const python::CheckResult result = python::checkAllreduce(launcher, arguments.file);
-    const python::Grade grade = python::gradeRingAllreduce(result);
+    const python::Assignment* assignment = python::assignmentOf(code);
+    const python::CheckResult result = assignment
+        ? assignment->check(launcher, code)
+        : python::checkStep(launcher, code, parallelismOf(code));
     nlohmann::ordered_json json = python::checkToJson(result);
-    json["points"] = grade.points;
+    json["assignment"] = json["points"] = nullptr;
+    if (assignment)
+        json.update(
+            {{"assignment", assignment->name}, {"points", assignment->grade(result).points}});
     std::cout << (arguments.json ? jsonText(json, 2) + '\n'
-                                 : shownText(pythonCheckText(result, grade)))
+                                 : shownText(pythonCheckText(result, assignment)))
               << std::flush;
     return result.failure ? exitCode::failed : exitCode::done;
 }
@@ -80,9 +104,10 @@ int checkPythonFile(const PythonCheckArguments& arguments) {
 
 void addCheckCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "check",
-        "Test a Python file's allreduce(comm, grad) for correctness, deadlocks and cost. Exits "
-        "with 0 if it is "
-        "correct, and with 1 if not. The file runs with your permissions; this is not a sandbox",
+        "Test a Python file's allreduce(comm, grad) or step(comm, model) for correctness, "
+        "deadlocks "
+        "and cost. Exits with 0 if it is correct, and with 1 if not. The file runs with your "
+        "permissions; this is not a sandbox",
         checkPythonFile);
     addValue(command, "FILE", arguments.file, "The Python file")->required();
     command.add_flag("--json", arguments.json, "Print the result as JSON");

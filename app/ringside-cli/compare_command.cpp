@@ -7,6 +7,7 @@
 #include "engine/results/result.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/run_name.h"
 
 #include <cmath>
 #include <iostream>
@@ -53,8 +54,7 @@ std::string differenceText(const ComparedQuantity& row) {
 std::string runLine(const char* which, const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
     const int workers = scenario.cluster.workers;
-    return std::string(which) + run.title + ", "
-        + std::string(architecture(scenario.architecture.kind).name) + ", "
+    return std::string(which) + run.title + ", " + algorithmName(scenario) + ", "
         + std::to_string(workers) + (workers == 1 ? " worker, " : " workers, ")
         + stampText(run.result.run) + " (" + shownText(run.path) + ")\n";
 }

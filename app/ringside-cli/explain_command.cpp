@@ -9,6 +9,7 @@
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/run_kind.h"
+#include "engine/scenario/run_name.h"
 
 #include <iostream>
 
@@ -60,9 +61,8 @@ std::string fitLine(const Residuals& found) {
 
 std::string pageOf(const std::string& file, const Residuals& found) {
     const int workers = found.scenario.cluster.workers;
-    std::string text = file + ": "
-        + std::string(architecture(found.scenario.architecture.kind).name) + ", "
-        + std::to_string(workers) + (workers == 1 ? " worker" : " workers") + ", batch "
+    std::string text = file + ": " + algorithmName(found.scenario) + ", " + std::to_string(workers)
+        + (workers == 1 ? " worker" : " workers") + ", batch "
         + std::to_string(found.scenario.training.batch) + "; compute time per batch "
         + timeText(found.batchSeconds()) + ", " + found.source + "\n\n" + waterfallTable(found)
         + '\n' + fitLine(found)

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/over_machines.h"
+#include "app/ringside-cli/python_arguments.h"
 #include "app/ringside-cli/run_processes.h"
 #include "app/ringside-cli/scenario_argument.h"
+#include "engine/python/rank_process.h"
 
 #include <memory>
 
@@ -12,17 +14,24 @@ namespace {
 
 struct RunArguments {
     ScenarioArgument scenario;
+    PythonArguments python;
     RunOptions options;
 };
 
 int run(const RunArguments& arguments) {
     computeAsMachines(arguments.options);
     // Before signals wait to be asked for: a scenario that comes through a pipe may never come.
-    const Scenario scenario = arguments.scenario.loadForRecording();
+    const Scenario scenario = arguments.python.appliedTo(arguments.scenario.loadForRecording());
     if (arguments.options.machines > 0)
         requireOverMachines(scenario, arguments.options);
     Interruption interruption; // before the first thread
-    return runProcesses(scenario, arguments.options, interruption);
+    RunOptions options = arguments.options;
+    std::optional<python::ScratchFolder> scratch;
+    if (scenario.python)
+        options.pythonArguments = python::PythonLauncher([&] {
+            return !interruption.arrived();
+        }).nodeArguments(scratch.emplace(std::filesystem::temp_directory_path()));
+    return runProcesses(scenario, options, interruption);
 }
 
 } // namespace
@@ -31,6 +40,7 @@ void addRunCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(
         program, chosen, "run", "Train with real worker processes and record the run", run);
     arguments.scenario.addTo(command);
+    arguments.python.addTo(command);
     addRunOptions(command, arguments.options);
     addMachineOptions(command, arguments.options);
 }

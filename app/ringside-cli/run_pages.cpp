@@ -9,6 +9,7 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/run_name.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/remark_text.h"
@@ -41,7 +42,7 @@ std::string setUp(const RunResult& result) {
     const RunRow& run = result.run;
     TextTable table({"kind", std::string(runKindIds[static_cast<std::size_t>(run.kind)])}, 2);
     table.add({"scenario", orUnnamed(scenario.name)});
-    table.add({"architecture", std::string(architecture(scenario.architecture.kind).name)});
+    table.add({"architecture", algorithmName(scenario)});
     table.add({"nodes",
         std::to_string(scenario.cluster.workers) + " workers, "
             + std::to_string(serverCount(scenario)) + " servers"});

@@ -211,7 +211,8 @@ int runProcesses(const Scenario& scenario, const RunOptions& arguments, Interrup
             reserved.has_value(), std::move(fork), arguments.pace,
             overMachines(
                 scenario, arguments, [&](const std::string& line) { report.tell(line); },
-                [&](const std::string& machines) { report.show(machines); })},
+                [&](const std::string& machines) { report.show(machines); }),
+            arguments.pythonArguments},
         report);
     coordinator.watch(interruption.descriptor(), [&] {
         if (interruption.arrived())

@@ -31,6 +31,7 @@ struct RunOptions {
     int machinesPort = 0; ///< where they join; 0: the first that is free
     bool keepsMachines = false; ///< for the next run
     bool unencrypted = false; ///< between nodes without emulation
+    std::vector<std::string> pythonArguments; ///< see CoordinatorOptions
 };
 /// Adds --record, --json, --progress, --pace, --control and --patience.
 void addRunOptions(CLI::App& command, RunOptions&);

@@ -8,6 +8,7 @@
 #include "engine/results/data_check.h"
 #include "engine/scenario/data_path.h"
 #include "engine/scenario/nearest_name.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/trace/setting_changes.h"
 
@@ -130,7 +131,7 @@ void ScenarioArgument::addTo(CLI::App& command) {
 }
 
 Scenario ScenarioArgument::loadForRecording(const ScenarioUse& use) const {
-    Scenario scenario = load(use);
+    Scenario scenario = loadWithCode(use);
     // A repeated run keeps its path, so that the two scenarios compare as equal.
     if (!isFile(m_name) || !isRunFile(m_name)
         || RunReader(m_name).scenario().data.path != scenario.data.path)
@@ -139,6 +140,14 @@ Scenario ScenarioArgument::loadForRecording(const ScenarioUse& use) const {
 }
 
 Scenario ScenarioArgument::load(const ScenarioUse& use) const {
+    const Scenario scenario = loadWithCode(use);
+    if (scenario.python)
+        say("warning: this command ignores the Python code " + scenario.python->fileName
+            + " and describes the built-in algorithm.");
+    return withoutPython(scenario);
+}
+
+Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
     Scenario scenario = loadScenario(m_name, settings, m_table.task());
     if (!settings.empty() || !m_presets.empty())

@@ -37,8 +37,10 @@ public:
     void addTo(CLI::App& command);
     /// The scenario with its settings applied. Warns about those without effect, and throws like
     /// loadScenario.
+    Scenario loadWithCode(const ScenarioUse& use = {}) const;
+    /// The same without its Python code, for commands that describe the built-in algorithms.
     Scenario load(const ScenarioUse& use = {}) const;
-    /// The same for a run file, which gets an absolute data.path.
+    /// loadWithCode() for a run file, which gets an absolute data.path.
     Scenario loadForRecording(const ScenarioUse& use = {}) const;
     /// What was given as SCENARIO.
     const std::string& name() const { return m_name; }

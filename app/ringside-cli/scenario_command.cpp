@@ -2,10 +2,15 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/scenario_argument.h"
+#include "engine/base/shown_text.h"
+#include "engine/results/code_hash.h"
 #include "engine/scenario/field_lookup.h"
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/settings.h"
+
+#include <unistd.h>
 
 #include <algorithm>
 #include <cctype>
@@ -24,12 +29,22 @@ int listScenarios() {
 }
 
 int showScenario(const ScenarioArgument& argument) {
-    std::cout << scenarioToText(argument.load()) << std::endl;
+    std::cout << scenarioToText(argument.loadWithCode()) << std::endl;
+    return exitCode::done;
+}
+
+int showCode(const ScenarioArgument& argument) {
+    const std::optional<PythonCode> code = argument.loadWithCode().python;
+    if (!code)
+        throw ScenarioError("", argument.name() + " contains no Python code.");
+    say(code->fileName + " has the SHA-256 hash " + codeHash(*code));
+    std::cout << (isatty(STDOUT_FILENO) ? shownText(withUnixLineEnds(code->source)) : code->source)
+              << std::flush;
     return exitCode::done;
 }
 
 int validateScenario(const ScenarioArgument& argument) {
-    argument.load(); // throws all faults
+    argument.loadWithCode(); // throws all faults
     std::cout << "valid" << std::endl;
     return exitCode::done;
 }
@@ -76,6 +91,9 @@ void addScenarioCommand(CLI::App& program, Chosen& chosen) {
     const auto [show, shown] = addCommand(
         *command, chosen, "show", "Print a scenario as JSON, with every field", showScenario);
     shown.addTo(show);
+    const auto [code, withCode] = addCommand(*command, chosen, "code",
+        "Print the Python code that a scenario or run contains, without running it", showCode);
+    withCode.addTo(code);
     const auto [validate, checked] = addCommand(*command, chosen, "validate",
         "Validate a scenario and print one error per line", validateScenario);
     checked.addTo(validate);

@@ -3,8 +3,14 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/python_arguments.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
+#include "engine/base/shown_text.h"
+#include "engine/python/python_program.h"
+
+#include <iostream>
+#include <sstream>
 
 namespace ringside {
 
@@ -12,6 +18,7 @@ namespace {
 
 struct SimulateArguments {
     ScenarioArgument scenario;
+    PythonArguments python;
     std::string record;
     std::string calibration;
     bool train = false;
@@ -19,24 +26,39 @@ struct SimulateArguments {
     bool progress = false;
 };
 
+void printPythonOutput(Rank rank, const std::string& output) {
+    std::istringstream lines(output);
+    for (std::string line; std::getline(lines, line);)
+        std::cerr << 'W' << rank << ": " << shownText(line) << '\n';
+}
+
 int simulateScenario(const SimulateArguments& arguments) {
     // This may wait for a pipe: Ctrl+C ends that.
-    const Scenario asked
-        = arguments.scenario.loadForRecording({.modelled = true, .calibrated = true});
+    const Scenario asked = arguments.python.appliedTo(
+        arguments.scenario.loadForRecording({.modelled = true, .calibrated = true}));
     Interruption interruption;
     const Calibration calibration = calibrationFor(asked, arguments.calibration);
     const Scenario scenario = withHostLink(asked, calibration);
     if (arguments.train && scenario.cluster.gradientBytes && !isTimingStudy(scenario))
         say("warning: cluster.gradient_bytes affects only times. Loss and accuracy are those of "
             "the MLP in model.layers.");
-    const SimulateOptions options{.train = arguments.train,
+    const auto keepGoing = [&] { return !interruption.arrived(); };
+    const auto program = scenario.python
+        ? std::make_shared<python::PythonProgram>(python::PythonLauncher(keepGoing),
+            *scenario.python, 0, scenario.cluster.workers, printPythonOutput)
+        : nullptr;
+    const SimulateOptions options{.train = arguments.train || program,
         .causes = arguments.json, // the table does not tell them
         .recordPath = arguments.record,
         .version = RINGSIDE_VERSION,
         .measuredSeconds = calibration.seconds,
         .calibrationSource = calibration.source,
-        .keepGoing = [&] { return !interruption.arrived(); }};
-    return simulateAndTell(scenario, options, arguments.json, arguments.progress);
+        .keepGoing = keepGoing,
+        .userCode = program};
+    const int code = simulateAndTell(scenario, options, arguments.json, arguments.progress);
+    for (Rank rank = 0; program && rank < scenario.cluster.workers; ++rank)
+        printPythonOutput(rank, program->takeOutput(rank)); // of a step that did not finish
+    return code;
 }
 
 } // namespace
@@ -45,7 +67,9 @@ void addSimulateCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "simulate",
         "Simulate a scenario in virtual time, without worker processes", simulateScenario);
     arguments.scenario.addTo(command);
-    command.add_flag("--train", arguments.train, "Also compute real gradients and train the model");
+    arguments.python.addTo(command);
+    command.add_flag("--train", arguments.train,
+        "Also compute real gradients and train the model. Python code always does");
     addValue(command, "--record", arguments.record, "The run file to write", "FILE");
     addCalibrationOption(command, arguments.calibration);
     command.add_flag("--progress", arguments.progress,

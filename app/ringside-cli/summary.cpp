@@ -88,6 +88,12 @@ std::string workLines(const RunResult& result) {
     if (result.eager && !hasSampleEpochs(scenario) && isUnequalWork(metrics.gradients, synchronous))
         text += "; a synchronous run computes " + std::to_string(synchronous)
             + " gradients in the same number of steps (see training.epoch_by)";
+    if (scenario.python)
+        text += "\ncommunication: " + scenario.python->fileName
+            + "; predictions describe the built-in "
+            + std::string(architecture(scenario.architecture.kind).id);
+    if (scenario.python && !result.end.replicasIdentical)
+        text += "\nwarning: the replicas are not identical. `ringside-cli check` explains why";
     if (const std::string reason = incompleteTotalsReason(result); !reason.empty())
         text += '\n' + reason;
     return text + '\n' + modelLines(result);

@@ -1,2 +1,2 @@
-ringside_depends(engine/process)
+ringside_depends(engine/process engine/python)
 ringside_program()

@@ -129,6 +129,12 @@ std::string ScenarioDifference::text() const {
 std::vector<ScenarioDifference> scenarioDifferences(const Scenario& first, const Scenario& second) {
     static const Scenario usual;
     std::vector<ScenarioDifference> differences;
+    if (first.python != second.python) {
+        const std::string one = first.python ? first.python->fileName : "none";
+        const std::string other = second.python ? second.python->fileName : "none";
+        differences.push_back(
+            {"python", "Python code", one, other + (one == other ? " (edited)" : "")});
+    }
     for (const Setting& setting : settings()) {
         if (setting.path == "name" || setting.path == "notes")
             continue;

@@ -40,6 +40,7 @@ RunRow runRowOf(
 Scenario idealOf(
     const Scenario& scenario, const Residuals& found, double computeSeconds, Step steps) {
     Scenario ideal = scenario;
+    ideal.python.reset();
     ideal.cluster.emulate = true;
     if (ideal.cluster.compute.kind == ComputeKind::Measured)
         ideal.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = computeSeconds};

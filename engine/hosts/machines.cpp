@@ -29,6 +29,8 @@ std::vector<Fault> faultsOverMachines(const Scenario& scenario, int machines) {
     check(machines > nodes, "cluster.workers",
         std::to_string(machines) + " machines are too many for the " + std::to_string(nodes)
             + " nodes of this run; each machine needs at least one node");
+    check(scenario.python.has_value(), "python",
+        "Python code runs on this machine only: a join code is not consent to run programs");
     return faults;
 }
 

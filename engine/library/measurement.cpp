@@ -12,6 +12,7 @@ namespace ringside {
 
 std::string setupKey(const Scenario& scenario) {
     Scenario key = scenario;
+    key.python.reset();
     key.name.clear();
     key.notes.clear();
     key.seed = 0;
@@ -48,6 +49,8 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
     const std::vector<EvaluationRow>& evaluations, const std::vector<ChangeEvent>& changes,
     std::int64_t gradients, SimulatedRuns simulated) {
+    if (scenario.python) // its time is not that of the architecture
+        return std::nullopt;
     // The complete epochs of a run that was stopped count as well.
     if (!run || !end || (run->kind == RunKind::Simulated && simulated == SimulatedRuns::Skip)
         || end->outcome == Outcome::Failed || epochs.empty() || changedByHand(scenario, changes))

@@ -11,6 +11,7 @@
 #include "engine/data/shared_dataset.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/python_code.h"
 #include "engine/strategies/gradient_counter.h"
 #include "engine/strategies/optimizer.h"
 #include "engine/strategies/round_watch.h"
@@ -39,6 +40,8 @@ constexpr std::uint32_t maxEagerMetadata
 } // namespace
 
 std::uint32_t mostValues(const Scenario& scenario) {
+    if (scenario.python)
+        return maxPythonValues;
     const ArchitectureKind kind = scenario.architecture.kind;
     const std::int64_t parameters = parameterCount(scenario.model.layers);
     const std::size_t restartState
@@ -89,9 +92,11 @@ NodeConfiguration nodeConfigurationFromJson(std::string_view text) {
     }
 }
 
-NodeProcess::NodeProcess(NodeConfiguration configuration, std::string version)
+NodeProcess::NodeProcess(
+    NodeConfiguration configuration, std::string version, std::shared_ptr<const UserCode> userCode)
     : m_configuration(std::move(configuration))
     , m_version(std::move(version))
+    , m_userCode(std::move(userCode))
     , m_endpoint(m_configuration.directory, m_configuration.rank, limitsOf(m_configuration),
           m_configuration.incarnation, m_configuration.reach) {
     prctl(PR_SET_TIMERSLACK, 1UL); // the default adds 50 us to every wait
@@ -277,8 +282,9 @@ void NodeProcess::calibrate() {
 }
 
 void NodeProcess::begin(const StartMessage& start) {
-    const RunPlan plan
+    RunPlan plan
         = planOf(m_configuration.scenario, m_configuration.samples, start.measuredSeconds, m_start);
+    plan.userCode = m_userCode;
     const GenerationSetup setup{
         m_configuration.scenario, plan, m_train, m_configuration.rank, m_endpoint, start, m_leader};
     if (m_coupling)

@@ -35,7 +35,9 @@ NodeConfiguration nodeConfigurationFromJson(std::string_view);
 /// is told to exit. Its one thread owns sockets, event loop and NIC; a second one computes.
 class NodeProcess {
 public:
-    NodeProcess(NodeConfiguration, std::string version);
+    /// `userCode` is required if the scenario has Python code.
+    NodeProcess(
+        NodeConfiguration, std::string version, std::shared_ptr<const UserCode> userCode = nullptr);
     /// Returns the exit code.
     int run();
 
@@ -57,6 +59,7 @@ private:
 
     NodeConfiguration m_configuration;
     std::string m_version;
+    std::shared_ptr<const UserCode> m_userCode;
     std::shared_ptr<const Dataset> m_train;
     std::shared_ptr<const TrainingStart> m_start; ///< of a fork
     NodeEndpoint m_endpoint;

@@ -44,7 +44,7 @@ struct TelemetryRow {
     Time at;
     std::uint32_t place = 0;
     std::variant<MessageEvent, StateEvent, MemoryEvent, StepEvent, UpdateEvent, TriggerEvent,
-        ContributionEvent, SnapshotSlice>
+        ContributionEvent, SnapshotSlice, CallEvent>
         told;
     /// Only for the animation: may be dropped. All others must arrive.
     bool isAnimation() const { return told.index() < 3; }

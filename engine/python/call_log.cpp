@@ -39,57 +39,49 @@ std::string tagText(int tag) {
 }
 
 /// Names a message that the awaited rank did send, if only its tag is wrong.
-std::string otherTagHint(
-    const Logs& logs, Rank waiting, const Request& awaited, const std::string& file) {
+std::string otherTagHint(const Logs& logs, const CallEvent& awaited, const std::string& file) {
+    const Rank waiting = awaited.node;
+    if (awaited.kind != CallKind::Receive)
+        return {};
     const auto index = indexRequests(logs);
     for (const Request& sent : logs[static_cast<std::size_t>(awaited.peer)].requests)
-        if (sent.isSend && sent.peer == waiting && sent.tag != awaited.tag
+        if (sent.kind == CallKind::Send && sent.peer == waiting && sent.tag != awaited.tag
             && !index.contains(keyOfMatch(awaited.peer, sent)))
             return " (" + locationText(awaited.peer, file, sent.line) + " sent one with tag "
                 + to_string(sent.tag) + ", not " + to_string(awaited.tag) + ')';
     return {};
 }
 
-/// Follows the waits from the lowest blocked rank. Ranks that only lead into a cycle are left out.
 Finding followWaits(const Logs& logs, const Positions& positions, const std::string& file) {
-    const auto isBlocked
-        = [&](std::size_t rank) { return positions[rank] < logs[rank].waits.size(); };
-    const auto requestOf = [&](std::size_t rank) -> const Request& {
-        return logs[rank].requests[logs[rank].waits[positions[rank]].request];
-    };
-    std::vector<std::size_t> chain;
-    std::size_t next = 0;
-    while (!isBlocked(next))
-        ++next;
-    for (; isBlocked(next) && std::ranges::count(chain, next) == 0;
-         next = static_cast<std::size_t>(requestOf(next).peer))
-        chain.push_back(next);
-    if (isBlocked(next))
-        chain.erase(chain.begin(), std::ranges::find(chain, next));
-    Finding finding{.rank = static_cast<Rank>(chain.front()),
-        .line = logs[chain.front()].waits[positions[chain.front()]].line};
-    for (const std::size_t rank : chain) {
-        const Request& request = requestOf(rank);
-        finding.text += (finding.text.empty() ? "" : "; ")
-            + locationText(static_cast<Rank>(rank), file, logs[rank].waits[positions[rank]].line)
-            + (request.isSend ? " waits to send to W" : " waits for a message from W")
-            + to_string(request.peer) + tagText(request.tag)
-            + (request.isSend ? "" : otherTagHint(logs, static_cast<Rank>(rank), request, file));
+    LatestCalls calls;
+    for (std::size_t rank = 0; rank < logs.size(); ++rank) {
+        const CallLog& log = logs[rank];
+        if (positions[rank] == log.waits.size())
+            continue;
+        const LoggedWait& wait = log.waits[positions[rank]];
+        const Request& request = log.requests[wait.request];
+        calls.add({.node = static_cast<Rank>(rank),
+            .step = log.step,
+            .kind = request.kind,
+            .waits = true,
+            .peer = request.peer,
+            .tag = request.tag,
+            .line = wait.line});
     }
-    if (!isBlocked(next))
-        finding.text += "; W" + to_string(next) + " has already returned";
-    return finding;
+    const std::vector<CallEvent> chain = calls.waitChain();
+    return {.text = waitChainText(
+                chain, file, [&](const CallEvent& call) { return otherTagHint(logs, call, file); }),
+        .rank = chain.front().node,
+        .line = chain.front().line};
 }
 
 } // namespace
 
-std::string locationText(Rank rank, const std::string& file, int line) {
-    return 'W' + to_string(rank) + (line > 0 ? " at " + file + ':' + to_string(line) : "");
-}
-
 const Request* matchingRequest(const Logs& logs, Rank rank, const Request& request) {
-    for (const Request& other : logs[static_cast<std::size_t>(request.peer)].requests)
-        if (keyOf(request.peer, other) == keyOfMatch(rank, request))
+    const CallLog& peer = logs[static_cast<std::size_t>(request.peer)];
+    for (const Request& other : peer.requests)
+        if (peer.step == logs[static_cast<std::size_t>(rank)].step
+            && keyOf(request.peer, other) == keyOfMatch(rank, request))
             return &other;
     return nullptr;
 }
@@ -120,10 +112,11 @@ std::optional<Finding> unbufferedDeadlock(const Logs& logs, const std::string& f
         for (std::size_t rank = 0; rank < logs.size(); ++rank) {
             const CallLog& log = logs[rank];
             std::size_t& at = positions[rank];
-            for (; at < log.waits.size()
-                 && isPosted(
-                     keyOfMatch(static_cast<Rank>(rank), log.requests[log.waits[at].request]));
-                 ++at)
+            const auto canFinish = [&](const Request& request) {
+                return request.peer == static_cast<Rank>(rank) // a collective of one rank
+                    || isPosted(keyOfMatch(static_cast<Rank>(rank), request));
+            };
+            for (; at < log.waits.size() && canFinish(log.requests[log.waits[at].request]); ++at)
                 moved = true;
             finished = finished && at == log.waits.size();
         }
@@ -151,6 +144,8 @@ std::vector<Finding> unfinishedRequests(const Logs& logs, const std::string& fil
             awaited.insert(wait.request);
         for (std::size_t i = 0; i < log.requests.size(); ++i) {
             const Request& request = log.requests[i];
+            if (isCollective(request.kind))
+                continue;
             if (request.isSend && !index.contains(keyOfMatch(rank, request)))
                 addOnce("unreceived", rank, request.line,
                     'W' + to_string(request.peer) + " never receives this message"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/ids.h"
+#include "engine/trace/wait_cycle.h"
 
 #include <cstddef>
 #include <optional>
@@ -10,8 +10,10 @@
 
 namespace ringside::python {
 
-/// An isend or irecv; send and recv are one of these and its wait.
+/// An isend or irecv; send and recv are one of these and its wait. A collective is a send to the
+/// next rank of its ring and a receive from the previous one, with tag -1.
 struct Request {
+    CallKind kind = CallKind::Send;
     bool isSend = false;
     Rank peer = 0;
     int tag = 0;
@@ -34,20 +36,18 @@ struct Finding {
     int line = 0;
 };
 
-/// What one rank did during an allreduce.
+/// What one rank did during one call of the user's function.
 struct CallLog {
+    Step step = 0;
     std::vector<Request> requests;
     std::vector<LoggedWait> waits;
     bool returned = false; ///< otherwise it is in its last wait
     std::vector<Finding> warnings;
 };
 
-/// "W2 at ring.py:9", or "W2" if the line is unknown.
-std::string locationText(Rank, const std::string& file, int line);
-
 /// Why the ranks that have not returned wait forever: a cycle, or a chain to a rank that returned.
 Finding explainDeadlock(const std::vector<CallLog>&, const std::string& file);
-/// The deadlock of a finished allreduce if a send waited until its receive is posted.
+/// The deadlock of a finished call if a send waited until its receive is posted.
 std::optional<Finding> unbufferedDeadlock(const std::vector<CallLog>&, const std::string& file);
 /// The first message that nobody received and the first request that nobody waited for.
 std::vector<Finding> unfinishedRequests(const std::vector<CallLog>&, const std::string& file);

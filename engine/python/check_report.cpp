@@ -19,9 +19,7 @@ nlohmann::ordered_json findingToJson(const Finding& finding) {
 std::string failureText(const CheckResult& result) {
     if (!result.failure)
         return {};
-    return "With " + std::to_string(result.workers)
-        + (result.workers == 1 ? " worker and " : " workers and ") + std::to_string(result.length)
-        + " elements: " + result.failure->text;
+    return "With " + result.test + ": " + result.failure->text;
 }
 
 nlohmann::ordered_json checkToJson(const CheckResult& result) {
@@ -29,19 +27,23 @@ nlohmann::ordered_json checkToJson(const CheckResult& result) {
     Json warnings = Json::array(), costs = Json::array();
     for (const Finding& warning : result.warnings)
         warnings.push_back(findingToJson(warning));
-    for (const AllreduceCost& cost : result.costs) {
+    for (const Cost& cost : result.costs) {
         Json builtIn;
         for (const BuiltInTime& time : cost.builtIn)
             builtIn[std::string(time.architecture)] = time.seconds;
         costs.push_back({{"workers", cost.workers}, {"bytes_sent", cost.bytes},
             {"optimal_bytes", cost.optimalBytes}, {"cluster_s", cost.seconds},
             {"built_in_s", builtIn}});
+        if (!cost.microbatches.empty())
+            costs.back().update({{"peak_microbatches", cost.microbatches},
+                {"built_in_peak_microbatches", cost.builtInMicrobatches}});
     }
     return {{"file", result.file}, {"correct", !result.failure},
         {"failure", result.failure ? findingToJson(*result.failure) : Json()},
         {"warnings", warnings},
         {"last_test",
-            {{"workers", result.workers}, {"length", result.length}, {"output", result.output}}},
+            {{"workers", result.workers}, {"length", result.length}, {"description", result.test},
+                {"output", result.output}}},
         {"costs", costs}};
 }
 

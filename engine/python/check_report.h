@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/python/allreduce_check.h"
+#include "engine/python/checker.h"
 
 #include <nlohmann/json_fwd.hpp>
 

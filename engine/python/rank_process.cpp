@@ -3,6 +3,7 @@
 
 #include "engine/node/node.h"
 #include "engine/python/python_files.h"
+#include "engine/scenario/python_code.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -18,6 +19,7 @@
 #include <csignal>
 #include <cstring>
 #include <ctime>
+#include <optional>
 #include <sstream>
 #include <utility>
 
@@ -25,7 +27,7 @@ namespace ringside::python {
 
 namespace {
 
-constexpr int maxPayloadBytes = 16 << 20;
+constexpr int maxPayloadBytes = 4 * (maxPythonValues + maxPythonWorkers);
 constexpr std::size_t keptOutputBytes = 1000, maxOutputBytes = 8 << 20;
 /// Between two calls. Waiting for a processor counts as neither.
 constexpr int maxBusySeconds = 10, maxIdleSeconds = 10;
@@ -92,8 +94,33 @@ std::vector<std::string> pythonCandidates() {
 
 } // namespace
 
-RankProcess::RankProcess(const std::string& program, std::function<bool()> keepGoing)
-    : m_keepGoing(std::move(keepGoing)) {
+void requireValid(bool valid, const FrameHeader& header) {
+    if (!valid)
+        throw CodeError("made a call that Ringside does not understand", header.line);
+}
+
+std::vector<float> floatsOf(std::string_view payload) {
+    std::vector<float> values(payload.size() / sizeof(float));
+    std::copy_n(
+        payload.data(), values.size() * sizeof(float), reinterpret_cast<char*>(values.data()));
+    return values;
+}
+
+ScratchFolder::ScratchFolder(const std::filesystem::path& parent) {
+    std::string folder = parent / "ringside-python-XXXXXX";
+    requireSystemCall(mkdtemp(folder.data()) != nullptr);
+    m_path = folder;
+}
+
+ScratchFolder::~ScratchFolder() {
+    std::error_code ignored;
+    std::filesystem::remove_all(m_path, ignored);
+}
+
+RankProcess::RankProcess(const std::string& program, const std::filesystem::path& parentFolder,
+    std::function<bool()> keepGoing)
+    : m_keepGoing(std::move(keepGoing))
+    , m_folder(parentFolder) {
     try {
         start(program);
     } catch (...) {
@@ -107,9 +134,6 @@ RankProcess::~RankProcess() {
 }
 
 void RankProcess::start(const std::string& program) {
-    std::string folder = std::filesystem::temp_directory_path() / "ringside-python-XXXXXX";
-    requireSystemCall(mkdtemp(folder.data()) != nullptr);
-    m_folder = folder;
     m_lineFile = memfd_create("line", MFD_CLOEXEC);
     requireSystemCall(m_lineFile >= 0 && ftruncate(m_lineFile, sizeof(std::int32_t)) == 0);
     std::array<int, 2> sockets{-1, -1}, output{-1, -1};
@@ -124,7 +148,7 @@ void RankProcess::start(const std::string& program) {
     const pid_t parent = getpid();
     m_pid = opened ? fork() : -1;
     if (m_pid == 0)
-        becomeInterpreter(parent, folder.c_str(),
+        becomeInterpreter(parent, m_folder.path().c_str(),
             {input, output[1], output[1], sockets[1], m_lineFile}, argv.data(), envp.data());
     const int error = errno;
     for (const int descriptor : {input, sockets[1], output[1]})
@@ -141,9 +165,6 @@ void RankProcess::release() {
     }
     for (const int descriptor : {m_socket, m_outputPipe, m_lineFile})
         close(descriptor);
-    std::error_code ignored;
-    if (!m_folder.empty())
-        std::filesystem::remove_all(m_folder, ignored);
 }
 
 Frame RankProcess::read() {
@@ -158,38 +179,48 @@ Frame RankProcess::read() {
 
 void RankProcess::write(FrameHeader header, std::span<const std::byte> payload) {
     header.payloadBytes = static_cast<std::int32_t>(payload.size());
-    transfer({}, std::as_bytes(std::span(&header, 1)));
-    transfer({}, payload);
+    std::vector<std::byte> frame(sizeof header + payload.size()); // one piece wakes the child once
+    std::memcpy(frame.data(), &header, sizeof header);
+    std::ranges::copy(payload, frame.begin() + sizeof header);
+    transfer({}, frame);
 }
 
-/// Fills `in` or sends `out`, and meanwhile watches the interpreter.
+/// Fills `in` or sends `out`.
 void RankProcess::transfer(std::span<std::byte> in, std::span<const std::byte> out) {
-    const double start = processorSeconds();
-    double used = start;
-    for (int idlePolls = 0; !in.empty() || !out.empty();) {
-        if (m_keepGoing && !m_keepGoing())
-            throw RunStopped();
+    while (!in.empty() || !out.empty()) {
         const ssize_t count = in.empty()
             ? send(m_socket, out.data(), out.size(), MSG_DONTWAIT | MSG_NOSIGNAL)
             : recv(m_socket, in.data(), in.size(), MSG_DONTWAIT);
         if (count > 0) {
             in = in.subspan(std::min(in.size(), static_cast<std::size_t>(count)));
             out = out.subspan(std::min(out.size(), static_cast<std::size_t>(count)));
-            continue;
-        }
-        if (count == 0 || (errno != EAGAIN && errno != EINTR))
+        } else if (count == 0 || (errno != EAGAIN && errno != EINTR)) {
             failAfterExit();
-        std::array<pollfd, 2> watched{
-            {{m_socket, static_cast<short>(in.empty() ? POLLOUT : POLLIN), 0},
-                {m_outputPipe, POLLIN, 0}}};
+        } else {
+            awaitSocket(in.empty() ? POLLOUT : POLLIN);
+        }
+    }
+}
+
+/// Meanwhile watches the interpreter.
+void RankProcess::awaitSocket(short event) {
+    std::optional<double> start;
+    double used = 0;
+    for (int idlePolls = 0;;) {
+        if (m_keepGoing && !m_keepGoing())
+            throw RunStopped();
+        std::array<pollfd, 2> watched{{{m_socket, event, 0}, {m_outputPipe, POLLIN, 0}}};
         const bool timedOut = poll(watched.data(), watched.size(), pollMilliseconds) == 0;
+        if (watched[0].revents != 0)
+            return;
         drainOutput();
         const double before = std::exchange(used, processorSeconds());
+        start = start.value_or(used);
         // Short sleeps in a loop use a little processor time.
         idlePolls += timedOut && used - before < 0.002 ? 1 : 0;
         if (m_outputBytes > maxOutputBytes)
             fail("wrote more than 8 MiB of output");
-        if (used - start > maxBusySeconds)
+        if (used - *start > maxBusySeconds)
             fail("computed for more than 10 s without communicating or returning");
         if (idlePolls * pollMilliseconds > maxIdleSeconds * 1000)
             fail("slept or was blocked for more than 10 s outside a call of comm");
@@ -245,7 +276,7 @@ PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
     std::string tried;
     for (const std::string& program : pythonCandidates()) {
         try {
-            RankProcess(program, m_keepGoing).read();
+            RankProcess(program, m_folder, m_keepGoing).read();
             m_program = program;
             return;
         } catch (const CodeError&) {
@@ -253,18 +284,23 @@ PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
         }
     }
     throw ScenarioError("Python",
-        "this command needs Python 3.10 or later with NumPy. Install it (on Debian: apt install "
+        "running Python code needs Python 3.10 or later with NumPy. Install it (on Debian: apt "
+        "install "
         "python3-numpy; or pip install numpy), or set RINGSIDE_PYTHON to an interpreter that has "
         "it."
             + tried);
 }
 
+PythonLauncher::PythonLauncher(std::string program, std::filesystem::path folder)
+    : m_program(std::move(program))
+    , m_folder(std::move(folder)) { }
+
 std::vector<std::unique_ptr<RankProcess>> PythonLauncher::start(
-    int count, const std::string& fileName, const std::string& source) const {
+    int count, const PythonCode& code) const {
     std::vector<std::unique_ptr<RankProcess>> processes(static_cast<std::size_t>(count));
     for (auto& process : processes) // they load NumPy in parallel
-        process = std::make_unique<RankProcess>(m_program, m_keepGoing);
-    const std::string payload = fileName + '\0' + source;
+        process = std::make_unique<RankProcess>(m_program, m_folder, m_keepGoing);
+    const std::string payload = code.fileName + '\0' + code.source;
     for (const auto& process : processes) {
         process->read();
         process->write({}, std::as_bytes(std::span(payload)));

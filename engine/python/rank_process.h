@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/python/python_protocol.h"
+#include "engine/scenario/scenario.h"
 
 #include <sys/types.h>
 
@@ -22,12 +23,30 @@ public:
     int line;
 };
 
+/// Throws CodeError unless a frame is `valid`. The interpreter is not trusted.
+void requireValid(bool valid, const FrameHeader&);
+std::vector<float> floatsOf(std::string_view payload);
+
+/// An empty temporary folder, removed with its contents on destruction.
+class ScratchFolder {
+public:
+    explicit ScratchFolder(const std::filesystem::path& parent);
+    ~ScratchFolder();
+    ScratchFolder(const ScratchFolder&) = delete;
+    ScratchFolder& operator=(const ScratchFolder&) = delete;
+    const std::filesystem::path& path() const { return m_path; }
+
+private:
+    std::filesystem::path m_path;
+};
+
 /// One child interpreter, in an empty folder and a process group of its own. Destruction kills the
 /// group and removes the folder.
 class RankProcess {
 public:
     /// While this waits, `keepGoing` can end it with RunStopped.
-    RankProcess(const std::string& program, std::function<bool()> keepGoing);
+    RankProcess(const std::string& program, const std::filesystem::path& parentFolder,
+        std::function<bool()> keepGoing);
     ~RankProcess();
     RankProcess(const RankProcess&) = delete;
     RankProcess& operator=(const RankProcess&) = delete;
@@ -42,13 +61,14 @@ private:
     void start(const std::string& program);
     void release();
     void transfer(std::span<std::byte> in, std::span<const std::byte> out);
+    void awaitSocket(short event);
     void drainOutput();
     double processorSeconds() const;
     [[noreturn]] void fail(const std::string& text) const;
     [[noreturn]] void failAfterExit() const;
 
     std::function<bool()> m_keepGoing;
-    std::filesystem::path m_folder;
+    ScratchFolder m_folder;
     pid_t m_pid = -1;
     int m_socket = -1, m_outputPipe = -1, m_lineFile = -1;
     std::string m_output;
@@ -62,13 +82,21 @@ public:
     /// which says what to install.
     explicit PythonLauncher(std::function<bool()> keepGoing = {});
 
-    /// Interpreters that have received the source and wait for their first gradient.
-    std::vector<std::unique_ptr<RankProcess>> start(
-        int count, const std::string& fileName, const std::string& source) const;
+    /// For a node process, from the nodeArguments() of its coordinator's launcher.
+    PythonLauncher(std::string program, std::filesystem::path folder);
+
+    /// Interpreters that have received the source and wait for their first call.
+    std::vector<std::unique_ptr<RankProcess>> start(int count, const PythonCode&) const;
+    /// The command line that passes this permission to a node process. The interpreters work below
+    /// `folder`, which the caller removes even if a node is killed.
+    std::vector<std::string> nodeArguments(const ScratchFolder& folder) const {
+        return {"--python", m_program, folder.path()};
+    }
 
 private:
     std::function<bool()> m_keepGoing;
     std::string m_program;
+    std::filesystem::path m_folder = std::filesystem::temp_directory_path();
 };
 
 } // namespace ringside::python

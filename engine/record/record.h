@@ -19,6 +19,7 @@ struct RunBatch {
     std::vector<StateEvent> states;
     std::vector<StepEvent> steps;
     std::vector<MemoryEvent> memory; ///< sharded, and steps that overlap
+    std::vector<CallEvent> calls; ///< of Python code
     std::vector<RoundRow> rounds;
     std::vector<EpochRow> epochs;
     std::vector<EvaluationRow> evaluations;

@@ -74,6 +74,11 @@ void Recorder::memory(const MemoryEvent& event) {
         add(event, true);
 }
 
+void Recorder::call(const CallEvent& event) {
+    if (keeps(event.step))
+        add(event, true);
+}
+
 /// Once a large record keeps no states, each node gets a last one, so that the state before it does
 /// not seem to last until the end of the run.
 void Recorder::state(const StateEvent& event) {
@@ -218,7 +223,8 @@ void Recorder::dropDetail(PendingRows& rows) {
     };
     drop(rows.of<MessageEvent>(), rows.of<StateEvent>(), rows.of<StepEvent>(), rows.of<RoundRow>(),
         rows.of<TriggerEvent>(), rows.of<ContributionEvent>(), rows.of<DriftEvent>(),
-        rows.of<MemoryEvent>(), rows.of<UpdateEvent>(), rows.of<CheckpointRow>());
+        rows.of<MemoryEvent>(), rows.of<CallEvent>(), rows.of<UpdateEvent>(),
+        rows.of<CheckpointRow>());
     rows.weights.clear();
 }
 

@@ -56,6 +56,7 @@ public:
     void trigger(const TriggerEvent& event) override { add(event, true); }
     void contribution(const ContributionEvent& event) override { add(event, true); }
     void memory(const MemoryEvent&) override;
+    void call(const CallEvent&) override;
     using TraceSink::drift;
     void drift(const DriftEvent& event) override { add(event, true); }
     void run(const RunRow& row) override { add(row); }

@@ -134,6 +134,7 @@ void RoundReader::Impl::readWidely(
         batch.messages = std::move(read.messages);
         batch.states = std::move(read.states);
         batch.memory = std::move(read.memory);
+        batch.calls = std::move(read.calls);
     }
 }
 

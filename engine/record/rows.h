@@ -331,6 +331,6 @@ inline constexpr auto rowTable<CheckpointRow> = RowTable{"checkpoint",
 template <template <typename...> typename Of>
 using OfSequencedRows = Of<MessageEvent, StateEvent, StepEvent, RoundRow, EpochRow, EvaluationRow,
     NoteRow, ChangeEvent, UpdateEvent, TriggerEvent, ContributionEvent, DriftEvent, MemoryEvent,
-    MachineRow, MachineLinkRow, RunRow, CheckpointRow, EndRow>;
+    CallEvent, MachineRow, MachineLinkRow, RunRow, CheckpointRow, EndRow>;
 
 } // namespace ringside

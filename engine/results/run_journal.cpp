@@ -132,6 +132,25 @@ void RunJournal::memory(const MemoryEvent& event) {
         m_recorder->memory(event);
 }
 
+void RunJournal::call(const CallEvent& event) {
+    m_latest = std::max(m_latest, event.at);
+    m_calls.add(event);
+    if (m_recorder)
+        m_recorder->call(event);
+}
+
+Remark RunJournal::withWaitCycle(const Remark& remark) const {
+    if (remark.topic != Topic::Waits || !m_scenario.python)
+        return remark;
+    const std::vector<CallEvent> chain = m_calls.waitChain();
+    if (chain.empty())
+        return remark;
+    return {.topic = Topic::CodeDeadlock,
+        .node = chain.front().node,
+        .step = chain.front().step,
+        .text = "deadlock: " + waitChainText(chain, m_scenario.python->fileName)};
+}
+
 void RunJournal::add(const EpochRow& row) {
     m_epochs.push_back(row);
     if (m_recorder)

@@ -11,6 +11,7 @@
 #include "engine/results/update_book.h"
 #include "engine/strategies/run_plan.h"
 #include "engine/trace/eager_accounts.h"
+#include "engine/trace/wait_cycle.h"
 
 #include <algorithm>
 #include <deque>
@@ -37,6 +38,7 @@ public:
     void contribution(const ContributionEvent&) override;
     void drift(const DriftPart&) override;
     void memory(const MemoryEvent&) override;
+    void call(const CallEvent&) override;
     /// A change of which no node tells. It becomes a row when the run has come as far, if it does.
     void plan(const ChangeEvent&);
     /// The run has come to this moment.
@@ -62,6 +64,8 @@ public:
     /// Eager kinds: what was contributed; else nullopt.
     const std::optional<EagerBook>& eager() const { return m_eager; }
     const std::optional<SampleEpochTracker>& sampleEpochs() const { return m_sampleEpochs; }
+    /// Replaces a remark that a worker waits forever by the wait cycle of its Python code, if any.
+    Remark withWaitCycle(const Remark&) const;
     /// Latest event seen: how far the cluster is.
     Time latest() const { return m_latest; }
     /// Steps that worker has done.
@@ -103,6 +107,7 @@ private:
     std::vector<EpochRow> m_epochs;
     std::vector<EvaluationRow> m_evaluations;
     std::vector<Step> m_stepsDone;
+    LatestCalls m_calls;
     Time m_latest;
     double m_wallS = 0;
     std::string m_weightsSha256;

@@ -204,6 +204,7 @@ EndRow Coordinator::end(EndRow row) {
         m_observer.stateChanged(RunState::Stopping, reasonOf(row));
     const double wall = m_training ? m_time->wallSeconds() : 0;
     stopNodes();
+    static_cast<Remark&>(row) = m_journal->withWaitCycle(row); // needs the nodes' last rows
     if (m_training)
         endTraining(row, wall);
     if (m_lostRows > 0)
@@ -261,7 +262,7 @@ void Coordinator::judge(EndRow& row) const {
     row.replicasIdentical = m_journal->rounds().replicasIdentical();
     const ArchitectureSettings& architecture = m_scenario.architecture;
     // Who applies every result in order never diverges; "newest" loses some, and may.
-    const bool mustAgree = isSynchronous(architecture.kind)
+    const bool mustAgree = (isSynchronous(architecture.kind) && !m_scenario.python)
         || (isEager(architecture.kind) && architecture.missedResults == MissedResults::Queue);
     const bool balanced = !m_journal->eager() || m_journal->eager()->ledger().balanced();
     if (row.outcome != Outcome::Finished || (balanced && (!mustAgree || row.replicasIdentical)))

@@ -51,6 +51,8 @@ struct CoordinatorOptions {
     std::optional<ForkStart> fork; ///< go on from another run's weights
     double pace = Leash::fullSpeed; ///< cluster seconds a wall second, where nodes are coupled
     RunNodes::Elsewhere elsewhere; ///< starts the nodes on other machines; empty: they run here
+    /// The nodes' command line, which lets them run the scenario's Python code; empty: not allowed.
+    std::vector<std::string> pythonArguments = {};
 };
 
 /// Leads one run of processes from start to record: spawns and supervises the nodes, calibrates,

@@ -8,6 +8,7 @@
 #include "engine/results/memory_estimate.h"
 #include "engine/run/descriptor_limit.h"
 #include "engine/scenario/compute_times.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/topology.h"
 
 #include <algorithm>
@@ -29,6 +30,8 @@ int mostPeers(const std::vector<Link>& links, int nodes) {
 } // namespace
 
 void Coordinator::prepare() {
+    if (m_scenario.python && m_options.pythonArguments.empty())
+        throw untrustedCode(*m_scenario.python);
     requireTrainable(m_scenario);
     constexpr int mostWorkers = 256;
     if (m_scenario.cluster.workers > mostWorkers)
@@ -77,7 +80,7 @@ void Coordinator::prepare() {
 void Coordinator::startNodes() {
     RunDirectory::removeStale();
     m_nodes = std::make_unique<RunNodes>(m_scenario, m_plan, m_options.nodeProgram,
-        m_options.version, m_options.pace, m_options.elsewhere);
+        m_options.version, m_options.pace, m_options.elsewhere, m_options.pythonArguments);
     while (!m_nodes->supervisor().isReady())
         turn(100); // who asks to stop is heard meanwhile
     for (const MachineRow& machine : m_nodes->supervisor().machines())

@@ -103,8 +103,9 @@ ControlAnswer CoupledControl::inject(const PlannedFault& fault, bool planned) {
 bool CoupledControl::standsForEver() const {
     const bool anyLost
         = std::ranges::count(m_run.nodes.effects(), ChangeAction::Drop, &ChangeEvent::action) > 0;
-    const bool mendable
-        = m_run.mayBeMended() && !(anyLost && isSynchronous(m_run.scenario.architecture.kind));
+    const bool codeIsStuck = m_run.scenario.python && m_run.nodes.effects().empty();
+    const bool mendable = m_run.mayBeMended() && !codeIsStuck
+        && !(anyLost && isSynchronous(m_run.scenario.architecture.kind));
     return !mendable && !m_run.time.paused() && !m_deaths.reason() && !m_coupledDeaths.isBusy()
         && m_leash.standsStill() && !m_coupledDeaths.isOver();
 }

@@ -40,11 +40,13 @@ void addCounts(NodeAccount& whole, const NodeAccount& more) {
 } // namespace
 
 RunNodes::RunNodes(const Scenario& scenario, const RunPlan& plan, std::string program,
-    std::string version, double pace, const Elsewhere& elsewhere)
+    std::string version, double pace, const Elsewhere& elsewhere,
+    std::vector<std::string> arguments)
     : m_scenario(scenario)
     , m_plan(plan)
     , m_program(std::move(program))
     , m_version(std::move(version))
+    , m_arguments(std::move(arguments))
     , m_nodes(static_cast<std::size_t>(scenario.cluster.workers + serverCount(scenario)))
     , m_incarnations(m_nodes.size())
     , m_accounts(m_nodes.size())
@@ -74,7 +76,7 @@ std::string RunNodes::nameOf(Rank rank) const {
 void RunNodes::spawn(Rank rank, const Scenario& scenario) {
     const auto startFile = m_plan.start ? m_directory.startFile() : std::filesystem::path();
     m_supervisor->spawn(rank,
-        {m_program, {},
+        {m_program, m_arguments,
             toJson(NodeConfiguration{m_directory.path(), m_nonce, rank, m_plan.samples, m_version,
                 scenario, startFile, m_incarnations[static_cast<std::size_t>(rank)],
                 m_leash.has_value(), m_values >= 0, {}, m_sharedData.path()}),

@@ -48,7 +48,7 @@ public:
     /// `program`: path of ringside-node. `elsewhere` empty: the nodes run here. Scenario and plan
     /// must outlive it. Throws Error.
     RunNodes(const Scenario&, const RunPlan&, std::string program, std::string version, double pace,
-        const Elsewhere& elsewhere);
+        const Elsewhere& elsewhere, std::vector<std::string> arguments = {});
 
     int count() const { return static_cast<int>(m_nodes.size()); }
     RunNode& operator[](Rank rank) { return m_nodes[static_cast<std::size_t>(rank)]; }
@@ -98,6 +98,7 @@ private:
     const Scenario& m_scenario;
     const RunPlan& m_plan;
     const std::string m_program, m_version;
+    const std::vector<std::string> m_arguments;
     const std::uint64_t m_nonce = makeRunNonce();
     SharedDataset m_sharedData{m_scenario, m_nonce};
     std::vector<RunNode> m_nodes;

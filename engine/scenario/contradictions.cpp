@@ -2,6 +2,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/fault_list.h"
 #include "engine/scenario/object_reader.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/shard_map.h"
 #include "engine/scenario/split_validation.h"
 #include "engine/scenario/validate.h"
@@ -271,6 +272,8 @@ std::vector<Fault> contradictions(const Scenario& scenario) {
     for (const Fault& fault : splitContradictions(scenario))
         faults.add(fault.path, fault.sentence);
     for (const Fault& fault : zeroContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    for (const Fault& fault : pythonContradictions(scenario))
         faults.add(fault.path, fault.sentence);
     comparePlacement(faults, scenario);
     compareEager(faults, scenario);

@@ -88,8 +88,13 @@ std::int64_t ModelPartition::parametersOf(Rank rank) const {
 }
 
 double ModelPartition::blockTime(PassKind kind, int layer, int tensorRank) const {
+    return partialBlockTime(kind, layer + m_grid.layersPerBlock() - 1, tensorRank);
+}
+
+double ModelPartition::partialBlockTime(PassKind kind, int last, int tensorRank) const {
+    const int layer = last - last % m_grid.layersPerBlock();
     double time = 0;
-    for (int l = layer; l < layer + m_grid.layersPerBlock(); ++l) {
+    for (int l = layer; l <= last; ++l) {
         const auto [forward, input, weight] = m_times[static_cast<std::size_t>(l)];
         if (kind == PassKind::Forward)
             time += forward;

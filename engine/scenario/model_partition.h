@@ -46,6 +46,8 @@ public:
     /// The fraction of the compute time t_c that a pass of one micro-batch takes through the block
     /// that starts at `layer`.
     double blockTime(PassKind, int layer, int tensorRank) const;
+    /// The same through the layers of one block from its first up to `last`.
+    double partialBlockTime(PassKind, int last, int tensorRank) const;
     /// The same through a whole virtual stage.
     double chunkTime(PassKind, int chunk, int tensorRank) const;
     /// Bytes of one micro-batch's complete input to a layer: the size of a message there.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/run_name.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/scenario_json.h"
 
 #include <algorithm>
@@ -23,11 +24,18 @@ bool hasOutgrownItsName(const Scenario& scenario) {
 } // namespace
 
 std::string runName(const Scenario& scenario) {
+    if (scenario.python)
+        return scenario.python->fileName;
     if (!scenario.name.empty() && !hasOutgrownItsName(scenario))
         return scenario.name;
     return std::string(wordOf(scenario.architecture.kind)) + '-'
         + std::to_string(scenario.cluster.workers)
         + (scenario.cluster.workers == 1 ? "-worker" : "-workers");
+}
+
+std::string algorithmName(const Scenario& scenario) {
+    return scenario.python ? scenario.python->fileName + " (Python)"
+                           : std::string(architecture(scenario.architecture.kind).name);
 }
 
 } // namespace ringside

@@ -10,4 +10,7 @@ namespace ringside {
 /// the run is: "ps-8-workers".
 std::string runName(const Scenario&);
 
+/// "Ring allreduce", or "ring.py (Python)".
+std::string algorithmName(const Scenario&);
+
 } // namespace ringside

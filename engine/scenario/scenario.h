@@ -253,6 +253,13 @@ struct PlannedChange {
     bool operator==(const PlannedChange&) const = default;
 };
 
+/// A user's Python file, which replaces the communication of the architecture; see python_code.h.
+struct PythonCode {
+    std::string fileName; ///< for messages only, never opened
+    std::string source;
+    bool operator==(const PythonCode&) const = default;
+};
+
 /// Copied in a hundred places; how is compiled once, in scenario.cpp.
 struct Scenario {
     Scenario();
@@ -273,6 +280,7 @@ struct Scenario {
     TrainingSettings training;
     std::vector<PlannedFault> faults;
     std::vector<PlannedChange> changes;
+    std::optional<PythonCode> python;
 };
 
 /// Number of weights and biases of a network with these layer widths.

@@ -7,6 +7,7 @@
 #include "engine/scenario/data_path.h"
 #include "engine/scenario/field_values.h"
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/recorded_scenario.h"
 #include "engine/scenario/relaxed_json.h"
 #include "engine/scenario/typed_values.h"
@@ -53,15 +54,40 @@ bool wasAllowed(const Fault& fault) {
     return fault.path.starts_with("faults[") && fault.path.ends_with("].at");
 }
 
+/// Removes "python" from the object. It is not a setting, so it is not in the field tables.
+std::optional<PythonCode> takePythonCode(json& scenario, std::vector<Fault>& faults) {
+    if (!scenario.contains("python"))
+        return std::nullopt;
+    const json value = std::move(scenario["python"]);
+    scenario.erase("python");
+    if (value.is_null())
+        return std::nullopt;
+    PythonCode code;
+    ObjectReader reader(value, "python", faults);
+    reader.read("file_name", code.fileName);
+    reader.read("source", code.source);
+    reader.finish();
+    FaultList limits;
+    limits.text("python.file_name", code.fileName, line(255));
+    if (code.fileName.empty() || code.fileName.find('/') != std::string::npos)
+        limits.add("python.file_name", "must be a name without a folder, such as ring.py");
+    if (code.source.size() > maxPythonSourceBytes)
+        limits.add("python.source", "must not exceed 1 MiB");
+    for (Fault& fault : limits.take())
+        faults.push_back(std::move(fault));
+    return code;
+}
+
 Scenario readScenario(std::string_view text, bool recorded, FieldPaths* leftOut) {
     std::vector<Fault> faults;
     json value = parseStrictly(toStandardJson(text), faults);
+    Scenario scenario;
+    scenario.python = takePythonCode(value, faults);
     normalizeValue(value, "", faults);
     const auto explained = std::ssize(faults);
     const FieldPaths former = leaveOutFormer(value);
     if (leftOut)
         leftOut->insert(leftOut->end(), former.begin(), former.end());
-    Scenario scenario;
     ObjectReader reader(value, "", faults);
     reader.only("ringside", 1);
     readFields(reader, scenario);
@@ -123,6 +149,8 @@ Scenario scenarioFromFile(const std::string& path, FieldPaths* formerFields) {
 Json scenarioToJson(const Scenario& scenario) {
     Json out{{"ringside", 1}};
     out.update(jsonOf(scenario));
+    if (const auto& code = scenario.python)
+        out["python"] = {{"file_name", code->fileName}, {"source", code->source}};
     return out;
 }
 

@@ -206,6 +206,7 @@ Scenario withOneGpuPerNode(Scenario scenario) {
 
 Scenario withKind(Scenario scenario, ArchitectureKind kind) {
     scenario.architecture.kind = kind;
+    scenario.python.reset();
     if (!spansRacks(kind) && rackCount(scenario.cluster) > 1)
         scenario = withOneGpuPerNode(std::move(scenario));
     if (splitsModel(kind))

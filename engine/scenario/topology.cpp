@@ -134,6 +134,10 @@ std::vector<Link> eagerLinks(const Scenario& scenario) {
 } // namespace
 
 std::vector<Link> linksOf(const Scenario& scenario) {
+    return scenario.python ? mesh(scenario.cluster.workers) : builtInLinksOf(scenario);
+}
+
+std::vector<Link> builtInLinksOf(const Scenario& scenario) {
     const Rank workers = scenario.cluster.workers;
     if (isEager(scenario.architecture.kind))
         return eagerLinks(scenario);

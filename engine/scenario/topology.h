@@ -23,7 +23,10 @@ struct Link {
 /// rank + 2^k (mod w), which carry activations too, the hypercube's where the collective is
 /// recursive doubling, and with a quorum, whose arrivals go to a different rank each round, every
 /// ordered pair. One worker alone has none (star: its servers).
+/// Python code may send to any worker, so it has the mesh.
 std::vector<Link> linksOf(const Scenario&);
+/// The links of the built-in architecture, also if Python code replaces its communication.
+std::vector<Link> builtInLinksOf(const Scenario&);
 /// The links that processes open: those, and between all workers where survivors may have to close
 /// the gap that a dead one leaves.
 std::vector<Link> connectionsOf(const Scenario&);

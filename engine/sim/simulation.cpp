@@ -21,7 +21,7 @@ Simulation::Simulation(const Scenario& scenario, const RunPlan& plan,
     , m_plan(plan)
     , m_train(std::move(train))
     , m_sink(sink)
-    , m_ring(m_train ? nullptr : PlainRing::of(scenario, plan, sink))
+    , m_ring(m_train || scenario.python ? nullptr : PlainRing::of(scenario, plan, sink))
     , m_cluster(
           m_ring ? 0 : scenario.cluster.workers, serverCount(scenario), nicSettings(scenario), sink)
     , m_departures(m_scenario, m_plan, *this) {

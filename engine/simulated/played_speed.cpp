@@ -135,6 +135,7 @@ StepCosts stepCosts(const Scenario& original, double measuredSeconds) {
             "cluster.emulate", "simulation requires an emulated network (cluster.emulate)");
     Scenario scenario = original;
     clearPlans(scenario);
+    scenario.python.reset();
     const Step steps = stepsTried(scenario);
     scenario.training.steps = steps;
     const std::int64_t samples = trainingSamples(scenario);

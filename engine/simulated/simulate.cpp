@@ -8,6 +8,7 @@
 #include "engine/results/run_journal.h"
 #include "engine/scenario/validate.h"
 #include "engine/sim/simulation.h"
+#include "engine/strategies/user_code.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/overlap.h"
 
@@ -56,6 +57,7 @@ public:
     void contribution(const ContributionEvent& event) override { m_journal.contribution(event); }
     void drift(const DriftPart& part) override { m_journal.drift(part); }
     void memory(const MemoryEvent& event) override { m_journal.memory(event); }
+    void call(const CallEvent& event) override { m_journal.call(event); }
     void change(const ChangeEvent& event) override { m_journal.change(event); }
     void update(const UpdateEvent& event) override { m_journal.update(event); }
     const BlameMatrix& blame() const { return m_blame; }
@@ -113,9 +115,11 @@ void requireSimulable(
 
 RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
     const auto begin = std::chrono::steady_clock::now();
-    const RunPlan plan
+    requireConsent(scenario, options.train ? options.userCode.get() : nullptr);
+    RunPlan plan
         = planOf(scenario, options.samples > 0 ? options.samples : trainingSamples(scenario),
             options.measuredSeconds, options.fork ? options.fork->training : nullptr);
+    plan.userCode = options.userCode;
     requireSimulable(scenario, options, plan);
     const auto train = options.train ? loadData(scenario, Part::Train) : nullptr;
     const auto test = options.train ? loadData(scenario, Part::Test) : nullptr;
@@ -171,11 +175,12 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
         end(Outcome::Stopped, {.topic = Topic::Interrupted});
     } catch (const RunFailed& error) {
         const bool blewUp = error.why.topic == Topic::BlewUp || error.why.topic == Topic::Spoilt;
-        if (!blewUp && scenario.faults.empty())
+        if (!blewUp && scenario.faults.empty() && !scenario.python)
             throw;
         end(Outcome::Failed,
-            error.why.topic == Topic::Waits ? waitsForEver(error.why.node, journal.changes())
-                                            : error.why);
+            error.why.topic == Topic::Waits
+                ? journal.withWaitCycle(waitsForEver(error.why.node, journal.changes()))
+                : error.why);
     } catch (const Error& error) {
         if (scenario.faults.empty())
             throw;

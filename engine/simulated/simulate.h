@@ -10,6 +10,8 @@
 
 namespace ringside {
 
+class UserCode;
+
 struct SimulateOptions {
     bool train = false; ///< compute the real gradients, too
     bool causes = true; ///< find out why nodes waited; half of the work
@@ -22,6 +24,7 @@ struct SimulateOptions {
     std::int64_t samples = 0; ///< size of the training set, if known: saves reading it
     std::optional<double> untilAccuracy; ///< ends as if stopped once a test has it
     std::function<void(Step done, const RunRow& run, Time now)> progress; ///< called often
+    std::shared_ptr<const UserCode> userCode; ///< required for Python code, which always trains
 };
 
 /// Runs the scenario's strategy in virtual time. Deterministic but for wallS. Throws ScenarioError

@@ -48,6 +48,8 @@ double orderOf(const PlannedFault& fault) {
 std::vector<MessageKind> messagesOf(const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
     using enum MessageKind;
+    if (scenario.python)
+        return {Python, PythonCollective};
     switch (familyOf(a.kind)) {
     case Family::Allreduce:
         return a.compression == Compression::None ? allreduceMessages(a.kind)

@@ -2,7 +2,10 @@
 #include "engine/strategies/programs.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/python_code.h"
 #include "engine/strategies/allreduce_strategies.h"
+#include "engine/strategies/stage_worker.h"
+#include "engine/strategies/user_code.h"
 
 #include <algorithm>
 
@@ -21,8 +24,10 @@ Participant::Participant(Node& node, const Scenario& scenario, const RunPlan& pl
     std::shared_ptr<const Dataset> train, bool takesOver)
     : m_node(node)
     , m_settings(scenario.architecture)
+    , m_userCode(scenario.python ? plan.userCode : nullptr)
     , m_members(node, scenario) {
-    if (splitsModel(m_settings.kind))
+    requireConsent(scenario, m_userCode.get());
+    if (splitsModel(m_settings.kind) || (scenario.python && definesStep(*scenario.python)))
         m_stage.emplace(node, scenario, plan, std::move(train));
     else if (node.isWorker())
         m_replica.emplace(node, scenario, plan, std::move(train));
@@ -127,6 +132,9 @@ void Participant::addVelocity(std::span<float> whole) const {
 }
 
 void Participant::start() {
+    if (m_userCode)
+        return m_node.spawn(
+            m_stage ? m_userCode->train(m_node, *m_stage) : m_userCode->train(m_node, *m_replica));
     switch (familyOf(m_settings.kind)) {
     case Family::Allreduce:
         return m_node.spawn(trainWithAllreduce(m_node, *m_replica));
@@ -151,7 +159,7 @@ void Participant::start() {
     case Family::LocalSgd:
         return m_node.spawn(trainLocalSgd(m_node, *m_replica, m_members));
     case Family::ModelParallel:
-        return m_node.spawn(m_stage->train());
+        return m_node.spawn(trainStage(m_node, *m_stage));
     }
 }
 

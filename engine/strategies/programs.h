@@ -9,7 +9,7 @@
 #include "engine/strategies/replica.h"
 #include "engine/strategies/shard.h"
 #include "engine/strategies/sharded_model.h"
-#include "engine/strategies/stage_worker.h"
+#include "engine/strategies/stage.h"
 
 namespace ringside {
 
@@ -92,9 +92,10 @@ private:
 
     Node& m_node;
     ArchitectureSettings m_settings;
+    std::shared_ptr<const UserCode> m_userCode;
     Membership m_members;
     std::optional<Replica> m_replica;
-    std::optional<StageWorker> m_stage; ///< in place of a replica, if the model is split
+    std::optional<Stage> m_stage; ///< in place of a replica, if the model is trained pass by pass
     std::optional<EagerWorker> m_eager;
     std::optional<ShardedModel> m_sharded;
     std::optional<Shard> m_shard;

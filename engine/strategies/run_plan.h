@@ -11,6 +11,7 @@
 namespace ringside {
 
 struct LiveChange;
+class UserCode;
 
 /// The numbers of a run that follow from scenario and data.
 struct RunPlan {
@@ -21,6 +22,7 @@ struct RunPlan {
     bool native = false; ///< no emulation: messages take what the host's sockets take
     std::shared_ptr<const TrainingStart> start; ///< null: weights from the seed, at step 0
     std::shared_ptr<const std::vector<LiveChange>> changes; ///< planned; null: none
+    std::shared_ptr<const UserCode> userCode; ///< required if the scenario has Python code
     /// Set if the run ends once this many gradients are finished, counted from the start of
     /// training. `steps` is then the length of a synchronous run with the same samples.
     std::optional<std::int64_t> gradientTarget;

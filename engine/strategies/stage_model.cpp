@@ -49,45 +49,58 @@ void StageModel::gather(int microbatch) {
 void StageModel::compute(const PipelinePass& pass, int layer) {
     const int last = layer + m_partition.grid().layersPerBlock() - 1;
     if (pass.kind != PassKind::Forward) {
+        if (pass.kind != PassKind::WeightGradient && last + 1 == m_partition.layers())
+            m_signal = std::move(m_saved.at({pass.microbatch, last}).errors);
         for (int l = last; l >= layer; --l)
-            backward(pass, l);
+            backwardLayer(pass, l);
         return;
     }
-    for (int l = layer; l <= last; ++l) {
-        forward(pass.microbatch, l);
-        if (l < last)
-            m_slices.at(l).layer.activate(m_signal);
-    }
+    if (layer == 0)
+        loadInput(pass.microbatch);
+    forward(pass.microbatch, layer);
+    if (last > layer)
+        forwardLayer(pass.microbatch, last);
+}
+
+void StageModel::loadInput(int microbatch) {
+    gather(microbatch);
+    m_signal = m_rows.inputs;
 }
 
 void StageModel::forward(int microbatch, int layer) {
-    if (layer == 0) {
-        gather(microbatch);
-        m_signal = m_rows.inputs;
-    }
     std::vector<float>& input = m_saved[{microbatch, layer}].input;
     input = std::move(m_signal);
     m_signal = m_slices.at(layer).layer.forward(input);
 }
 
+void StageModel::forwardLayer(int microbatch, int layer) {
+    if (layer > 0)
+        m_slices.at(layer).layer.activate(m_signal);
+    forward(microbatch, layer);
+}
+
 void StageModel::finishForward(int microbatch, int lastLayer) {
-    const nn::LinearLayer& layer = m_slices.at(lastLayer).layer;
     if (lastLayer + 1 < m_partition.layers())
-        return layer.activate(m_signal);
-    gather(microbatch);
-    m_lossSum += layer.toErrors(static_cast<nn::Loss>(m_scenario.model.loss),
-        {m_partition.microbatchSize(), m_rows.inputs, m_rows.labels, m_rows.targets},
-        m_scenario.training.batch, m_signal);
+        return m_slices.at(lastLayer).layer.activate(m_signal);
+    applyLoss(microbatch);
     m_saved.at({microbatch, lastLayer}).errors = std::exchange(m_signal, {});
 }
 
-void StageModel::backward(const PipelinePass& pass, int layer) {
+void StageModel::applyLoss(int microbatch) {
+    gather(microbatch);
+    m_lossSum
+        += m_slices.at(m_partition.layers() - 1)
+               .layer.toErrors(static_cast<nn::Loss>(m_scenario.model.loss),
+                   {m_partition.microbatchSize(), m_rows.inputs, m_rows.labels, m_rows.targets},
+                   m_scenario.training.batch, m_signal);
+}
+
+void StageModel::backwardLayer(const PipelinePass& pass, int layer) {
     const Slice& slice = m_slices.at(layer);
     const SavedKey key{pass.microbatch, layer};
     Saved& saved = m_saved.at(key);
     if (pass.kind != PassKind::WeightGradient) {
-        if (layer + 1 < m_partition.layers())
-            saved.errors = std::exchange(m_signal, {});
+        saved.errors = std::exchange(m_signal, {});
         if (layer > 0)
             m_signal = slice.layer.inputGradient(saved.input, saved.errors);
     }

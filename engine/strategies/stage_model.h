@@ -30,6 +30,13 @@ public:
     /// After a forward block and its allreduce: applies the activation, or the loss at the end.
     void finishForward(int microbatch, int lastLayer);
 
+    /// The same layer by layer, each from signal() to signal(). A layer's input is the previous
+    /// layer's output before its activation.
+    void loadInput(int microbatch);
+    void forwardLayer(int microbatch, int layer);
+    void applyLoss(int microbatch);
+    void backwardLayer(const PipelinePass&, int layer);
+
     /// Mean over the batch so far; 0 except on the last stage.
     float loss() const { return static_cast<float>(m_lossSum / m_scenario.training.batch); }
     bool isFinite() const;
@@ -51,7 +58,6 @@ private:
 
     void gather(int microbatch);
     void forward(int microbatch, int layer);
-    void backward(const PipelinePass&, int layer);
 
     const Scenario& m_scenario;
     const ModelPartition& m_partition;

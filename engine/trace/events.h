@@ -3,6 +3,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/time.h"
+#include "engine/trace/call_event.h"
 #include "engine/trace/changes.h"
 #include "engine/trace/columns.h"
 #include "engine/trace/eager_events.h"
@@ -282,6 +283,7 @@ public:
     virtual void contribution(const ContributionEvent&) { }
     virtual void drift(const DriftPart&) { }
     virtual void memory(const MemoryEvent&) { }
+    virtual void call(const CallEvent&) { }
 };
 
 } // namespace ringside

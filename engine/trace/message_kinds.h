@@ -34,6 +34,8 @@ enum class MessageKind : std::uint8_t {
     Forward, ///< activations for the next pipeline stage; for these three see part_numbers.h
     Backward, ///< their gradient, for the previous stage
     TensorChunk, ///< a chunk of partial activations or input gradients in a tensor allreduce
+    Python, ///< sent by a user's Python code; part = its tag
+    PythonCollective, ///< a chunk of a collective that such code called; see engine/python
 };
 
 /// How the inbox finds the receiver of a kind: by who sent it, or in order of arrival.
@@ -76,6 +78,9 @@ inline constexpr std::array messageKinds{
     MessageKindInfo{MessageKind::Backward, "backward", Matching::BySender, false, Mark::Circle},
     MessageKindInfo{
         MessageKind::TensorChunk, "tensor-chunk", Matching::BySender, false, Mark::Circle},
+    MessageKindInfo{MessageKind::Python, "python", Matching::BySender, false, Mark::Circle},
+    MessageKindInfo{MessageKind::PythonCollective, "python-collective", Matching::BySender, false,
+        Mark::Circle},
 };
 constexpr const MessageKindInfo& info(MessageKind kind) {
     return messageKinds[static_cast<std::size_t>(kind)];

@@ -48,14 +48,17 @@ enum class Topic : std::uint8_t {
     Summarised, ///< the same, and keeps no single messages
     WillNotCome, ///< a planned fault: text has its action; the run has fewer steps, so many
     TooLate, ///< the same, or a planned change, whose field the text has: the run ended before
-    NeverCame ///< the same: there was nothing left that it could act on
+    NeverCame, ///< the same: there was nothing left that it could act on
+    // Why a user's Python code ended the run; the text is a sentence with ranks and lines:
+    CodeFailed,
+    CodeDeadlock,
 };
-inline constexpr std::array<std::string_view, 32> topicIds{"other", "last-words", "node-stands",
+inline constexpr std::array<std::string_view, 34> topicIds{"other", "last-words", "node-stands",
     "record-lost", "asked", "window-gone", "interrupted", "death", "all-dead", "no-giver", "frozen",
     "waits", "link-cut", "message-lost", "no-progress", "not-ready", "spoilt", "blew-up",
     "replicas-differ", "ledger-wrong", "wrote", "stopped", "silent", "awaited", "not-restarted",
-    "not-recorded", "rows-lost", "thinned", "summarised", "will-not-come", "too-late",
-    "never-came"};
+    "not-recorded", "rows-lost", "thinned", "summarised", "will-not-come", "too-late", "never-came",
+    "code-failed", "code-deadlock"};
 template <>
 inline constexpr EnumWords enumWords<Topic>{"note_topic", topicIds};
 

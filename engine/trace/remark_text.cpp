@@ -88,6 +88,8 @@ std::string remarkText(const Remark& remark, int workers) {
     case Topic::LastWords:
     case Topic::NodeStands:
     case Topic::RecordLost:
+    case Topic::CodeFailed:
+    case Topic::CodeDeadlock:
         return remark.text;
     case Topic::Asked:
         return "stopped by the user";

@@ -155,8 +155,7 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
     const Scenario& scenario = shown ? data.store.scenario() : data.scenario;
     QStringList stamps;
     if (ofRun) {
-        stamps << architectureName(scenario.architecture.kind)
-               << workersText(scenario.cluster.workers);
+        stamps << architectureName(scenario) << workersText(scenario.cluster.workers);
         const ParallelGrid grid = gridOf(scenario);
         if (splitsModel(scenario.architecture.kind))
             stamps << splitText(grid);

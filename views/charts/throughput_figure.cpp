@@ -84,7 +84,7 @@ Figure throughputFigure(const RunStore& store, const RunTotals* totals, Throughp
     raw.width = 1;
     raw.strength = 0.45;
     mean.name = ThroughputFigureText::tr("moving average");
-    mean.endLabel = architectureShortName(scenario.architecture.kind);
+    mean.endLabel = architectureShortName(scenario);
     raw.architecture = mean.architecture = scenario.architecture.kind;
     // Only a synchronous round holds one gradient per worker: elsewhere workers lag, lead or die.
     const bool byRounds

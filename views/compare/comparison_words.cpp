@@ -99,14 +99,13 @@ QString waitSentence(const RunComparison& comparison) {
 QString shortRunText(const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
     return ComparisonText::tr("%1, %2").arg(
-        architectureShortName(scenario.architecture.kind), workersText(scenario.cluster.workers));
+        architectureShortName(scenario), workersText(scenario.cluster.workers));
 }
 
 QString longRunText(const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
-    return QStringList{architectureName(scenario.architecture.kind),
-        workersText(scenario.cluster.workers), runKindText(run.result.run.kind),
-        standingWord(run.standing)}
+    return QStringList{architectureName(scenario), workersText(scenario.cluster.workers),
+        runKindText(run.result.run.kind), standingWord(run.standing)}
         .join(QStringLiteral(", "));
 }
 
@@ -197,6 +196,8 @@ QStringList differenceWords(const ScenarioDifference& row, const Scenario& a, co
     if (row.path == "architecture.kind")
         return {ComparisonText::tr("Architecture"), architectureShortName(a.architecture.kind),
             architectureShortName(b.architecture.kind)};
+    if (row.path == "python")
+        return {ComparisonText::tr("Python code"), asText(row.first), asText(row.second)};
     if (row.path == "data.checksum")
         return {ComparisonText::tr("Data checksum"), asText(row.first), asText(row.second)};
     const ScenarioField* field = scenarioField(QString::fromStdString(row.path));

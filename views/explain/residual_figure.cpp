@@ -174,7 +174,7 @@ Figure residualFigure(const Residuals& found) {
     for (const FigureBarPart& part : figure.bars.parts)
         figure.legend.push_back(
             {part.name, Qt::NoPen, Marker::None, part.fill, part.letter, false});
-    figure.stamps = {architectureName(found.scenario.architecture.kind),
+    figure.stamps = {architectureName(found.scenario),
         ResidualText::tr("workers: %1").arg(found.scenario.cluster.workers),
         ResidualText::tr("batch %1").arg(found.scenario.training.batch), word,
         sourceText(found.modelSource)};

@@ -70,7 +70,7 @@ QString StageAnimation::source() const {
 
 QString StageAnimation::title() const {
     return QStringLiteral("%1 · %2").arg(
-        architectureName(m_scenario.architecture.kind), workersText(m_scenario.cluster.workers));
+        architectureName(m_scenario), workersText(m_scenario.cluster.workers));
 }
 
 StageFrame StageAnimation::content(qsizetype number) const {

@@ -25,6 +25,8 @@ const Presenter& allreducePresenter(const ArchitectureSettings& settings) {
 } // namespace
 
 const Presenter& presenterOf(const Scenario& scenario) {
+    if (scenario.python)
+        return pythonPresenter();
     switch (familyOf(scenario.architecture.kind)) {
     case Family::ParameterServer:
         return serverPresenter();

@@ -28,5 +28,7 @@ const Presenter& eagerPresenter();
 const Presenter& gossipPresenter();
 // model_parallel_presenter.cpp
 const Presenter& modelParallelPresenter();
+// python_presenter.cpp
+const Presenter& pythonPresenter();
 
 } // namespace ringside

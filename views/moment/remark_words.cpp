@@ -19,7 +19,7 @@ QString asSentence(const std::string& words) {
     if (text.isEmpty())
         return text;
     text[0] = text[0].toUpper();
-    return text.endsWith(QLatin1Char('.')) ? text : text + QLatin1Char('.');
+    return text.endsWith(u'.') || text.endsWith(u'?') ? text : text + QLatin1Char('.');
 }
 
 QString count(double number) {
@@ -105,6 +105,8 @@ QString remarkSentence(const Remark& remark, const Crew& crew) {
     case Topic::LastWords:
     case Topic::NodeStands:
     case Topic::RecordLost:
+    case Topic::CodeFailed:
+    case Topic::CodeDeadlock:
         return asSentence(remark.text);
     case Topic::Wrote:
         return RemarkText::tr("Last output of %1: %2").arg(node, words);

@@ -56,6 +56,20 @@ void addMemory(std::vector<std::vector<MemoryEvent>>& workers, const std::vector
             workers[static_cast<std::size_t>(row.node)].push_back(row);
 }
 
+void setCalls(RoundSlice& slice, const std::vector<CallEvent>& rows) {
+    for (const CallEvent& call : rows)
+        if (call.step == slice.round.step)
+            slice.calls.push_back(call);
+    std::ranges::stable_sort(slice.calls, {}, &CallEvent::node);
+}
+
+const CallEvent* callAt(const RoundSlice& slice, Rank worker, Time t) {
+    const auto next = std::ranges::partition_point(slice.calls, [&](const CallEvent& call) {
+        return std::pair(call.node, call.at) <= std::pair(worker, t);
+    });
+    return next != slice.calls.begin() && next[-1].node == worker ? &next[-1] : nullptr;
+}
+
 RoundSlice cutRound(const Scenario& scenario, const RoundRow& shown, const RunBatch& rows) {
     RoundSlice slice;
     slice.round = shown;
@@ -65,6 +79,7 @@ RoundSlice cutRound(const Scenario& scenario, const RoundRow& shown, const RunBa
     sortByStart(slice.messages);
     slice.memory.resize(static_cast<std::size_t>(scenario.cluster.workers));
     addMemory(slice.memory, rows.memory, shown);
+    setCalls(slice, rows.calls);
     slice.states.resize(static_cast<std::size_t>(scenario.cluster.workers + serverCount(scenario)));
     for (const StateEvent& state : rows.states) {
         const auto node = static_cast<std::size_t>(state.node);

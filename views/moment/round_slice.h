@@ -20,6 +20,8 @@ struct RoundSlice {
     /// Sharded models, and steps that overlap: what each worker did with its units and held, by
     /// time.
     std::vector<std::vector<MemoryEvent>> memory;
+    /// The calls of Python code in this step, by worker and then in order.
+    std::vector<CallEvent> calls;
     bool empty() const { return states.empty(); }
 };
 using RoundSlicePointer = std::shared_ptr<const RoundSlice>;
@@ -47,6 +49,10 @@ void sortByStart(std::vector<MessageEvent>&);
 /// one.
 void addMemory(std::vector<std::vector<MemoryEvent>>&, const std::vector<MemoryEvent>& rows,
     const RoundRow& shown);
+/// Takes this step's calls from rows that are in each worker's order.
+void setCalls(RoundSlice&, const std::vector<CallEvent>& rows);
+/// The call that a worker's Python code is in at a moment; null before its first.
+const CallEvent* callAt(const RoundSlice&, Rank, Time);
 /// Cuts a shown round out of rows that reach further on both sides.
 RoundSlice cutRound(const Scenario&, const RoundRow& shown, const RunBatch& rows);
 /// A round of a run file as the lens shows it; empty when the file has no such round. Throws

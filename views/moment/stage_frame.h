@@ -116,6 +116,7 @@ struct StageFrame {
     std::vector<MessageFrame> messages;
     std::vector<LinkFrame> links;
     std::vector<Link> cuts; ///< cut both ways; from the lower rank to the higher
+    std::vector<Link> waits; ///< in a deadlock: from a waiting worker to the one it waits for
     QString headline; ///< "round 813, reduce-scatter, step 3 of 6"
     QString step; ///< for the badge: "ring step 3 of 6"
     std::optional<PhaseBar> phases;

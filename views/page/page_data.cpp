@@ -287,11 +287,10 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
     Json layouts = Json::array();
     for (const QSizeF& size : stageSizes)
         layouts.push_back(layoutData(run.scenario(), size));
-    const ArchitectureKind kind = run.scenario().architecture.kind;
     const EpochEstimate model = estimateOf(run);
-    return {{"name", architectureName(kind).toStdString()},
-        {"short", capital(architectureShortName(kind)).toStdString()}, {"workers", run.workers()},
-        {"names", nodeNames(run)}, {"layouts", layouts},
+    return {{"name", architectureName(run.scenario()).toStdString()},
+        {"short", capital(architectureShortName(run.scenario())).toStdString()},
+        {"workers", run.workers()}, {"names", nodeNames(run)}, {"layouts", layouts},
         {"traffic",
             {traffic.before.toStdString(), traffic.number.toStdString(),
                 traffic.after.toStdString()}},

@@ -80,10 +80,9 @@ std::string roundMarkup(const PageRun& run, Step round) {
     for (const QLineF& connector : layout.grid.connectors)
         links += 'M' + point(connector.p1()) + 'L' + point(connector.p2());
     const QRectF& body = layout.body;
-    return "<svg role=\"img\" aria-label=\""
-        + escaped(architectureName(run.scenario().architecture.kind)) + "\" viewBox=\""
-        + point(body.topLeft()) + ' ' + point({body.width(), body.height()}) + "\"><path d=\""
-        + links + "\"/>" + messages + cardsMarkup(layout) + "</svg>";
+    return "<svg role=\"img\" aria-label=\"" + escaped(architectureName(run.scenario()))
+        + "\" viewBox=\"" + point(body.topLeft()) + ' ' + point({body.width(), body.height()})
+        + "\"><path d=\"" + links + "\"/>" + messages + cardsMarkup(layout) + "</svg>";
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "views/page/page_writer.h"
 
 #include "engine/base/export_file.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/page/page_data.h"
 #include "views/page/page_facts.h"
@@ -36,8 +37,21 @@ std::string authorMarkup(const PageRequest& request) {
     return all.empty() ? all : "<section class=\"card author\">" + all + "</section>";
 }
 
+/// The source as text, with the line numbers that the cards name.
+std::string codeMarkup(const Scenario& scenario) {
+    if (!scenario.python)
+        return {};
+    std::string lines;
+    int number = 0;
+    for (const QString& line :
+        QString::fromStdString(withUnixLineEnds(scenario.python->source)).split(u'\n'))
+        lines += escaped(QString::number(++number).rightJustified(4) + u' ' + u' ' + line) + '\n';
+    return "<details open><summary>" + escaped(architectureName(scenario))
+        + "</summary><pre tabindex=\"0\">" + lines + "</pre></details>";
+}
+
 QString nameOf(const PageRun& run) {
-    return architectureName(run.scenario().architecture.kind);
+    return architectureName(run.scenario());
 }
 
 QString titleOf(const PageRequest& request, const std::vector<PageRun>& runs) {
@@ -58,6 +72,7 @@ void addRun(PageValues& values, const PageRun& run, std::size_t kept, bool alone
     values["sentence"]
         += "<p>" + (alone ? "" : "<b>" + name + ":</b> ") + escaped(pageSentence(run)) + "</p>";
     values["facts"] += heading + "<dl>" + pageFacts(run, kept) + "</dl>";
+    values["code"] += codeMarkup(run.scenario());
     values["tables"] += heading + "<div class=\"tables\">" + pageTables(run) + "</div>";
     values["scenarios"] += "<script type=\"application/json\" class=\"ringside-scenario\">"
         + inBlock(scenario) + "</script>\n";

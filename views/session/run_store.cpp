@@ -104,6 +104,10 @@ void RunStore::appendMessages(const RunBatch& batch) {
     }
     for (const MemoryEvent& row : batch.memory)
         m_messages[row.step].memory.push_back(row);
+    for (const CallEvent& call : batch.calls) {
+        m_messages[call.step].calls.push_back(call);
+        m_latestCalls.add(call);
+    }
     m_kept += batch.messages.size();
 }
 
@@ -251,6 +255,8 @@ RoundSlice RunStore::slice(Step step) const {
     for (const Step of : {step, step + 1})
         if (const auto rows = m_messages.find(of); rows != m_messages.end())
             addMemory(slice.memory, rows->second.memory, slice.round);
+    if (const auto rows = m_messages.find(step); rows != m_messages.end())
+        setCalls(slice, rows->second.calls);
     for (const auto& states : m_states) {
         auto from = std::partition_point(states.begin(), states.end(),
             [&](const StateEvent& state) { return state.at <= slice.round.begin; });

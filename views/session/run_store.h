@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
+#include "engine/trace/wait_cycle.h"
 #include "views/moment/round_slice.h"
 #include "views/moment/stage_words.h"
 
@@ -66,6 +67,7 @@ public:
     const std::vector<NodeNow>& nodes() const {
         return m_nodes;
     } ///< by rank, servers after the workers
+    const LatestCalls& latestCalls() const { return m_latestCalls; }
     const ArrivalTally& arrivals() const { return m_arrivals; }
     /// Rows of the step table so far: one per finished gradient.
     std::int64_t gradients() const { return m_gradients; }
@@ -122,12 +124,14 @@ private:
     struct StepMessages {
         std::vector<MessageEvent> rows;
         std::vector<MemoryEvent> memory;
+        std::vector<CallEvent> calls;
         Time first = Time::max(); ///< earliest start
         Time last; ///< latest delivery
     };
     std::map<Step, StepMessages> m_messages;
     std::map<Step, std::vector<StepEvent>>
         m_openSteps; ///< of rounds that not all workers have finished
+    LatestCalls m_latestCalls;
     ArrivalTally m_arrivals;
     std::size_t m_kept = 0;
     std::int64_t m_forgotten = 0;

@@ -75,6 +75,8 @@ public:
     /// Starts a run. Does nothing while one is starting or running; during Stopping, and until the
     /// set-up of a file that is being opened is there, it is remembered once.
     void start();
+    /// Lets start() run exactly this code. For any other it emits consentNeeded() instead.
+    void allowCode(const PythonCode& code) { m_allowedCode = code; }
     /// Starts a fork of a recorded run, as start() does: the window has `scenario` from then on.
     /// `arguments`: those of `ringside-cli fork` but for --record and --control.
     void fork(const QStringList& arguments, const Scenario& scenario);
@@ -109,6 +111,7 @@ signals:
     void stateChanged();
     void warningChanged();
     void scenarioChanged();
+    void consentNeeded();
     /// A timing study is about to be simulated as `reduced`; see short_simulation.h.
     void simulationReduced(const ringside::Scenario& reduced, const QString& explanation);
     /// What became of an order: `what` is its "do", `text` a sentence, `path` the field of a "set".
@@ -182,6 +185,7 @@ private:
     JoinedMachines m_machines;
     SessionState m_state = SessionState::Idle;
     Scenario m_scenario;
+    std::optional<PythonCode> m_allowedCode;
     RunStore m_store;
     QString m_reason;
     QString m_recordPath;

@@ -3,6 +3,7 @@
 #include "views/session/session.h"
 
 #include "engine/base/export_file.h"
+#include "engine/results/code_hash.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/session/session_files.h"
 #include "views/session/short_simulation.h"
@@ -23,6 +24,9 @@ constexpr int closePatienceMs = 2300;
 void Session::start() {
     if (m_state == SessionState::Stopping || m_awaitsScenario)
         m_startWanted = true;
+    else if (m_state == SessionState::Idle && m_scenario.python
+        && m_scenario.python != m_allowedCode)
+        emit consentNeeded();
     else if (m_state == SessionState::Idle)
         begin({});
 }
@@ -53,8 +57,8 @@ void Session::begin(const QStringList& forkArguments) {
     m_played = {};
     setState(SessionState::Starting);
     emit runReplaced();
-    const auto prepare
-        = [folder = m_paths.runs, scenario = m_scenario, generation, forkArguments]() -> Prepared {
+    const auto prepare = [folder = m_paths.runs, scenario = m_scenario, allowed = m_allowedCode,
+                             generation, forkArguments]() -> Prepared {
         if (!QDir().mkpath(folder))
             return {{}, {}, tr("Cannot create the run folder %1.").arg(folder), {}};
         const QString record = freeRecordName(QDir(folder), scenario);
@@ -64,8 +68,10 @@ void Session::begin(const QStringList& forkArguments) {
         const std::string failure = failureToWrite(file.toStdString(), scenarioToText(scenario));
         if (!failure.empty())
             return {{}, {}, QString::fromStdString(failure), {}};
-        return {file, record, {},
-            {QLatin1String(needsSimulation(scenario) ? "simulate" : "run"), file}};
+        QStringList arguments{QLatin1String(needsSimulation(scenario) ? "simulate" : "run"), file};
+        if (allowed && scenario.python)
+            arguments << QStringLiteral("--trust") << QString::fromStdString(codeHash(*allowed));
+        return {file, record, {}, arguments};
     };
     inBackground(this, prepare,
         [this, generation](const Prepared& prepared) { launch(generation, prepared); });

@@ -88,7 +88,7 @@ QString StatusSentence::beforeRun(const Scenario& scenario) {
     if (const std::vector<Fault> faults = validate(scenario); !faults.empty())
         return tr("Not ready. %1").arg(faultText(faults.front()));
     return tr("Ready: %1, %2. Press Run (F5).")
-        .arg(architectureName(scenario.architecture.kind), workersText(scenario.cluster.workers));
+        .arg(architectureName(scenario), workersText(scenario.cluster.workers));
 }
 
 QString StatusSentence::ofRun(const RunStore& store) {

@@ -79,7 +79,7 @@ Arrangement arranged(const Scenario& scenario, int folds, int blockRows) {
         for (Rank rank = 0; rank < grid.workers(); ++rank)
             result.groupOf.push_back(
                 result.groupsAreRacks ? rank / rack : grid.positionOf(rank).replica);
-    for (const Link& link : linksOf(scenario)) {
+    for (const Link& link : builtInLinksOf(scenario)) {
         const QPoint step = result.cell(link.to) - result.cell(link.from);
         result.sideLanes |= step.x() == 0 && std::abs(step.y()) > 1;
         result.rowLanes |= step.y() == 0 && std::abs(step.x()) > 1;
@@ -279,7 +279,7 @@ bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale)
             titled ? modelPartText(partition, rank, spacing.style != CardStyle::Full) : QString()});
     }
     placeGroups(layout, cells, spacing);
-    const std::vector<Link> links = linksOf(scenario); // sorted
+    const std::vector<Link> links = builtInLinksOf(scenario); // sorted
     LaneRouter router(layout, cells);
     for (const Link& link : links)
         router.add(link, std::binary_search(links.begin(), links.end(), Link{link.to, link.from}));

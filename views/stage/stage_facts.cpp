@@ -102,8 +102,8 @@ static TrafficSentence splitTraffic(const Scenario& scenario) {
 
 TrafficSentence trafficSentence(const Scenario& scenario) {
     const double whole = gradientBytes(scenario);
-    // A worker alone moves nothing.
-    if (whole <= 0 || linksOf(scenario).empty())
+    // A worker alone moves nothing, and Python code has no formula.
+    if (whole <= 0 || scenario.python || linksOf(scenario).empty())
         return {};
     const Architecture& info = architecture(scenario.architecture.kind);
     if (splitsModel(info.kind))
@@ -261,9 +261,8 @@ QString nodeInWords(const NodeFrame& node) {
 
 QString stageInWords(const StageFrame& frame, const Scenario& scenario) {
     const int workers = scenario.cluster.workers;
-    QStringList sentences{StageText::tr("%1, %2 workers.")
-                              .arg(architectureName(scenario.architecture.kind))
-                              .arg(workers)};
+    QStringList sentences{
+        StageText::tr("%1, %2 workers.").arg(architectureName(scenario)).arg(workers)};
     if (!frame.headline.isEmpty())
         sentences << capital(frame.headline) + u'.';
     for (const NodeFrame& node : frame.nodes)

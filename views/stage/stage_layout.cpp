@@ -284,11 +284,11 @@ QLineF StageLayout::path(Link link, int tree) const {
     if (link.from < 0 || link.to < 0
         || static_cast<std::size_t>(std::max(link.from, link.to)) >= cards.size())
         return {};
-    if (isGrid())
-        return grid.lanes.contains(link) ? grid.lanes.at(link) : QLineF();
+    if (grid.lanes.contains(link)) // Python code may also send where there is no lane
+        return grid.lanes.at(link);
     if (hasTrees())
         return pathInTree(*this, link, tree);
-    if (isBetweenRacks(link))
+    if (!isGrid() && isBetweenRacks(link))
         return pathBetweenRacks(*this, link);
     const CardPlace& from = cards[static_cast<std::size_t>(link.from)];
     const CardPlace& to = cards[static_cast<std::size_t>(link.to)];
@@ -322,6 +322,8 @@ StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double wor
     layout.body = QRectF(QPointF(area.left() + margin, layout.header.bottom() + 4),
         QPointF(area.right() - margin, layout.legend.top() - below));
     layout.topology = topologyOf(scenario.architecture.kind);
+    if (scenario.python && layout.topology != Topology::Grid)
+        layout.topology = Topology::Mesh;
     layout.workers = scenario.cluster.workers;
     layout.rackSize = rackSize(scenario);
     if (scenario.architecture.compression != Compression::None)

@@ -103,6 +103,24 @@ void paintBusyLinks(QPainter& painter, const StageStyle& style, const StageLayou
                 rate(painter, style, layout.path(link.link), link.rate);
 }
 
+void paintWaits(QPainter& painter, const StageStyle& style, const StageLayout& layout,
+    const std::vector<Link>& waits) {
+    for (const Link& wait : waits) {
+        const QLineF path = layout.path(wait);
+        if (path.length() <= 0)
+            continue;
+        const double head = std::min(14 * style.scale, path.length() / 2);
+        const QPointF along = (path.p2() - path.p1()) / path.length();
+        const QPointF base = path.p2() - along * head, side(-along.y(), along.x());
+        painter.setPen(QPen(style.culpritInk(), 2.6 * style.scale, Qt::DashLine, Qt::FlatCap));
+        painter.drawLine(path.p1(), base);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(style.culpritInk());
+        painter.drawPolygon(
+            QPolygonF({path.p2(), base + side * 0.45 * head, base - side * 0.45 * head}));
+    }
+}
+
 void paintCuts(QPainter& painter, const StageStyle& style, const StageLayout& layout,
     const std::vector<Link>& links, const std::vector<Link>& cuts) {
     constexpr double along = 0.3; // the rate and the chevron stand in the middle

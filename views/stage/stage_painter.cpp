@@ -57,7 +57,7 @@ StagePainter::StagePainter(
     , m_eager(isEager(scenario.architecture.kind))
     , m_memory(plain ? std::vector<MemoryRow>() : memoryRows(scenario))
     , m_plain(plain)
-    , m_links(linksOf(scenario))
+    , m_links(scenario.python ? std::vector<Link>() : linksOf(scenario)) // only those it uses
     , m_traffic(trafficSentence(scenario))
     , m_rackWords(rackWords(scenario))
     , m_gridKey(gridKey(scenario)) { }
@@ -319,6 +319,7 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     }
     paintMarks(
         painter, m_style, placeMarks(frame, m_layout), caption.paused, isCrowd(frame, m_layout));
+    paintWaits(painter, m_style, m_layout, frame.waits);
     if (!caption.prompt.isEmpty())
         paintPrompt(painter, caption);
     paintPointer(painter, caption);

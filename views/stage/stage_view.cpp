@@ -2,6 +2,7 @@
 #include "views/stage/stage_view.h"
 
 #include "engine/scenario/topology.h"
+#include "views/moment/python_presenter.h"
 #include "views/moment/stage_words.h"
 #include "views/stage/stage_accessible.h"
 #include "views/widgets/panel_scale.h"
@@ -32,7 +33,7 @@ StageFrame idleFrame(const Scenario& scenario) {
         node.detail = longName(rank, scenario.cluster.workers);
         frame.nodes.push_back(node);
     }
-    const QString name = architectureName(scenario.architecture.kind);
+    const QString name = architectureName(scenario);
     frame.headline = scenario.cluster.workers == 1
         ? StageText::tr("%1, 1 worker").arg(name)
         : StageText::tr("%1, %2 workers").arg(name).arg(scenario.cluster.workers);
@@ -81,6 +82,7 @@ void StageView::showIdle() {
                                   : tr("Not ready yet");
     m_caption.promptDetail = m_starting ? tr("The processes are starting and connecting.")
         : !faults.empty()               ? faultText(faults.front())
+        : m_scenario.python             ? tr("The workers communicate as your Python code says.")
         : m_scenario.notes.empty()      ? architectureSummary(m_scenario.architecture.kind)
                                         : notesText(m_scenario);
     describe();
@@ -102,6 +104,14 @@ void StageView::setLive(const LiveState& live) {
     m_live = live;
     m_caption.badge = tr("live");
     updateFrame({});
+    update();
+}
+
+void StageView::showStopped(const LatestCalls& calls) {
+    m_plane = Plane::Stopped;
+    clearCaption();
+    m_frame = stoppedCodeFrame(m_scenario, calls);
+    describe();
     update();
 }
 
@@ -133,6 +143,8 @@ void StageView::clearCaption() {
 }
 
 void StageView::setMoment(Time moment, const QString& badge) {
+    if (m_plane == Plane::Stopped && !m_slice.empty())
+        m_plane = Plane::Lens;
     if (m_plane != Plane::Lens)
         return;
     m_caption.badge = badge;

@@ -16,6 +16,7 @@
 
 namespace ringside {
 
+class LatestCalls;
 class LensPlayer;
 class RunNavigator;
 
@@ -41,6 +42,8 @@ public:
     /// Between Run and the first round the prompt says what is going on instead of asking for Run.
     void setStarting(bool starting);
     void setLive(const LiveState&);
+    /// Where Python code stood when it failed or deadlocked; stays until the lens moves.
+    void showStopped(const LatestCalls&);
     /// The round for the lens; shows its beginning until setMoment().
     void setSlice(const RoundSlice&);
     /// Moves the lens; `badge` is the text of the pill ("1 s on screen = 400 us").
@@ -96,7 +99,7 @@ protected:
     bool event(QEvent*) override;
 
 private:
-    enum class Plane { Idle, Live, Lens };
+    enum class Plane { Idle, Live, Lens, Stopped };
     void rebuild();
     void updateFrame(Time moment);
     Selected thingAt(const QPointF&) const;

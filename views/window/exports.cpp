@@ -172,7 +172,7 @@ ExportForm* Exports::createPageForm(WritingBox& box) {
         return {round.step, (player.moment() - round.begin).seconds() * 1e3, player.place()};
     });
     const Scenario& scenario = m_bench.session.store().scenario();
-    const QString title = architectureName(scenario.architecture.kind);
+    const QString title = architectureName(scenario);
     form->setPreview(title, {});
     if (!player.hasSlice())
         return form;

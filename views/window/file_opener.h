@@ -19,6 +19,7 @@ signals:
     /// Opening `path` would repeat the import.
     void imported(const QString& path);
     void whatIfRequested();
+    void pythonFileChosen(const QString& path);
 
 private:
     ImportPage& page();

@@ -21,6 +21,7 @@
 #include "views/window/menus.h"
 #include "views/window/order_menus.h"
 #include "views/window/presentation.h"
+#include "views/window/python_runs.h"
 #include "views/window/run_bar.h"
 #include "views/window/run_controls.h"
 #include "views/window/run_page.h"
@@ -132,6 +133,7 @@ void MainWindow::makeParts() {
     ChartColumn* charts = m_runPage->charts();
     StatusStrip* status = m_runPage->status();
     auto* opener = new FileOpener(m_bench);
+    auto* python = new PythonRuns(m_bench, m_runPage);
     new FileMenu(m_bench, opener);
     new TableImport(m_bench);
     new Exports(m_bench, charts);
@@ -157,6 +159,8 @@ void MainWindow::makeParts() {
         ->setShortcut(QKeySequence::Quit);
 
     connect(opener, &FileOpener::whatIfRequested, whatIf, &WhatIfTab::showExplore);
+    connect(opener, &FileOpener::pythonFileChosen, python, &PythonRuns::open);
+    connect(python, &PythonRuns::opened, opener, &FileOpener::imported);
     connect(live, &LiveChanges::forkWanted, forks, &Forks::offer);
     connect(forks, &Forks::compareWanted, compare, &CompareTab::compare);
     connect(whatIf, &WhatIfTab::runKept, runs, &KeptRuns::refresh);
@@ -194,9 +198,9 @@ void MainWindow::connectViews() {
 }
 
 void MainWindow::showScenario(const Scenario& scenario) {
-    setWindowTitle(tr("Ringside: %1, %2[*]")
-                       .arg(architectureNameInSentence(scenario.architecture.kind),
-                           workersText(scenario.cluster.workers)));
+    setWindowTitle(
+        tr("Ringside: %1, %2[*]")
+            .arg(architectureNameInSentence(scenario), workersText(scenario.cluster.workers)));
     // Space means the motion from now on, no longer the button that was at hand before.
     // Of a window that is not yet shown nothing has the focus: Run would get it.
     const QWidget* focused = focusWidget();

@@ -134,7 +134,8 @@ void FileMenu::choose() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFiles);
     dialog->setNameFilters(
-        {tr("Supported files (*.ringside *.json *.csv *.html *.gz *.txt *.log *.out)"),
+        {tr("Supported files (*.ringside *.json *.csv *.html *.py *.gz *.txt *.log *.out)"),
+            tr("Python files (*.py)"),
             tr("Profiler traces and benchmarks (*.json *.gz *.txt *.log *.out)"),
             tr("Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)"), tr("All files (*)")});
     connect(dialog, &QFileDialog::filesSelected, m_opener, &FileOpener::open);

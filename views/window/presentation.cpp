@@ -91,7 +91,7 @@ void Presentation::refreshAudience() {
     const Scenario& scenario = session.scenario();
     HallPage page;
     page.headline = QStringLiteral("%1, %2").arg(
-        architectureName(scenario.architecture.kind), workersText(scenario.cluster.workers));
+        architectureName(scenario), workersText(scenario.cluster.workers));
     page.hue = m_bench.appearance.theme().hue(scenario.architecture.kind);
     page.picture = [this](QPainter& painter, const QRectF& area, double words) {
         paintEnlarged(painter, area, 0.82 * words,

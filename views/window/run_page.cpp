@@ -2,6 +2,7 @@
 #include "views/window/run_page.h"
 
 #include "views/charts/chart_column.h"
+#include "views/code/source_panel.h"
 #include "views/contributions/contribution_panel.h"
 #include "views/contributions/contribution_view.h"
 #include "views/playback/lens_player.h"
@@ -29,11 +30,13 @@ RunPage::RunPage(Workbench& bench)
     , m_timeline(new TimelineView(bench.navigator))
     , m_contributions(new ContributionPanel(bench.navigator))
     , m_charts(new ChartColumn(bench.session, bench.measurements))
+    , m_source(new SourcePanel)
     , m_playback(new PlaybackBar(bench.navigator))
     , m_status(new StatusStrip(bench.session, bench.navigator))
     , m_columns(new QSplitter)
     , m_rows(new QSplitter(Qt::Vertical))
     , m_details(new QSplitter)
+    , m_side(new QSplitter(Qt::Vertical))
     , m_area(new EnlargeArea(m_columns)) {
     arrange();
     connectViews();
@@ -47,8 +50,11 @@ void RunPage::arrange() {
     m_rows->addWidget(enlargeablePanel(m_animation));
     m_rows->addWidget(m_details);
     m_columns->addWidget(m_rows);
-    m_columns->addWidget(m_charts);
-    for (QSplitter* splitter : {m_columns, m_rows, m_details}) {
+    m_side->addWidget(enlargeablePanel(m_source));
+    m_side->addWidget(m_charts);
+    m_side->widget(0)->hide();
+    m_columns->addWidget(m_side);
+    for (QSplitter* splitter : {m_columns, m_rows, m_details, m_side}) {
         splitter->setHandleWidth(runPageGap);
         splitter->setChildrenCollapsible(false);
         connect(splitter, &QSplitter::splitterMoved, this, &RunPage::saveSplits);
@@ -88,6 +94,7 @@ void RunPage::connectViews() {
     appearance.dress(m_timeline);
     appearance.dress(m_contributions->view());
     appearance.dress(m_charts);
+    appearance.dress(m_source);
     appearance.dress(m_playback);
     connect(&appearance, &Appearance::scaled, m_status, &StatusStrip::setScale);
 }
@@ -126,14 +133,23 @@ void RunPage::showPanels() {
     m_details->widget(0)->setVisible(timelineShown);
     m_details->widget(1)->setVisible(contributionsShown);
     m_details->setVisible(timelineShown || contributionsShown);
+    const bool sourceShown = m_bench.session.scenario().python.has_value();
+    if (!sourceShown && m_area->currentWidget() == m_source->parentWidget())
+        m_area->restore();
+    const bool sourceWasShown = !m_side->widget(0)->isHidden();
+    m_side->widget(0)->setVisible(sourceShown);
+    if (sourceShown != sourceWasShown)
+        applySplits();
     m_charts->setVisible(!hidden.contains("charts"));
+    m_side->setVisible(sourceShown || !hidden.contains("charts"));
 }
 
 /// Splits are stored as fractions, so they suit any window size.
 void RunPage::applySplits() {
     const QVariantList saved = m_bench.settings.splits();
     const std::pair<QSplitter*, double> defaults[]{
-        {m_columns, 0.63}, {m_rows, 0.63}, {m_details, 0.48}};
+        {m_columns, m_side->widget(0)->isHidden() ? 0.63 : 0.54}, {m_rows, 0.63}, {m_details, 0.48},
+        {m_side, 0.63}};
     for (int index = 0; const auto& [splitter, fallback] : defaults) {
         const double chosen = saved.value(index++).toDouble();
         constexpr int total = 10000; // above any screen size, so QSplitter scales both parts
@@ -144,7 +160,7 @@ void RunPage::applySplits() {
 
 void RunPage::saveSplits() {
     QVariantList fractions;
-    for (const QSplitter* splitter : {m_columns, m_rows, m_details}) {
+    for (const QSplitter* splitter : {m_columns, m_rows, m_details, m_side}) {
         const QList<int> sizes = splitter->sizes();
         fractions << double(sizes[0]) / std::max(1, sizes[0] + sizes[1]);
     }

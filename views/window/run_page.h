@@ -11,11 +11,13 @@ class ChartColumn;
 class ContributionPanel;
 class EnlargeArea;
 class PlaybackBar;
+class SourcePanel;
 class StageView;
 class StatusStrip;
 class TimelineView;
 
-/// The Run tab: animation, timeline, contributions and charts above the transport bar.
+/// The Run tab: animation, timeline, contributions, Python source and charts above the transport
+/// bar.
 class RunPage : public QWidget {
     Q_OBJECT
 public:
@@ -24,6 +26,7 @@ public:
     StageView* animation() const { return m_animation; }
     TimelineView* timeline() const { return m_timeline; }
     ChartColumn* charts() const { return m_charts; }
+    SourcePanel* source() const { return m_source; }
     StatusStrip* status() const { return m_status; }
     /// The transport bar and status line, which the window places below the page.
     QWidget* footer() const { return m_footer; }
@@ -46,9 +49,10 @@ private:
     TimelineView* m_timeline;
     ContributionPanel* m_contributions;
     ChartColumn* m_charts;
+    SourcePanel* m_source;
     PlaybackBar* m_playback;
     StatusStrip* m_status;
-    QSplitter *m_columns, *m_rows, *m_details;
+    QSplitter *m_columns, *m_rows, *m_details, *m_side;
     EnlargeArea* m_area;
     QWidget* m_footer = new QWidget(this);
 };

@@ -21,7 +21,7 @@ constexpr qint64 sameMoveMs = 1000;
 
 std::string ownName(const Scenario& scenario) {
     return QStringLiteral("%1, %2")
-        .arg(architectureName(scenario.architecture.kind), workersText(scenario.cluster.workers))
+        .arg(architectureName(scenario), workersText(scenario.cluster.workers))
         .toStdString();
 }
 

@@ -2,6 +2,7 @@
 #include "views/window/workbench.h"
 
 #include "engine/advice/what_if.h"
+#include "engine/scenario/python_code.h"
 
 #include <QDir>
 #include <QMainWindow>
@@ -36,8 +37,10 @@ QString Workbench::dataFolder(const QString& name) const {
 Setup Workbench::cluster() const {
     const RunStore& store = session.store();
     if (session.showsScenario() && store.run())
-        return {asItStands(store.scenario(), store.changes()), store.run()->calibratedComputeS};
-    return {session.scenario(), measurements.calibratedSeconds(session.scenario()).value_or(0)};
+        return {withoutPython(asItStands(store.scenario(), store.changes())),
+            store.run()->calibratedComputeS};
+    return {withoutPython(session.scenario()),
+        measurements.calibratedSeconds(session.scenario()).value_or(0)};
 }
 
 } // namespace ringside

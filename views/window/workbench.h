@@ -28,7 +28,7 @@ struct Workbench {
     /// Says something in the corner, without a dialog.
     void say(const WindowNotice::Message& message) { notice->say(message); }
     /// The cluster that questions are about: of the run on screen, with what was changed while it
-    /// ran; else the set-up.
+    /// ran; else the set-up. It has no Python code, because the answers describe the architectures.
     Setup cluster() const;
     /// A folder beside the folder of saved runs.
     QString dataFolder(const QString& name) const;

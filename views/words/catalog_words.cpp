@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <array>
 #include <string>
 
@@ -63,6 +64,26 @@ QString architectureNameInSentence(ArchitectureKind kind) {
 
 QString architectureShortName(ArchitectureKind kind) {
     return translated(architecture(kind).shortName);
+}
+
+QString architectureName(const Scenario& scenario) {
+    return scenario.python ? QStringLiteral("%1 (Python)").arg(architectureShortName(scenario))
+                           : architectureName(scenario.architecture.kind);
+}
+
+QString architectureNameInSentence(const Scenario& scenario) {
+    return scenario.python ? architectureName(scenario)
+                           : architectureNameInSentence(scenario.architecture.kind);
+}
+
+QString architectureShortName(const Scenario& scenario) {
+    if (!scenario.python)
+        return architectureShortName(scenario.architecture.kind);
+    std::string name = scenario.python->fileName;
+    // Labels may read these as markup or placeholders.
+    std::ranges::replace_if(
+        name, [](char c) { return c == '<' || c == '>' || c == '&' || c == '%'; }, '_');
+    return QString::fromStdString(name);
 }
 
 QString architectureSummary(ArchitectureKind kind) {

@@ -18,6 +18,10 @@ QString architectureName(ArchitectureKind);
 QString architectureNameInSentence(ArchitectureKind);
 /// For labels at the ends of lines: "ring".
 QString architectureShortName(ArchitectureKind);
+/// What a scenario runs: its Python file, or else its architecture.
+QString architectureName(const Scenario&);
+QString architectureNameInSentence(const Scenario&);
+QString architectureShortName(const Scenario&);
 /// One sentence.
 QString architectureSummary(ArchitectureKind);
 /// "GPipe", "interleaved".

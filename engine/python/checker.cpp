@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/python/checker.h"
+
+#include "engine/python/call_server.h"
+#include "engine/sim/virtual_cluster.h"
+#include "engine/strategies/run_plan.h"
+
+#include <algorithm>
+
+namespace ringside::python {
+
+namespace {
+class NoTrace final : public TraceSink {
+public:
+    void message(const MessageEvent&) override { }
+    void state(const StateEvent&) override { }
+    void step(const StepEvent&) override { }
+    void snapshot(const Snapshot&) override { }
+};
+} // namespace
+
+Traffic simulateOnce(const Scenario& scenario, const NodeProgram& program) {
+    const int workers = scenario.cluster.workers;
+    NoTrace trace;
+    VirtualCluster cluster(workers, 0, nicSettings(scenario), trace);
+    for (Rank rank = 0; rank < workers; ++rank)
+        cluster.node(rank).spawn(program(cluster.node(rank)));
+    cluster.run();
+    Traffic traffic{cluster.end().seconds()};
+    for (Rank rank = 0; rank < workers; ++rank) {
+        const NodeAccount account = cluster.node(rank).account();
+        traffic.busiestBytes = std::max(traffic.busiestBytes, account.bytesSent.value);
+        traffic.microbatches.push_back(static_cast<int>(account.peakMicrobatches));
+    }
+    return traffic;
+}
+
+Checker::Checker(const PythonLauncher& launcher, const PythonCode& code)
+    : m_program(launcher, code, 0, maxCheckedWorkers)
+    , m_result{.file = code.fileName} { }
+
+Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
+    m_result.workers = scenario.cluster.workers;
+    const std::vector<CallLog>& logs = m_program.logs();
+    std::optional<Finding> failure;
+    Traffic traffic;
+    try {
+        traffic = simulateOnce(scenario, program);
+    } catch (const StandsStill&) {
+        failure = explainDeadlock(logs, m_result.file);
+    } catch (const RankFailed& failed) {
+        failure = failed.finding;
+    } catch (const RunFailed& diverged) {
+        failure = {"wrong-gradient",
+            locationText(diverged.why.node, m_result.file, 0)
+                + ": the loss or gradient is not finite. Was a buffer used before it was filled?",
+            diverged.why.node};
+    }
+    m_result.output.clear();
+    for (Rank rank = 0; rank < m_result.workers; ++rank)
+        m_result.output.push_back(m_program.takeOutput(rank));
+    if (failure)
+        throw RankFailed(*failure);
+    for (const Finding& finding : unfinishedRequests(logs, m_result.file))
+        warn(finding);
+    for (const CallLog& log : logs)
+        for (const Finding& finding : log.warnings)
+            warn(finding);
+    if (const std::optional<Finding> deadlock = unbufferedDeadlock(logs, m_result.file))
+        warn(*deadlock);
+    return traffic;
+}
+
+void Checker::warn(const Finding& finding) {
+    if (std::ranges::count(m_result.warnings, finding.kind, &Finding::kind) == 0)
+        m_result.warnings.push_back(finding);
+}
+
+std::string countText(int count, const std::string& one, const std::string& many) {
+    return std::to_string(count) + ' ' + (count == 1 ? one : many);
+}
+
+} // namespace ringside::python

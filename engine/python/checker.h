@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/python/python_program.h"
+
+#include <string_view>
+
+namespace ringside::python {
+
+inline constexpr int maxCheckedWorkers = 8;
+inline constexpr double checkBandwidthBitsPerS = 1e8, checkLatencyS = 1e-4;
+
+struct BuiltInTime {
+    std::string_view architecture;
+    double seconds = 0;
+};
+
+/// Of one allreduce or step.
+struct Cost {
+    int workers = 0;
+    double bytes = 0; ///< sent by the busiest worker
+    double optimalBytes = 0; ///< 2(w-1)/w of the gradient; for a step, those of the built-in one
+    double seconds = 0;
+    std::vector<BuiltInTime> builtIn; ///< the one to match first
+    /// Pipelines: by rank, the most micro-batches stored at once, and the same under 1F1B.
+    std::vector<int> microbatches = {}, builtInMicrobatches = {};
+};
+
+struct CheckResult {
+    std::string file; ///< without its folder
+    std::optional<Finding> failure;
+    int workers = 0, length = 0; ///< of the last test, which is the failed one if there is any
+    std::string test; ///< the same in words: "2 workers and 4 elements"
+    std::vector<std::string> output; ///< by rank, of that test
+    std::vector<Finding> warnings;
+    std::string workload; ///< what the costs are for
+    std::vector<Cost> costs; ///< for each number of workers that passed, from 2
+};
+
+struct Traffic {
+    double seconds = 0, busiestBytes = 0;
+    std::vector<int> microbatches;
+};
+/// Starts a node's activity; whatever that refers to must live until simulateOnce() returns.
+using NodeProgram = std::function<Task<>(Node&)>;
+/// Runs one program per worker on the scenario's network.
+Traffic simulateOnce(const Scenario&, const NodeProgram&);
+
+/// What the checks of allreduce and step functions share: the interpreters, and the result so far.
+class Checker {
+public:
+    Checker(const PythonLauncher&, const PythonCode&);
+
+    const PythonProgram& program() const { return m_program; }
+    CheckResult& result() { return m_result; }
+    /// Runs one test and collects its output and warnings. Throws RankFailed.
+    Traffic run(const Scenario&, const NodeProgram&);
+    /// The first of each kind stands for the others.
+    void warn(const Finding&);
+
+private:
+    PythonProgram m_program;
+    CheckResult m_result;
+};
+
+/// "1 worker", "2 workers"
+std::string countText(int count, const std::string& one, const std::string& many);
+
+} // namespace ringside::python

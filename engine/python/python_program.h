@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/python/call_log.h"
+#include "engine/python/rank_process.h"
+#include "engine/strategies/user_code.h"
+
+namespace ringside::python {
+
+/// The training loops around a user's function, with one interpreter per rank. It must be created
+/// on a thread that outlives it, because the interpreters end with that thread.
+class PythonProgram final : public UserCode {
+public:
+    /// Receives the start of what a rank printed during a step.
+    using Output = std::function<void(Rank, const std::string&)>;
+
+    /// Starts the interpreters of `count` ranks from `first`.
+    PythonProgram(const PythonLauncher&, PythonCode, Rank first, int count, Output = {});
+
+    const PythonCode& code() const override { return m_code; }
+    Task<> train(Node&, Replica&) const override;
+    Task<> train(Node&, Stage&) const override;
+    /// Calls allreduce(comm, grad) once. In step 0 the file is loaded again.
+    Task<> allreduce(Node&, std::span<float> gradient, Step) const;
+
+    /// Of each worker's latest call.
+    const std::vector<CallLog>& logs() const { return m_logs; }
+    /// What a rank has printed and has not gone to `Output`.
+    std::string takeOutput(Rank rank) const { return process(rank).takeOutput(); }
+
+private:
+    RankProcess& process(Rank rank) const {
+        return *m_processes.at(static_cast<std::size_t>(rank - m_first));
+    }
+    Task<> call(Node&, Step, std::span<float> gradient, class ModelCalls*) const;
+
+    PythonCode m_code;
+    Rank m_first;
+    Output m_output;
+    std::vector<std::unique_ptr<RankProcess>> m_processes;
+    mutable std::vector<CallLog> m_logs;
+};
+
+} // namespace ringside::python

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/python/step_check.h"
+
+#include "engine/python/call_server.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/quantity_text.h"
+#include "engine/strategies/stage_worker.h"
+
+#include <cmath>
+#include <deque>
+
+namespace ringside::python {
+
+namespace {
+
+/// The second step finds state that wrongly carries over. The learning rate is so small that a
+/// wrong gradient in the first does not change the loss.
+constexpr Step testSteps = 2;
+constexpr double testLearningRate = 1e-7, tolerance = 1e-3;
+constexpr int costMicrobatches = 12;
+
+/// Unequal widths expose buffers of the wrong shape, and few numbers of workers divide them.
+Scenario testScenario(const ParallelGrid& grid, bool isPipeline) {
+    Scenario scenario;
+    ArchitectureSettings& settings = scenario.architecture;
+    if (isPipeline || grid.tensorRanks > 1)
+        settings.kind = isPipeline ? ArchitectureKind::Pipeline : ArchitectureKind::Tensor;
+    settings.dataParallel = grid.replicas;
+    settings.tensorParallel = grid.tensorRanks;
+    settings.microbatches = grid.microbatches;
+    settings.layerTimes.equal = true;
+    scenario.cluster.workers = grid.workers();
+    scenario.cluster.bandwidthBitsPerS = checkBandwidthBitsPerS;
+    scenario.cluster.latencyS = checkLatencyS;
+    scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.048};
+    scenario.model = {{2, 37, 40, 29, 48, 43, 32, 31, 3}, Activation::Tanh};
+    scenario.data.source = DataSource::Spiral;
+    scenario.training.batch = 48;
+    scenario.training.steps = testSteps;
+    scenario.training.learningRate = testLearningRate;
+    return scenario;
+}
+
+std::string layoutText(const ParallelGrid& grid, bool isPipeline) {
+    std::string text = countText(grid.workers(), "worker", "workers");
+    if (std::max({grid.replicas, grid.stages, grid.tensorRanks}) < grid.workers())
+        text += " (" + countText(grid.replicas, "replica", "replicas") + ", "
+            + countText(grid.stages, "stage", "stages") + ", "
+            + countText(grid.tensorRanks, "tensor rank", "tensor ranks") + ')';
+    return isPipeline
+        ? text + " and " + countText(grid.microbatches, "micro-batch", "micro-batches")
+        : text;
+}
+
+/// The workers' parts of the model, which outlive the simulation that trains them.
+class TestModel {
+public:
+    explicit TestModel(Scenario scenario)
+        : m_scenario(std::move(scenario))
+        , m_data(loadData(m_scenario, Part::Train))
+        , m_plan(planOf(m_scenario, m_data->samples, 0)) { }
+
+    Stage& addStage(Node& node) { return m_stages.emplace_back(node, m_scenario, m_plan, m_data); }
+    Traffic trainBuiltIn() {
+        return simulateOnce(
+            m_scenario, [this](Node& node) { return trainStage(node, addStage(node)); });
+    }
+    StageModel& of(Rank rank) { return *m_stages[static_cast<std::size_t>(rank)].model(); }
+
+private:
+    Scenario m_scenario;
+    std::shared_ptr<const Dataset> m_data;
+    RunPlan m_plan;
+    std::deque<Stage> m_stages;
+};
+
+/// Empty if the gradients agree.
+std::string gradientMismatch(std::span<const float> actual, std::span<const float> expected) {
+    double product = 0, norm = 0;
+    for (std::size_t i = 0; i < actual.size(); ++i) {
+        product += double{actual[i]} * expected[i];
+        norm += double{expected[i]} * expected[i];
+    }
+    const auto isMultiple = [&](double factor) {
+        double error = 0;
+        for (std::size_t i = 0; i < actual.size(); ++i)
+            error += std::pow(actual[i] - factor * expected[i], 2);
+        return error <= tolerance * tolerance * factor * factor * norm;
+    };
+    if (isMultiple(1))
+        return {};
+    return isMultiple(product / norm)
+        ? "is " + fixedText(product / norm, 2) + " times the correct one"
+        : "is wrong";
+}
+
+void requireEqualLoss(TestModel& actual, TestModel& expected, int workers) {
+    for (Rank rank = 0; rank < workers; ++rank) {
+        const double loss = actual.of(rank).loss(), wanted = expected.of(rank).loss();
+        if (std::abs(loss - wanted) > 0.01 * tolerance * wanted)
+            throw RankFailed({"wrong-loss",
+                'W' + std::to_string(rank) + " has the loss " + fixedText(loss, 5) + ", expected "
+                    + fixedText(wanted, 5)
+                    + ", so the forward pass is wrong. Each layer needs the complete output of the "
+                      "previous layer for the same micro-batch; a partial sum must be allreduced "
+                      "first, and a slice of the hidden units must not",
+                rank});
+    }
+}
+
+/// The last layer comes first, because errors spread backwards from there.
+void requireEqualGradients(TestModel& actual, TestModel& expected, const Scenario& scenario) {
+    const ModelPartition partition(scenario);
+    for (int layer = partition.layers() - 1; layer >= 0; --layer)
+        for (Rank rank = 0; rank < scenario.cluster.workers; ++rank) {
+            std::size_t offset = 0;
+            for (const LayerShard& shard : partition.shardsOf(rank)) {
+                const auto count = static_cast<std::size_t>(shard.parameters());
+                const std::string mismatch = shard.layer != layer
+                    ? ""
+                    : gradientMismatch(actual.of(rank).gradient().subspan(offset, count),
+                        expected.of(rank).gradient().subspan(offset, count));
+                offset += count;
+                if (mismatch.empty())
+                    continue;
+                throw RankFailed({"wrong-gradient",
+                    "the loss is correct, but W" + std::to_string(rank) + "'s gradient of layer "
+                        + std::to_string(layer) + ' ' + mismatch
+                        + (layer + 1 < partition.layers() ? "; those of later layers are correct"
+                                                          : "")
+                        + (partition.grid().replicas > 1
+                                ? ". model.apply() needs the sum over the replicas"
+                                : ". Check the gradient that you pass to backward() of this layer"),
+                    rank});
+            }
+        }
+}
+
+Cost checkLayout(Checker& checker, const ParallelGrid& grid, bool isPipeline) {
+    Scenario scenario = testScenario(grid, isPipeline);
+    checker.result().test = layoutText(grid, isPipeline);
+    TestModel actual(scenario), expected(scenario);
+    const Traffic own = checker.run(
+        scenario, [&](Node& node) { return checker.program().train(node, actual.addStage(node)); });
+    const Traffic builtIn = expected.trainBuiltIn();
+    requireEqualLoss(actual, expected, grid.workers());
+    requireEqualGradients(actual, expected, scenario);
+    Cost cost{grid.workers(), own.busiestBytes / testSteps, builtIn.busiestBytes / testSteps,
+        own.seconds / testSteps,
+        {{isPipeline ? "1f1b" : architecture(scenario.architecture.kind).id,
+            builtIn.seconds / testSteps}}};
+    if (isPipeline) {
+        scenario.architecture.schedule = PipelineSchedule::GPipe;
+        cost.builtIn.push_back({"gpipe", TestModel(scenario).trainBuiltIn().seconds / testSteps});
+        cost.microbatches = own.microbatches;
+        cost.builtInMicrobatches = builtIn.microbatches;
+    }
+    return cost;
+}
+
+/// Costs are reported for the first of pipeline, tensor and data parallelism that is supported.
+void checkWorkers(Checker& checker, int workers, Parallelism supported) {
+    std::optional<Cost> cost;
+    if (supported.data)
+        cost = checkLayout(checker, {.replicas = workers}, false);
+    if (supported.tensor)
+        cost = checkLayout(checker, {.tensorRanks = workers}, false);
+    if (supported.pipeline)
+        for (const int microbatches : {1, 3, costMicrobatches})
+            cost = checkLayout(checker, {.stages = workers, .microbatches = microbatches}, true);
+    if (cost && workers > 1)
+        checker.result().costs.push_back(*cost);
+}
+
+} // namespace
+
+CheckResult checkStep(
+    const PythonLauncher& launcher, const PythonCode& code, Parallelism supported) {
+    Checker checker(launcher, code);
+    checker.result().workload = std::string("one step of an 8-layer MLP")
+        + (supported.pipeline ? " with 12 micro-batches" : "");
+    const ParallelGrid combined{.replicas = supported.data ? 2 : 1,
+        .stages = supported.pipeline ? 2 : 1,
+        .tensorRanks = supported.tensor ? 2 : 1,
+        .microbatches = supported.pipeline ? 3 : 1};
+    try {
+        for (int workers = 1; workers <= maxCheckedWorkers; ++workers)
+            checkWorkers(checker, workers, supported);
+        if (combined.workers() > 2)
+            checkLayout(checker, combined, supported.pipeline);
+    } catch (const RankFailed& failed) {
+        checker.result().failure = failed.finding;
+    }
+    return checker.result();
+}
+
+} // namespace ringside::python

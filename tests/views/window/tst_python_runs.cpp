@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Python code in the window, with real processes and interpreters.
+#include "engine/base/export_file.h"
+#include "engine/record/recorder.h"
+#include "engine/scenario/scenario_json.h"
+#include "views/code/consent_dialog.h"
+#include "views/code/source_panel.h"
+#include "views/code/source_view.h"
+#include "views/stage/stage_view.h"
+#include "views/window/file_opener.h"
+#include "views/window/main_window.h"
+
+#include <QApplication>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace ringside;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+constexpr int receiveLine = 6;
+
+/// Passes one array around the ring. Without the send, every worker waits for its neighbour.
+std::string passingCode(bool sends) {
+    return std::string("import numpy as np\n"
+                       "def allreduce(comm, grad):\n"
+                       "    r, w = comm.rank, comm.size\n"
+                       "    got = np.empty_like(grad)\n")
+        + (sends ? "    comm.isend(grad, (r + 1) % w)\n" : "    pass\n")
+        + "    comm.recv(got, (r - 1) % w)\n";
+}
+
+Scenario shortScenario() {
+    return withSetting(scenarioFromJson(builtInScenarios().front().text), "training.steps=4");
+}
+
+ConsentDialog* shownDialog(const MainWindow& window) {
+    for (ConsentDialog* dialog : window.findChildren<ConsentDialog*>())
+        if (dialog->isVisible())
+            return dialog;
+    return nullptr;
+}
+
+SourceView& sourceOf(const MainWindow& window) {
+    return *window.findChild<SourcePanel*>()->view();
+}
+
+} // namespace
+
+class PythonRunsTest : public QObject {
+    Q_OBJECT
+    std::optional<QTemporaryDir> m_folder;
+
+    std::unique_ptr<MainWindow> newWindow() const {
+        auto window = std::make_unique<MainWindow>(
+            SessionPaths{QStringLiteral(RINGSIDE_BINARY_DIR "/bin/ringside-cli"),
+                m_folder->filePath("runs")},
+            m_folder->filePath("settings.ini"));
+        window->resize(1280, 720);
+        window->show();
+        return window;
+    }
+    QString written(const char* name, const std::string& text) const {
+        writeFile(m_folder->filePath(name).toStdString(), text); // replaces it, as editors do
+        return m_folder->filePath(name);
+    }
+
+private slots:
+    void initTestCase() { QApplication::setQuitOnLastWindowClosed(false); }
+    void init() { m_folder.emplace(); }
+    void cleanup() { qunsetenv("RINGSIDE_PYTHON"); }
+
+    void ranksAreListedInRanges() {
+        QCOMPARE(rankListText({0, 1, 2, 5, 7, 8}), QString::fromUtf8("W0–2,5,7–8"));
+    }
+
+    void showsADeadlockAndRunsAgainAfterSaving() {
+        const auto window = newWindow();
+        Session& session = window->session();
+        session.setScenario(shortScenario());
+        window->part<FileOpener>().open({written("ring.py", passingCode(false))});
+        QTRY_VERIFY(shownDialog(*window));
+        shownDialog(*window)->accept();
+        const StageView& stage = *window->findChild<StageView*>();
+        QTRY_VERIFY_WITH_TIMEOUT(!stage.frame().waits.empty(), patienceMs);
+        QVERIFY(stage.frame().waits == (std::vector<Link>{{0, 3}, {3, 2}, {2, 1}, {1, 0}}));
+        const SourceView::Marks allReceive{{receiveLine, {0, 1, 2, 3}}};
+        QVERIFY(sourceOf(*window).isVisible() && sourceOf(*window).marks() == allReceive);
+
+        QSignalSpy finished(&session, &Session::runFinished);
+        written("ring.py", passingCode(true));
+        QVERIFY(finished.wait(patienceMs));
+        QVERIFY(!shownDialog(*window));
+        LensPlayer& player = *window->bench().player;
+        QTRY_VERIFY(player.hasSlice());
+        QVERIFY(stage.frame().waits.empty());
+        const Time start = player.slice().round.begin,
+                   sending = player.slice().messages.front().firstBit;
+        for (const Time moment : {start, sending, start}) { // forwards, then backwards
+            player.seekTo(moment);
+            QVERIFY(
+                sourceOf(*window).marks() == (moment == start ? SourceView::Marks() : allReceive));
+        }
+
+        emit window->findChild<SourcePanel*>()->closeRequested();
+        QVERIFY(!session.scenario().python && !sourceOf(*window).isVisible());
+        QSignalSpy started(&session, &Session::stateChanged);
+        written("ring.py", passingCode(false));
+        QVERIFY(!started.wait(500));
+    }
+
+    void embeddedCodeNeedsConsent_data() {
+        QTest::addColumn<QString>("name");
+        for (const char* name :
+            {"code.py", "scenario.json", "page.html", "run.ringside", "restored"})
+            QTest::newRow(name) << name;
+    }
+    void embeddedCodeNeedsConsent() {
+        QFETCH(QString, name);
+        const QString marker = m_folder->filePath("started");
+        const QString spy = written("spy", "#!/bin/sh\n: > '" + marker.toStdString() + "'\n");
+        QVERIFY(QFile::setPermissions(spy, QFile::ReadOwner | QFile::ExeOwner));
+        qputenv("RINGSIDE_PYTHON", spy.toLocal8Bit());
+        Scenario scenario = shortScenario();
+        scenario.python = {"code.py", passingCode(true)};
+        written("code.py", scenario.python->source);
+        written("scenario.json", scenarioToText(scenario));
+        written("page.html",
+            "<!DOCTYPE html><script class=\"ringside-scenario\">" + scenarioToText(scenario)
+                + "</script>");
+        Recorder(m_folder->filePath("run.ringside").toStdString(), scenario, {}).finish({});
+        if (name == u"restored") {
+            const auto earlier = newWindow();
+            earlier->session().setScenario(scenario);
+            earlier->session().allowCode(*scenario.python);
+            earlier->saveSettings();
+        }
+
+        const auto window = newWindow();
+        Session& session = window->session();
+        session.allowCode({"code.py", scenario.python->source + '#'}); // other bytes
+        if (name != u"restored")
+            window->part<FileOpener>().open({m_folder->filePath(name)});
+        if (name != u"code.py") {
+            QTRY_VERIFY(session.scenario().python == scenario.python);
+            for (const Tab tab : {Tab::Compare, Tab::WhatIf, Tab::Run}) {
+                window->tabs().select(tab);
+                QTest::qWait(100);
+            }
+            session.start();
+        }
+        QTRY_VERIFY(shownDialog(*window));
+        QCOMPARE(shownDialog(*window)->findChild<SourceView*>()->toPlainText().toStdString(),
+            scenario.python->source);
+        QTest::keyClick(shownDialog(*window), Qt::Key_Return);
+        QVERIFY(!shownDialog(*window));
+        QTest::qWait(200);
+        QVERIFY(session.state() == SessionState::Idle && !QFile::exists(marker));
+
+        if (name == u"code.py")
+            window->part<FileOpener>().open({m_folder->filePath(name)});
+        else
+            session.start();
+        QTRY_VERIFY(shownDialog(*window));
+        shownDialog(*window)->accept();
+        QTRY_VERIFY_WITH_TIMEOUT(session.failed(), patienceMs);
+        QVERIFY(QFile::exists(marker));
+        QVERIFY2(session.reason().contains(u"NumPy"), qPrintable(session.reason()));
+    }
+};
+
+QTEST_MAIN(PythonRunsTest)
+#include "tst_python_runs.moc"
