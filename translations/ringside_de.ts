@@ -4229,8 +4229,8 @@
         <translation>Unbekannte Sprache „%1“. Verfügbar: %2.</translation>
     </message>
     <message>
-        <source>Run file (.ringside), scenario (.json), shared web page (.html), allreduce benchmark or folder of profiler traces to open.</source>
-        <translation>Zu öffnende Datei: Laufdatei (.ringside), Szenario (.json), geteilte Webseite (.html), Allreduce-Benchmark oder Ordner mit Profiler-Traces.</translation>
+        <source>Run file (.ringside), scenario (.json), shared web page (.html), Python file (.py), allreduce benchmark or folder of profiler traces to open.</source>
+        <translation>Zu öffnende Datei: Laufdatei (.ringside), Szenario (.json), geteilte Webseite (.html), Python-Datei (.py), Allreduce-Benchmark oder Ordner mit Profiler-Traces.</translation>
     </message>
 </context>
 <context>
@@ -11648,6 +11648,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>The run forked from %1 at step %2 has ended.</source>
         <translation>Der Fork von %1 (ab Schritt %2) ist beendet.</translation>
     </message>
+    <message>
+        <source>A run with Python code cannot be forked.</source>
+        <translation>Von einem Lauf mit Python-Code kann nicht abgezweigt werden.</translation>
+    </message>
+    <message>
+        <source>This change requires a new run. Stop the current run first.</source>
+        <translation>Diese Änderung erfordert einen neuen Lauf. Stoppen Sie zuerst den aktuellen Lauf.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::GlossaryWindow</name>
@@ -13459,6 +13467,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>%1 per epoch</source>
         <translation>%1 pro Epoche</translation>
+    </message>
+    <message>
+        <source>built-in algorithm</source>
+        <translation>eingebauter Algorithmus</translation>
     </message>
 </context>
 <context>

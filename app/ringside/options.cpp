@@ -64,8 +64,8 @@ Options readOptions(const QStringList& arguments, QString& fault) {
     parser.addVersionOption();
     parser.addPositionalArgument(QStringLiteral("file"),
         QCoreApplication::translate("Options",
-            "Run file (.ringside), scenario (.json), shared web page (.html), allreduce benchmark "
-            "or folder of profiler traces to open."),
+            "Run file (.ringside), scenario (.json), shared web page (.html), Python file (.py), "
+            "allreduce benchmark or folder of profiler traces to open."),
         QStringLiteral("[file]"));
     parser.addOptions({
         {QStringLiteral("scenario"),

@@ -128,7 +128,9 @@ void PredictionBox::showModel() {
     showMeasured(shown.epochSeconds);
     emit summaryChanged(
         known ? tr("%1 per epoch").arg(durationText(shown.epochSeconds)) : QString(),
-        known ? sourceText(shown.source) : QString());
+        !known                ? QString()
+            : scenario.python ? tr("built-in algorithm")
+                              : sourceText(shown.source));
 }
 
 void PredictionBox::showMeasured(double predictedSeconds) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/compare_tab.h"
 
+#include "engine/scenario/python_code.h"
 #include "views/compare/compare_window.h"
 #include "views/library/library_panel.h"
 #include "views/race/race_window.h"
@@ -42,10 +43,10 @@ RaceWindow* CompareTab::createRace() {
     auto* page
         = new RaceWindow(m_bench.measurements, m_bench.paths.coordinator, m_bench.paths.runs);
     m_bench.appearance.dress(page);
-    page->setScenario(m_bench.session.scenario());
+    page->setScenario(withoutPython(m_bench.session.scenario()));
     connect(&page->runner(), &RaceRunner::changed, this, &CompareTab::reportProgress);
     connect(&m_bench.session, &Session::scenarioChanged, page,
-        [this, page] { page->setScenario(m_bench.session.scenario()); });
+        [this, page] { page->setScenario(withoutPython(m_bench.session.scenario())); });
     connect(&page->runner(), &RaceRunner::runSaved, m_library, &LibraryPanel::refresh);
     return page;
 }
@@ -69,9 +70,9 @@ CompareWindow* CompareTab::createComparison() {
 SweepWindow* CompareTab::createSweep() {
     auto* page = new SweepWindow(m_bench.paths.coordinator, m_bench.dataFolder("sweeps"));
     m_bench.appearance.dress(page);
-    page->setBase(m_bench.session.scenario());
+    page->setBase(withoutPython(m_bench.session.scenario()));
     connect(&m_bench.session, &Session::scenarioChanged, page,
-        [this, page] { page->setBase(m_bench.session.scenario()); });
+        [this, page] { page->setBase(withoutPython(m_bench.session.scenario())); });
     connect(page, &SweepWindow::rowsChanged, this,
         [this, page] { m_studyPoints->scan(page->sweepFolder()); });
     connect(page, &SweepWindow::stateChanged, this, &CompareTab::reportProgress);

@@ -45,6 +45,8 @@ void Forks::ask() {
         return m_bench.say({session.state() == SessionState::Idle
                 ? tr("There is no run to fork. Open a saved run first.")
                 : tr("A run is in progress. Stop it first, then fork it.")});
+    if (store.scenario().python)
+        return m_bench.say({tr("A run with Python code cannot be forked.")});
     const auto rounds = Step(store.rounds().size());
     Step round = rounds;
     if (const auto at = m_bench.navigator->position())
@@ -60,6 +62,8 @@ void Forks::ask() {
 
 void Forks::offer(const Scenario& scenario) {
     Session& session = m_bench.session;
+    if (session.scenario().python)
+        return m_bench.say({tr("This change requires a new run. Stop the current run first.")});
     const auto goOn = [this, &session, scenario, path = session.recordPath()] {
         if (session.recordPath() != path)
             return; // another run has begun meanwhile
@@ -77,6 +81,7 @@ void Forks::offer(const Scenario& scenario) {
 bool Forks::canRepeat() const {
     const Session& session = m_bench.session;
     return session.state() == SessionState::Idle && session.store().run()
+        && !session.store().scenario().python
         && isSynchronous(session.store().scenario().architecture.kind);
 }
 

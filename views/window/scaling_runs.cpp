@@ -3,6 +3,7 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/python_code.h"
 #include "engine/scenario/sample_count.h"
 #include "views/charts/chart_column.h"
 #include "views/figure/figure_export.h"
@@ -84,7 +85,7 @@ void ScalingRuns::start() {
     if (needsSimulation(m_bench.session.scenario()))
         return m_bench.say({tr("A timing study cannot be trained. What if > Scaling shows it with "
                                "up to 1,024 workers.")});
-    m_base = m_bench.session.scenario();
+    m_base = withoutPython(m_bench.session.scenario());
     m_kinds = m_charts->choice().architectures.value_or(
         relevantArchitectures(m_base, m_bench.measurements));
     if (m_kinds.empty())
