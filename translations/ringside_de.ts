@@ -8105,6 +8105,14 @@
         <source>Deadlock in %1: %2. Each arrow means &quot;waits for&quot;.</source>
         <translation>Deadlock in %1: %2. Jeder Pfeil bedeutet „wartet auf“.</translation>
     </message>
+    <message>
+        <source>message, with its tag</source>
+        <translation>Nachricht mit ihrem Tag</translation>
+    </message>
+    <message>
+        <source>chunk of a collective</source>
+        <translation>Chunk einer kollektiven Operation</translation>
+    </message>
 </context>
 <context>
     <name>StatusSentence</name>

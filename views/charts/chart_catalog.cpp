@@ -159,7 +159,7 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
         const ParallelGrid grid = gridOf(scenario);
         if (splitsModel(scenario.architecture.kind))
             stamps << splitText(grid);
-        if (grid.stages > 1 && data.otherRuns.empty())
+        if (grid.stages > 1 && data.otherRuns.empty() && !scenario.python)
             stamps << scheduleName(grid.schedule);
     }
     stamps << networkText(scenario);

@@ -139,13 +139,14 @@ void addSimulatedPoints(Figure& figure, const Scenario& scenario, const Measurem
 /// The run on screen, until it has ended and counts as a measurement.
 void addLivePoint(Figure& figure, const RunStore& run) {
     const std::optional<double> seconds = runningEpochSeconds(run);
-    if (!seconds || (run.end() && !run.epochs().empty() && !wasChangedByHand(run)))
+    if (!seconds
+        || (run.end() && !run.epochs().empty() && !wasChangedByHand(run) && !run.scenario().python))
         return;
     const ArchitectureKind kind = run.scenario().architecture.kind;
     const QString word
         = run.end() ? EpochTimeFigureText::tr("this run") : EpochTimeFigureText::tr("live");
     figure.series.push_back(
-        {.name = QStringLiteral("%1, %2").arg(architectureShortName(kind), word),
+        {.name = QStringLiteral("%1, %2").arg(architectureShortName(run.scenario()), word),
             .architecture = kind,
             .line = Qt::NoPen,
             .marker = markerOf(kind),

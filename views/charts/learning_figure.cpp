@@ -34,10 +34,9 @@ QList<QPointF> evaluationPoints(
     return points;
 }
 
-FigureSeries testSeries(ArchitectureKind kind, const std::vector<EvaluationRow>& evaluations,
-    LearningQuantity quantity, LearningClock clock) {
+FigureSeries testSeries(ArchitectureKind kind, const QString& label,
+    const std::vector<EvaluationRow>& evaluations, LearningQuantity quantity, LearningClock clock) {
     FigureSeries series;
-    const QString label = architectureShortName(kind);
     series.name = quantity == LearningQuantity::Accuracy
         ? LearningFigureText::tr("%1, test accuracy").arg(label)
         : LearningFigureText::tr("%1, test loss").arg(label);
@@ -70,13 +69,14 @@ FigureSeries roundLossSeries(const RunStore& store, LearningClock clock) {
 void addOthers(Figure& figure, const RunStore& store, const Measurements& measurements,
     LearningQuantity quantity, LearningClock clock, const std::vector<ArchitectureKind>& only) {
     for (const Architecture& kind : catalog()) {
-        if (kind.kind == store.scenario().architecture.kind
+        if ((kind.kind == store.scenario().architecture.kind && !store.scenario().python)
             || (!only.empty() && std::ranges::count(only, kind.kind) == 0))
             continue;
         const Measurement* other = measurements.newest(store.scenario(), kind.kind);
         if (!other || other->evaluations.empty())
             continue;
-        FigureSeries series = testSeries(kind.kind, other->evaluations, quantity, clock);
+        FigureSeries series = testSeries(
+            kind.kind, architectureShortName(kind.kind), other->evaluations, quantity, clock);
         series.width = 1.5;
         figure.series.push_back(std::move(series));
         figure.runs.push_back(figureRun(*other));
@@ -108,7 +108,8 @@ void addCompared(Figure& figure, const RunStore& store, const Measurements& meas
         const Measurement* kept = measurements.newest(scenario, run.architecture);
         if (automatic || !kept || kept->evaluations.empty())
             continue;
-        FigureSeries series = testSeries(run.architecture, kept->evaluations, quantity, clock);
+        FigureSeries series = testSeries(run.architecture, architectureShortName(run.architecture),
+            kept->evaluations, quantity, clock);
         series.name = LearningFigureText::tr("%1, saved run with %2")
                           .arg(series.name, workersText(run.workers));
         series.endLabel
@@ -175,8 +176,8 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
         addOthers(figure, store, measurements, quantity, clock, only);
         addCompared(figure, store, measurements, quantity, clock, compared);
         if (!store.evaluations().empty() && !(accuracy && isRegression(store.scenario())))
-            figure.series.push_back(testSeries(
-                store.scenario().architecture.kind, store.evaluations(), quantity, clock));
+            figure.series.push_back(testSeries(store.scenario().architecture.kind,
+                architectureShortName(store.scenario()), store.evaluations(), quantity, clock));
     }
     separateMarkers(figure.series);
     if (!accuracy)

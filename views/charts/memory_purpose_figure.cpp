@@ -83,8 +83,8 @@ QString memoryRowName(const Scenario& scenario) {
     const ArchitectureSettings& settings = scenario.architecture;
     if (shardsState(settings.kind))
         return QStringLiteral("ZeRO-%1").arg(settings.zeroStage);
-    return gridOf(scenario).stages > 1 ? scheduleName(settings.schedule)
-                                       : architectureShortName(settings.kind);
+    return gridOf(scenario).stages > 1 && !scenario.python ? scheduleName(settings.schedule)
+                                                           : architectureShortName(scenario);
 }
 
 } // namespace

@@ -22,9 +22,9 @@ QString callText(const CallEvent& call, int workers) {
     case CallKind::Receive:
         return StageText::tr("recv from %1").arg(peer);
     case CallKind::Forward:
-        return StageText::tr("forward, mb %1", "mb: micro-batch index").arg(call.tag);
+        return StageText::tr("forward, mb %1", "mb: micro-batch index").arg(call.tag + 1);
     case CallKind::Backward:
-        return StageText::tr("backward, mb %1", "mb: micro-batch index").arg(call.tag);
+        return StageText::tr("backward, mb %1", "mb: micro-batch index").arg(call.tag + 1);
     case CallKind::Return:
         return StageText::tr("returned");
     case CallKind::Error:

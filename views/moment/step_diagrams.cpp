@@ -100,7 +100,10 @@ void addPass(LaneDiagram& diagram, const ParallelGrid& grid, const RoundSlice& s
     }
 }
 
-QString splitName(const ParallelGrid& grid) {
+QString splitName(const Scenario& scenario) {
+    if (scenario.python)
+        return architectureShortName(scenario);
+    const ParallelGrid grid = gridOf(scenario);
     if (grid.stages == 1)
         return grid.tensorRanks > 1 ? StepDiagramText::tr("Tensor split")
                                     : StepDiagramText::tr("One stage");
@@ -108,12 +111,13 @@ QString splitName(const ParallelGrid& grid) {
 }
 
 QString scheduleHeading(
-    const ParallelGrid& grid, const RoundSlice& slice, const LaneDiagram& diagram) {
+    const Scenario& scenario, const RoundSlice& slice, const LaneDiagram& diagram) {
+    const ParallelGrid grid = gridOf(scenario);
     const double period = stepPeriod(grid, slice);
     const QString step = durationText(period);
     if (grid.stages > 1)
         return StepDiagramText::tr("%1: %2, bubble %3 (formula %4)")
-            .arg(splitName(grid), step, shareText(measuredBubble(grid, slice)),
+            .arg(splitName(scenario), step, shareText(measuredBubble(grid, slice)),
                 shareText(theory::idealBubbleFraction(grid)));
     double inAllreduce = 0;
     for (const DiagramLane& lane : diagram.lanes)
@@ -121,9 +125,9 @@ QString scheduleHeading(
             if (diagram.keys[static_cast<std::size_t>(box.key)].shade == Shade::Striped)
                 inAllreduce += box.end - box.begin;
     if (inAllreduce == 0)
-        return QStringLiteral("%1: %2").arg(splitName(grid), step);
+        return QStringLiteral("%1: %2").arg(splitName(scenario), step);
     return StepDiagramText::tr("%1: %2, allreduce %3")
-        .arg(splitName(grid), step,
+        .arg(splitName(scenario), step,
             shareText(inAllreduce / period / static_cast<double>(diagram.lanes.size())));
 }
 
@@ -195,7 +199,7 @@ LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
         for (const PassSpan& span : passesOfStep(slice, static_cast<std::size_t>(worker)))
             addPass(diagram, grid, slice, worker, span);
     }
-    diagram.heading = scheduleHeading(grid, slice, diagram);
+    diagram.heading = scheduleHeading(scenario, slice, diagram);
     if (grid.virtualStages > 1)
         diagram.remark = grid.virtualStages == 2
             ? StepDiagramText::tr("underlined: second virtual stage")
@@ -228,7 +232,7 @@ LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
         }
     if (isSplit) {
         diagram.heading = StepDiagramText::tr("%1: activations up to %2")
-                              .arg(splitName(grid), bytesText(highest));
+                              .arg(splitName(scenario), bytesText(highest));
         diagram.keys = {{Shade::Dark, StepDiagramText::tr("activations")}};
         diagram.remark = StepDiagramText::tr("right: their peak + model state");
     } else {

@@ -64,14 +64,17 @@ std::vector<GridKeyEntry> gridKey(const Scenario& scenario) {
               if (occurs)
                   key.push_back({sign, QString::fromUtf8(label), text});
           };
-    add(grid.stages > 1, Square, "F", StageText::tr("activations"));
-    add(grid.stages > 1, Circle, "B", StageText::tr("gradients"));
-    add(grid.tensorRanks > 1, Circle, "t", StageText::tr("tensor chunk"));
-    add(grid.replicas > 1, Circle, "c", StageText::tr("replica chunk"));
+    const bool builtIn = !scenario.python; // what other code sends is not known
+    add(builtIn && grid.stages > 1, Square, "F", StageText::tr("activations"));
+    add(builtIn && grid.stages > 1, Circle, "B", StageText::tr("gradients"));
+    add(builtIn && grid.tensorRanks > 1, Circle, "t", StageText::tr("tensor chunk"));
+    add(!builtIn, Circle, "m", StageText::tr("message, with its tag"));
+    add(!builtIn, Circle, "c", StageText::tr("chunk of a collective"));
+    add(builtIn && grid.replicas > 1, Circle, "c", StageText::tr("replica chunk"));
     add(grid.stages > 1, Slot, "1", StageText::tr("stored micro-batch"));
     add(grid.stages > 1 && grid.schedule == PipelineSchedule::ZeroBubbleH1, DashedSlot, "1",
         StageText::tr("awaits weight gradient"));
-    add(grid.stages == 1 && grid.workers() > 1, Slot, "",
+    add(builtIn && grid.stages == 1 && grid.workers() > 1, Slot, "",
         StageText::tr("one allreduce of the step"));
     add(rackSize(scenario) < scenario.cluster.workers, DashedLine, "",
         StageText::tr("between racks"));
