@@ -5266,6 +5266,10 @@
         <source>The predicted epoch time varies as follows if compute time (t_c), bandwidth (B) or latency (alpha) is off by ±%1 %. %2.</source>
         <translation>Vorhergesagte Epochenzeit, wenn Rechenzeit (t_c), Bandbreite (B) oder Latenz (alpha) um %1 % abweicht: %2.</translation>
     </message>
+    <message>
+        <source>The prediction describes the built-in algorithm, not this Python code.</source>
+        <translation>Die Vorhersage beschreibt den eingebauten Algorithmus, nicht diesen Python-Code.</translation>
+    </message>
 </context>
 <context>
     <name>Scaling</name>

@@ -50,7 +50,12 @@ python::Grade gradeSubmission(const python::Assignment& assignment,
     if (!submission.isPython)
         return {0, {"Not graded: no Python file was found. Archives and notebooks are not read"}};
     try {
-        return assignment.grade(assignment.check(launcher, readPythonFile(submission.file)));
+        const PythonCode code = readPythonFile(submission.file);
+        python::Grade grade = assignment.grade(assignment.check(launcher, code));
+        if (const python::Assignment* other = python::assignmentOf(code);
+            grade.points == 0 && other && other != &assignment && definesStep(code))
+            grade.deductions.push_back(std::string("The file looks like one for ") + other->name);
+        return grade;
     } catch (const FileError& error) {
         return {0, {error.what()}};
     }

@@ -54,9 +54,11 @@ std::string differenceText(const ComparedQuantity& row) {
 std::string runLine(const char* which, const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
     const int workers = scenario.cluster.workers;
-    return std::string(which) + run.title + ", " + algorithmName(scenario) + ", "
-        + std::to_string(workers) + (workers == 1 ? " worker, " : " workers, ")
-        + stampText(run.result.run) + " (" + shownText(run.path) + ")\n";
+    return std::string(which)
+        + (scenario.python && run.title == scenario.python->fileName ? "" : run.title + ", ")
+        + algorithmName(scenario) + ", " + std::to_string(workers)
+        + (workers == 1 ? " worker, " : " workers, ") + stampText(run.result.run) + " ("
+        + shownText(run.path) + ")\n";
 }
 
 std::string comparisonPage(const RunComparison& comparison) {

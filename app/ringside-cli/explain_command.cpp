@@ -69,6 +69,10 @@ std::string pageOf(const std::string& file, const Residuals& found) {
         + "predicted epoch time if compute time, bandwidth and latency are each "
         + percentText(found.tolerance) + " off: " + fixedText(found.bandLowSeconds, 4) + " to "
         + fixedText(found.bandHighSeconds, 4) + " s\n";
+    if (found.scenario.python)
+        text += "the prediction and the fit describe the built-in "
+            + std::string(architecture(found.scenario.architecture.kind).id)
+            + ", so the difference includes that between the two algorithms\n";
     if (found.printed)
         text += std::string("epoch time from the equation based on arXiv 1909.02061") + ": "
             + fixedText(found.printed->epochSeconds, 4) + " s (the run differs by "

@@ -41,7 +41,8 @@ void warnOfOmittedRuns(const Figure& figure, const std::vector<std::string>& fil
             == figure.runs.end())
             say("warning: " + file
                 + " is not in the chart. The charts epoch-time, accuracy and loss combine runs "
-                  "that used real processes and matching settings; memory, schedule and "
+                  "that used real processes and matching settings, and Python code only in the "
+                  "first; memory, schedule and "
                   "memory-over-time combine any runs that have such data. To compare other runs, "
                   "use `ringside-cli report` or `sweep`.");
 }

@@ -9,6 +9,7 @@
 
 #include "engine/base/usable_cores.h"
 #include "engine/data/shared_dataset.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/python_code.h"
@@ -20,6 +21,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <limits>
 
 namespace ringside {
 
@@ -44,6 +46,13 @@ std::uint32_t mostValues(const Scenario& scenario) {
         return maxPythonValues;
     const ArchitectureKind kind = scenario.architecture.kind;
     const std::int64_t parameters = parameterCount(scenario.model.layers);
+    if (splitsModel(kind)) { // the activations of a micro-batch can outnumber the parameters
+        const std::span widths = std::span(scenario.model.layers).subspan(1);
+        const std::int64_t activations = std::int64_t{std::ranges::max(widths)}
+            * (scenario.training.batch / gridOf(scenario).microbatches);
+        return static_cast<std::uint32_t>(std::clamp<std::int64_t>(
+            activations, parameters, std::numeric_limits<std::uint32_t>::max()));
+    }
     const std::size_t restartState
         = outlivesWorkers(kind) ? serializedStateSize(scenario.training, parameters) : 0;
     return std::max(static_cast<std::uint32_t>(restartState),

@@ -181,16 +181,22 @@ private:
             m_process.write({}, std::as_bytes(std::span(values)));
     }
 
+    std::string lengthMismatchText(const Request& own) const {
+        const Request* other = matchingRequest(m_call.logs, m_node.rank(), own);
+        return "this " + std::string(callName(own.kind)) + " has " + std::to_string(own.length)
+            + " elements, but that of "
+            + locationText(own.peer, m_call.file, other ? other->line : 0) + " has "
+            + (other ? std::to_string(other->length) : "another number")
+            + ". Slices of a layer's hidden units differ between ranks and must not be summed, and "
+              "all ranks must call their collectives in the same order";
+    }
+
     Task<> finishCollective(std::size_t index, std::vector<float>& values) {
         const std::shared_ptr<RingCollective> ring = m_collectives.extract(index).mapped();
         if (!ring->done)
             co_await ring->finished.next();
         if (ring->lengthsDiffer)
-            throw CodeError('W' + std::to_string(ring->previous) + " called "
-                    + std::string(callName(ring->kind))
-                    + " with an array of another length; all ranks must call their collectives "
-                      "with equal shapes and in the same order",
-                m_log.requests[index].line);
+            throw CodeError(lengthMismatchText(m_log.requests[index]), m_log.requests[index].line);
         values = std::move(ring->values);
     }
 

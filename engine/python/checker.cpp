@@ -47,7 +47,7 @@ Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
     try {
         traffic = simulateOnce(scenario, program);
     } catch (const StandsStill&) {
-        failure = explainDeadlock(logs, m_result.file);
+        failure = explainDeadlock(m_program.logsOfEarliestStep(), m_result.file);
     } catch (const RankFailed& failed) {
         failure = failed.finding;
     } catch (const RunFailed& diverged) {

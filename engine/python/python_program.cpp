@@ -5,6 +5,7 @@
 #include "engine/python/model_calls.h"
 #include "engine/strategies/replica.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace ringside::python {
@@ -19,10 +20,22 @@ PythonProgram::PythonProgram(
 Task<> PythonProgram::call(
     Node& node, Step step, std::span<float> gradient, ModelCalls* model) const {
     m_logs.resize(static_cast<std::size_t>(node.workers()));
+    m_previousLogs.resize(m_logs.size());
+    const auto rank = static_cast<std::size_t>(node.rank());
+    std::swap(m_logs[rank], m_previousLogs[rank]);
     const UserCall call{node, process(node.rank()), m_logs, m_code.fileName, step, gradient, model};
     co_await serveCalls(call);
     if (m_output)
         m_output(node.rank(), takeOutput(node.rank()));
+}
+
+std::vector<CallLog> PythonProgram::logsOfEarliestStep() const {
+    std::vector<CallLog> logs = m_logs;
+    const Step earliest = std::ranges::min_element(logs, {}, &CallLog::step)->step;
+    for (std::size_t rank = 0; rank < logs.size(); ++rank)
+        if (logs[rank].step == earliest + 1)
+            logs[rank] = m_previousLogs[rank];
+    return logs;
 }
 
 Task<> PythonProgram::allreduce(Node& node, std::span<float> gradient, Step step) const {

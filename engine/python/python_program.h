@@ -25,6 +25,8 @@ public:
 
     /// Of each worker's latest call.
     const std::vector<CallLog>& logs() const { return m_logs; }
+    /// The same, but for workers that are one step ahead of the slowest, of their call before.
+    std::vector<CallLog> logsOfEarliestStep() const;
     /// What a rank has printed and has not gone to `Output`.
     std::string takeOutput(Rank rank) const { return process(rank).takeOutput(); }
 
@@ -38,7 +40,7 @@ private:
     Rank m_first;
     Output m_output;
     std::vector<std::unique_ptr<RankProcess>> m_processes;
-    mutable std::vector<CallLog> m_logs;
+    mutable std::vector<CallLog> m_logs, m_previousLogs;
 };
 
 } // namespace ringside::python

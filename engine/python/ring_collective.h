@@ -18,7 +18,7 @@ struct RingCollective {
     Tag sendTag, receiveTag;
     std::vector<float> values; ///< the input, then the result
     bool done = false;
-    bool lengthsDiffer = false;
+    bool lengthsDiffer = false; ///< from those of the previous rank
     Node::Notice finished;
 };
 

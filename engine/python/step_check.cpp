@@ -47,6 +47,8 @@ std::string layoutText(const ParallelGrid& grid, bool isPipeline) {
         text += " (" + countText(grid.replicas, "replica", "replicas") + ", "
             + countText(grid.stages, "stage", "stages") + ", "
             + countText(grid.tensorRanks, "tensor rank", "tensor ranks") + ')';
+    else if (grid.workers() > 1 && !isPipeline)
+        text += grid.replicas > 1 ? " under data parallelism" : " under tensor parallelism";
     return isPipeline
         ? text + " and " + countText(grid.microbatches, "micro-batch", "micro-batches")
         : text;
@@ -94,16 +96,23 @@ std::string gradientMismatch(std::span<const float> actual, std::span<const floa
         : "is wrong";
 }
 
-void requireEqualLoss(TestModel& actual, TestModel& expected, int workers) {
-    for (Rank rank = 0; rank < workers; ++rank) {
+const char* forwardHint(const ParallelGrid& grid) {
+    if (grid.tensorRanks > 1)
+        return "A partial sum must be allreduced before the next layer, and a slice of the hidden "
+               "units must not";
+    return grid.stages > 1
+        ? "Each layer needs the previous layer's output for the same micro-batch"
+        : "Each replica has the whole model here; for a split model, add the line "
+          "PARALLELISM = \"tensor\" or \"pipeline\"";
+}
+
+void requireEqualLoss(TestModel& actual, TestModel& expected, const ParallelGrid& grid) {
+    for (Rank rank = 0; rank < grid.workers(); ++rank) {
         const double loss = actual.of(rank).loss(), wanted = expected.of(rank).loss();
         if (std::abs(loss - wanted) > 0.01 * tolerance * wanted)
             throw RankFailed({"wrong-loss",
                 'W' + std::to_string(rank) + " has the loss " + fixedText(loss, 5) + ", expected "
-                    + fixedText(wanted, 5)
-                    + ", so the forward pass is wrong. Each layer needs the complete output of the "
-                      "previous layer for the same micro-batch; a partial sum must be allreduced "
-                      "first, and a slice of the hidden units must not",
+                    + fixedText(wanted, 5) + ", so the forward pass is wrong. " + forwardHint(grid),
                 rank});
     }
 }
@@ -143,7 +152,7 @@ Cost checkLayout(Checker& checker, const ParallelGrid& grid, bool isPipeline) {
     const Traffic own = checker.run(
         scenario, [&](Node& node) { return checker.program().train(node, actual.addStage(node)); });
     const Traffic builtIn = expected.trainBuiltIn();
-    requireEqualLoss(actual, expected, grid.workers());
+    requireEqualLoss(actual, expected, grid);
     requireEqualGradients(actual, expected, scenario);
     Cost cost{grid.workers(), own.busiestBytes / testSteps, builtIn.busiestBytes / testSteps,
         own.seconds / testSteps,
@@ -177,8 +186,10 @@ void checkWorkers(Checker& checker, int workers, Parallelism supported) {
 CheckResult checkStep(
     const PythonLauncher& launcher, const PythonCode& code, Parallelism supported) {
     Checker checker(launcher, code);
-    checker.result().workload = std::string("one step of an 8-layer MLP")
-        + (supported.pipeline ? " with 12 micro-batches" : "");
+    checker.result().workload = std::string("one step of an 8-layer MLP ")
+        + (supported.pipeline      ? "in a pipeline with 12 micro-batches"
+                : supported.tensor ? "under tensor parallelism"
+                                   : "under data parallelism");
     const ParallelGrid combined{.replicas = supported.data ? 2 : 1,
         .stages = supported.pipeline ? 2 : 1,
         .tensorRanks = supported.tensor ? 2 : 1,

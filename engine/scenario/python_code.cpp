@@ -27,6 +27,12 @@ std::optional<std::string_view> lineAfter(
     return std::nullopt;
 }
 
+/// What follows the name in the assignment to PARALLELISM, which may have a type hint.
+std::optional<std::string_view> parallelismLine(std::string_view source) {
+    const auto plain = lineAfter(source, "PARALLELISM", '=');
+    return plain ? plain : lineAfter(source, "PARALLELISM", ':');
+}
+
 std::string layoutFault(const Scenario& scenario, const PythonCode& code) {
     const ArchitectureKind kind = scenario.architecture.kind;
     if (familyOf(kind) != Family::Allreduce && !splitsModel(kind))
@@ -64,11 +70,12 @@ std::string withUnixLineEnds(std::string_view source) {
 }
 
 bool definesStep(const PythonCode& code) {
-    return lineAfter(code.source, "def step", '(') && !lineAfter(code.source, "def allreduce", '(');
+    return lineAfter(code.source, "def step", '(')
+        && (!lineAfter(code.source, "def allreduce", '(') || parallelismLine(code.source));
 }
 
 Parallelism parallelismOf(const PythonCode& code) {
-    std::string_view value = lineAfter(code.source, "PARALLELISM", '=').value_or("");
+    std::string_view value = parallelismLine(code.source).value_or("");
     value = definesStep(code) ? value.substr(0, value.find('#')) : "";
     const auto has = [value](const char* word) { return value.find(word) != value.npos; };
     return {has("data") || !(has("tensor") || has("pipeline")), has("tensor"), has("pipeline")};

@@ -96,7 +96,8 @@ std::vector<std::string> sweepRow(
     row.emplace_back(outcomeIds[static_cast<std::size_t>(result.end.outcome)]);
     row.push_back(reasonOf(result));
     row.emplace_back(runKindIds[static_cast<std::size_t>(result.run.kind)]);
-    row.emplace_back(wordOf(scenario.architecture.kind));
+    row.push_back(scenario.python ? "python:" + scenario.python->fileName
+                                  : std::string(wordOf(scenario.architecture.kind)));
     for (const std::int64_t number : {std::int64_t(scenario.cluster.workers),
              std::int64_t(serverCount(scenario)), std::int64_t(scenario.training.batch)})
         row.push_back(std::to_string(number));

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Pipeline parallelism. See HANDOUT.md, and test with: ringside-cli check pipeline.py"""
 import numpy as np
+from numpy.typing import NDArray
 
 from ringside import Comm, Model, Request
 
 PARALLELISM = "pipeline"
 
 
-def forward(comm: Comm, model: Model, microbatch: int, sends: list[Request]) -> np.ndarray:
+def forward(comm: Comm, model: Model, microbatch: int, sends: list[Request]) -> NDArray[np.float32]:
     """Runs one micro-batch through this stage, and returns the stage's output."""
     if model.stage == 0:
         x = model.input(microbatch)
@@ -21,7 +22,7 @@ def forward(comm: Comm, model: Model, microbatch: int, sends: list[Request]) -> 
     return x
 
 
-def backward(comm: Comm, model: Model, microbatch: int, output: np.ndarray, sends: list[Request]) -> None:
+def backward(comm: Comm, model: Model, microbatch: int, output: NDArray[np.float32], sends: list[Request]) -> None:
     """Runs its gradient back through this stage, which frees its activations."""
     if model.stage == model.num_stages - 1:
         grad = model.loss(output, microbatch)

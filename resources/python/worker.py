@@ -262,9 +262,10 @@ class Model:
         self._call(APPLY, 0, 0, b"".join(part.tobytes() for part in parts))
 
     def _backward(self, call: int, layer: int, grad: Any, microbatch: int) -> Any:
-        shape = self.output_shape(layer)
-        values = self._call(call, layer, microbatch, self._values(grad, shape, f"the output gradient of layer {layer}"))
-        return values.reshape(self._samples, -1) if layer > 0 else None
+        values = self._values(grad, self.output_shape(layer), f"the output gradient of layer {layer}",
+                              "; the backward pass goes from the last layer to the first")
+        result = self._call(call, layer, microbatch, values)
+        return result.reshape(self._samples, -1) if layer > 0 else None
 
     def _own(self, layer: int) -> int:
         require_integer(layer, "layer")
@@ -273,10 +274,10 @@ class Model:
         return layer
 
     @staticmethod
-    def _values(array: Any, shape: tuple[int, int], name: str) -> bytes:
+    def _values(array: Any, shape: tuple[int, int], name: str, hint: str = "") -> bytes:
         require_array(array, name)
         if array.shape != shape:
-            raise ValueError(f"{name} must have the shape {shape}, not {array.shape}")
+            raise ValueError(f"{name} must have the shape {shape}, not {array.shape}{hint}")
         return bytes(array.tobytes())
 
     def _call(self, call: int, layer: int, microbatch: int, values: bytes = b"") -> Any:
@@ -326,8 +327,13 @@ def report(error: BaseException, file: str) -> NoReturn:
                  if "allreduce" in vars(sys.modules["submission"]) else
                  ". Note that recv(), wait() and the collectives fill the array that you pass and return None, "
                  "as does backward() of layer 0")
-    elif "init_process_group" in text or "No module named 'torch'" in text or "No module named 'mpi4py'" in text:
+    elif re.search(r"init_process_group|torch|mpi4py|name 'dist'", text):
         text = text.rstrip(".") + ". Use only comm and NumPy here"
+    elif re.search(r"(Comm|PointToPoint)\.\w+\(\)", text):
+        text = re.sub(r"\b(Comm|PointToPoint)\.", "comm.", text) + (
+            ". Pass the array first; collectives always sum, and a group is a comm of its own. See ringside.pyi")
+    elif text == "BdbQuit":
+        text = "the debugger cannot read from the keyboard here; use print()"
     fail(text)
 
 

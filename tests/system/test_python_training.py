@@ -85,15 +85,20 @@ STEP_MISTAKES = {
     "no-forward-sum": (edited(MEGATRON, "comm.all_reduce(x)", "pass"), "wrong-loss", "the forward pass is wrong"),
     "no-backward-sum": (edited(MEGATRON, "comm.all_reduce(grad)", "pass"), "wrong-gradient",
                         "W0's gradient of layer 5 is wrong; those of later layers are correct"),
-    "sums-slices": (edited(MEGATRON, "layer % 2 == 1", "True"), "error", "all_reduce with an array of another length"),
+    "sums-slices": (edited(MEGATRON, "layer % 2 == 1", "True"), "error",
+                    "this all_reduce has 912 elements, but that of W1 at code.py:14 has 864"),
     "sums-none": (edited(MEGATRON, " and layer > 0", ""), "error", "as does backward() of layer 0"),
     "assigns-sum": (edited(MEGATRON, "comm.all_reduce(x)", "x = comm.all_reduce(x)"), "error", "return None"),
-    "one-rank-sums": (edited(MEGATRON, "layer % 2 == 1", "layer % 2 == 1 and comm.rank == 0"), "error", "another length"),
+    "one-rank-sums": (edited(MEGATRON, "layer % 2 == 1", "layer % 2 == 1 and comm.rank == 0"), "error",
+                      "in the same order"),
     "other-collective": (edited(MEGATRON, "comm.all_reduce(x)", "comm.all_reduce(x) if comm.rank else comm.barrier()"),
                          "deadlock", "W0 at code.py:14 waits in barrier for W1; W1 at code.py:14 waits in all_reduce"),
     "no-apply": (edited(MEGATRON, "model.apply()", "pass"), "error", "without calling model.apply()"),
     "long-warmup": (edited(PIPELINE, "model.num_stages - 1 - model.stage, count", "model.stage, count"), "deadlock",
-                    "W0 at code.py:30 waits for a message from W1; W1 at code.py:16 waits for a message from W0"),
+                    "W0 at code.py:31 waits for a message from W1; W1 at code.py:17 waits for a message from W0"),
+    "no-tag": (edited(GPIPE, "comm.rank + 1, tag=microbatch)\n", "comm.rank + 1)\n"), "deadlock", "with tag 1, not 0"),
+    "torch-keywords": (edited(MEGATRON, "all_reduce(x)", "all_reduce(x, op=sum)"), "error", "collectives always sum"),
+    "undeclared": (edited(MEGATRON, 'PARALLELISM = "tensor"', ""), "wrong-loss", "add the line PARALLELISM"),
     "no-cooldown": (edited(PIPELINE, "count + warmup", "count"), "error", "missing: layer 0, micro-batch 0"),
     "backward-twice": (edited(GPIPE, "model.backward(layer, grad, microbatch)", "model.backward(layer, grad)"), "error",
                        "layer 7, micro-batch 0: its backward pass has already run"),
@@ -155,6 +160,17 @@ class TrainingTest(InFolder):
         self.assertEqual(simulated, real)
         self.assertEqual(real[1:], blocking[1:])
         self.assertLess(real[0], blocking[0])
+
+    def test_exports_describe_the_code(self):
+        def exported(record, what):
+            self.assertEqual(cli("export", record, "--what", what, "--to", "out.csv").returncode, 0)
+            with open("out.csv", encoding="utf-8-sig", newline="") as table:
+                return list(csv.reader(table))
+
+        own = self.train("simulate", "pipeline", GPIPE)[0]  # the scenario says 1F1B
+        self.assertIn("python:code.py", exported(".", "runs")[1])
+        built_in = self.train("simulate", "pipeline", None, "architecture.schedule=gpipe")[0]
+        self.assertEqual(exported(own, "chart:memory"), exported(built_in, "chart:memory"))
 
     def test_calls_are_recorded_with_their_lines(self):
         record, _ = self.train("run", "first-run", RING)
@@ -224,6 +240,10 @@ class StepCheckTest(InFolder):
         for source in COLLECTIVES, THREE_D, halves:
             result = self.check(source)
             self.assertEqual((result["failure"], result["warnings"], result["points"]), (None, [], None))
+
+    def test_parallelism_may_have_a_type_hint(self):
+        source = edited(MEGATRON, "PARALLELISM =", "PARALLELISM: str =") + "def allreduce(x): pass\n"
+        self.assertEqual(self.check(source)["points"], 10)
 
     def test_1f1b_stores_the_published_number_of_microbatches(self):
         for cost in self.check(PIPELINE)["costs"]:  # p - s: Narayanan et al., arXiv 2104.04473, section 2.2.1

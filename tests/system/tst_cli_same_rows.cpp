@@ -98,6 +98,10 @@ void TestCliSameRows::runEqualsSimulation_data() {
         deep
             + QStringList{"cluster.workers=8", "cluster.racks=2", "architecture.data_parallel=2",
                 "architecture.tensor_parallel=2", uneven});
+    for (const char* kind : {"pipeline", "tensor"})
+        add(qPrintable(QString("more activations than parameters, ") + kind),
+            {QString("architecture.kind=") + kind, "cluster.workers=2", "data.source=spiral",
+                "model.layers=[2,8,8,8,3]", "training.batch=1000"});
     add("pipeline, no latency",
         deep + QStringList{"cluster.latency_s=0", "architecture.schedule=zb-h1"});
     for (const char* action : {"kill", "nan", "freeze"})

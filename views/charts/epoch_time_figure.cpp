@@ -153,7 +153,9 @@ void addLivePoint(Figure& figure, const RunStore& run) {
             .points = {QPointF(run.scenario().cluster.workers, *seconds)},
             .filling = MarkerFilling::Half});
     figure.legend.push_back(
-        {.word = word, .marker = markerOf(kind), .filling = MarkerFilling::Half});
+        {.word = run.scenario().python ? architectureShortName(run.scenario()) : word,
+            .marker = markerOf(kind),
+            .filling = MarkerFilling::Half});
 }
 
 FigureSeries measuredSeries(

@@ -79,6 +79,15 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
     return figure;
 }
 
+/// Python code has its own schedule, so its activations are those that the run has counted.
+MemoryFootprint footprintInRun(const RunStore& store, Rank rank) {
+    MemoryFootprint footprint = memoryFootprint(store.scenario(), rank);
+    if (const auto account = std::ranges::find(store.accounts(), rank, &NodeAccount::node);
+        store.scenario().python && account != store.accounts().end())
+        footprint.activations = account->activationPeak.value;
+    return footprint;
+}
+
 QString memoryRowName(const Scenario& scenario) {
     const ArchitectureSettings& settings = scenario.architecture;
     if (shardsState(settings.kind))
@@ -101,7 +110,7 @@ Figure memoryPurposeFigure(const RunStore& store) {
     std::vector<MemoryFootprint> nodes;
     for (Rank rank = 0; rank < workers + serverCount(scenario); ++rank) {
         names << shortName(rank, workers);
-        nodes.push_back(memoryFootprint(scenario, rank));
+        nodes.push_back(footprintInRun(store, rank));
     }
     return stackedMemory(scenario, MemoryPurposeText::tr("node"), names, nodes);
 }
@@ -115,7 +124,7 @@ Figure memoryPurposeFigure(std::span<const RunStore* const> runs) {
             memoryRowName(scenario), workersText(scenario.cluster.workers));
         for (Rank rank = 0; rank < scenario.cluster.workers; ++rank)
             largest[i] = std::ranges::max(
-                largest[i], memoryFootprint(scenario, rank), {}, &MemoryFootprint::total);
+                largest[i], footprintInRun(*runs[i], rank), {}, &MemoryFootprint::total);
     }
     return stackedMemory(runs.front()->scenario(),
         MemoryPurposeText::tr("largest worker of the run"), names, largest);

@@ -184,6 +184,11 @@ Figure residualFigure(const Residuals& found) {
 QString residualText(const Residuals& found) {
     const double gap = found.measuredSeconds - found.model.epochSeconds;
     QString html = QStringLiteral("<p><b>%1</b>");
+    if (found.scenario.python)
+        html.prepend(
+            QStringLiteral("<p>%1</p>")
+                .arg(ResidualText::tr(
+                    "The prediction describes the built-in algorithm, not this Python code.")));
     if (std::abs(gap) < 0.0005 * found.measuredSeconds) {
         html = html.arg(ResidualText::tr("The run matches the prediction."));
     } else {

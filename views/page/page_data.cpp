@@ -98,14 +98,15 @@ Json gridKeyData(const Scenario& scenario) {
 }
 
 /// Places of everything on the stage, counted from its body's corner.
-Json layoutData(const Scenario& scenario, const QSizeF& size) {
+Json layoutData(const PageRun& run, const QSizeF& size) {
+    const Scenario& scenario = run.scenario();
     const StageLayout layout = layoutStage(scenario, QRectF(QPointF(), size));
     const QPointF origin = layout.body.topLeft();
     Json cards = Json::array(), links = Json::array();
     for (const CardPlace& card : layout.cards)
         cards.push_back(Json::array({boxOf(card.rect, origin), int(card.style),
             std::round(card.scale * 100) / 100, boxOf(card.queue, origin)}));
-    for (const Link& link : linksOf(scenario))
+    for (const Link& link : run.links)
         for (const int tree : {0, 1}) {
             const QLineF path = layout.path(link, tree).translated(-origin);
             const bool there = layout.hasTrees() ? !layout.path(link, tree).isNull() : tree == 0;
@@ -286,7 +287,7 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
     const TrafficSentence traffic = trafficSentence(run.scenario());
     Json layouts = Json::array();
     for (const QSizeF& size : stageSizes)
-        layouts.push_back(layoutData(run.scenario(), size));
+        layouts.push_back(layoutData(run, size));
     const EpochEstimate model = estimateOf(run);
     return {{"name", architectureName(run.scenario()).toStdString()},
         {"short", capital(architectureShortName(run.scenario())).toStdString()},

@@ -60,6 +60,9 @@ PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn
     run.store.setHead(reader.scenario(), reader.host());
     run.annotator = FrameAnnotator(reader.scenario());
     run.contributions.begin(reader.scenario());
+    if (!run.scenario().python)
+        for (const Link& link : linksOf(run.scenario()))
+            run.links.insert(link);
     EpochStates states(run.workers());
     readBatches(reader, [&](const RunBatch& batch) {
         if (!goesOn())
@@ -68,6 +71,10 @@ PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn
         run.annotator.add(batch);
         run.contributions.add(batch);
         states.add(batch);
+        for (const CallEvent& call : batch.calls)
+            if (call.peer != noRank && call.peer != call.node)
+                run.links.insert(call.kind == CallKind::Send ? Link{call.node, call.peer}
+                                                             : Link{call.peer, call.node});
     });
     run.epochStates = states.means(run.store);
     return run;

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <functional>
+#include <set>
 
 namespace ringside {
 
@@ -18,6 +19,9 @@ struct PageRun {
     ContributionRows contributions;
     /// Seconds of a mean worker in each NodeState, by epoch.
     std::vector<std::array<double, 5>> epochStates;
+
+    /// Those of the architecture, or those that Python code has used.
+    std::set<Link> links;
 
     const Scenario& scenario() const { return store.scenario(); }
     int workers() const { return scenario().cluster.workers; }

@@ -75,7 +75,7 @@ std::string roundMarkup(const PageRun& run, Step round) {
     if (messages.empty())
         return {};
     std::string links;
-    for (const Link& link : linksOf(run.scenario()))
+    for (const Link& link : run.links)
         links += 'M' + point(layout.path(link).p1()) + 'L' + point(layout.path(link).p2());
     for (const QLineF& connector : layout.grid.connectors)
         links += 'M' + point(connector.p1()) + 'L' + point(connector.p2());

@@ -215,6 +215,8 @@ void RunNavigator::followLatest() {
 
 void RunNavigator::step(Stride stride, int direction) {
     const auto round = shownRound();
+    if (!round && m_shown && stride == Stride::Message) // the step in which a run failed
+        return m_player->step(direction);
     if (!round || direction == 0 || m_wanted)
         return;
     switch (stride) {

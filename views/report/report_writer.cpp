@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/run_name.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/report/report_folder.h"
@@ -30,11 +31,10 @@ QString shellWord(const std::string& text) {
 }
 
 QString ReportFolder::Run::title() const {
-    const Architecture& kind = architecture(scenario().architecture.kind);
-    return QStringLiteral("%1, %2 workers, seed %3")
-        .arg(QString::fromUtf8(kind.name.data(), qsizetype(kind.name.size())))
-        .arg(scenario().cluster.workers)
-        .arg(scenario().seed);
+    return QString::fromStdString(algorithmName(scenario()))
+        + QStringLiteral(", %1 workers, seed %2")
+              .arg(scenario().cluster.workers)
+              .arg(scenario().seed);
 }
 
 void ReportFolder::requireFreePlace() const {

@@ -245,10 +245,24 @@ std::vector<MessageEvent> RunStore::messagesOf(const RoundRow& shown) const {
 
 RoundSlice RunStore::slice(Step step) const {
     const auto index = indexOf(step);
-    if (!index)
-        return {};
+    return index ? sliceOf(shown(*index)) : RoundSlice();
+}
+
+RoundSlice RunStore::unfinishedSlice() const {
+    if (m_rounds.empty())
+        return sliceOf({.end = m_now, .lastArrival = m_now, .tie = true});
+    const RoundRow& last = m_rounds.back();
+    return sliceOf({.step = last.step + 1,
+        .begin = last.end,
+        .end = m_now,
+        .lastArrival = m_now,
+        .tie = true});
+}
+
+RoundSlice RunStore::sliceOf(const RoundRow& shown) const {
+    const Step step = shown.step;
     RoundSlice slice;
-    slice.round = shown(*index);
+    slice.round = shown;
     slice.messages = messagesOf(slice.round);
     sortByStart(slice.messages);
     slice.memory.resize(m_arrivals.last.size());

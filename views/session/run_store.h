@@ -80,6 +80,8 @@ public:
     /// The rows of one round; empty when it is not complete. What was forgotten of it is missing:
     /// holds() tells.
     RoundSlice slice(Step step) const;
+    /// The rows so far of the step after the last complete one.
+    RoundSlice unfinishedSlice() const;
     /// The newest so many, or fewer, by time.
     std::vector<RoundSlice> newestRounds(std::size_t most) const;
     /// Whether the messages of a round are still here.
@@ -102,6 +104,7 @@ private:
     void appendSteps(const RunBatch& batch);
     void tally(const std::vector<StepEvent>& arrivals);
     void forgetOldRounds();
+    RoundSlice sliceOf(const RoundRow& shown) const;
     std::vector<MessageEvent> messagesOf(const RoundRow& shown) const;
 
     std::size_t m_messageLimit;

@@ -83,8 +83,12 @@ void PythonRuns::connectPanel() {
             panel->setCode(*shown.python, shown.cluster.workers);
     });
     connect(m_bench.player, &LensPlayer::momentChanged, this, [this, panel](Time moment) {
-        if (m_bench.session.scenario().python)
-            panel->showMoment(m_bench.player->slice(), moment);
+        const RoundSlice& slice = m_bench.player->slice();
+        if (m_showedStop && moment >= slice.round.end
+            && !m_bench.session.store().indexOf(slice.round.step))
+            drawStop();
+        else if (m_bench.session.scenario().python)
+            panel->showMoment(slice, moment);
     });
     connect(m_bench.navigator, &RunNavigator::grown, this, [this] {
         const Session& session = m_bench.session;
@@ -97,9 +101,19 @@ void PythonRuns::connectPanel() {
     });
 }
 
+/// Pauses at the end of the unfinished step, so that the user can replay it or step back.
 void PythonRuns::showStop() {
-    const LatestCalls& calls = m_bench.session.store().latestCalls();
+    const RoundSlice slice = m_bench.session.store().unfinishedSlice();
+    if (slice.round.end > slice.round.begin) {
+        m_bench.player->showRound(slice, slice.round.end);
+        m_bench.player->seek(1);
+    }
     m_bench.player->setPlaying(false);
+    drawStop();
+}
+
+void PythonRuns::drawStop() {
+    const LatestCalls& calls = m_bench.session.store().latestCalls();
     m_page->animation()->showStopped(calls);
     m_page->source()->showStopped(calls, m_bench.session.reason());
 }

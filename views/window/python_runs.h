@@ -31,6 +31,7 @@ private:
     void replaceCode(std::optional<PythonCode>);
     void applyPending();
     void showStop();
+    void drawStop();
 
     Workbench& m_bench;
     RunPage* m_page;

@@ -89,11 +89,17 @@ private slots:
         const SourceView::Marks allReceive{{receiveLine, {0, 1, 2, 3}}};
         QVERIFY(sourceOf(*window).isVisible() && sourceOf(*window).marks() == allReceive);
 
+        LensPlayer& player = *window->bench().player;
+        player.seek(0); // the step up to the deadlock can be replayed
+        QVERIFY(stage.frame().waits.empty() && sourceOf(*window).marks().empty());
+        QVERIFY(stage.frame().nodes.front().state == NodeState::Compute);
+        player.seek(1);
+        QCOMPARE(stage.frame().waits.size(), std::size_t(4));
+
         QSignalSpy finished(&session, &Session::runFinished);
         written("ring.py", passingCode(true));
         QVERIFY(finished.wait(patienceMs));
         QVERIFY(!shownDialog(*window));
-        LensPlayer& player = *window->bench().player;
         QTRY_VERIFY(player.hasSlice());
         QVERIFY(stage.frame().waits.empty());
         const Time start = player.slice().round.begin,
