@@ -3895,6 +3895,10 @@
         <source>Start a run to compare each epoch&apos;s time with the prediction.</source>
         <translation>Starten Sie einen Lauf, um jede Epochenzeit mit der Vorhersage zu vergleichen.</translation>
     </message>
+    <message>
+        <source>built-in</source>
+        <translation>eingebaut</translation>
+    </message>
 </context>
 <context>
     <name>MarkText</name>
@@ -8116,6 +8120,22 @@
     <message>
         <source>chunk of a collective</source>
         <translation>Chunk einer kollektiven Operation</translation>
+    </message>
+    <message>
+        <source>W%1 waits for W%2 on line %3</source>
+        <translation>W%1 wartet in Zeile %3 auf W%2</translation>
+    </message>
+    <message>
+        <source> (tag %1)</source>
+        <translation> (Tag %1)</translation>
+    </message>
+    <message>
+        <source>W%1 has already returned</source>
+        <translation>W%1 ist bereits zurückgekehrt</translation>
+    </message>
+    <message>
+        <source>Deadlock: %1.</source>
+        <translation>Deadlock: %1.</translation>
     </message>
 </context>
 <context>

@@ -140,7 +140,8 @@ Task<> ModelCalls::runPass(PassKind kind, const Frame& frame) {
         startsBlock ? 0 : timeUpTo(m_layer - 1), timeUpTo(m_layer), m_passesLeft == 0, this);
     co_await m_node.compute(work);
     const LayerRange layers = m_partition.layersOf(pass.chunk);
-    if (m_layer == (forward ? layers.end - 1 : layers.first))
+    // Without stages, the communication after a pass belongs to it, as in the built-in loop.
+    if (m_layer == (forward ? layers.end - 1 : layers.first) && m_partition.grid().stages > 1)
         endPass();
 }
 

@@ -171,6 +171,10 @@ class TrainingTest(InFolder):
         self.assertIn("python:code.py", exported(".", "runs")[1])
         built_in = self.train("simulate", "pipeline", None, "architecture.schedule=gpipe")[0]
         self.assertEqual(exported(own, "chart:memory"), exported(built_in, "chart:memory"))
+        passes = "SELECT node, at_ps, work, microbatch FROM memory ORDER BY node, seq"
+        self.assertEqual(query(own, passes), query(built_in, passes))
+        self.assertEqual(*(query(self.train("simulate", "tensor-parallel", source)[0], passes)
+                           for source in (MEGATRON, None)))
 
     def test_calls_are_recorded_with_their_lines(self):
         record, _ = self.train("run", "first-run", RING)

@@ -27,7 +27,8 @@ struct LiveEpochText {
 class EpochComparison {
 public:
     EpochComparison(const RunStore& store, const RunRow& run, const Measurements& measurements)
-        : m_kind(run.kind)
+        : m_isPython(store.scenario().python.has_value())
+        , m_kind(run.kind)
         , m_wholeFactor(wholeEpochFactor(store.scenario(), run.samples)) {
         const Scenario& scenario = store.scenario();
         const auto host = !scenario.cluster.emulate && isThisHost(store.host())
@@ -42,13 +43,16 @@ public:
     double seconds(const EpochRow& epoch) const {
         return (epoch.end - epoch.begin).seconds() * m_wholeFactor;
     }
+    QString modelName() const {
+        return m_isPython ? LiveEpochText::tr("built-in") : sourceText(m_model->source);
+    }
     QString text(const QString& subject, double runSeconds) const {
         const QString own = QStringLiteral("%1: %2 %3")
                                 .arg(subject, durationText(runSeconds), runKindText(m_kind));
         if (!m_model)
             return own;
         return QStringLiteral("%1, %2 %3 (%4)")
-            .arg(own, durationText(m_model->epochSeconds), sourceText(m_model->source),
+            .arg(own, durationText(m_model->epochSeconds), modelName(),
                 deviationPercent(runSeconds, m_model->epochSeconds));
     }
     QString text(const EpochRow& epoch) const {
@@ -56,6 +60,7 @@ public:
     }
 
 private:
+    bool m_isPython;
     RunKind m_kind;
     double m_wholeFactor;
     std::optional<Forecast> m_model;
@@ -124,10 +129,10 @@ Figure epochHistoryFigure(const RunStore& store, const Measurements& measurement
     figure.x.title = LiveEpochText::tr("epoch");
     figure.legend.push_back({epochs.name, Qt::NoPen, epochs.marker});
     if (const std::optional<Forecast>& model = comparison.model()) {
-        figure.series.push_back({.name = sourceText(model->source),
+        figure.series.push_back({.name = comparison.modelName(),
             .line = Qt::DashLine,
             .points = {{0, model->epochSeconds}, {figure.x.high, model->epochSeconds}}});
-        figure.legend.push_back({sourceText(model->source), Qt::DashLine});
+        figure.legend.push_back({comparison.modelName(), Qt::DashLine});
         highest = std::max(highest, model->epochSeconds);
     }
     figure.series.push_back(std::move(epochs));

@@ -4,6 +4,7 @@
 #include "views/moment/presenters.h"
 #include "views/moment/stage_words.h"
 
+#include <QStringList>
 #include <algorithm>
 
 namespace ringside {
@@ -78,6 +79,24 @@ public:
 const Presenter& pythonPresenter() {
     static const PythonPresenter presenter;
     return presenter;
+}
+
+QString deadlockSentence(const LatestCalls& calls) {
+    const std::vector<CallEvent> chain = calls.waitChain();
+    if (chain.empty())
+        return {};
+    QStringList waits;
+    for (const CallEvent& call : chain) {
+        waits << StageText::tr("W%1 waits for W%2 on line %3")
+                     .arg(call.node)
+                     .arg(call.peer)
+                     .arg(call.line);
+        if (call.tag != 0)
+            waits.back() += StageText::tr(" (tag %1)").arg(call.tag);
+    }
+    if (chain.back().peer != chain.front().node)
+        waits << StageText::tr("W%1 has already returned").arg(chain.back().peer);
+    return StageText::tr("Deadlock: %1.").arg(waits.join(QStringLiteral("; ")));
 }
 
 StageFrame stoppedCodeFrame(const Scenario& scenario, const LatestCalls& calls) {

@@ -8,5 +8,7 @@ namespace ringside {
 
 /// The workers after their Python code has failed or deadlocked, with the cycle of their waits.
 StageFrame stoppedCodeFrame(const Scenario&, const LatestCalls&);
+/// The same cycle in words; empty if nobody waits.
+QString deadlockSentence(const LatestCalls&);
 
 } // namespace ringside

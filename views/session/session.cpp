@@ -2,6 +2,7 @@
 #include "views/session/session.h"
 
 #include "views/moment/change_words.h"
+#include "views/moment/python_presenter.h"
 #include "views/session/session_files.h"
 #include "views/widgets/background.h"
 
@@ -208,6 +209,9 @@ void Session::endRun(const QString& reason, bool failed) {
 }
 
 QString Session::recordedReason() const {
+    if (const QString cycle = deadlockSentence(m_store.latestCalls());
+        m_store.end()->topic == Topic::CodeDeadlock && !cycle.isEmpty())
+        return cycle;
     return endSentence(*m_store.end(), m_store.changes(), m_store.notes(), m_store.crew());
 }
 

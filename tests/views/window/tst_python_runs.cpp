@@ -86,6 +86,9 @@ private slots:
         const StageView& stage = *window->findChild<StageView*>();
         QTRY_VERIFY_WITH_TIMEOUT(!stage.frame().waits.empty(), patienceMs);
         QVERIFY(stage.frame().waits == (std::vector<Link>{{0, 3}, {3, 2}, {2, 1}, {1, 0}}));
+        QVERIFY2(
+            session.reason().startsWith(u"Deadlock: W0 waits for W3 on line 6; W3 waits for W2"),
+            qPrintable(session.reason()));
         const SourceView::Marks allReceive{{receiveLine, {0, 1, 2, 3}}};
         QVERIFY(sourceOf(*window).isVisible() && sourceOf(*window).marks() == allReceive);
 
