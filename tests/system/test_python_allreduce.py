@@ -118,7 +118,7 @@ def wait_until(condition):
     return condition()
 
 
-class PythonAllreduceTest(unittest.TestCase):
+class InScratchFolder(unittest.TestCase):
     def setUp(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         self.enterContext(contextlib.chdir(folder))
@@ -126,6 +126,8 @@ class PythonAllreduceTest(unittest.TestCase):
         self.scratch.mkdir()
         os.environ["TMPDIR"] = str(self.scratch)
 
+
+class PythonAllreduceTest(InScratchFolder):
     def check(self, source):
         Path("ring.py").write_bytes(source.encode())
         done = cli("check", "ring.py", "--json")

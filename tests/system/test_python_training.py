@@ -9,11 +9,10 @@ import os
 import signal
 import sqlite3
 import subprocess
-import tempfile
 import unittest
 from pathlib import Path
 
-from test_python_allreduce import CLI, MISTAKES, RING, cli, processes_in, wait_until
+from test_python_allreduce import CLI, MISTAKES, RING, InScratchFolder, cli, processes_in, wait_until
 
 RESOURCES = Path(__file__).resolve().parents[2] / "resources"
 MEGATRON = (RESOURCES / "python/megatron_mlp_solution.py").read_text()
@@ -116,14 +115,7 @@ def query(record, sql):
         return database.execute(sql).fetchall()
 
 
-class InFolder(unittest.TestCase):
-    def setUp(self):
-        folder = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
-        self.enterContext(contextlib.chdir(folder))
-        self.scratch = folder / "scratch"
-        self.scratch.mkdir()
-        os.environ["TMPDIR"] = str(self.scratch)
-
+class InFolder(InScratchFolder):
     def train(self, mode, scenario, source, *settings, code=0):
         """Returns the run file and the standard error."""
         record = f"{len(os.listdir())}.ringside"
@@ -188,7 +180,7 @@ class TrainingTest(InFolder):
             return "steps = []\n" + edited(
                 RING, "    for s", f"    steps.append(1)\n    if len(steps) == 3 and r == 2: {statement}\n    for s")
 
-        cases = {MISTAKES["receive-first"][0]: "Deadlock: W0 at code.py:8 waits for a message from W3; W3 at code.py:8",
+        cases = {MISTAKES["receive-first"][0]: "deadlock: W0 at code.py:8 waits for a message from W3; W3 at code.py:8",
                  in_third_step("return"): "W3 at code.py:12 waits for a message from W2; W2 has already returned",
                  in_third_step("1 / 0"): "W2 at code.py:7: ZeroDivisionError",
                  in_third_step("__import__('os').abort()"): "W2 at code.py:7: Python crashed with signal 6"}
@@ -197,7 +189,7 @@ class TrainingTest(InFolder):
                 with self.subTest(message, mode=mode):
                     record, errors = self.train(mode, "first-run", source, code=1)
                     self.assertIn(message, errors)
-                    self.assertIn(message, cli("inspect", record).stdout.replace("deadlock", "Deadlock"))
+                    self.assertIn(message, cli("inspect", record).stdout)
 
     def test_unfitting_scenarios_are_refused(self):
         Path("ring.py").write_text(RING)

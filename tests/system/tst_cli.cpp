@@ -57,7 +57,7 @@ void Cli::refuses_data() {
     QTest::addColumn<int>("code");
     QTest::addColumn<QString>("words");
     QTest::newRow("nothing") << "" << 2 << "needs a command: run, join, gather, fork, simulate";
-    QTest::newRow("no second command") << "scenario" << 2 << "list, show, validate";
+    QTest::newRow("no second command") << "scenario" << 2 << "list, show, code, validate";
     QTest::newRow("near second command") << "scenario lost" << 2 << "\"list\"";
     QTest::newRow("unknown command") << "simulat" << 2 << "\"simulate\"";
     QTest::newRow("unknown option") << "simulate first-run --juggle" << 2 << "--juggle";

@@ -87,17 +87,17 @@ void SourceView::setMarks(const Marks& marks, bool isError) {
 }
 
 void SourceView::highlightLines() {
-    QList<QTextEdit::ExtraSelection> selections;
+    decltype(extraSelections()) selections;
     QStringList places;
     for (const auto& [line, ranks] : m_marks) {
         const QTextBlock block = document()->findBlockByNumber(line - 1);
         if (!block.isValid())
             continue;
-        QTextEdit::ExtraSelection selection{QTextCursor(block), {}};
+        auto& selection = selections.emplace_back();
+        selection.cursor = QTextCursor(block);
         selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
         selection.format.setBackground(
             m_theme.soft(m_isError ? m_theme.culprit : m_theme.ink, 0.2));
-        selections << selection;
         places << tr("%1 on line %2").arg(rankListText(ranks)).arg(line);
     }
     setExtraSelections(selections);

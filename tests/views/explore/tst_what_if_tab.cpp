@@ -208,7 +208,7 @@ private slots:
         scenario.model.layers = {196, 64, 64, 64, 10};
         scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.01};
         m_window.part<WhatIfTab>().advise(scenario);
-        page()->setPage(ExploreWindow::Page::Layouts);
+        m_window.part<WhatIfTab>().select(int(ExploreWindow::Page::Layouts));
         const auto* layouts = page()->findChild<LayoutsPage*>();
         QTRY_VERIFY_WITH_TIMEOUT(layouts->selected(), 60'000);
         QCOMPARE(layouts->findChild<QTreeWidget*>()->topLevelItemCount(), 6);

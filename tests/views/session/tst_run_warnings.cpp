@@ -162,7 +162,8 @@ private slots:
         for (std::size_t topic = 0; topic < topicIds.size(); ++topic)
             english.push_back(told(Topic(topic)));
         QCoreApplication::installTranslator(&texts);
-        for (auto topic = std::size_t(Topic::Asked); topic < topicIds.size(); ++topic)
+        for (auto topic = std::size_t(Topic::Asked); topic <= std::size_t(Topic::NeverCame);
+             ++topic)
             QVERIFY2(!english[topic].isEmpty() && told(Topic(topic)) != english[topic],
                 qPrintable(english[topic]));
         const QString cut = told(Topic::LinkCut);

@@ -131,7 +131,8 @@ private slots:
 
     void savedSplitsScaleWithTheWindow() {
         start();
-        auto* columns = qobject_cast<QSplitter*>(find<ChartColumn>()->parentWidget());
+        auto* columns
+            = qobject_cast<QSplitter*>(find<ChartColumn>()->parentWidget()->parentWidget());
         columns->setSizes({600, 600});
         emit columns->splitterMoved(600, 1);
         m_window->saveSettings();
