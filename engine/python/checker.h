@@ -23,7 +23,7 @@ struct Cost {
     double seconds = 0;
     std::vector<BuiltInTime> builtIn; ///< the one to match first
     /// Pipelines: by rank, the most micro-batches stored at once, and the same under 1F1B.
-    std::vector<int> microbatches = {}, builtInMicrobatches = {};
+    std::vector<int> microbatches, builtInMicrobatches;
 };
 
 struct CheckResult {

@@ -57,7 +57,7 @@ std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
 }
 
 /// In the child, after fork: `descriptors` become 0 to 4.
-[[noreturn]] void becomeInterpreter(pid_t parent, const char* folder,
+[[noreturn]] void becomeInterpreter(pid_t parent, const char* folder, bool ownGroup,
     std::array<int, 5> descriptors, char* const* arguments, char* const* environment) {
     sigset_t none;
     sigemptyset(&none);
@@ -65,7 +65,7 @@ std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
     const rlimit memory{maxAddressSpace, maxAddressSpace}, noCore{0, 0};
     setrlimit(RLIMIT_AS, &memory);
     setrlimit(RLIMIT_CORE, &noCore);
-    if (setsid() < 0 || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent
+    if ((ownGroup && setsid() < 0) || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent
         || chdir(folder) != 0)
         _exit(127);
     for (int& descriptor : descriptors) // above the targets, so that none is overwritten
@@ -102,7 +102,7 @@ void requireValid(bool valid, const FrameHeader& header) {
 std::vector<float> floatsOf(std::string_view payload) {
     std::vector<float> values(payload.size() / sizeof(float));
     std::copy_n(
-        payload.data(), values.size() * sizeof(float), reinterpret_cast<char*>(values.data()));
+        payload.begin(), values.size() * sizeof(float), reinterpret_cast<char*>(values.data()));
     return values;
 }
 
@@ -117,12 +117,11 @@ ScratchFolder::~ScratchFolder() {
     std::filesystem::remove_all(m_path, ignored);
 }
 
-RankProcess::RankProcess(const std::string& program, const std::filesystem::path& parentFolder,
-    std::function<bool()> keepGoing)
-    : m_keepGoing(std::move(keepGoing))
-    , m_folder(parentFolder) {
+RankProcess::RankProcess(const InterpreterSetup& setup)
+    : m_keepGoing(setup.keepGoing)
+    , m_folder(setup.parentFolder) {
     try {
-        start(program);
+        start(setup);
     } catch (...) {
         release();
         throw;
@@ -133,7 +132,7 @@ RankProcess::~RankProcess() {
     release();
 }
 
-void RankProcess::start(const std::string& program) {
+void RankProcess::start(const InterpreterSetup& setup) {
     m_lineFile = memfd_create("line", MFD_CLOEXEC);
     requireSystemCall(m_lineFile >= 0 && ftruncate(m_lineFile, sizeof(std::int32_t)) == 0);
     std::array<int, 2> sockets{-1, -1}, output{-1, -1};
@@ -143,12 +142,13 @@ void RankProcess::start(const std::string& program) {
         && pipe2(output.data(), O_CLOEXEC) == 0 && fcntl(output[0], F_SETFL, O_NONBLOCK) == 0;
     m_socket = sockets[0];
     m_outputPipe = output[0];
-    std::vector<std::string> arguments{program, "-c", workerScript}, variables = childEnvironment();
+    std::vector<std::string> arguments{setup.program, "-c", workerScript},
+        variables = childEnvironment();
     const std::vector<char*> argv = nullTerminated(arguments), envp = nullTerminated(variables);
     const pid_t parent = getpid();
     m_pid = opened ? fork() : -1;
     if (m_pid == 0)
-        becomeInterpreter(parent, m_folder.path().c_str(),
+        becomeInterpreter(parent, m_folder.path().c_str(), setup.ownGroup,
             {input, output[1], output[1], sockets[1], m_lineFile}, argv.data(), envp.data());
     const int error = errno;
     for (const int descriptor : {input, sockets[1], output[1]})
@@ -272,12 +272,12 @@ void RankProcess::failAfterExit() const {
 }
 
 PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
-    : m_keepGoing(std::move(keepGoing)) {
+    : m_setup{.keepGoing = std::move(keepGoing)} {
     std::string tried;
     for (const std::string& program : pythonCandidates()) {
         try {
-            RankProcess(program, m_folder, m_keepGoing).read();
-            m_program = program;
+            m_setup.program = program;
+            RankProcess(m_setup).read();
             return;
         } catch (const CodeError&) {
             tried += (tried.empty() ? " Tried: " : ", ") + program;
@@ -292,14 +292,13 @@ PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
 }
 
 PythonLauncher::PythonLauncher(std::string program, std::filesystem::path folder)
-    : m_program(std::move(program))
-    , m_folder(std::move(folder)) { }
+    : m_setup{std::move(program), std::move(folder), false} { }
 
 std::vector<std::unique_ptr<RankProcess>> PythonLauncher::start(
     int count, const PythonCode& code) const {
     std::vector<std::unique_ptr<RankProcess>> processes(static_cast<std::size_t>(count));
     for (auto& process : processes) // they load NumPy in parallel
-        process = std::make_unique<RankProcess>(m_program, m_folder, m_keepGoing);
+        process = std::make_unique<RankProcess>(m_setup);
     const std::string payload = code.fileName + '\0' + code.source;
     for (const auto& process : processes) {
         process->read();

@@ -40,13 +40,19 @@ private:
     std::filesystem::path m_path;
 };
 
-/// One child interpreter, in an empty folder and a process group of its own. Destruction kills the
-/// group and removes the folder.
+struct InterpreterSetup {
+    std::string program;
+    std::filesystem::path parentFolder = std::filesystem::temp_directory_path();
+    /// False in a node process, whose group the coordinator kills even if the node cannot clean up.
+    bool ownGroup = true;
+    std::function<bool()> keepGoing; ///< can end a wait with RunStopped
+};
+
+/// One child interpreter in an empty folder. Destruction kills it and its process group, and
+/// removes the folder.
 class RankProcess {
 public:
-    /// While this waits, `keepGoing` can end it with RunStopped.
-    RankProcess(const std::string& program, const std::filesystem::path& parentFolder,
-        std::function<bool()> keepGoing);
+    explicit RankProcess(const InterpreterSetup&);
     ~RankProcess();
     RankProcess(const RankProcess&) = delete;
     RankProcess& operator=(const RankProcess&) = delete;
@@ -58,7 +64,7 @@ public:
     std::string takeOutput();
 
 private:
-    void start(const std::string& program);
+    void start(const InterpreterSetup&);
     void release();
     void transfer(std::span<std::byte> in, std::span<const std::byte> out);
     void awaitSocket(short event);
@@ -90,13 +96,11 @@ public:
     /// The command line that passes this permission to a node process. The interpreters work below
     /// `folder`, which the caller removes even if a node is killed.
     std::vector<std::string> nodeArguments(const ScratchFolder& folder) const {
-        return {"--python", m_program, folder.path()};
+        return {"--python", m_setup.program, folder.path()};
     }
 
 private:
-    std::function<bool()> m_keepGoing;
-    std::string m_program;
-    std::filesystem::path m_folder = std::filesystem::temp_directory_path();
+    InterpreterSetup m_setup;
 };
 
 } // namespace ringside::python

@@ -103,6 +103,7 @@ std::vector<Fault> pythonContradictions(const Scenario& scenario) {
     const ClusterSettings& cluster = scenario.cluster;
     require(settings.overlap == Overlap::None, "architecture.overlap", "none");
     require(settings.compression == Compression::None, "architecture.compression", "none");
+    require(gridOf(scenario).virtualStages == 1, "architecture.schedule", "gpipe, 1f1b or zb-h1");
     require(cluster.workers <= maxPythonWorkers, "cluster.workers", "at most 64");
     require(cluster.emulate, "cluster.emulate", "true");
     // Elsewhere a rack's uplink is divided according to who sends in the built-in algorithm.

@@ -182,7 +182,8 @@ class TrainingTest(InFolder):
 
         cases = {MISTAKES["receive-first"][0]: "deadlock: W0 at code.py:8 waits for a message from W3; W3 at code.py:8",
                  in_third_step("return"): "W3 at code.py:12 waits for a message from W2; W2 has already returned",
-                 in_third_step("1 / 0"): "W2 at code.py:7: ZeroDivisionError",
+                 in_third_step("__import__('subprocess').Popen(['sleep', '999']); 1 / 0"):
+                 "W2 at code.py:7: ZeroDivisionError",
                  in_third_step("__import__('os').abort()"): "W2 at code.py:7: Python crashed with signal 6"}
         for source, message in cases.items():
             for mode in "simulate", "run":
@@ -198,10 +199,14 @@ class TrainingTest(InFolder):
                                    ("first-run", "pipeline.py"): "built-in scenario pipeline fits",
                                    ("first-run", "ring.py", "--set=architecture.kind=ps"): "architecture.kind",
                                    ("first-run", "ring.py", "--set=cluster.emulate=false"): "cluster.emulate",
+                                   ("pipeline", "pipeline.py", "--set=schedule=interleaved"): "architecture.schedule",
                                    ("first-run", "ring.py", "--machines=1"): "this machine only"}.items():
             done = cli("run", arguments[0], "--python", *arguments[1:])
             self.assertEqual(done.returncode, 2, arguments)
             self.assertIn(message, done.stderr)
+
+    def test_a_finished_run_ends_what_the_code_has_started(self):
+        self.train("run", "first-run", "import subprocess\nsubprocess.Popen(['sleep', '999'])\n" + RING)
 
     def test_interrupting_a_run_leaves_nothing(self):
         Path("slow.py").write_text(f"import time\ndef allreduce(comm, grad):\n    open({os.path.abspath('began')!r}, "

@@ -43,8 +43,8 @@ public:
     double seconds(const EpochRow& epoch) const {
         return (epoch.end - epoch.begin).seconds() * m_wholeFactor;
     }
-    QString modelName() const {
-        return m_isPython ? LiveEpochText::tr("built-in") : sourceText(m_model->source);
+    QString nameOf(const Forecast& model) const {
+        return m_isPython ? LiveEpochText::tr("built-in") : sourceText(model.source);
     }
     QString text(const QString& subject, double runSeconds) const {
         const QString own = QStringLiteral("%1: %2 %3")
@@ -52,7 +52,7 @@ public:
         if (!m_model)
             return own;
         return QStringLiteral("%1, %2 %3 (%4)")
-            .arg(own, durationText(m_model->epochSeconds), modelName(),
+            .arg(own, durationText(m_model->epochSeconds), nameOf(*m_model),
                 deviationPercent(runSeconds, m_model->epochSeconds));
     }
     QString text(const EpochRow& epoch) const {
@@ -129,10 +129,10 @@ Figure epochHistoryFigure(const RunStore& store, const Measurements& measurement
     figure.x.title = LiveEpochText::tr("epoch");
     figure.legend.push_back({epochs.name, Qt::NoPen, epochs.marker});
     if (const std::optional<Forecast>& model = comparison.model()) {
-        figure.series.push_back({.name = comparison.modelName(),
+        figure.series.push_back({.name = comparison.nameOf(*model),
             .line = Qt::DashLine,
             .points = {{0, model->epochSeconds}, {figure.x.high, model->epochSeconds}}});
-        figure.legend.push_back({comparison.modelName(), Qt::DashLine});
+        figure.legend.push_back({comparison.nameOf(*model), Qt::DashLine});
         highest = std::max(highest, model->epochSeconds);
     }
     figure.series.push_back(std::move(epochs));

@@ -26,8 +26,8 @@ struct ReadCode {
 };
 
 /// Whether the scenario can run the code and uses the parallelism that the code is about.
-bool suitsCode(const Scenario& scenario) {
-    const Parallelism supported = parallelismOf(*scenario.python);
+bool suitsCode(const Scenario& scenario, const PythonCode& code) {
+    const Parallelism supported = parallelismOf(code);
     return validate(scenario).empty()
         && splitsModel(scenario.architecture.kind) == (supported.pipeline || supported.tensor);
 }
@@ -192,7 +192,7 @@ void PythonRuns::applyPending() {
     scenario.python = m_fileCode;
     if (!m_fileCode)
         return m_bench.setup.edit(scenario, tr("Close the Python file"));
-    if (!suitsCode(scenario)) {
+    if (!suitsCode(scenario, *m_fileCode)) {
         scenario = exampleFor(*m_fileCode);
         m_bench.say(
             {tr("The previous settings do not fit this code, so the example \"%1\" was loaded.")

@@ -51,7 +51,7 @@ SourceView& sourceOf(const MainWindow& window) {
 
 class PythonRunsTest : public QObject {
     Q_OBJECT
-    std::optional<QTemporaryDir> m_folder;
+    std::unique_ptr<QTemporaryDir> m_folder;
 
     std::unique_ptr<MainWindow> newWindow() const {
         auto window = std::make_unique<MainWindow>(
@@ -69,7 +69,7 @@ class PythonRunsTest : public QObject {
 
 private slots:
     void initTestCase() { QApplication::setQuitOnLastWindowClosed(false); }
-    void init() { m_folder.emplace(); }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void cleanup() { qunsetenv("RINGSIDE_PYTHON"); }
 
     void ranksAreListedInRanges() {
@@ -133,8 +133,9 @@ private slots:
         QVERIFY(QFile::setPermissions(spy, QFile::ReadOwner | QFile::ExeOwner));
         qputenv("RINGSIDE_PYTHON", spy.toLocal8Bit());
         Scenario scenario = shortScenario();
-        scenario.python = {"code.py", passingCode(true)};
-        written("code.py", scenario.python->source);
+        const PythonCode code{"code.py", passingCode(true)};
+        scenario.python = code;
+        written("code.py", code.source);
         written("scenario.json", scenarioToText(scenario));
         written("page.html",
             "<!DOCTYPE html><script class=\"ringside-scenario\">" + scenarioToText(scenario)
@@ -143,13 +144,13 @@ private slots:
         if (name == u"restored") {
             const auto earlier = newWindow();
             earlier->session().setScenario(scenario);
-            earlier->session().allowCode(*scenario.python);
+            earlier->session().allowCode(code);
             earlier->saveSettings();
         }
 
         const auto window = newWindow();
         Session& session = window->session();
-        session.allowCode({"code.py", scenario.python->source + '#'}); // other bytes
+        session.allowCode({"code.py", code.source + '#'}); // other bytes
         if (name != u"restored")
             window->part<FileOpener>().open({m_folder->filePath(name)});
         if (name != u"code.py") {
@@ -162,7 +163,7 @@ private slots:
         }
         QTRY_VERIFY(shownDialog(*window));
         QCOMPARE(shownDialog(*window)->findChild<SourceView*>()->toPlainText().toStdString(),
-            scenario.python->source);
+            code.source);
         QTest::keyClick(shownDialog(*window), Qt::Key_Return);
         QVERIFY(!shownDialog(*window));
         QTest::qWait(200);
