@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Python code in the window, with real processes and interpreters.
 #include "engine/base/export_file.h"
+#include "engine/base/file_text.h"
 #include "engine/record/recorder.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/code/consent_dialog.h"
 #include "views/code/source_panel.h"
 #include "views/code/source_view.h"
+#include "views/lesson/prepared_lesson.h"
 #include "views/stage/stage_view.h"
 #include "views/window/file_opener.h"
+#include "views/window/lessons.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <algorithm>
 
 using namespace ringside;
 
@@ -65,6 +70,15 @@ class PythonRunsTest : public QObject {
     QString written(const char* name, const std::string& text) const {
         writeFile(m_folder->filePath(name).toStdString(), text); // replaces it, as editors do
         return m_folder->filePath(name);
+    }
+
+    /// Replaces Python by a program that only creates the returned file.
+    QString spyOnPython() const {
+        QString marker = m_folder->filePath("started");
+        const QString spy = written("spy", "#!/bin/sh\n: > '" + marker.toStdString() + "'\n");
+        QFile::setPermissions(spy, QFile::ReadOwner | QFile::ExeOwner);
+        qputenv("RINGSIDE_PYTHON", spy.toLocal8Bit());
+        return marker;
     }
 
 private slots:
@@ -120,6 +134,25 @@ private slots:
         QVERIFY(!started.wait(500));
     }
 
+    void lessonsRefuseCode() {
+        const QString marker = spyOnPython();
+        const QString original = QFINDTESTDATA("../../../resources/lessons/bill-a-batch.md");
+        QString text = QString::fromStdString(fileText(original.toStdString(), 1 << 20));
+        const QString start = "\"from\": \"first-run\"";
+        text.replace(
+            start, start + ", \"python\": {\"file_name\": \"a.py\", \"source\": \"pass\"} ");
+        const LessonSource lesson(written("lesson.md", text.toStdString()));
+        for (const auto open : {&Lessons::open, &Lessons::openInClass}) {
+            const auto window = newWindow();
+            (window->part<Lessons>().*open)(lesson);
+            const auto refuses
+                = [](const QLabel* label) { return label->text().contains(u"was not run"); };
+            QTRY_VERIFY_WITH_TIMEOUT(
+                std::ranges::any_of(window->findChildren<QLabel*>(), refuses), patienceMs);
+        }
+        QVERIFY(!QFile::exists(marker));
+    }
+
     void embeddedCodeNeedsConsent_data() {
         QTest::addColumn<QString>("name");
         for (const char* name :
@@ -128,10 +161,7 @@ private slots:
     }
     void embeddedCodeNeedsConsent() {
         QFETCH(QString, name);
-        const QString marker = m_folder->filePath("started");
-        const QString spy = written("spy", "#!/bin/sh\n: > '" + marker.toStdString() + "'\n");
-        QVERIFY(QFile::setPermissions(spy, QFile::ReadOwner | QFile::ExeOwner));
-        qputenv("RINGSIDE_PYTHON", spy.toLocal8Bit());
+        const QString marker = spyOnPython();
         Scenario scenario = shortScenario();
         const PythonCode code{"code.py", passingCode(true)};
         scenario.python = code;
