@@ -10,6 +10,7 @@
 #include "engine/scenario/workloads.h"
 #include "engine/sweep/sweep_plan.h"
 #include "engine/table/table_note.h"
+#include "engine/scenario/adaptation.h"
 
 #include <nlohmann/json.hpp>
 
@@ -78,6 +79,10 @@ int main(int, char** arguments) {
             words.emplace(link.source);
     write("ScenarioField", fields);
     write("Catalog", words);
+    Texts reasons;
+    for (int reason = 0; reason < int(AdaptationReason::Count); ++reason)
+        reasons.insert(reasonText(AdaptationReason(reason)));
+    write("Adaptation", reasons);
     Texts tableNotes;
     for (int issue = 0; issue < int(TableIssue::Count); ++issue)
         tableNotes.insert(messagePattern(TableIssue(issue)));

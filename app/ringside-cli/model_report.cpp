@@ -3,7 +3,7 @@
 
 #include "app/ringside-cli/messages.h"
 #include "engine/prediction/calibration_cache.h"
-#include "engine/record/throughput.h"
+#include "engine/results/run_metrics.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 
@@ -41,14 +41,14 @@ nlohmann::ordered_json modelToJson(const RunResult& result) {
     json["deviation"] = nullptr;
     if (!result.epochs.empty())
         json["deviation"]
-            = deviationFromModel(meanEpochSeconds(result.epochs), estimate->epoch.epochSeconds);
+            = deviationFromModel(runMetrics(result).epochSeconds, estimate->epoch.epochSeconds);
     return json;
 }
 
 std::string modelLines(const RunResult& result) {
     if (result.run.kind == RunKind::Simulated || result.epochs.empty())
         return {};
-    const double seconds = meanEpochSeconds(result.epochs);
+    const double seconds = runMetrics(result).epochSeconds;
     const std::string kind(runKindIds.at(static_cast<std::size_t>(result.run.kind)));
     std::string text = "epoch time: " + timeText(seconds) + ' ' + kind;
     const auto estimate = estimateOfRun(result);

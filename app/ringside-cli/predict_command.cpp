@@ -2,28 +2,24 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/model_report.h"
-#include "app/ringside-cli/prediction_json.h"
+#include "app/ringside-cli/prediction_rows.h"
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
-#include "engine/catalog/architecture_words.h"
 #include "engine/catalog/catalog.h"
 #include "engine/data/dataset.h"
 #include "engine/explain/calibration.h"
-#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/compute_times.h"
-#include "engine/scenario/nearest_name.h"
-#include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/split_validation.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workloads.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>
 #include <iostream>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,26 +33,21 @@ struct PredictArguments {
     std::vector<std::string> kinds;
     std::string calibration;
     bool terms = false;
+    bool notes = false;
     bool json = false;
 };
 
-std::vector<ArchitectureKind> kindsOf(const std::vector<std::string>& words) {
-    std::vector<ArchitectureKind> kinds;
-    std::vector<std::string> known;
-    for (const Architecture& row : catalog()) {
-        known.emplace_back(row.id);
-        if (words.empty() || std::ranges::find(words, &row, architectureNamed) != words.end())
-            kinds.push_back(row.kind);
-    }
-    for (const std::string& word : words)
-        if (!architectureNamed(word)) {
-            const std::string likely = likelyName(word, known);
-            throw ScenarioError("",
-                "There is no architecture \"" + word + "\"; "
-                    + (likely.empty() ? "\"ringside-cli catalog\" lists them"
-                                      : "the closest match is \"" + likely + '"'));
-        }
-    return kinds;
+/// Those of --kind, else that of --architecture, else all.
+std::vector<ArchitectureKind> kindsOf(const PredictArguments& arguments) {
+    std::set<ArchitectureKind> kinds;
+    for (const std::string& word : arguments.kinds)
+        kinds.insert(architectureOfArgument(word));
+    if (const auto adapted = arguments.scenario.architecture(); adapted && kinds.empty())
+        return {*adapted};
+    for (const Architecture& row : catalog())
+        if (arguments.kinds.empty())
+            kinds.insert(row.kind);
+    return {kinds.begin(), kinds.end()};
 }
 
 /// The asked numbers of workers, each one that a scenario can have.
@@ -82,25 +73,6 @@ Calibration computeTimeOf(const Scenario& scenario, const Calibration& calibrati
             "Pass --calibration with a run file that has the same model and batch size. Or give a "
             "fixed time: --set cluster.compute.kind=fixed --set cluster.compute.seconds=0.02");
     return {calibration.seconds, "calibrated"};
-}
-
-PredictedRow predictedRow(
-    const Scenario& variant, std::int64_t samples, const Calibration& calibration) {
-    requireOneStep(variant, samples);
-    const ModelInput input
-        = modelInput(withHostLink(variant, calibration), samples, calibration.seconds);
-    PredictedRow row{theory::predict(variant.architecture.kind,
-                         theory::constantsOf(input.scenario, samples, input.computeSeconds)),
-        estimateEpoch(input)};
-    row.overlaps = variant.architecture.overlap != Overlap::None;
-    if (const ParallelGrid grid = gridOf(variant); splitsModel(row.architecture))
-        row.notes.push_back("Layout with " + std::to_string(row.workers) + " workers: d = "
-            + std::to_string(grid.replicas) + ", p = " + std::to_string(grid.stages) + ", t = "
-            + std::to_string(grid.tensorRanks) + ", m = " + std::to_string(grid.microbatches)
-            + "; global batch " + std::to_string(globalBatch(variant)) + '.');
-    if (!row.model.formulaLimit.empty())
-        row.notes.insert(row.notes.begin(), std::string(row.model.formulaLimit));
-    return row;
 }
 
 /// Of the asked numbers of workers, the one whose epoch leaves out most.
@@ -177,38 +149,6 @@ std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) 
         + "\nThe manual's validation page lists the errors against real systems.\n\n";
 }
 
-/// Reports requested rows that are missing because they do not fit the nodes or racks.
-void checkRackFit(const Scenario& scenario, std::size_t rows, std::size_t requested) {
-    const std::string kinds
-        = "an architecture that supports racks (" + idsWithFeature(SpansRacks) + ')';
-    const bool nodes = scenario.cluster.gpusPerNode.has_value();
-    const std::string remedy = nodes
-        ? "Use a worker count that fills whole nodes and " + kinds + ", or pass --gpus-per-node 1"
-        : "Use a worker count that is a multiple of the rack count, and " + kinds;
-    if (rows == 0)
-        throw ScenarioError(nodes ? "cluster.gpus_per_node" : "cluster.racks",
-            (nodes ? "the scenario has nodes of " + std::to_string(*scenario.cluster.gpusPerNode)
-                        + " GPUs, which fit no requested configuration. "
-                   : "does not fit any requested configuration. ")
-                + remedy);
-    if (nodes && rows < requested)
-        say("Configurations that do not fit the nodes are omitted. " + remedy + '.');
-}
-
-/// Why a pipeline or tensor row is missing although it fits the racks; nullopt if that is not so.
-std::optional<Fault> splitOmission(const Scenario& scenario, ArchitectureKind kind, int workers) {
-    Scenario variant = scenario;
-    variant.architecture.kind = kind;
-    if (!theory::fitsRacks(variant, workers))
-        return std::nullopt;
-    const std::vector<Fault> errors = splitContradictions(theory::withWorkers(variant, workers));
-    if (errors.empty())
-        return std::nullopt;
-    return Fault{errors.front().path,
-        errors.front().sentence + " (" + std::string(architecture(kind).id) + " with "
-            + std::to_string(workers) + " workers)"};
-}
-
 void addTerms(TextTable& table, const std::string& form, const std::vector<theory::Term>& terms) {
     for (const theory::Term& term : terms)
         table.add({"  " + form, term.symbol, term.meaning, secondsCell(term.seconds)});
@@ -260,68 +200,99 @@ std::string noteLines(const std::vector<PredictedRow>& rows) {
     return text;
 }
 
-std::vector<PredictedRow> predictedRows(const PredictArguments& arguments, const Scenario& scenario,
-    const std::vector<int>& counts, std::int64_t samples, const Calibration& calibration) {
-    const auto kinds = kindsOf(arguments.kinds);
-    std::vector<PredictedRow> rows;
-    std::vector<Fault> unsplittable;
-    for (const ArchitectureKind kind : kinds)
-        for (const int workers : counts)
-            if (const auto variant = scalingVariant(scenario, kind, workers))
-                rows.push_back(predictedRow(*variant, samples, calibration));
-            else if (const auto error = splitOmission(scenario, kind, workers))
-                unsplittable.push_back(*error);
-    if (rows.empty() && unsplittable.size() == kinds.size() * counts.size())
-        throw ScenarioError(unsplittable.front().path, unsplittable.front().sentence);
-    if (!unsplittable.empty() && !arguments.kinds.empty())
-        say("Impossible splits are omitted, such as " + unsplittable.front().path + ": "
-            + unsplittable.front().sentence + '.');
-    const auto expectedKinds = arguments.kinds.empty()
-        ? static_cast<std::size_t>(std::ranges::count_if(kinds, spansRacks))
-        : kinds.size();
-    checkRackFit(scenario, rows.size(), expectedKinds * counts.size() - unsplittable.size());
-    return rows;
+/// Says which rows train with another global batch than the data-parallel ones.
+std::string globalBatchLine(const std::vector<PredictedRow>& rows) {
+    for (const PredictedRow& split : rows)
+        for (const PredictedRow& other : rows)
+            if (splitsModel(split.architecture) && split.workers == other.workers
+                && split.globalBatch != other.globalBatch)
+                return "The global batches differ: with " + std::to_string(split.workers)
+                    + " workers, " + std::to_string(split.globalBatch) + " for "
+                    + std::string(architecture(split.architecture).id) + " and "
+                    + std::to_string(other.globalBatch) + " for "
+                    + std::string(architecture(other.architecture).id)
+                    + ". --architecture KIND keeps the global batch.\n";
+    return {};
+}
+
+/// Says which rows have epochs of fewer samples, or epochs that end with a straggler.
+std::string epochMeaningLines(const Scenario& scenario, const std::vector<PredictedRow>& rows) {
+    if (scenario.cluster.stragglers.empty() && !theory::stepsDiffer(scenario))
+        return {};
+    const auto hasRow = [&](auto isKind) {
+        return std::ranges::any_of(rows, isKind, &PredictedRow::architecture);
+    };
+    std::string text;
+    if (hasRow(isEager) && scenario.training.epochBy == EpochBy::Rounds)
+        text += "Eager-SGD: " + std::string(reasonText(AdaptationReason::EpochInRounds))
+            + " See training.epoch_by.\n";
+    if (hasRow(updatesOnArrival) && scenario.architecture.quota == Quota::PerWorker)
+        text += "ps-async: " + std::string(reasonText(AdaptationReason::StepsPerWorker))
+            + " See architecture.quota.\n";
+    return text;
+}
+
+/// Unless they were requested by name, architectures that fit only into one of several nodes are
+/// left to the list of omissions.
+void omitSingleNodeRows(PredictedRows& all, const Scenario& scenario) {
+    const std::vector<OmittedRow> omitted = all.omitted;
+    std::erase_if(all.rows, [&](const PredictedRow& row) {
+        const auto larger = std::ranges::find(omitted, row.architecture, &OmittedRow::kind);
+        if (!scenario.cluster.gpusPerNode || spansRacks(row.architecture)
+            || larger == omitted.end())
+            return false;
+        all.omitted.push_back({row.architecture, row.workers, larger->reason});
+        return true;
+    });
+    std::ranges::stable_sort(all.omitted, {}, &OmittedRow::workers);
+}
+
+std::string trainingHeading(const Scenario& scenario, const Calibration& calibration,
+    const Calibration& time, const std::vector<PredictedRow>& rows) {
+    std::string text = "The table shows seconds per epoch. Compute time per batch: "
+        + timeText(time.seconds) + " (" + time.source + ")\n";
+    if (calibration.host && !scenario.cluster.emulate)
+        text += "Usable cores, shared by all nodes: " + std::to_string(calibration.host->cores)
+            + ". The predicted compute time includes the weight update and the time spent waiting "
+              "for a core.\n";
+    if (std::ranges::any_of(
+            rows, [](const PredictedRow& row) { return !row.model.formulaLimit.empty(); }))
+        text += "* The formula does not cover this configuration (see --notes). Use the simulated "
+                "time, if shown.\n";
+    return text;
 }
 
 int predictScenario(const PredictArguments& arguments) {
-    const auto kinds = kindsOf(arguments.kinds);
+    const auto kinds = kindsOf(arguments);
     const Scenario scenario = arguments.scenario.load(
         {.modelled = true, .calibrated = arguments.calibration.empty(), .architectures = kinds});
     const std::vector<int> counts = countsOf(arguments, scenario);
     const std::int64_t samples = trainingSamples(scenario);
     const Calibration calibration = calibrationOrHost(scenario, arguments.calibration);
     const Calibration time = computeTimeOf(scenario, calibration);
-    const std::vector<PredictedRow> rows
-        = predictedRows(arguments, scenario, counts, samples, calibration);
+    PredictedRows all = predictedRows(scenario, kinds, counts, samples, calibration);
     if (arguments.json) {
         const theory::Constants constants = theory::constantsOf(
             withHostLink(theory::withWorkers(scenario, counts.front()), calibration), samples,
             time.seconds);
-        std::cout << predictionText(rows, constants, time, arguments.terms) << std::flush;
+        std::cout << predictionText(all, constants, time, arguments.terms) << std::flush;
         return exitCode::done;
     }
-    if (isTimingStudy(scenario)) {
-        std::cout << timingStudyHeading(scenario, time.seconds) << timingStudyTable(rows)
-                  << (arguments.terms ? termTables(rows) : "") << '\n'
-                  << noteLines(rows) << std::flush;
-        return exitCode::done;
-    }
-    std::cout
-        << "The table shows seconds per epoch. Compute time per batch: " << timeText(time.seconds)
-        << " (" << time.source << ")\n"
-        << (calibration.host && !scenario.cluster.emulate
-                   ? "Usable cores, shared by all nodes: " + std::to_string(calibration.host->cores)
-                       + ". The predicted compute time includes the weight update and the time "
-                         "spent waiting for a core.\n"
-                   : "")
-        << (std::ranges::all_of(
-                rows, [](const PredictedRow& row) { return row.model.formulaLimit.empty(); })
-                   ? ""
-                   : "* The formula does not cover this configuration (see the notes). Use "
-                     "the simulated time, if shown.\n")
-        << leftOutLine(scenario, counts, samples) << '\n'
-        << predictionTable(rows) << (arguments.terms ? termTables(rows) : "") << '\n'
-        << noteLines(rows) << std::flush;
+    if (arguments.kinds.empty())
+        omitSingleNodeRows(all, scenario);
+    const std::vector<PredictedRow>& rows = all.rows;
+    if (isTimingStudy(scenario))
+        std::cout << timingStudyHeading(scenario, time.seconds) << timingStudyTable(rows);
+    else
+        std::cout << trainingHeading(scenario, calibration, time, rows)
+                  << leftOutLine(scenario, counts, samples) << '\n'
+                  << predictionTable(rows);
+    std::cout << (arguments.terms ? termTables(rows) : "") << '\n'
+              << omissionLines(all.omitted) << globalBatchLine(rows)
+              << epochMeaningLines(scenario, rows)
+              << (arguments.notes ? noteLines(rows)
+                                  : "--notes lists the assumptions of each formula.\n")
+              << std::flush;
     return exitCode::done;
 }
 
@@ -339,10 +310,13 @@ void addPredictCommand(CLI::App& program, Chosen& chosen) {
         "scenario)",
         "RANGE");
     addValue(command, "--kind", arguments.kinds,
-        "Predict only this architecture; repeatable (default: all)", "ID")
+        "Predict only this architecture; repeatable (default: that of --architecture, or all)",
+        "ID")
         ->allow_extra_args(false);
     addCalibrationOption(command, arguments.calibration);
     command.add_flag("--terms", arguments.terms, "Show each term of each formula");
+    command.add_flag("--notes", arguments.notes,
+        "Show the assumptions of each formula, and the errors in the published equations");
     command.add_flag("--json", arguments.json, "Print the prediction as JSON");
 }
 

@@ -44,17 +44,22 @@ Json rowToJson(const PredictedRow& row, bool terms) {
         {"corrected", correctedToJson(row.corrected, terms)}, {"model", estimateToJson(row.model)},
         {"throughput_samples_per_s", row.model.samplesPerSecond}, {"step_s", row.model.stepSeconds},
         {"scaling_efficiency", row.model.scalingEfficiency},
-        {"bytes_per_step_worker", row.bytesPerStepWorker}, {"notes", row.notes}};
+        {"bytes_per_step_worker", row.bytesPerStepWorker}, {"global_batch", row.globalBatch},
+        {"notes", row.notes}};
 }
 
 } // namespace
 
-std::string predictionText(const std::vector<PredictedRow>& rows,
-    const theory::Constants& constants, const Calibration& computeTime, bool terms) {
+std::string predictionText(const PredictedRows& all, const theory::Constants& constants,
+    const Calibration& computeTime, bool terms) {
     Json json;
     json["rows"] = Json::array();
-    for (const PredictedRow& row : rows)
+    for (const PredictedRow& row : all.rows)
         json["rows"].push_back(rowToJson(row, terms));
+    json["omitted"] = Json::array();
+    for (const OmittedRow& row : all.omitted)
+        json["omitted"].push_back({{"architecture", architecture(row.kind).id},
+            {"workers", row.workers}, {"reason", row.reason.path + ": " + row.reason.sentence}});
     json["constants"] = {{"t_c_s", computeTime.seconds}, {"source", computeTime.source},
         {"samples", constants.samples}, {"batch", constants.batch}, {"servers", constants.servers},
         {"model_bytes", constants.modelBytes}, {"bandwidth_bytes_per_s", constants.bandwidth},

@@ -6,15 +6,27 @@
 
 namespace ringside {
 
-/// The formulas for the scenario's steps, and the model's estimate of an epoch.
+/// The formulas and the model's estimate, each for one epoch.
 struct PredictedRow : theory::Prediction {
     EpochEstimate model;
     bool overlaps = false;
+    std::int64_t globalBatch = 0;
+};
+
+struct OmittedRow {
+    ArchitectureKind kind = ArchitectureKind::Ring;
+    int workers = 0;
+    Fault reason;
+};
+
+struct PredictedRows {
+    std::vector<PredictedRow> rows;
+    std::vector<OmittedRow> omitted;
 };
 
 /// Predictions as JSON text (rows, constants); with `terms` also the equations' terms. Of
 /// `constants` those are written that are the same in all rows.
-std::string predictionText(const std::vector<PredictedRow>& rows,
-    const theory::Constants& constants, const Calibration& computeTime, bool terms);
+std::string predictionText(const PredictedRows& all, const theory::Constants& constants,
+    const Calibration& computeTime, bool terms);
 
 } // namespace ringside

@@ -16,6 +16,7 @@ class PresetArguments {
 public:
     void addTo(CLI::App& command);
     bool empty() const;
+    bool hasWorkload() const { return !m_workload.empty(); }
     /// Does not validate the result, because --set may still change it.
     Scenario appliedTo(Scenario scenario) const;
 

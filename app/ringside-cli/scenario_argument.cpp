@@ -10,6 +10,7 @@
 #include "engine/scenario/nearest_name.h"
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/steady_state.h"
 #include "engine/trace/setting_changes.h"
 
 #include <algorithm>
@@ -67,9 +68,16 @@ void tell(const FieldPaths& formerFields) {
         say(path + " is obsolete and was ignored.");
 }
 
+void warnIfTooShort(const Scenario& scenario) {
+    if (const Scenario steady = withSteadyState(scenario); steady != scenario)
+        say("warning: this timing study needs training.steps="
+            + std::to_string(steady.training.steps.value_or(0))
+            + " to reach its steady state, so its epoch time is inexact.");
+}
+
 Scenario scenarioOfFile(const std::string& path) {
     FieldPaths formerFields;
-    const Scenario scenario = scenarioFromFile(path, &formerFields);
+    const Scenario scenario = uncheckedScenarioFile(path, &formerFields);
     tell(formerFields);
     return scenario;
 }
@@ -77,6 +85,16 @@ Scenario scenarioOfFile(const std::string& path) {
 } // namespace
 
 Scenario loadScenario(
+    const std::string& name, const std::vector<std::string>& settings, TableTask task) {
+    return checkedScenario(loadUncheckedScenario(name, settings, task));
+}
+
+bool isBuiltInScenario(const std::string& name) {
+    return !isFile(name)
+        && std::ranges::count(builtInScenarios(), name, &BuiltInScenario::name) > 0;
+}
+
+Scenario loadUncheckedScenario(
     const std::string& name, const std::vector<std::string>& settings, TableTask task) {
     if (isFile(name) && isTable(name))
         return scenarioOfTable(name, settings, task);
@@ -126,6 +144,7 @@ void ScenarioArgument::addTo(CLI::App& command) {
     addValue(command, "--set", m_settings,
         "Set a scenario field (workers=8, cluster.latency_s=250us); repeatable", "PATH=VALUE")
         ->allow_extra_args(false);
+    m_architecture.addTo(command);
     m_table.addTo(command);
     m_presets.addTo(command);
 }
@@ -149,9 +168,13 @@ Scenario ScenarioArgument::load(const ScenarioUse& use) const {
 
 Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
-    Scenario scenario = loadScenario(m_name, settings, m_table.task());
-    if (!settings.empty() || !m_presets.empty())
-        scenario = withWrittenSettings(m_presets.appliedTo(scenario), settings);
+    Scenario scenario = m_architecture.appliedTo(
+        m_presets.appliedTo(loadUncheckedScenario(m_name, settings, m_table.task())), settings);
+    if ((isBuiltInScenario(m_name) || m_presets.hasWorkload())
+        && !assigns(settings, "training.steps"))
+        scenario = withSteadyState(scenario);
+    else if (use.architectures.empty() && !architecture()) // predictions ignore the steps
+        warnIfTooShort(scenario);
     locateData(scenario.data, m_name);
     UnusedSettings unused(settings);
     if (const auto written = writtenScenario(m_name))

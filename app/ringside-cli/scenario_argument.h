@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/ringside-cli/architecture_argument.h"
 #include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/record/run_file.h"
@@ -23,6 +24,12 @@ namespace ringside {
 Scenario loadScenario(const std::string& name, const std::vector<std::string>& settings = {},
     TableTask task = TableTask::Auto);
 
+/// The same, but the fields of a scenario file may contradict each other; see ArchitectureArgument.
+Scenario loadUncheckedScenario(
+    const std::string& name, const std::vector<std::string>& settings, TableTask task);
+/// Whether SCENARIO names a built-in scenario rather than a file.
+bool isBuiltInScenario(const std::string& name);
+
 /// The scenario with the --set assignments applied.
 Scenario withWrittenSettings(const Scenario& scenario, const std::vector<std::string>& settings);
 
@@ -31,7 +38,7 @@ std::optional<Scenario> writtenScenario(const std::string& name);
 
 void printWarnings(const std::vector<std::string>& warnings);
 
-/// SCENARIO and --set, as every command takes them.
+/// SCENARIO, --set and --architecture, as every command takes them.
 class ScenarioArgument {
 public:
     void addTo(CLI::App& command);
@@ -44,12 +51,15 @@ public:
     Scenario loadForRecording(const ScenarioUse& use = {}) const;
     /// What was given as SCENARIO.
     const std::string& name() const { return m_name; }
+    /// What was given as --architecture.
+    std::optional<ArchitectureKind> architecture() const { return m_architecture.kind(); }
 
 private:
     std::string m_name;
     std::vector<std::string> m_settings;
     TableArguments m_table;
     PresetArguments m_presets;
+    ArchitectureArgument m_architecture;
 };
 
 } // namespace ringside

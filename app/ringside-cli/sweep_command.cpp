@@ -43,6 +43,7 @@ struct SweepArguments {
     std::vector<std::string> vary;
     TableArguments table;
     PresetArguments presets;
+    ArchitectureArgument architecture;
     std::optional<int> repeat;
     std::string out;
     std::string calibration;
@@ -65,7 +66,7 @@ SweepPlan basePlan(
     if (auto described = sweepInFile(name))
         return std::move(*described);
     SweepPlan plan;
-    plan.base = loadScenario(name, settings, task);
+    plan.base = loadUncheckedScenario(name, settings, task);
     return plan;
 }
 
@@ -122,8 +123,7 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     constexpr double formerDefaultSegment = 262144;
     if (!plan.base.cluster.segmentBytes && stored.base.cluster.segmentBytes == formerDefaultSegment)
         plan.base.cluster.segmentBytes = formerDefaultSegment;
-    if (!settings.empty() || !arguments.presets.empty())
-        plan.base = withWrittenSettings(arguments.presets.appliedTo(plan.base), settings);
+    plan.base = arguments.architecture.appliedTo(arguments.presets.appliedTo(plan.base), settings);
     std::set<std::string> given;
     for (const std::string& text : arguments.vary) {
         SweepAxis axis = sweepAxis(text);
@@ -133,6 +133,12 @@ SweepPlan planFrom(const SweepArguments& arguments) {
                     + "=V1,V2,...");
         setAxis(plan, std::move(axis), begun);
     }
+    if (resumes)
+        plan.steadyState = stored.steadyState;
+    else if (isTimingStudy(plan.base)
+        && (isBuiltInScenario(arguments.base) || arguments.presets.hasWorkload()))
+        plan.steadyState
+            = !assigns(settings, "training.steps") && !given.contains("training.steps");
     if (!begun)
         locateSweepData(plan, arguments.base);
     if (resumes && recordedData(stored.base.data, arguments).path == plan.base.data.path)
@@ -228,8 +234,8 @@ void runAll(const SweepArguments& arguments, const SweepPlan& plan,
     const auto make = [&](const SweepPoint& point) {
         if (interruption.arrived())
             throw RunStopped();
-        std::cerr << '[' + std::to_string(point.number) + '/' + std::to_string(points.size()) + "] "
-                + describe(plan, point) + '\n'
+        std::cerr << '[' + std::to_string(&point - points.data() + 1) + '/'
+                + std::to_string(points.size()) + "] " + describe(plan, point) + '\n'
                   << std::flush;
         const std::string record = partOf(arguments, point);
         clearRecord(record);
@@ -277,7 +283,8 @@ void calibrateNativeRuns(const std::vector<SweepPoint>& points) {
 
 int sweep(const SweepArguments& arguments) {
     const SweepPlan plan = planFrom(arguments);
-    std::vector<SweepPoint> points = sweepPoints(plan);
+    std::vector<SkippedPoint> skipped;
+    std::vector<SweepPoint> points = sweepPoints(plan, &skipped);
     for (SweepPoint& point : points) {
         if (arguments.resume)
             locateRecordedData(point.scenario.data, descriptionIn(arguments.out));
@@ -323,8 +330,8 @@ int sweep(const SweepArguments& arguments) {
     if (isFigureName(arguments.base))
         std::cout << sentenceOf(comparedWithFigure(sweepOfFigure(arguments.base), table.rows()))
                   << '\n';
-    std::cout << meansTable(plan, means) << "table: " << (folder / "sweep.csv").string()
-              << std::endl;
+    std::cout << meansTable(plan, means) << skippedLines(plan, skipped)
+              << "table: " << (folder / "sweep.csv").string() << std::endl;
     int finished = 0;
     for (const SweepMean& mean : means)
         finished += mean.runs();
@@ -347,6 +354,7 @@ void addSweepCommand(CLI::App& program, Chosen& chosen) {
     addValue(command, "--set", arguments.settings, "Set a scenario field for all runs; repeatable",
         "PATH=VALUE")
         ->allow_extra_args(false);
+    arguments.architecture.addTo(command);
     arguments.table.addTo(command);
     arguments.presets.addTo(command);
     addValue(command, "--vary", arguments.vary,

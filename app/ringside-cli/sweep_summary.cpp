@@ -3,6 +3,8 @@
 
 #include "app/ringside-cli/messages.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/sweep/paper_sweeps.h"
+#include "engine/sweep/sweep_model.h"
 
 namespace ringside {
 
@@ -19,17 +21,79 @@ std::string estimateText(
     return text;
 }
 
+std::vector<std::string> axisPaths(const SweepPlan& plan) {
+    std::vector<std::string> paths;
+    paths.reserve(plan.axes.size());
+    for (const SweepAxis& axis : plan.axes)
+        paths.push_back(axis.path);
+    return paths;
+}
+
+std::vector<std::string> joinedCells(
+    std::vector<std::string> first, const std::vector<std::string>& rest) {
+    first.insert(first.end(), rest.begin(), rest.end());
+    return first;
+}
+
+std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    TextTable table(joinedCells(axisPaths(plan),
+                        {"epoch (s)", "model", "published", "samples/s", "model", "published"}),
+        plan.axes.size());
+    const SweepModel model = sweepModel(plan);
+    for (const SweepMean& mean : means) {
+        const auto curve = model.find(modelKey(plan, mean.values));
+        if (curve == model.end())
+            continue;
+        const int workers = scenarioAt(plan, mean.values).cluster.workers;
+        for (const ModelCurve::Point& point : curve->second.points)
+            if (point.workers == workers)
+                table.add(joinedCells(mean.values,
+                    {estimateText(mean, "whole_epoch_s", 1, 2), fixedText(point.epochSeconds, 2),
+                        fixedText(point.publishedEpochSeconds, 2),
+                        estimateText(mean, "samples_per_s", 1, 0),
+                        fixedText(point.samplesPerSecond, 0),
+                        fixedText(point.publishedSamplesPerSecond, 0)}));
+    }
+    return table.text()
+        + "model: the corrected equation, or the simulator where that does not apply.\n"
+          "published: the equation of arXiv 1909.02061, as quoted in reviews or adapted.\n";
+}
+
+std::string speedupTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    TextTable table(
+        joinedCells(axisPaths(plan), {"speed-up", "reported", "speed-up per sample", "test loss"}),
+        plan.axes.size());
+    for (const SweepMean& mean : means) {
+        const std::optional<double> reported = reportedSpeedup(plan, mean.values);
+        table.add(joinedCells(mean.values,
+            {estimateText(mean, speedupColumn, 1, 2), reported ? fixedText(*reported, 2) : "-",
+                estimateText(mean, sampleSpeedupColumn, 1, 2),
+                estimateText(mean, "test_loss", 1, 3)}));
+    }
+    return table.text()
+        + "speed-up: over the first architecture, with the 95 % confidence interval.\n"
+          "reported: arXiv 1908.04207, Figure 10, which counts steps rather than samples.\n";
+}
+
 } // namespace
 
+std::string skippedLines(const SweepPlan& plan, const std::vector<SkippedPoint>& skipped) {
+    std::string text;
+    for (const SkippedPoint& point : skipped)
+        text += "Skipped " + settingsText(plan, point.values) + ". " + point.reason.path + ": "
+            + sentence(point.reason.sentence) + '\n';
+    return text;
+}
+
 std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
-    std::vector<std::string> heads;
-    heads.reserve(plan.axes.size());
-    for (const SweepAxis& axis : plan.axes)
-        heads.push_back(axis.path);
-    const std::vector<std::string> numbers{
-        "runs", "step (ms)", "full epoch (s)", "samples/s", "wait (s)", "test accuracy"};
-    heads.insert(heads.end(), numbers.begin(), numbers.end());
-    TextTable table(heads, plan.axes.size());
+    if (showsPublishedEquations(plan) && !sweepModel(plan).empty())
+        return equationTable(plan, means);
+    if (plan.base.name == eagerPaperSweep)
+        return speedupTable(plan, means);
+    TextTable table(
+        joinedCells(axisPaths(plan),
+            {"runs", "step (ms)", "full epoch (s)", "samples/s", "wait (s)", "test accuracy"}),
+        plan.axes.size());
     for (const SweepMean& mean : means) {
         std::vector<std::string> cells = mean.values;
         cells.push_back(std::to_string(mean.runs()));
@@ -48,6 +112,10 @@ std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& mean
         text += "Unequal work: the scenarios processed between " + fixedText(range->first, 0)
             + " and " + fixedText(range->second, 0)
             + " samples per run (see samples_processed in sweep.csv).\n";
+    if (const auto batches = unequalGlobalBatches(plan, means))
+        text += "Different global batches: the architectures train with "
+            + std::to_string(batches->first) + " and " + std::to_string(batches->second)
+            + " samples per step.\n";
     return text;
 }
 

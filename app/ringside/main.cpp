@@ -79,7 +79,7 @@ bool takeScenario(MainWindow& window, const QString& name) {
         known << id;
         if (id != name)
             continue;
-        window.session().setScenario(scenarioFromJson(scenario.text));
+        window.bench().setup.begin(ScenarioRequest(scenarioFromJson(scenario.text)));
         return true;
     }
     printLine(

@@ -3,11 +3,10 @@
 
 #include "engine/advice/what_if.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/adaptation.h"
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/equal_work.h"
 #include "engine/scenario/parallel_grid.h"
-#include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
 #include "engine/scenario/words.h"
 #include "engine/theory/order_statistics.h"
@@ -137,17 +136,6 @@ constexpr Row rows[]{
 
 } // namespace
 
-void multiplyTimes(ComputeSettings& compute, double factor) {
-    for (double* seconds : {&compute.seconds, &compute.lowS, &compute.highS, &compute.meanS,
-             &compute.clip.lowS, &compute.clip.highS})
-        *seconds *= factor;
-    for (double& seconds : compute.perWorker)
-        seconds *= factor;
-    for (std::vector<double>& row : compute.table)
-        for (double& seconds : row)
-            seconds *= factor;
-}
-
 std::vector<Remedied> remediesOf(const Setup& setup) {
     std::vector<Remedied> remedies;
     for (const Row& row : rows) {
@@ -158,14 +146,17 @@ std::vector<Remedied> remediesOf(const Setup& setup) {
     }
     addOtherSchedules(remedies, setup);
     const ArchitectureKind now = setup.scenario.architecture.kind;
-    for (const Architecture& other : catalog())
-        if (const auto changed = withArchitecture(setup.scenario, other.kind);
-            changed && other.kind != now && splitsModel(other.kind) == splitsModel(now))
-            remedies.push_back(
-                {Remedy::Architecture, {withEqualSamples(*changed), setup.measuredSeconds},
-                    isSynchronous(now) && isSynchronous(other.kind)
-                        && changed->architecture.compression
-                            == setup.scenario.architecture.compression});
+    for (const Architecture& other : catalog()) {
+        if (other.kind == now || splitsModel(other.kind) != splitsModel(now))
+            continue;
+        const Adaptation changed
+            = adapt(setup.scenario, other.kind, {.scope = AdaptationScope::Comparison});
+        if (changed.errors.empty())
+            remedies.push_back({Remedy::Architecture, {changed.scenario, setup.measuredSeconds},
+                isSynchronous(now) && isSynchronous(other.kind)
+                    && changed.scenario.architecture.compression
+                        == setup.scenario.architecture.compression});
+    }
     // Measured times and times from nominal links are not comparable.
     if (usesAllreduceTable(setup.scenario))
         std::erase_if(

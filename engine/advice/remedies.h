@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/compute_times.h"
 #include "engine/scenario/scenario.h"
 
 #include <array>
@@ -42,9 +43,6 @@ struct Remedied {
     /// late a faster network changes them a little, too; that counts as the same.)
     bool learnsAlike = true;
 };
-
-/// All its times as many times as long.
-void multiplyTimes(ComputeSettings&, double factor);
 
 /// Every remedy that changes something and that the scenario can have; each other architecture and
 /// pipeline schedule counts once. The scenario has no plans (asPlanned()).

@@ -228,6 +228,7 @@ std::vector<ComparisonCaution> cautionsFor(const ComparedRun& a, const ComparedR
     when(x.run.fork || y.run.fork, ComparisonCaution::Forked);
     when(!x.changes.empty() || !y.changes.empty(), ComparisonCaution::Changed);
     when(isUnequalWork(samplesSinceStart(x), samplesSinceStart(y)), ComparisonCaution::UnequalWork);
+    when(globalBatch(x.scenario) != globalBatch(y.scenario), ComparisonCaution::DifferentBatches);
     return found;
 }
 
@@ -252,6 +253,9 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
     comparison.second = std::move(second);
     const RunResult &a = comparison.first.result, &b = comparison.second.result;
     comparison.differences = scenarioDifferences(a.scenario, b.scenario);
+    if (globalBatch(a.scenario) != globalBatch(b.scenario))
+        comparison.differences.push_back({"global_batch", "global batch",
+            std::to_string(globalBatch(a.scenario)), std::to_string(globalBatch(b.scenario))});
     if (checksumsDiffer(a.data.checksum, b.data.checksum))
         comparison.differences.push_back(
             {"data.checksum", "the data differ (checksum)", a.data.checksum, b.data.checksum});

@@ -47,6 +47,7 @@ enum class ComparisonCaution : std::uint8_t {
     Forked, ///< one goes on from a round of the other, or both from rounds of others
     Changed, ///< at least one had faults or live changes
     UnequalWork, ///< they processed different numbers of samples
+    DifferentBatches, ///< their global batches differ, and so does what they learn per epoch
 };
 /// In English, one sentence.
 std::string_view cautionText(ComparisonCaution);

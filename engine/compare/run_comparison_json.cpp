@@ -16,10 +16,10 @@ constexpr std::array<std::string_view, 6> groupIds{
     "speed", "time", "traffic", "memory", "learning", "trust"};
 constexpr std::array<std::string_view, 5> unitIds{"s", "share", "B", "1/s", ""};
 constexpr std::array<std::string_view, 3> betterIds{"less", "more", "neither"};
-constexpr std::array<std::string_view, 9> cautionIds{"different-kinds", "different-data",
+constexpr std::array<std::string_view, 10> cautionIds{"different-kinds", "different-data",
     "different-models", "different-hosts", "unfinished", "stopped-early", "forked", "changed",
-    "unequal-work"};
-constexpr std::array<std::string_view, 9> cautionTexts{
+    "unequal-work", "different-batches"};
+constexpr std::array<std::string_view, 10> cautionTexts{
     "One run was timed on real hardware, but the other was emulated or simulated.",
     "The runs use different datasets, so their losses and accuracies are not comparable.",
     "The runs train different models, so their compute times and traffic also differ.",
@@ -31,6 +31,8 @@ constexpr std::array<std::string_view, 9> cautionTexts{
     "A fault was injected or a setting was changed during one run.",
     "The runs processed different numbers of samples, so their times and accuracies are not "
     "directly comparable.",
+    "The runs have different global batches, so they make different numbers of updates per epoch. "
+    "This alone changes loss and accuracy.",
 };
 
 Json orNull(const std::optional<double>& value) {

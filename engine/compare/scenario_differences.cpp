@@ -2,6 +2,7 @@
 #include "engine/compare/scenario_differences.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/compute_times.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
@@ -19,7 +20,9 @@ namespace {
 using Json = nlohmann::ordered_json;
 /// "Time of an update" within a line of text.
 std::string withinText(std::string label) {
-    if (!label.empty() && !label.starts_with("ZeRO") && !label.starts_with("Adam"))
+    const bool isName = label.starts_with("ZeRO") || label.starts_with("Adam")
+        || (label.size() > 1 && std::isupper(static_cast<unsigned char>(label[1])));
+    if (!label.empty() && !isName)
         label.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(label.front())));
     return label;
 }
@@ -124,6 +127,22 @@ std::string valueWords(const Setting& setting, const Json& value) {
 std::string ScenarioDifference::text() const {
     const auto shown = [](const std::string& value) { return value.empty() ? "-" : value; };
     return label + ": " + shown(first) + " -> " + shown(second);
+}
+
+std::string settingChangeText(
+    const std::string& path, const Scenario& before, const Scenario& after) {
+    const auto valueIn = [&](const Scenario& scenario) -> std::string {
+        if (path == "python")
+            return scenario.python ? scenario.python->fileName : "none";
+        if (path == "cluster.compute")
+            return timeText(ComputeTimes(scenario, 0).meanSeconds()) + " per batch";
+        if (const auto units = scenario.architecture.units.listed.size();
+            path == "architecture.units" && units > 0)
+            return std::to_string(units) + " listed";
+        const Setting* field = setting(path);
+        return field ? valueWords(*field, field->value(scenario)) : "";
+    };
+    return path + ": " + valueIn(before) + " -> " + valueIn(after);
 }
 
 std::vector<ScenarioDifference> scenarioDifferences(const Scenario& first, const Scenario& second) {

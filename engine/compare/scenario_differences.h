@@ -24,4 +24,8 @@ struct ScenarioDifference {
 /// setting that means nothing to either, or to one of them while the other has it as usual.
 std::vector<ScenarioDifference> scenarioDifferences(const Scenario& first, const Scenario& second);
 
+/// "training.batch: 25 -> 100", for a setting, "cluster.compute" or "python".
+std::string settingChangeText(
+    const std::string& path, const Scenario& before, const Scenario& after);
+
 } // namespace ringside

@@ -22,7 +22,7 @@ namespace {
 
 using Json = nlohmann::json;
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 9; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 10; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const Json& json) {

@@ -4,6 +4,7 @@
 #include "engine/record/throughput.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/settings.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <algorithm>
@@ -18,6 +19,11 @@ std::string setupKey(const Scenario& scenario) {
     key.seed = 0;
     if (!isEager(key.architecture.kind))
         key.training.epochBy = EpochBy::Rounds;
+    static const Scenario defaults;
+    for (const Setting& field : settings()) // options of other architectures have no effect
+        if (field.path.starts_with("architecture.") && !field.acts(scenario)
+            && !field.path.starts_with("architecture.outer"))
+            field.set(key, field.value(defaults));
     key.architecture.kind = ArchitectureKind::Ring;
     key.cluster.workers = 0;
     key.training.epochs = 1;
@@ -51,7 +57,7 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     std::int64_t gradients, SimulatedRuns simulated) {
     if (scenario.python) // its time is not that of the architecture
         return std::nullopt;
-    // The complete epochs of a run that was stopped count as well.
+    // A stopped run has no epoch time, but still calibrates the compute time.
     if (!run || !end || (run->kind == RunKind::Simulated && simulated == SimulatedRuns::Skip)
         || end->outcome == Outcome::Failed || epochs.empty() || changedByHand(scenario, changes))
         return std::nullopt;
@@ -67,7 +73,9 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     measurement.linkBandwidthBitsPerS = run->linkBandwidthBitsPerS;
     measurement.evaluations = evaluations;
     measurement.weightsSha256 = end->weightsSha256;
-    measurement.epochSeconds = meanEpochSeconds(epochs) * wholeEpochFactor(scenario, run->samples);
+    if (end->outcome == Outcome::Finished)
+        measurement.epochSeconds = meanEpochSeconds(scenario, *run, epochs, end, gradients)
+            * wholeEpochFactor(scenario, run->samples);
     measurement.samplesPerSecond = samplesPerSecond(scenario, gradients, end->cluster);
     return measurement;
 }

@@ -16,7 +16,7 @@ struct Measurement {
     int workers = 0;
     std::uint64_t seed = 0;
     std::string startedAt; ///< UTC, ISO 8601; orders the runs
-    double epochSeconds = 0; ///< of all samples, cluster time, mean; 0 = no complete epoch
+    double epochSeconds = 0; ///< of all samples, cluster time, mean; 0 = the run was stopped
     std::string computeKey; ///< model, batch and loss that its calibration is good for
     double calibratedSeconds = 0; ///< t_c, 0 = none
     double linkLatencyS = 0, linkBandwidthBitsPerS = 0; ///< as in its RunRow

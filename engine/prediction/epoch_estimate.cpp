@@ -7,7 +7,6 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/network_as_measured.h"
-#include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/epoch_time.h"
@@ -141,35 +140,24 @@ EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<boo
     return estimate;
 }
 
-std::optional<Scenario> scalingVariant(
-    const Scenario& scenario, ArchitectureKind kind, int workers) {
-    Scenario variant = scenario;
-    variant.architecture.kind = kind;
-    if (!theory::fitsRacks(variant, workers))
-        return std::nullopt;
-    if (splitsModel(kind)) {
-        variant.architecture.overlap = Overlap::None;
-        variant.architecture.compression = Compression::None;
-        variant.architecture.onDeath = OnDeath::Stop;
-    } else if (kind != scenario.architecture.kind) {
-        if (const auto valid = withArchitecture(scenario, kind))
-            variant.architecture = valid->architecture;
+std::optional<Scenario> scalingVariant(const Scenario& scenario, ArchitectureKind kind, int workers,
+    AdaptationScope scope, Fault* obstacle) {
+    Scenario resized = scenario;
+    resized.cluster.workers = workers;
+    Adaptation variant = adapt(resized, kind, {.scope = scope});
+    std::vector<Fault> errors = splitContradictions(variant.scenario);
+    if (!theory::fitsRacks(variant.scenario, workers)) {
+        errors = std::move(variant.errors);
+        std::ranges::stable_partition(errors, [](const Fault& error) {
+            return error.path == "cluster.workers" || error.path == "cluster.racks"
+                || error.path == "cluster.gpus_per_node";
+        });
     }
-    variant = theory::withWorkers(variant, workers);
-    if (kind != scenario.architecture.kind
-        && !hasValidSplit(variant)) // its batch suits another kind
-        variant.architecture.microbatches
-            = withNearestValidSplit(variant).architecture.microbatches;
-    if (!hasValidSplit(variant) || !splitContradictions(variant).empty())
-        return std::nullopt;
-    if (triggerOf(kind) == Trigger::Quorum)
-        variant.architecture.quorum = std::min(variant.architecture.quorum, workers);
-    const int nodes = workers + serverCount(variant);
-    std::erase_if(variant.cluster.nodes, [&](const NodeOverride& link) {
-        const Rank rank = rankOf(link.node, workers);
-        return rank == noRank || rank >= nodes || nodeName(rank, workers) != link.node;
-    });
-    return variant;
+    if (errors.empty())
+        return std::move(variant.scenario);
+    if (obstacle)
+        *obstacle = errors.front();
+    return std::nullopt;
 }
 
 } // namespace ringside

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/prediction/host_profile.h"
+#include "engine/scenario/adaptation.h"
 #include "engine/theory/model.h"
 
 #include <functional>
@@ -67,9 +68,11 @@ inline double deviationFromModel(double runSeconds, double modelSeconds) {
     return runSeconds / modelSeconds - 1;
 }
 
-/// The scenario with another architecture and worker count, as on a scaling curve. Options that
-/// the architecture does not support are reset. A split model keeps its replicas, so the workers
-/// become pipeline stages or tensor ranks. nullopt if the racks or the model do not allow that.
-std::optional<Scenario> scalingVariant(const Scenario&, ArchitectureKind, int workers);
+/// The scenario with another architecture and worker count, as on a scaling curve: adapt() within
+/// `scope`, which is Options or Comparison. A split model keeps its replicas, so the workers become
+/// pipeline stages or tensor ranks. nullopt if the racks or the model do not allow that; `obstacle`
+/// then says why.
+std::optional<Scenario> scalingVariant(const Scenario&, ArchitectureKind, int workers,
+    AdaptationScope scope = AdaptationScope::Options, Fault* obstacle = nullptr);
 
 } // namespace ringside

@@ -33,7 +33,8 @@ RunMetrics runMetrics(const RunResult& result) {
     metrics.samples = samplesOfGradients(scenario, metrics.gradients);
     metrics.steps = completedSteps(result, metrics.gradients);
     metrics.samplesPerSecond = samplesPerSecond(scenario, metrics.gradients, result.end.cluster);
-    metrics.epochSeconds = meanEpochSeconds(result.epochs);
+    metrics.epochSeconds = meanEpochSeconds(scenario, result.run, result.epochs,
+        result.ended ? std::optional(result.end) : std::nullopt, metrics.gradients);
     const double steps = hasSampleEpochs(scenario)
         ? static_cast<double>(metrics.gradients) / scenario.cluster.workers
         : static_cast<double>(metrics.steps);

@@ -12,7 +12,8 @@ struct RunMetrics {
     std::int64_t samples = 0; ///< gradients x batch
     Step steps = 0; ///< completed; rounds for the eager kinds
     double samplesPerSecond = 0; ///< of cluster time
-    /// Mean of the complete epochs; extrapolated if there is none, and 0 without a complete step.
+    /// See meanEpochSeconds(); extrapolated without a complete epoch, and 0 without a complete
+    /// step.
     double epochSeconds = 0;
     double wholeEpochSeconds = 0; ///< scaled by wholeEpochFactor()
 };

@@ -196,4 +196,15 @@ bool ComputeTimes::slowInBurst(const Straggler& straggler, std::size_t index, Ra
     return burst.slow;
 }
 
+void multiplyTimes(ComputeSettings& compute, double factor) {
+    for (double* seconds : {&compute.seconds, &compute.lowS, &compute.highS, &compute.meanS,
+             &compute.clip.lowS, &compute.clip.highS})
+        *seconds *= factor;
+    for (double& seconds : compute.perWorker)
+        seconds *= factor;
+    for (std::vector<double>& row : compute.table)
+        for (double& seconds : row)
+            seconds *= factor;
+}
+
 } // namespace ringside

@@ -35,4 +35,7 @@ private:
     std::vector<Burst> m_bursts; ///< [straggler x worker]: chain walked so far
 };
 
+/// All its times as many times as long.
+void multiplyTimes(ComputeSettings&, double factor);
+
 } // namespace ringside

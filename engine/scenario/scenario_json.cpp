@@ -4,6 +4,7 @@
 #include "engine/base/file_text.h"
 #include "engine/base/input_guard.h"
 #include "engine/base/text_encoding.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/data_path.h"
 #include "engine/scenario/field_values.h"
 #include "engine/scenario/json_text.h"
@@ -78,7 +79,16 @@ std::optional<PythonCode> takePythonCode(json& scenario, std::vector<Fault>& fau
     return code;
 }
 
-Scenario readScenario(std::string_view text, bool recorded, FieldPaths* leftOut) {
+/// Nodes of one GPU are a flat network, which every architecture supports.
+Scenario withoutSingleGpuNodes(const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    return cluster.gpusPerNode == 1 && cluster.racks == 1 && !spansRacks(scenario.architecture.kind)
+        ? withGpusPerNode(scenario, 1)
+        : scenario;
+}
+
+Scenario readScenario(
+    std::string_view text, bool recorded, FieldPaths* leftOut, bool checked = true) {
     std::vector<Fault> faults;
     json value = parseStrictly(toStandardJson(text), faults);
     Scenario scenario;
@@ -103,7 +113,10 @@ Scenario readScenario(std::string_view text, bool recorded, FieldPaths* leftOut)
         && !value.contains(pointerTo("data.reader")))
         scenario.data.reader = 1;
     // A field that could not be read holds its default now; comparing fields with it would mislead.
-    std::vector<Fault> found = faults.empty() ? validate(scenario) : outOfRange(scenario);
+    if (checked && !recorded)
+        scenario = withoutSingleGpuNodes(scenario);
+    std::vector<Fault> found
+        = checked && faults.empty() ? validate(scenario) : outOfRange(scenario);
     if (recorded)
         std::erase_if(found, wasAllowed);
     for (const Fault& fault : found)
@@ -126,6 +139,16 @@ std::string_view scenarioIn(std::string_view text) {
     return text.substr(0, text.find("</script>"));
 }
 
+Scenario readScenarioFile(const std::string& path, FieldPaths* formerFields, bool checked) {
+    const std::string text = decodeText(givenText(path, largestScenarioText)).text;
+    protectInput(path);
+    const std::string_view embedded = scenarioIn(text);
+    const bool isPage = embedded.size() < text.size(); // a page repeats a recorded run
+    Scenario scenario = readScenario(embedded, isPage, formerFields, checked);
+    locateData(scenario.data, path);
+    return scenario;
+}
+
 } // namespace
 
 Scenario scenarioFromJson(std::string_view text, FieldPaths* formerFields) {
@@ -137,12 +160,21 @@ Scenario scenarioOfRecord(std::string_view text) {
 }
 
 Scenario scenarioFromFile(const std::string& path, FieldPaths* formerFields) {
-    const std::string text = decodeText(givenText(path, largestScenarioText)).text;
-    protectInput(path);
-    const std::string_view embedded = scenarioIn(text);
-    const bool isPage = embedded.size() < text.size(); // a page repeats a recorded run
-    Scenario scenario = readScenario(embedded, isPage, formerFields);
-    locateData(scenario.data, path);
+    return readScenarioFile(path, formerFields, true);
+}
+
+Scenario uncheckedScenario(std::string_view text, FieldPaths* formerFields) {
+    return readScenario(text, false, formerFields, false);
+}
+
+Scenario uncheckedScenarioFile(const std::string& path, FieldPaths* formerFields) {
+    return readScenarioFile(path, formerFields, false);
+}
+
+Scenario checkedScenario(Scenario scenario) {
+    scenario = withoutSingleGpuNodes(scenario);
+    if (std::vector<Fault> errors = validate(scenario); !errors.empty())
+        throw ScenarioError(std::move(errors));
     return scenario;
 }
 

@@ -28,6 +28,14 @@ Scenario withSettings(const Scenario&, const std::vector<std::string>& assignmen
 /// Reads a scenario file (not larger than 16 MiB). Throws FileError or ScenarioError.
 Scenario scenarioFromFile(const std::string& path, FieldPaths* formerFields = nullptr);
 
+/// These three check each field, but not whether the fields contradict each other; see adapt().
+Scenario uncheckedScenario(std::string_view text, FieldPaths* formerFields = nullptr);
+Scenario uncheckedScenarioFile(const std::string& path, FieldPaths* formerFields = nullptr);
+Scenario withUncheckedSettings(const Scenario&, const std::vector<std::string>& assignments,
+    FieldPaths* formerFields = nullptr);
+/// The rest of the checks. Throws ScenarioError.
+Scenario checkedScenario(Scenario);
+
 struct BuiltInScenario {
     std::string_view name;
     std::string_view title;

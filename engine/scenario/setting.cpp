@@ -80,12 +80,17 @@ void assign(json& root, std::string_view assignment) {
 
 } // namespace
 
-Scenario withSettings(const Scenario& scenario, const std::vector<std::string>& assignments,
-    FieldPaths* formerFields) {
+Scenario withUncheckedSettings(const Scenario& scenario,
+    const std::vector<std::string>& assignments, FieldPaths* formerFields) {
     json root = parsedJson(scenarioToText(scenario));
     for (const std::string& assignment : assignments)
         assign(root, assignment);
-    return scenarioFromJson(jsonText(root), formerFields);
+    return uncheckedScenario(jsonText(root), formerFields);
+}
+
+Scenario withSettings(const Scenario& scenario, const std::vector<std::string>& assignments,
+    FieldPaths* formerFields) {
+    return checkedScenario(withUncheckedSettings(scenario, assignments, formerFields));
 }
 
 Scenario withSetting(const Scenario& scenario, std::string_view assignment) {

@@ -2,7 +2,6 @@
 #include "engine/scenario/settings.h"
 
 #include "engine/scenario/field_values.h"
-#include "engine/scenario/split_validation.h"
 
 #include <algorithm>
 #include <cmath>
@@ -195,46 +194,6 @@ std::string allowedText(const Setting& setting) {
     return setting.mayBeMissing ? text + ", or null" : text;
 }
 
-Scenario withOneGpuPerNode(Scenario scenario) {
-    ClusterSettings& cluster = scenario.cluster;
-    if (std::exchange(cluster.gpusPerNode, std::nullopt)) {
-        cluster.bandwidthBitsPerS = cluster.betweenRacks.bandwidthBitsPerS;
-        cluster.latencyS = cluster.betweenRacks.latencyS;
-    }
-    return scenario;
-}
-
-Scenario withKind(Scenario scenario, ArchitectureKind kind) {
-    scenario.architecture.kind = kind;
-    scenario.python.reset();
-    if (!spansRacks(kind) && rackCount(scenario.cluster) > 1)
-        scenario = withOneGpuPerNode(std::move(scenario));
-    if (splitsModel(kind))
-        scenario.training.accumulationSteps = 1;
-    scenario = withNearestValidSplit(std::move(scenario));
-    for (const Fault& fault : validate(scenario))
-        if (const Setting* field = setting(fault.path);
-            field && (!field->acts(scenario) || field->type == SettingType::Word))
-            field->set(scenario, field->value(Scenario{}));
-    return withFittingRacks(std::move(scenario));
-}
-
-Scenario withFittingRacks(Scenario scenario) {
-    constexpr double slower = 10; // times: between racks that somebody has not set up himself
-    ClusterSettings& cluster = scenario.cluster;
-    if (cluster.gpusPerNode)
-        return scenario;
-    const bool isNew
-        = topologyOf(scenario.architecture.kind) == Topology::Racks && cluster.racks == 1;
-    cluster.racks += isNew;
-    while (cluster.workers % cluster.racks != 0)
-        --cluster.racks;
-    double& between = cluster.betweenRacks.bandwidthBitsPerS;
-    if (isNew && cluster.racks > 1)
-        between = std::min(between, std::max(1e3, cluster.bandwidthBitsPerS / slower));
-    return scenario;
-}
-
 bool isLiveField(std::string_view path) {
     return std::ranges::any_of(settings(), [&](const Setting& field) {
         return field.changeable == Changeable::Live && path.starts_with(field.path)
@@ -257,26 +216,6 @@ std::string notLive(const std::string& path) {
 const Setting* setting(std::string_view path) {
     const auto found = std::ranges::find(settings(), path, &Setting::path);
     return found == settings().end() ? nullptr : &*found;
-}
-
-std::optional<Scenario> withArchitecture(const Scenario& scenario, ArchitectureKind kind) {
-    Scenario changed = scenario;
-    changed.architecture.kind = kind;
-    clearPlans(changed);
-    if (replicaCount(changed) != replicaCount(scenario))
-        return std::nullopt; // it would train on other batches
-    if (!validate(changed).empty()) {
-        changed.architecture = ArchitectureSettings{};
-        changed.architecture.kind = kind;
-        changed.architecture.servers = scenario.architecture.servers;
-        if (isTimingStudy(scenario)) { // these describe the workload
-            changed.architecture.buckets = scenario.architecture.buckets;
-            changed.architecture.bucketBytes = scenario.architecture.bucketBytes;
-            changed.architecture.units = scenario.architecture.units;
-            changed.architecture.pieceBytes = scenario.architecture.pieceBytes;
-        }
-    }
-    return validate(changed).empty() ? std::optional(changed) : std::nullopt;
 }
 
 } // namespace ringside

@@ -41,24 +41,10 @@ const std::vector<Setting>& settings();
 /// nullptr: no such path.
 const Setting* setting(std::string_view path);
 
-/// Replaces multi-GPU nodes by a flat network of the links between them.
-Scenario withOneGpuPerNode(Scenario);
-/// The same with another architecture. What only the one before could do is as usual, so that it
-/// can run.
-Scenario withKind(Scenario, ArchitectureKind);
-/// The same in fewer racks where its workers do not stand evenly in so many, and in two, with
-/// slower links between them, where a hierarchical allreduce would have one level.
-Scenario withFittingRacks(Scenario);
-
 /// Whether the path names a field that may change while a run goes on, or something in it:
 /// "cluster.nodes[0].latency_s".
 bool isLiveField(std::string_view path);
 /// Why a run refuses a change of this field: "... cannot change during a run; ... can".
 std::string notLive(const std::string& path);
-
-/// The scenario under another architecture, all else kept, so that both begin with the same weights
-/// and see the same batches. Settings that the other one cannot have take their defaults; faults
-/// and changes belong to one run alone and are left out. nullopt where it cannot run the scenario.
-std::optional<Scenario> withArchitecture(const Scenario&, ArchitectureKind);
 
 } // namespace ringside

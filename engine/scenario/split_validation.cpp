@@ -236,7 +236,9 @@ std::vector<Fault> splitContradictions(const Scenario& scenario) {
     if (scenario.training.accumulationSteps > 1)
         errors.push_back({"training.accumulation_steps",
             unsupported
-                + "; a pipeline accumulates gradients over architecture.microbatches instead"});
+                + (hasFeature(a.kind, HasStages) ? "; a pipeline accumulates gradients over "
+                                                   "architecture.microbatches instead"
+                                                 : "; use a larger training.batch instead")});
     return errors;
 }
 

@@ -4,6 +4,7 @@
 #include "engine/data/dataset.h"
 #include "engine/node/node.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
@@ -40,10 +41,15 @@ RunResult finished(Scenario scenario, Step steps, const SimulateOptions& options
     return result;
 }
 
+/// The steps of a run repeat with this period.
+Step periodOf(const Scenario& scenario) {
+    return hasLocalSteps(scenario.architecture.kind) ? scenario.architecture.period : 1;
+}
+
 /// From the steps after the first few, which have the start-up in them.
 double secondsFromSteps(
     const Scenario& scenario, const RunResult& longer, const SimulateOptions& options) {
-    const Step few = longer.run.steps / 4;
+    const Step few = longer.run.steps / 4 / periodOf(scenario) * periodOf(scenario);
     const double shorter = few > 0 ? finished(scenario, few, options).end.cluster.seconds() : 0;
     return (longer.end.cluster.seconds() - shorter) / static_cast<double>(longer.run.steps - few)
         * static_cast<double>(longer.run.stepsPerEpoch);
@@ -70,7 +76,8 @@ EpochTime simulatedEpochTime(const Scenario& scenario, double measuredSeconds,
     const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, samples));
     // A run shorter than an epoch makes epochs none the shorter.
     const Step wanted = std::max(epoch, totalSteps(scenario, samples) / epoch * epoch);
-    const Step bearable = bearableSteps(scenario);
+    const Step period = periodOf(scenario);
+    const Step bearable = std::max(period, bearableSteps(scenario) / period * period);
     const Step steps = std::min(wanted, bearable < epoch ? bearable : bearable / epoch * epoch);
     const RunResult result = finished(scenario, steps, options);
     const double cluster = result.end.cluster.seconds();

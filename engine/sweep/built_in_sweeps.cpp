@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Questions that a sweep answers, ready to be started.
-#include "engine/sweep/sweep_plan.h"
+#include "engine/sweep/paper_sweeps.h"
 
 namespace ringside {
 
@@ -55,6 +55,53 @@ const std::vector<BuiltInSweep>& builtInSweeps() {
     "cluster": { "workers": 8, "compute": { "kind": "lognormal", "mean_s": 0.05, "cv": 0.57 } },
     "training": { "batch": 25, "epochs": 5, "learning_rate": 0.1, "epoch_by": "samples" } },
   "vary": { "architecture.quorum": [1, 2, 4, 6, 8], "architecture.full_round_every": [0, 4, 16] },
+  "repeat": 3, "simulate": true, "train": true
+})"},
+        {modelPaperSweep, "Servers, peer to peer or ring? (arXiv 1909.02061)", R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-models",
+    "notes": "The experiment of arXiv 1909.02061: one, two and four parameter servers (PS), peer to peer (P2P) and a ring, with 1 to 7 workers. The paper's bandwidth and compute time are unknown. With these, one server spends as long communicating as computing at five workers.",
+    "cluster": { "compute": { "kind": "fixed", "seconds": 0.0698 } },
+    "model": { "layers": [784, 256, 64, 10] }, "data": { "samples": 60000 },
+    "training": { "batch": 100, "steps": 30 } },
+  "setups": {
+    "1 PS": { "architecture": { "kind": "ps" },
+      "cluster": { "compute": { "kind": "fixed", "seconds": 0.0698 } },
+      "model": { "layers": [784, 256, 64, 10] }, "data": { "samples": 60000 },
+      "training": { "batch": 100, "steps": 30 } },
+    "2 PS": { "architecture": { "kind": "ps", "servers": 2 },
+      "cluster": { "compute": { "kind": "fixed", "seconds": 0.0698 } },
+      "model": { "layers": [784, 256, 64, 10] }, "data": { "samples": 60000 },
+      "training": { "batch": 100, "steps": 30 } },
+    "4 PS": { "architecture": { "kind": "ps", "servers": 4 },
+      "cluster": { "compute": { "kind": "fixed", "seconds": 0.0698 } },
+      "model": { "layers": [784, 256, 64, 10] }, "data": { "samples": 60000 },
+      "training": { "batch": 100, "steps": 30 } },
+    "P2P": { "architecture": { "kind": "p2p" },
+      "cluster": { "compute": { "kind": "fixed", "seconds": 0.0698 } },
+      "model": { "layers": [784, 256, 64, 10] }, "data": { "samples": 60000 },
+      "training": { "batch": 100, "steps": 30 } },
+    "Ring": { "architecture": { "kind": "ring" },
+      "cluster": { "compute": { "kind": "fixed", "seconds": 0.0698 } },
+      "model": { "layers": [784, 256, 64, 10] }, "data": { "samples": 60000 },
+      "training": { "batch": 100, "steps": 30 } } },
+  "vary": { "run.setup": ["1 PS", "2 PS", "4 PS", "P2P", "Ring"],
+    "cluster.workers": [1, 2, 3, 4, 5, 6, 7] },
+  "repeat": 1, "simulate": true
+})"},
+        // The paper's solo run takes 0.4065 s per step at every delay, which gives the compute
+        // time.
+        {eagerPaperSweep, "How much faster is eager-SGD? (arXiv 1908.04207)", R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-eager",
+    "notes": "The hyperplane regression of arXiv 1908.04207: in each step, one random worker of eight is delayed. As in the paper, every run has 768 steps, so eager-SGD processes fewer samples. The hyperplane has 256 dimensions instead of 8,192.",
+    "cluster": { "workers": 8, "compute": { "kind": "fixed", "seconds": 0.4065 },
+      "stragglers": [{ "kind": "random", "count": 1, "delay_s": 0.2 }] },
+    "model": { "layers": [256, 1], "loss": "mean_squared_error" },
+    "data": { "source": "hyperplane" },
+    "training": { "batch": 256, "epochs": 48, "learning_rate": 0.05, "evaluate_every_epochs": 8 } },
+  "vary": { "architecture.kind": ["ring", "eager-solo", "eager-majority"],
+    "cluster.stragglers[0].delay_s": [0.2, 0.3, 0.4] },
   "repeat": 3, "simulate": true, "train": true
 })"}};
     return sweeps;

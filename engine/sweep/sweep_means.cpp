@@ -24,6 +24,32 @@ std::size_t columnOf(const std::vector<std::string>& columns, const std::string&
     return static_cast<std::size_t>(std::ranges::find(columns, name) - columns.begin());
 }
 
+/// The grid point with the first architecture and all else equal; null if there is none.
+const SweepMean* baselineOf(
+    const SweepPlan& plan, const std::map<std::size_t, SweepMean>& groups, const SweepMean& mean) {
+    const auto axis = std::ranges::find(plan.axes, kindPath, &SweepAxis::path);
+    if (axis == plan.axes.end())
+        return nullptr;
+    std::vector<std::string> values = mean.values;
+    values[static_cast<std::size_t>(axis - plan.axes.begin())] = axis->values.front();
+    const auto found = groups.find(placeOf(plan, values).value_or(placesOf(plan)));
+    return found == groups.end() ? nullptr : &found->second;
+}
+
+/// Seed by seed.
+void addSpeedups(SweepMean& mean, const SweepMean& baseline) {
+    const BySeed times = baseline.bySeed("whole_epoch_s"), rates = baseline.bySeed("samples_per_s");
+    for (std::size_t i = 0; i < mean.repeats.size(); ++i) {
+        const auto time = times.find(mean.repeats[i]), rate = rates.find(mean.repeats[i]);
+        const double own = mean.samples["whole_epoch_s"][i];
+        mean.samples[speedupColumn].push_back(
+            time != times.end() && own > 0 ? time->second / own : NAN);
+        mean.samples[sampleSpeedupColumn].push_back(rate != rates.end() && rate->second > 0
+                ? mean.samples["samples_per_s"][i] / rate->second
+                : NAN);
+    }
+}
+
 } // namespace
 
 const std::vector<std::string>& sweepMeanColumns() {
@@ -60,6 +86,9 @@ std::vector<SweepMean> sweepMeans(
         for (const std::string& name : sweepMeanColumns())
             mean.samples[name].push_back(numberOf(row[columnOf(columns, name)]).value_or(NAN));
     }
+    for (auto& [place, mean] : groups)
+        if (const SweepMean* baseline = baselineOf(plan, groups, mean))
+            addSpeedups(mean, *baseline);
     std::vector<SweepMean> means;
     for (auto& [place, mean] : groups) {
         for (const auto& [name, samples] : mean.samples) {
@@ -69,7 +98,9 @@ std::vector<SweepMean> sweepMeans(
             if (!known.empty())
                 mean.estimates[name] = estimateOf(known);
         }
-        mean.deterministicTiming = hasDeterministicTiming(scenarioAt(plan, mean.values));
+        const Scenario scenario = scenarioAt(plan, mean.values);
+        mean.deterministicTiming = hasDeterministicTiming(scenario);
+        mean.globalBatch = globalBatch(scenario);
         means.push_back(std::move(mean));
     }
     return means;
@@ -95,6 +126,21 @@ std::optional<std::pair<double, double>> unequalSampleRange(const std::vector<Sw
     return isUnequalWork(std::llround(low), std::llround(high))
         ? std::optional(std::pair(low, high))
         : std::nullopt;
+}
+
+std::optional<std::pair<std::int64_t, std::int64_t>> unequalGlobalBatches(
+    const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    std::map<std::vector<std::string>, std::int64_t> batches; // by the other fields' values
+    for (const SweepMean& mean : means) {
+        std::vector<std::string> others;
+        for (std::size_t i = 0; i < plan.axes.size(); ++i)
+            if (plan.axes[i].path != kindPath && plan.axes[i].path != setupPath)
+                others.push_back(mean.values[i]);
+        if (const std::int64_t first = batches.try_emplace(others, mean.globalBatch).first->second;
+            first != mean.globalBatch)
+            return std::pair(first, mean.globalBatch);
+    }
+    return std::nullopt;
 }
 
 double differenceThatCounts(const std::string& column, double mean) {

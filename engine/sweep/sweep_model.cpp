@@ -59,7 +59,10 @@ ModelCurve curveOf(const Scenario& scenario, const std::set<int>& grid) {
             = grid.contains(workers) ? estimateEpoch(input) : formulaEstimate(input);
         if (estimate.source == EstimateSource::Approximation)
             continue;
-        curve.points.push_back({workers, estimate.wholeEpochSeconds()});
+        const auto& printed = estimate.formula.printed;
+        const double published = printed ? printed->epochSeconds * estimate.wholeFactor : 0;
+        curve.points.push_back({workers, estimate.wholeEpochSeconds(), estimate.samplesPerSecond,
+            published, published > 0 ? static_cast<double>(samples) / published : 0});
         curve.simulated = curve.simulated || estimate.source == EstimateSource::Simulation;
     }
     return curve;

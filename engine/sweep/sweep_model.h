@@ -12,6 +12,9 @@ struct ModelCurve {
     struct Point {
         int workers = 0;
         double epochSeconds = 0; ///< of all samples, see engine/scenario/whole_epoch.h
+        double samplesPerSecond = 0;
+        /// By the equation of arXiv 1909.02061; 0 if there is none.
+        double publishedEpochSeconds = 0, publishedSamplesPerSecond = 0;
     };
     std::vector<Point> points; ///< by workers
     bool simulated = false; ///< no formula covers some of the points

@@ -5,6 +5,7 @@
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/steady_state.h"
 #include "engine/sweep/sweep_input.h"
 
 #include <algorithm>
@@ -72,14 +73,6 @@ void requireFewRuns(const SweepPlan& plan) {
     }
 }
 
-/// The values at which something is wrong, as people may set them.
-std::string settingsText(const SweepPlan& plan, const std::vector<std::string>& values) {
-    std::string text;
-    for (std::size_t i = 0; i < values.size(); ++i)
-        text += (i == 0 ? "" : ", ") + plan.axes[i].path + '=' + values[i];
-    return text;
-}
-
 /// What the pseudo-fields do to the base; all others are settings, in this order.
 Scenario baseAt(const SweepPlan& plan, const std::vector<std::string>& values,
     std::vector<std::string>& settings) {
@@ -101,6 +94,26 @@ Scenario baseAt(const SweepPlan& plan, const std::vector<std::string>& values,
             settings.push_back(plan.axes[i].path + '=' + values[i]);
         }
     return base;
+}
+
+[[noreturn]] void refuseAt(
+    const SweepPlan& plan, const std::vector<std::string>& values, std::vector<Fault> faults) {
+    for (Fault& fault : faults)
+        fault.sentence += " (in the sweep run at " + settingsText(plan, values) + ')';
+    throw ScenarioError(std::move(faults));
+}
+
+/// Its fields are in range, but may contradict each other.
+Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::string>& values) {
+    try {
+        std::vector<std::string> settings;
+        Scenario scenario = baseAt(plan, values, settings);
+        if (!settings.empty())
+            scenario = withUncheckedSettings(scenario, settings);
+        return plan.steadyState ? withSteadyState(scenario) : scenario;
+    } catch (const ScenarioError& error) {
+        refuseAt(plan, values, error.faults());
+    }
 }
 
 /// Simulated runs beside others train as these do.
@@ -184,20 +197,23 @@ std::optional<std::size_t> placeOf(const SweepPlan& plan, std::span<const std::s
     return place;
 }
 
+std::string settingsText(const SweepPlan& plan, const std::vector<std::string>& values) {
+    std::string text;
+    for (std::size_t i = 0; i < values.size(); ++i)
+        text += (i == 0 ? "" : ", ") + plan.axes[i].path + '=' + values[i];
+    return text;
+}
+
 Scenario scenarioAt(const SweepPlan& plan, const std::vector<std::string>& values) {
+    const Scenario scenario = uncheckedScenarioAt(plan, values);
     try {
-        std::vector<std::string> settings;
-        const Scenario base = baseAt(plan, values, settings);
-        return settings.empty() ? base : withSettings(base, settings);
+        return checkedScenario(scenario);
     } catch (const ScenarioError& error) {
-        std::vector<Fault> faults = error.faults();
-        for (Fault& fault : faults)
-            fault.sentence += " (in the sweep run at " + settingsText(plan, values) + ')';
-        throw ScenarioError(std::move(faults));
+        refuseAt(plan, values, error.faults());
     }
 }
 
-std::vector<SweepPoint> sweepPoints(const SweepPlan& plan) {
+std::vector<SweepPoint> sweepPoints(const SweepPlan& plan, std::vector<SkippedPoint>* skipped) {
     for (std::size_t i = 0; i < plan.axes.size(); ++i)
         for (std::size_t j = 0; j < i; ++j)
             if (plan.axes[i].path == plan.axes[j].path)
@@ -207,20 +223,28 @@ std::vector<SweepPoint> sweepPoints(const SweepPlan& plan) {
     requireFewRuns(plan);
     const std::size_t places = placesOf(plan);
     std::vector<SweepPoint> points;
-    points.reserve(places * static_cast<std::size_t>(plan.repeats));
-    for (int repeat = 1; repeat <= plan.repeats; ++repeat)
-        for (std::size_t place = 0; place < places; ++place) {
-            const int number = static_cast<int>(points.size()) + 1;
-            if (repeat == 1) {
-                const std::vector<std::string> values = valuesAt(plan, place);
-                points.push_back({number, repeat, values, scenarioAt(plan, values),
-                    fileName(number), isSimulated(plan, values), plan.train || variesKind(plan)});
-                continue;
-            }
-            SweepPoint& point = points.emplace_back(points[place]);
-            point.number = number;
+    for (std::size_t place = 0; place < places; ++place) {
+        const std::vector<std::string> values = valuesAt(plan, place);
+        const Scenario scenario = uncheckedScenarioAt(plan, values);
+        const int number = static_cast<int>(place) + 1;
+        try {
+            points.push_back({number, 1, values, checkedScenario(scenario), fileName(number),
+                isSimulated(plan, values), plan.train || variesKind(plan)});
+        } catch (const ScenarioError& error) {
+            if (skipped)
+                skipped->push_back({values, error.faults().front()});
+        }
+    }
+    if (points.empty())
+        scenarioAt(plan, valuesAt(plan, 0)); // throws the first point's errors
+    const std::size_t valid = points.size();
+    points.reserve(valid * static_cast<std::size_t>(plan.repeats));
+    for (int repeat = 2; repeat <= plan.repeats; ++repeat)
+        for (std::size_t first = 0; first < valid; ++first) {
+            SweepPoint& point = points.emplace_back(points[first]);
+            point.number += (repeat - 1) * static_cast<int>(places);
             point.repeat = repeat;
-            point.file = fileName(number);
+            point.file = fileName(point.number);
             point.scenario.seed += static_cast<std::uint64_t>(repeat - 1);
         }
     return points;

@@ -42,6 +42,7 @@ struct SweepPlan {
     int looks = 1; ///< how often somebody looked and then asked for more repeats, and one
     std::map<std::string, Scenario>
         setups; ///< values of the field run.setup; their seeds are not used
+    bool steadyState = false; ///< each timing study gets enough steps; see steady_state.h
 };
 /// The number of grid points; the values of one, the last axis fastest; and the one that has these
 /// values, nullopt: none has.
@@ -61,16 +62,24 @@ struct SweepPoint {
     bool simulate = false;
     bool train = false; ///< simulated with the real gradients
 };
+/// A grid point whose values contradict each other or the base.
+struct SkippedPoint {
+    std::vector<std::string> values;
+    Fault reason;
+};
 /// All runs, seed by seed over the whole grid: a sweep that still grows shows all of its grid, and
-/// more repeats come behind the old ones. Every scenario is checked before the first one runs;
-/// throws ScenarioError, whose faults name the combination, and refuses more than 100,000 runs.
-std::vector<SweepPoint> sweepPoints(const SweepPlan&);
+/// more repeats come behind the old ones. Invalid grid points go to `skipped` and keep their
+/// numbers. Throws ScenarioError, whose faults name the combination, if a value is out of range or
+/// no point is valid, and refuses more than 100,000 runs.
+std::vector<SweepPoint> sweepPoints(const SweepPlan&, std::vector<SkippedPoint>* skipped = nullptr);
+/// "architecture.kind=ring, cluster.workers=4"
+std::string settingsText(const SweepPlan&, const std::vector<std::string>& values);
 
 /// The plan as JSON: written beside the table, and compared when a sweep is resumed.
 std::string sweepText(const SweepPlan&);
 /// Reads what sweepText() wrote, or a sweep written by hand: {"ringside_sweep": 1, "scenario":
 /// {...} or a built-in name, "vary": {PATH: [...]}, "repeat": n, "simulate": false, "train":
-/// false, "looks": n, "setups": {NAME: {...}}}. Throws ScenarioError.
+/// false, "looks": n, "setups": {NAME: {...}}, "steady_state": false}. Throws ScenarioError.
 SweepPlan sweepFromText(std::string_view text);
 
 struct BuiltInSweep {

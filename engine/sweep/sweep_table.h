@@ -63,9 +63,13 @@ struct SweepMean {
     /// By column, as many as repeats; NaN: that run has none.
     std::map<std::string, std::vector<double>> samples;
     bool deterministicTiming = false; ///< every seed takes the same time
+    std::int64_t globalBatch = 0;
     int runs() const { return static_cast<int>(repeats.size()); }
     BySeed bySeed(const std::string& column) const;
 };
+/// Estimates that are not columns of sweep-means.csv. A sweep that varies the architecture has the
+/// epoch time of its first architecture over each point's, and the same for the time per sample.
+inline constexpr const char *speedupColumn = "speedup", *sampleSpeedupColumn = "sample_speedup";
 /// The columns that are averaged.
 const std::vector<std::string>& sweepMeanColumns();
 std::vector<SweepMean> sweepMeans(
@@ -76,6 +80,9 @@ Difference sweepDifference(
     const SweepMean& first, const SweepMean& second, const std::string& column, double confidence);
 /// The smallest and largest mean number of samples processed, if they amount to unequal work.
 std::optional<std::pair<double, double>> unequalSampleRange(const std::vector<SweepMean>&);
+/// The global batches of two grid points that differ only in their architecture, if they differ.
+std::optional<std::pair<std::int64_t, std::int64_t>> unequalGlobalBatches(
+    const SweepPlan&, const std::vector<SweepMean>&);
 /// The least difference of a column that anybody would act on: half a point of accuracy, a
 /// hundredth of anything else, of which the first has `mean`.
 double differenceThatCounts(const std::string& column, double mean);

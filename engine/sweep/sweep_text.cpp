@@ -22,8 +22,8 @@ using nlohmann::ordered_json;
 namespace {
 
 constexpr int mostRepeats = 10'000;
-constexpr std::array<std::string_view, 8> fieldNames{
-    "ringside_sweep", "scenario", "vary", "repeat", "simulate", "train", "looks", "setups"};
+constexpr std::array<std::string_view, 9> fieldNames{"ringside_sweep", "scenario", "vary", "repeat",
+    "simulate", "train", "looks", "setups", "steady_state"};
 
 Scenario baseOf(const json& value) {
     // Stored sweeps list every field; one written by hand gets today's defaults.
@@ -101,6 +101,8 @@ std::string sweepText(const SweepPlan& plan) {
     out["simulate"] = plan.simulate;
     if (plan.train)
         out["train"] = true;
+    if (plan.steadyState)
+        out["steady_state"] = true;
     if (plan.looks > 1)
         out["looks"] = plan.looks;
     for (const auto& [name, setup] : plan.setups)
@@ -137,6 +139,7 @@ SweepPlan sweepFromText(std::string_view text) {
             plan.setups[name] = baseOf(parsedJson(jsonText(setup)));
     plan.simulate = switchIn(value, "simulate");
     plan.train = switchIn(value, "train");
+    plan.steadyState = switchIn(value, "steady_state");
     return plan;
 }
 

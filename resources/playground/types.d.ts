@@ -2,7 +2,7 @@
 // The engine's answers (views/playground), and what boot.js hands to the two kinds of page.
 
 interface Control { id: string; label: string; slider: boolean; hidden: boolean; options: string[]; index: number; text: string }
-interface EditedScenario { link: string; file: string; name: string; notes: string; trainable: boolean; controls: Control[] }
+interface EditedScenario { link: string; choices: string; file: string; name: string; notes: string; trainable: boolean; controls: Control[] }
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
   page: RunData; hue: number; complete: boolean; summary: string; extent: string;

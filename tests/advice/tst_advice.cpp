@@ -4,6 +4,7 @@
 #include "engine/advice/advice.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/adaptation.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
@@ -211,13 +212,13 @@ void TestAdvice::theFirstIsTheSoonestAtTheGoal() {
         advice.rows, {}, [&](const Advised& row) { return advice.secondsOf(row); }));
     const auto first = std::ranges::find(advice.rows, Remedy::Architecture, &Advised::remedy);
     for (const Architecture& other : catalog()) {
-        auto changed = withArchitecture(scenario, other.kind);
-        QCOMPARE(changed.has_value(), !splitsModel(other.kind)); // a split has fewer replicas
-        if (!changed)
+        if (splitsModel(other.kind))
             continue;
-        changed->training.epochs = 3 * advice.goal->epochs;
+        Scenario changed
+            = adapt(scenario, other.kind, {.scope = AdaptationScope::Comparison}).scenario;
+        changed.training.epochs = 3 * advice.goal->epochs;
         const RunResult run
-            = simulate(*changed, {.train = true, .untilAccuracy = advice.goal->accuracy});
+            = simulate(changed, {.train = true, .untilAccuracy = advice.goal->accuracy});
         for (const EvaluationRow& row : run.evaluations)
             QVERIFY2(row.testAccuracy < advice.goal->accuracy
                     || row.at.seconds() > 0.99 * first->goal->seconds,

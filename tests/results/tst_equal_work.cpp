@@ -10,6 +10,7 @@
 #include "engine/scenario/settings.h"
 #include "engine/simulated/simulate.h"
 #include "engine/strategies/gradient_counter.h"
+#include "tests/support/adapted.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -208,7 +209,7 @@ private slots:
 
     void everyArchitectureProcessesTheSameSamples() {
         for (const Architecture& entry : catalog()) {
-            const auto run = record(withKind(soloWith({}), entry.kind));
+            const auto run = record(adaptedTo(soloWith({}), entry.kind));
             const RunMetrics metrics = runMetrics(run.result);
             QVERIFY(metrics.samples >= 15000);
             QVERIFY(metrics.samples <= (isEager(entry.kind) ? 15750 : 15000));

@@ -1,3 +1,4 @@
+ringside_test(adaptation)
 ringside_test(compute_times)
 ringside_test(planned_changes)
 ringside_test(scenario_faults)

@@ -307,7 +307,7 @@ private slots:
 
     void files() {
         const std::string folder = sourcePath("resources/scenarios/").toStdString();
-        QCOMPARE(scenarioFromFile(folder + "paper-a.json").training.learningRate, 0.0014);
+        QCOMPARE(scenarioFromFile(folder + "paper-a.json").training.batch, 100);
         QVERIFY_THROWS_EXCEPTION(FileError, scenarioFromFile(folder + "none.json"));
         QVERIFY_THROWS_EXCEPTION(FileError, scenarioFromFile(folder));
     }

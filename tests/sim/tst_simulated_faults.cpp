@@ -5,6 +5,7 @@
 #include "engine/scenario/words.h"
 #include "engine/simulated/simulate.h"
 #include "engine/strategies/live_change.h"
+#include "tests/support/adapted.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -115,7 +116,7 @@ private slots:
     void everyMessageThatIsSentCanBeDropped() {
         QTemporaryDir folder;
         for (const auto& kind : vocabulary<ArchitectureKind>().words) {
-            Scenario scenario = withKind(ring("[]"), kind.value);
+            Scenario scenario = adaptedTo(ring("[]"), kind.value);
             scenario.architecture.barrierEachRound = kind.value == ArchitectureKind::EagerMajority;
             SimulateOptions options;
             options.recordPath

@@ -50,6 +50,13 @@ endif()
 add_test(NAME real_clusters COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_real_clusters.py -v)
 set_tests_properties(real_clusters PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
   "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
+add_test(NAME architectures COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_architectures.py -v)
+set_tests_properties(architectures PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
+  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
+if(TARGET ringside-draw AND NOT RINGSIDE_SANITIZE) # it exports charts, under a memory limit
+  add_test(NAME command_matrix COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_command_matrix.py $<TARGET_FILE:ringside-cli> 1)
+  set_tests_properties(command_matrix PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT "MATRIX_CASES=34")
+endif()
 add_test(NAME import COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py -v)
 set_tests_properties(import PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
   "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")

@@ -122,8 +122,7 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
         return runs.size() > 1 ? memoryPurposeFigure(runs) : memoryPurposeFigure(data.store);
     }
     return epochTimeFigure(data.scenario, data.measurements,
-        choice.architectures.value_or(relevantArchitectures(data.scenario, data.measurements)),
-        choice.equation,
+        choice.architectures.value_or(relevantArchitectures(data.scenario)), choice.equation,
         setupKey(data.store.scenario()) == setupKey(data.scenario) ? &data.store : nullptr);
 }
 

@@ -16,6 +16,7 @@ class RunStore;
 enum class ChartKind {
     Schedule,
     MemoryOverTime,
+    Memory,
     EpochTime,
     Waiting,
     Accuracy,
@@ -29,8 +30,7 @@ enum class ChartKind {
     LongestStreak,
     Quorums,
     Drift,
-    StepTimes,
-    Memory
+    StepTimes
 };
 
 struct ChartInfo {

@@ -188,18 +188,22 @@ void ChartColumn::beginRun() {
     m_step.reset();
     if (!m_session.store().empty())
         m_feed.begin(m_session.store().scenario());
-    openChartsOfSplitModel(
-        !m_session.store().empty() && splitsModel(m_session.store().scenario().architecture.kind));
+    openAutomaticCharts(!m_session.store().empty());
     setupChanged();
 }
 
 /// They open by themselves for the runs that need them, and are not saved as the user's choice.
-void ChartColumn::openChartsOfSplitModel(bool open) {
-    for (const ChartKind kind : {ChartKind::Schedule, ChartKind::MemoryOverTime})
-        if (open ? !panel(kind) : m_automatic.contains(kind)) {
+void ChartColumn::openAutomaticCharts(bool mayOpen) {
+    const ArchitectureKind architecture = m_session.scenario().architecture.kind;
+    for (const ChartKind kind :
+        {ChartKind::Schedule, ChartKind::MemoryOverTime, ChartKind::Memory}) {
+        const bool needed
+            = kind == ChartKind::Memory ? shardsState(architecture) : splitsModel(architecture);
+        if (needed ? mayOpen && !panel(kind) : m_automatic.contains(kind)) {
             m_automatic.insert(kind);
-            setOpen(kind, open);
+            setOpen(kind, needed);
         }
+    }
 }
 
 void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
@@ -217,9 +221,7 @@ void ChartColumn::learningChanged() {
 }
 
 void ChartColumn::setupChanged() {
-    if (m_session.state() == SessionState::Idle
-        && !splitsModel(m_session.scenario().architecture.kind))
-        openChartsOfSplitModel(false);
+    openAutomaticCharts(false);
     wanted({ChartKind::Schedule, ChartKind::MemoryOverTime, ChartKind::EpochTime,
         ChartKind::EpochHistory, ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput,
         ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,
@@ -243,14 +245,14 @@ void ChartColumn::wanted(std::initializer_list<ChartKind> kinds) {
 
 void ChartColumn::draw(ChartKind kind) {
     const bool ofThisSetup = m_session.state() != SessionState::Idle || m_session.showsScenario();
+    static const RunStore noRun;
     ChartPanel* shown = m_panels[kind];
-    auto curves = m_choice.architectures.value_or(
-        relevantArchitectures(m_session.scenario(), m_measurements));
+    auto curves = m_choice.architectures.value_or(relevantArchitectures(m_session.scenario()));
     for (const RunToCompare& run : m_choice.compared)
         if (!curves.empty())
             curves.push_back(run.architecture);
     Figure figure = makeFigure(kind,
-        {m_session.scenario(), m_session.store(), m_measurements,
+        {m_session.scenario(), ofThisSetup ? m_session.store() : noRun, m_measurements,
             ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step},
         m_choice);
     shown->setWhole(figure); // exports have no readout

@@ -71,7 +71,7 @@ protected:
 
 private:
     void beginRun();
-    void openChartsOfSplitModel(bool open);
+    void openAutomaticCharts(bool mayOpen);
     /// Rows of the run on screen are added up here for the charts of totals.
     void addRows(const std::shared_ptr<const RunBatch>& batch);
     /// Rows have come: the charts of the run are due.

@@ -95,10 +95,9 @@ void ChartColumn::fillArchitectures(QMenu* menu) {
     group->addAction(add(tr("&All architectures"), now && now->empty(),
         [choose] { choose(std::vector<ArchitectureKind>()); }));
     menu->addSeparator();
-    const std::vector<ArchitectureKind> shown = !now
-        ? relevantArchitectures(m_session.scenario(), m_measurements)
-        : now->empty() ? every
-                       : *now;
+    const std::vector<ArchitectureKind> shown = !now ? relevantArchitectures(m_session.scenario())
+        : now->empty()                               ? every
+                                                     : *now;
     for (const ArchitectureKind kind : every) {
         const bool on = std::find(shown.begin(), shown.end(), kind) != shown.end();
         QAction* action = add(architectureName(kind), on, [choose, shown, kind, on] {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/model_curve.h"
@@ -25,8 +26,7 @@ namespace ringside {
 namespace {
 
 constexpr int fewestWorkersShown = 8;
-constexpr std::size_t curvesAlways = 3;
-/// What people know best, in the order in which the chart is filled up.
+/// Each of these is shown with the other two.
 constexpr std::array usualKinds{
     ArchitectureKind::Ring, ArchitectureKind::Ps, ArchitectureKind::P2p};
 constexpr std::array multiNodeKinds{
@@ -136,11 +136,12 @@ void addSimulatedPoints(Figure& figure, const Scenario& scenario, const Measurem
             {.word = word, .marker = figure.series.back().marker, .filling = MarkerFilling::None});
 }
 
-/// The run on screen, until it has ended and counts as a measurement.
+/// The run on screen, unless it has finished and counts as a measurement.
 void addLivePoint(Figure& figure, const RunStore& run) {
     const std::optional<double> seconds = runningEpochSeconds(run);
+    const bool finished = run.end() && run.end()->outcome == Outcome::Finished;
     if (!seconds
-        || (run.end() && !run.epochs().empty() && !wasChangedByHand(run) && !run.scenario().python))
+        || (finished && !run.epochs().empty() && !wasChangedByHand(run) && !run.scenario().python))
         return;
     const ArchitectureKind kind = run.scenario().architecture.kind;
     const QString word
@@ -243,20 +244,16 @@ std::vector<ArchitectureKind> measuredArchitectures(
     return kinds;
 }
 
-std::vector<ArchitectureKind> relevantArchitectures(
-    const Scenario& scenario, const Measurements& measurements) {
-    std::vector<ArchitectureKind> kinds = measuredArchitectures(scenario, measurements);
-    const auto lastRun = [&](ArchitectureKind kind) {
-        std::string latest;
-        for (const Measurement* run : measurements.runs(scenario, kind))
-            latest = std::max(latest, run->startedAt);
-        return latest;
-    };
-    std::ranges::stable_sort(kinds.begin() + 1, kinds.end(), std::greater(), lastRun);
-    kinds.resize(std::min(kinds.size(), curvesAlways));
-    for (const ArchitectureKind kind : scenario.cluster.gpusPerNode ? multiNodeKinds : usualKinds)
-        if (kinds.size() < curvesAlways && std::ranges::find(kinds, kind) == kinds.end())
+std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario) {
+    const ArchitectureKind own = scenario.architecture.kind;
+    const auto& peers = scenario.cluster.gpusPerNode ? multiNodeKinds : usualKinds;
+    std::vector<ArchitectureKind> kinds{own};
+    for (const ArchitectureKind kind : peers) {
+        const bool isBaseline = kind == ArchitectureKind::Ring
+            || (hasServers(own) && hasServers(kind)) || std::ranges::count(peers, own) > 0;
+        if (kind != own && isBaseline)
             kinds.push_back(kind);
+    }
     return kinds;
 }
 

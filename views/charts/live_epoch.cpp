@@ -3,6 +3,7 @@
 
 #include "engine/prediction/calibration_cache.h"
 #include "engine/record/throughput.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/scenario/forecast.h"
@@ -75,8 +76,10 @@ std::optional<double> runningEpochSeconds(const RunStore& store) {
     const Scenario& scenario = store.scenario();
     const double whole = wholeEpochFactor(scenario, run->samples);
     if (!store.epochs().empty())
-        return whole * meanEpochSeconds(store.epochs());
-    const bool byRounds = !store.rounds().empty() && !hasSampleEpochs(scenario);
+        return whole
+            * meanEpochSeconds(scenario, *run, store.epochs(), store.end(), store.gradients());
+    const bool byRounds = !store.rounds().empty() && !hasSampleEpochs(scenario)
+        && !updatesOnArrival(scenario.architecture.kind);
     const double steps = byRounds
         ? static_cast<double>(store.rounds().back().step + 1)
         : static_cast<double>(store.gradients()) / scenario.cluster.workers;

@@ -112,6 +112,12 @@ Figure memoryPurposeFigure(const RunStore& store) {
         names << shortName(rank, workers);
         nodes.push_back(footprintInRun(store, rank));
     }
+    if (shardsState(scenario.architecture.kind)) {
+        Scenario unsharded = scenario;
+        unsharded.architecture.kind = ArchitectureKind::Ring;
+        names << MemoryPurposeText::tr("unsharded");
+        nodes.push_back(memoryFootprint(unsharded, 0));
+    }
     return stackedMemory(scenario, MemoryPurposeText::tr("node"), names, nodes);
 }
 

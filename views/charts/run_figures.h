@@ -46,9 +46,8 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
 std::vector<ArchitectureKind> measuredArchitectures(
     const Scenario& scenario, const Measurements& measurements);
 
-/// Exactly three: the scenario's architecture, those run most recently, then common ones.
-std::vector<ArchitectureKind> relevantArchitectures(
-    const Scenario& scenario, const Measurements& measurements);
+/// The scenario's architecture, the ring as its baseline, and its closest relatives.
+std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario);
 
 enum class ThroughputUnit { Samples, Rounds };
 

@@ -198,6 +198,8 @@ QStringList differenceWords(const ScenarioDifference& row, const Scenario& a, co
             architectureShortName(b.architecture.kind)};
     if (row.path == "python")
         return {ComparisonText::tr("Python code"), asText(row.first), asText(row.second)};
+    if (row.path == "global_batch")
+        return {ComparisonText::tr("Global batch"), asText(row.first), asText(row.second)};
     if (row.path == "data.checksum")
         return {ComparisonText::tr("Data checksum"), asText(row.first), asText(row.second)};
     const ScenarioField* field = scenarioField(QString::fromStdString(row.path));
@@ -248,6 +250,10 @@ QString cautionWords(ComparisonCaution caution) {
     case ComparisonCaution::UnequalWork:
         return ComparisonText::tr("The runs processed different numbers of samples, so their times "
                                   "and accuracies are not directly comparable.");
+    case ComparisonCaution::DifferentBatches:
+        return ComparisonText::tr("The runs have different global batches, so they make different "
+                                  "numbers of updates per epoch. This alone changes loss and "
+                                  "accuracy.");
     case ComparisonCaution::Changed:
         break;
     }

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/adjusted_setup.h"
 
-#include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/settings.h"
+#include "views/scenario/setup_summary.h"
 #include "views/words/fault_text.h"
 #include "views/words/number_text.h"
 
@@ -23,21 +22,6 @@ struct AdjustmentText {
     Q_DECLARE_TR_FUNCTIONS(AdjustedSetup)
 };
 
-/// Resolves what no split of the model can be combined with.
-Scenario withSplittableModel(Scenario scenario, QStringList& notes) {
-    if (!splitsModel(scenario.architecture.kind))
-        return scenario;
-    if (scenario.cluster.gradientBytes) {
-        notes << AdjustmentText::tr(
-            "Pipeline and tensor parallelism need the model's layers, not just a "
-            "gradient size. Ring allreduce is shown instead.");
-        scenario.architecture.kind = ArchitectureKind::Ring;
-    } else if (std::exchange(scenario.training.accumulationSteps, 1) > 1) {
-        notes << AdjustmentText::tr("Gradient accumulation is off, because the model is split.");
-    }
-    return scenario;
-}
-
 QString layoutNote(const Scenario& scenario) {
     const ParallelGrid grid = gridOf(scenario);
     return AdjustmentText::tr("Layout (data × pipeline × tensor): %1 × %2 × %3. Micro-batches: %4. "
@@ -47,36 +31,6 @@ QString layoutNote(const Scenario& scenario) {
         .arg(grid.tensorRanks)
         .arg(grid.microbatches)
         .arg(countText(globalBatch(scenario)));
-}
-
-Scenario fittedToNodes(Scenario scenario, QStringList& notes) {
-    const ArchitectureKind kind = scenario.architecture.kind;
-    if (scenario.cluster.gpusPerNode && !spansRacks(kind)) {
-        scenario = withOneGpuPerNode(scenario);
-        notes << AdjustmentText::tr("This architecture does not support multi-GPU nodes, so each "
-                                    "GPU gets its own network link.");
-    }
-    int workers = scenario.cluster.workers;
-    if (const int perNode = scenario.cluster.gpusPerNode.value_or(1);
-        workers > perNode && workers % perNode != 0) {
-        workers -= workers % perNode;
-        notes << AdjustmentText::tr(
-            "%1 workers do not fill whole nodes of %2 GPUs, so %3 are used.")
-                     .arg(scenario.cluster.workers)
-                     .arg(perNode)
-                     .arg(workers);
-    }
-    Scenario fitted = withKind(theory::withWorkers(scenario, workers), kind);
-    if (isTimingStudy(scenario) && scenario.cluster.racks == 1) { // undoes withFittingRacks()
-        fitted.cluster.racks = 1;
-        fitted.cluster.betweenRacks = scenario.cluster.betweenRacks;
-    }
-    if (fitted.cluster.racks != scenario.cluster.racks)
-        notes << AdjustmentText::tr(
-            "The number of racks is %1 instead of %2, to suit the architecture and the workers.")
-                     .arg(fitted.cluster.racks)
-                     .arg(scenario.cluster.racks);
-    return scalingVariant(fitted, kind, workers).value_or(fitted);
 }
 
 QStringList tableWarnings(const Scenario& scenario) {
@@ -124,11 +78,24 @@ Scenario animatedScenario(const Setup& setup) {
     return scenario;
 }
 
-AdjustedSetup adjustedSetup(const Setup& requested) {
-    AdjustedSetup result{requested, {}};
+AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathSet edited) {
+    AdjustedSetup result;
+    if (splitsModel(kind) && requested.scenario.cluster.gradientBytes) {
+        result.notes << AdjustmentText::tr(
+            "Pipeline and tensor parallelism need the model's layers, not just a "
+            "gradient size. Ring allreduce is shown instead.");
+        kind = ArchitectureKind::Ring;
+    }
+    if (isTimingStudy(requested.scenario)) // its nodes have a control of their own
+        edited.insert("cluster.racks");
+    Adaptation adaptation = adapt(requested.scenario, kind, {.preferred = std::move(edited)});
+    // Predictions do not depend on the length of a run.
+    std::erase(adaptation.notes, AdaptationReason::TooFewSteps);
+    std::erase_if(adaptation.adjustments,
+        [](const Adjustment& adjustment) { return adjustment.path == "training.steps"; });
+    result.notes << adaptationNoteTexts(adaptation) << adjustmentTexts(adaptation);
+    result.setup = {adaptation.scenario, requested.measuredSeconds * adaptation.batchFactor};
     Scenario& scenario = result.setup.scenario;
-    scenario = withSplittableModel(scenario, result.notes);
-    scenario = fittedToNodes(scenario, result.notes);
     if (splitsModel(scenario.architecture.kind))
         result.notes << layoutNote(scenario);
     const std::int64_t samples = assumedSampleCount(scenario);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/advice/remedies.h"
+#include "engine/scenario/adaptation.h"
 
 #include <QStringList>
 
@@ -12,8 +13,8 @@ struct AdjustedSetup {
     QStringList notes; ///< each adjustment, warning and remaining error, for the user
 };
 
-/// The closest scenario to the requested one that can be predicted.
-AdjustedSetup adjustedSetup(const Setup& requested);
+/// adapt() for What if, whose result can always be predicted. `edited`: the user's own values.
+AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathSet edited = {});
 
 /// The scenario as a timing study, whose data set is enlarged if it does not hold one global batch.
 Scenario asTimingStudy(const Setup& setup);

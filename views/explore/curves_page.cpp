@@ -42,7 +42,7 @@ CurvesPage::CurvesPage(const std::function<ChartPanel*()>& createChart)
 void CurvesPage::selectDefaults(const Scenario& scenario, const Measurements& measurements) {
     m_hovered.reset();
     m_pinned.reset();
-    const std::vector<ArchitectureKind> kinds = relevantArchitectures(scenario, measurements);
+    const std::vector<ArchitectureKind> kinds = relevantArchitectures(scenario);
     m_choice->setUsual(kinds);
     m_choice->setShown(kinds);
 }

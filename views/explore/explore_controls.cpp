@@ -5,6 +5,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/scenario_request.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/workloads.h"
 #include "views/explore/quantity_slider.h"
@@ -19,6 +20,7 @@
 
 #include <QScrollArea>
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -84,7 +86,9 @@ QuantitySlider* ExploreControls::addSlider(const QString& name, const char* path
     if (whole)
         slider->setWhole();
     layout()->addWidget(slider);
-    connect(slider, &QuantitySlider::moved, this, [this, slider, edit] {
+    connect(slider, &QuantitySlider::moved, this, [this, slider, edit, path] {
+        if (std::string_view(path) == "training.batch") // also if it is the scenario's own again
+            m_edited.insert(path);
         edit(slider->value());
         apply();
     });
@@ -137,8 +141,8 @@ void ExploreControls::addExamples() {
 void ExploreControls::addClusterControls() {
     Scenario& scenario = m_requested.scenario;
     layout()->addWidget(m_kind);
-    connect(m_kind, &QComboBox::activated, this, [this, &scenario] {
-        scenario.architecture.kind = m_kind->kind();
+    connect(m_kind, &QComboBox::activated, this, [this] {
+        m_architecture = m_kind->kind();
         emit architectureChosen(m_kind->kind());
         apply();
     });
@@ -161,19 +165,14 @@ void ExploreControls::addClusterControls() {
 void ExploreControls::addNetworkControls() {
     const auto choose = [this](const Choice* choice) {
         if (choice)
-            choice->apply(editedNetwork());
+            choice->apply(m_requested.scenario);
     };
     const auto setter = [this](double LinkSpeed::*member) {
-        return [this, member](double value) {
-            ClusterSettings& cluster = editedNetwork().cluster;
-            LinkSpeed speed = networkSpeed(cluster);
-            speed.*member = value;
-            setNetworkSpeed(cluster, speed);
-        };
+        return [this, member](double value) { setLink(member, value); };
     };
     m_interconnect = addList(tr("Link inside a node"), interconnectChoices(), choose);
     m_localRate = addSlider(tr("Inside a rack"), "cluster.bandwidth_bits_per_s", 1e6, 1e13,
-        [this](double rate) { editedNetwork().cluster.bandwidthBitsPerS = rate; });
+        [this](double rate) { m_requested.scenario.cluster.bandwidthBitsPerS = rate; });
     m_network = addList(tr("Network preset"), networkChoices(), choose);
     m_rate = addSlider(tr("Bandwidth"), "cluster.bandwidth_bits_per_s", 1e6, 1e12,
         setter(&LinkSpeed::bandwidthBitsPerS));
@@ -196,8 +195,16 @@ void ExploreControls::addWorkloadControls() {
 }
 
 void ExploreControls::begin(const Setup& setup) {
-    m_start = m_requested = m_computeBase = setup;
+    m_start = setup;
+    startFrom(m_start);
     apply();
+}
+
+void ExploreControls::startFrom(const Setup& setup) {
+    m_requested = m_computeBase = setup;
+    m_applied = setup.scenario;
+    m_architecture = setup.scenario.architecture.kind;
+    m_edited.clear();
 }
 
 void ExploreControls::makeOneSlow() {
@@ -212,7 +219,7 @@ void ExploreControls::setWorkers(int workers) {
 
 void ExploreControls::chooseExample(int index) {
     enum Example : std::uint8_t { OneStraggler = 1, LowBandwidth, HighLatency, ResNet, LargeModel };
-    m_requested = m_computeBase = m_start;
+    startFrom(m_start);
     ClusterSettings& cluster = m_requested.scenario.cluster;
     const LinkSpeed speed = networkSpeed(cluster);
     if (index == OneStraggler) {
@@ -223,8 +230,7 @@ void ExploreControls::chooseExample(int index) {
         setNetworkSpeed(cluster, {speed.bandwidthBitsPerS, 0.02});
     } else {
         const Workload& workload = workloadNamed(index == ResNet ? "resnet-50" : "mpt-7b");
-        m_requested = m_computeBase
-            = {workloadScenario(workload), workload.secondsPerSample * workload.batch};
+        startFrom({workloadScenario(workload), workload.secondsPerSample * workload.batch});
         if (index == LargeModel)
             cluster.workers = 1024;
     }
@@ -240,7 +246,7 @@ void ExploreControls::chooseWorkload(const Choice* workload) {
         workload->apply(scenario);
         m_requested.measuredSeconds = scenario.cluster.compute.seconds * scenario.training.batch;
     } else if (workloadOf(scenario)) {
-        m_requested = m_start;
+        startFrom(m_start);
     }
     m_computeBase = m_requested;
 }
@@ -290,15 +296,21 @@ void ExploreControls::setSlowdown(double factor) {
         stragglers = {{.worker = 3, .factor = factor}};
 }
 
-Scenario& ExploreControls::editedNetwork() {
+void ExploreControls::setLink(double LinkSpeed::*member, double value) {
     ClusterSettings& cluster = m_requested.scenario.cluster;
-    cluster.racks = setup().scenario.cluster.racks;
-    cluster.betweenRacks = setup().scenario.cluster.betweenRacks;
-    return m_requested.scenario;
+    const ClusterSettings& shown = setup().scenario.cluster;
+    LinkSpeed speed = networkSpeed(shown);
+    speed.*member = value;
+    if (hasTwoLinkLevels(shown) && !hasTwoLinkLevels(cluster))
+        cluster.betweenRacks = {speed.bandwidthBitsPerS, speed.latencyS, shown.betweenRacks.shared};
+    else
+        setNetworkSpeed(cluster, speed);
 }
 
 void ExploreControls::apply() {
-    m_adjusted = adjustedSetup(m_requested);
+    m_edited.merge(
+        changedPaths(std::exchange(m_applied, m_requested.scenario), m_requested.scenario));
+    m_adjusted = adjustedSetup(m_requested, m_architecture, m_edited);
     showCluster();
     showWorkload();
     emit changed();

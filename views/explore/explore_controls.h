@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/cluster_links.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/scenario/architecture_box.h"
 #include "views/scenario/choices.h"
@@ -60,9 +61,9 @@ private:
     void setComputeSeconds(double seconds);
     void setGradientBytes(double bytes);
     void setSlowdown(double factor);
-    /// The requested scenario with the racks that are shown, so that an edit reaches the link on
-    /// screen.
-    Scenario& editedNetwork();
+    /// Sets the link on screen, which may be that of racks that the architecture has added.
+    void setLink(double LinkSpeed::*member, double value);
+    void startFrom(const Setup& setup);
 
     void apply();
     void showCluster();
@@ -70,6 +71,9 @@ private:
 
     Setup m_start, m_requested;
     Setup m_computeBase; ///< compute times scale with the batch size from here
+    ArchitectureKind m_architecture = ArchitectureKind::Ring; ///< m_requested keeps its own
+    Scenario m_applied; ///< m_requested at the last apply()
+    PathSet m_edited;
     AdjustedSetup m_adjusted;
     ArchitectureBox* m_kind;
     QComboBox *m_workload{}, *m_network{}, *m_interconnect{};

@@ -30,7 +30,7 @@ ExploreCurve curveOf(const Scenario& scenario, ArchitectureKind kind, double com
     for (std::size_t i = 0; i < exploreWorkers().size(); ++i) {
         const int workers = exploreWorkers()[i];
         const std::optional<Scenario> here = splitsModel(kind)
-            ? scalingVariant(scenario, kind, workers)
+            ? scalingVariant(scenario, kind, workers, AdaptationScope::Comparison)
             : withWorkers(scenario, kind, workers);
         if (!here) {
             curve.forecasts.emplace_back();

@@ -78,7 +78,7 @@ void ExploreSimulations::start() {
     for (const int workers : exploreWorkers())
         for (const Architecture& row : catalog()) {
             const auto variant = workers > 1 && workers <= mostSimulated
-                ? scalingVariant(m_scenario, row.kind, workers)
+                ? scalingVariant(m_scenario, row.kind, workers, AdaptationScope::Comparison)
                 : std::nullopt;
             if (!variant)
                 continue;

@@ -4,7 +4,6 @@
 #include "engine/catalog/catalog.h"
 #include "views/scenario/choices.h"
 #include "views/scenario/scenario_field.h"
-#include "views/scenario/split_choices.h"
 #include "views/setup/field_editor.h"
 #include "views/words/catalog_words.h"
 
@@ -16,7 +15,8 @@ namespace ringside {
 LessonControls::LessonControls(
     const Scenario& scenario, const std::vector<std::string>& paths, QWidget* parent)
     : QWidget(parent)
-    , m_scenario(scenario) {
+    , m_scenario(scenario)
+    , m_request(ScenarioRequest::exactly(scenario)) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     for (const std::string& path : paths) {
@@ -68,8 +68,9 @@ void LessonControls::addStragglers() {
 
 void LessonControls::take(const Scenario& scenario) {
     // An impossible split that the student typed must give its error, not another experiment.
-    const bool isNewKind = scenario.architecture.kind != m_scenario.architecture.kind;
-    m_scenario = isNewKind ? withFittedSplit(m_scenario, scenario) : scenario;
+    m_request = m_request.withEdit(m_scenario, scenario);
+    const bool isOwnKind = m_request.architecture() == m_request.origin().architecture.kind;
+    m_scenario = isOwnKind ? m_request.scenario() : m_request.adapted().scenario;
     for (FieldEditor* editor : m_editors)
         editor->show(m_scenario, {});
     emit edited(m_scenario);

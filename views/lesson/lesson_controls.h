@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "engine/scenario/scenario_request.h"
 
 #include <QWidget>
 
@@ -30,6 +31,7 @@ private:
     void take(const Scenario& scenario);
 
     Scenario m_scenario;
+    ScenarioRequest m_request;
     std::vector<FieldEditor*> m_editors;
 };
 

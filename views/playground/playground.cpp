@@ -6,7 +6,7 @@
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/scenario/split_choices.h"
+#include "views/scenario/setup_summary.h"
 #include "views/words/catalog_words.h"
 #include "views/words/fault_text.h"
 
@@ -29,21 +29,32 @@ Json frameJson() {
     return frame;
 }
 
+/// The page returns the "choices" of the last answer, unless it has loaded another scenario.
+ScenarioRequest choicesIn(const Json& request) {
+    const Scenario scenario = scenarioFromLink(request.at("scenario"));
+    if (request.contains("choices"))
+        if (auto choices = ScenarioRequest::fromText(request.at("choices").get<std::string>());
+            scenarioOfRequest(choices) == scenario)
+            return choices;
+    return ScenarioRequest::exactly(scenario);
+}
+
 Json editedJson(const Json& request) {
-    Scenario scenario = scenarioFromLink(request.at("scenario"));
-    QString notice;
-    if (request.contains("control")) {
-        const Scenario before = std::exchange(
-            scenario, withControl(scenario, request.at("control"), request.at("index")));
-        notice = request.at("control") == "preset" ? QString() : splitNotice(before, scenario);
+    ScenarioRequest choices = choicesIn(request);
+    if (request.contains("control"))
+        choices = withControl(choices, request.at("control"), request.at("index"));
+    if (request.contains("set")) {
+        const Scenario shown = choices.adapted().scenario;
+        choices = choices.withEdit(shown, withSetting(shown, request.at("set").get<std::string>()));
     }
-    if (request.contains("set"))
-        scenario = withoutStaleNotes(
-            withSetting(scenario, request.at("set").get<std::string>()), scenario);
+    const Scenario scenario = scenarioOfRequest(choices);
     requirePlayable(scenario);
+    const Adaptation adaptation = choices.adapted();
+    const QString notes = scenario.notes.empty()
+        ? (adaptationNoteTexts(adaptation) + adjustmentTexts(adaptation)).join(u' ')
+        : notesText(scenario);
     return {{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},
-        {"name", scenario.name},
-        {"notes", (notice.isEmpty() ? notesText(scenario) : notice).toStdString()},
+        {"choices", choices.toText()}, {"name", scenario.name}, {"notes", notes.toStdString()},
         {"trainable", !isTimingStudy(scenario)}, {"controls", controlsJson(scenario)}};
 }
 

@@ -3,14 +3,13 @@
 
 #include "engine/base/error.h"
 #include "engine/catalog/catalog.h"
-#include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
+#include "views/scenario/architecture_options.h"
 #include "views/scenario/choices.h"
-#include "views/scenario/split_choices.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
@@ -60,31 +59,13 @@ Control presetControl(const Scenario& scenario) {
     return control;
 }
 
-/// Keeps the scenario valid: nodes stay whole, and options that no longer apply are reset.
-Scenario resized(Scenario scenario, ArchitectureKind kind, int workers) {
-    if (const int perNode = scenario.cluster.gpusPerNode.value_or(1); workers > perNode)
-        workers -= workers % perNode;
-    if (isEager(kind) != isEager(scenario.architecture.kind)) // so that epochs stay comparable
-        scenario.training.epochBy = isEager(kind) ? EpochBy::Samples : EpochBy::Rounds;
-    if (splitsModel(kind)) {
-        const Scenario sized = theory::withWorkers(scenario, workers);
-        Scenario changed = scalingVariant(sized, sized.architecture.kind, workers).value_or(sized);
-        changed.architecture = scenario.architecture;
-        return withChosenKind(withFittedSplit(scenario, changed), kind);
-    }
-    scenario = withKind(theory::withWorkers(scenario, workers), kind);
-    return scalingVariant(scenario, kind, workers).value_or(scenario);
-}
-
 Control architectureControl(const Scenario& scenario) {
     Control control{"architecture", PlaygroundText::tr("Architecture"), {}, {}};
     for (const Architecture& row : catalog()) {
         if (row.kind == scenario.architecture.kind)
             control.index = int(control.choices.size());
-        control.choices.push_back({architectureName(row.kind), [&row](Scenario& changed) {
-                                       changed
-                                           = resized(changed, row.kind, changed.cluster.workers);
-                                   }});
+        control.choices.push_back({architectureName(row.kind),
+            [&row](Scenario& changed) { changed.architecture.kind = row.kind; }});
     }
     return control;
 }
@@ -146,7 +127,8 @@ std::vector<Control> controlsOf(const Scenario& scenario) {
             {1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 24, 32, 48, maxPlaygroundWorkers},
             scenario.cluster.workers, [](double count) { return countText(std::llround(count)); },
             [](Scenario& changed, double count) {
-                changed = resized(changed, changed.architecture.kind, int(count));
+                const int workers = int(count), perNode = changed.cluster.gpusPerNode.value_or(1);
+                changed.cluster.workers = workers > perNode ? workers - workers % perNode : workers;
             }),
         sliderControl("bandwidth", PlaygroundText::tr("Bandwidth"), decades(6, 11),
             speed.bandwidthBitsPerS, rateText,
@@ -179,16 +161,17 @@ nlohmann::json controlsJson(const Scenario& scenario) {
     return all;
 }
 
-Scenario withControl(const Scenario& scenario, const std::string& id, std::size_t index) {
-    const std::vector<Control> controls = controlsOf(scenario);
+ScenarioRequest withControl(
+    const ScenarioRequest& request, const std::string& id, std::size_t index) {
+    // The network belongs to the user's scenario, whose links an architecture may have replaced.
+    const Scenario shown = id == "network" ? request.scenario() : request.adapted().scenario;
+    const std::vector<Control> controls = controlsOf(shown);
     const auto control = std::ranges::find(controls, id, &Control::id);
     if (control == controls.end() || index >= control->choices.size())
         throw Error("Unknown option of the control " + id + '.');
-    Scenario changed = scenario;
+    Scenario changed = shown;
     control->choices[index].apply(changed);
-    if (id == "schedule")
-        changed = withFittedSplit(scenario, changed);
-    return id == "preset" ? changed : withoutStaleNotes(changed, scenario);
+    return id == "preset" ? ScenarioRequest(changed) : request.withEdit(shown, changed);
 }
 
 } // namespace ringside

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/scenario_request.h"
 
 #include <string>
 
@@ -11,7 +11,8 @@ namespace ringside {
 /// Each control has "id", "label", "slider", "options", the selected "index" and the current value
 /// as "text". A value between a slider's options selects the nearest one; in a list it gives -1.
 nlohmann::json controlsJson(const Scenario& scenario);
-/// The scenario after choosing an option. Throws if there is no such control or option.
-Scenario withControl(const Scenario& scenario, const std::string& id, std::size_t index);
+/// The request after choosing an option. Throws if there is no such control or option.
+ScenarioRequest withControl(
+    const ScenarioRequest& request, const std::string& id, std::size_t index);
 
 } // namespace ringside

@@ -22,11 +22,16 @@ namespace {
             .toStdString());
 }
 
+/// With its epochs counted in samples.
+Scenario adaptedExample(const BuiltInScenario& builtIn) {
+    return ScenarioRequest(scenarioFromJson(builtIn.text)).adapted().scenario;
+}
+
 } // namespace
 
 std::string scenarioLink(const Scenario& scenario) {
     for (const BuiltInScenario& builtIn : builtInScenarios())
-        if (builtIn.name == scenario.name && scenarioFromJson(builtIn.text) == scenario)
+        if (builtIn.name == scenario.name && adaptedExample(builtIn) == scenario)
             return std::string(builtIn.name);
     const nlohmann::ordered_json all = scenarioToJson(scenario), defaults = scenarioToJson({});
     nlohmann::ordered_json changed{{"ringside", all.at("ringside")}};
@@ -47,13 +52,14 @@ std::string scenarioLink(const Scenario& scenario) {
 
 Scenario scenarioFromLink(const std::string& text) {
     const auto builtIn = std::ranges::find(builtInScenarios(), text, &BuiltInScenario::name);
-    return scenarioFromJson(builtIn == builtInScenarios().end() ? text : builtIn->text);
+    return builtIn == builtInScenarios().end() ? scenarioFromJson(text) : adaptedExample(*builtIn);
 }
 
-Scenario withoutStaleNotes(Scenario changed, const Scenario& before) {
-    if (changed != before && changed.notes == before.notes)
-        changed.notes.clear();
-    return changed;
+Scenario scenarioOfRequest(const ScenarioRequest& request) {
+    Scenario scenario = request.adapted().scenario;
+    if (request.isChanged() && scenario.notes == request.origin().notes)
+        scenario.notes.clear();
+    return scenario;
 }
 
 double messagesPerStep(const Scenario& scenario) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/scenario_request.h"
 
 #include <string>
 #include <vector>
@@ -14,8 +14,8 @@ inline constexpr int maxPlaygroundWorkers = 64;
 std::string scenarioLink(const Scenario& scenario);
 /// Reads that text, or any scenario file. Throws ScenarioError.
 Scenario scenarioFromLink(const std::string& text);
-/// Notes describe the scenario as it was, so any change removes them.
-Scenario withoutStaleNotes(Scenario changed, const Scenario& before);
+/// The request as adapted. Notes describe the scenario as it was, so any change removes them.
+Scenario scenarioOfRequest(const ScenarioRequest& request);
 
 double messagesPerStep(const Scenario& scenario);
 /// Throws ScenarioError if the scenario needs files or real clocks, or is too large to animate.

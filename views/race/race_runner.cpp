@@ -4,10 +4,10 @@
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/adaptation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equal_work.h"
 #include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
 #include "views/moment/change_words.h"
 #include "views/widgets/background.h"
 
@@ -73,14 +73,16 @@ void RaceRunner::start(
             break;
         Racer racer;
         racer.kind = kind;
-        if (const auto changed = withArchitecture(scenario, kind)) {
-            racer.scenario = withEqualSamples(*changed);
+        Scenario unplanned = scenario;
+        clearPlans(unplanned); // faults and changes belong to one run alone
+        const Adaptation adapted = adapt(unplanned, kind, {.scope = AdaptationScope::Comparison});
+        if (adapted.errors.empty() && globalBatch(adapted.scenario) == globalBatch(scenario)) {
+            racer.scenario = withEqualSamples(adapted.scenario);
         } else {
             racer.scenario = scenario;
             racer.state = RacerState::Failed;
-            racer.reason = splitsModel(kind) == splitsModel(scenario.architecture.kind)
-                ? tr("does not support this scenario")
-                : tr("would train on different batches");
+            racer.reason = adapted.errors.empty() ? tr("would train on different batches")
+                                                  : tr("does not support this scenario");
         }
         m_racers.push_back(std::move(racer));
     }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/race/race_window.h"
 
+#include "engine/scenario/adaptation.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster_links.h"
 #include "engine/scenario/run_kind.h"
-#include "engine/scenario/settings.h"
 #include "views/figure/chart_panel.h"
 #include "views/race/race_clock.h"
 #include "views/race/race_details.h"
@@ -163,8 +164,7 @@ std::vector<ArchitectureKind> RaceWindow::chosen() const {
     return kinds;
 }
 
-/// Puts the scenario's architecture in a lane. A split model has other batches than data
-/// parallelism, so it races only against other splits.
+/// Puts the scenario's architecture in a lane. A split model races against the other split.
 void RaceWindow::followKind() {
     const ArchitectureKind kind = m_scenario.architecture.kind;
     const ArchitectureKind previous = std::exchange(m_followedKind, kind);
@@ -194,7 +194,7 @@ Scenario RaceWindow::nextScenario() const {
     const bool flatten = scenario.cluster.gpusPerNode && rackCount(scenario.cluster) > 1
         && !std::ranges::all_of(chosen(), spansRacks);
     ShortSimulation simulation
-        = shortSimulation(flatten ? withOneGpuPerNode(scenario) : scenario, chosen());
+        = shortSimulation(flatten ? withGpusPerNode(scenario, 1) : scenario, chosen());
     QStringList notes{tr("Only the timing is simulated."), simulation.reduction};
     if (flatten)
         notes << tr("Each GPU gets its own network link, because not all of these architectures "
@@ -205,9 +205,11 @@ Scenario RaceWindow::nextScenario() const {
 
 void RaceWindow::resetLanes(std::size_t from) {
     const Scenario scenario = nextScenario();
-    for (std::size_t index = from; index < m_lanes.size(); ++index)
-        m_lanes[index]->reset(
-            withArchitecture(scenario, m_lanes[index]->box()->kind()).value_or(scenario));
+    for (std::size_t index = from; index < m_lanes.size(); ++index) {
+        const Adaptation adapted = adapt(
+            scenario, m_lanes[index]->box()->kind(), {.scope = AdaptationScope::Comparison});
+        m_lanes[index]->reset(adapted.errors.empty() ? adapted.scenario : scenario);
+    }
 }
 
 void RaceWindow::start() {

@@ -2,14 +2,13 @@
 #include "views/scenario/choices.h"
 
 #include "engine/scenario/allreduce_table.h"
-#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
+#include "engine/scenario/model_adaptation.h"
 #include "engine/scenario/presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/workloads.h"
 #include "views/scenario/forecast.h"
-#include "views/scenario/split_choices.h"
 #include "views/words/number_text.h"
 
 #include <QCoreApplication>
@@ -175,9 +174,8 @@ std::vector<Choice> modelChoices(const Scenario& scenario) {
     if (isTimingStudy(scenario))
         return timingStudyModels();
     std::vector<Choice> models = shallowModels(scenario);
-    if (splitsModel(scenario.architecture.kind) || scenario.model.layers == deepLayers(scenario))
-        models.push_back(
-            modelChoice(QCoreApplication::translate("Choices", "deep"), deepLayers(scenario)));
+    models.push_back(
+        modelChoice(QCoreApplication::translate("Choices", "deep"), deepLayers(scenario)));
     return models;
 }
 

@@ -43,7 +43,8 @@ std::optional<Forecast> forecast(
 
 std::optional<Forecast> forecast(
     const Modelled& model, ArchitectureKind kind, int workers, const ComputeDraws* draws) {
-    const std::optional<Scenario> variant = scalingVariant(model.scenario, kind, workers);
+    const std::optional<Scenario> variant
+        = scalingVariant(model.scenario, kind, workers, AdaptationScope::Comparison);
     const std::int64_t samples = assumedSampleCount(model.scenario);
     if (!model.computeSeconds || !variant || stepsPerEpoch(*variant, samples) < 1)
         return std::nullopt;
@@ -53,6 +54,9 @@ std::optional<Forecast> forecast(
         return forecast(
             {*variant, samples, theory::meanComputeSeconds(variant->cluster.compute.perWorker)},
             draws);
+    if (const int batch = model.scenario.training.batch; variant->training.batch != batch)
+        return forecast( // the draws are those of the other batch size
+            {*variant, samples, *model.computeSeconds * variant->training.batch / batch});
     return forecast({*variant, samples, *model.computeSeconds}, draws);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/scenario_field.h"
 #include "engine/scenario/workloads.h"
+#include "views/scenario/choices.h"
 
 #include <QCoreApplication>
 
@@ -147,6 +148,10 @@ QString changeText(const Scenario& before, const Scenario& after) {
     if (!first)
         return before == after ? QString()
                                : QCoreApplication::translate("ScenarioField", "small change");
+    if (changed == 1 && first->path() == "cluster.stragglers")
+        return QStringLiteral("%1: %2").arg(first->labelText(), stragglerText(after));
+    if (changed == 1 && first->setting.type == SettingType::List && first->path() != "model.layers")
+        return first->labelText(); // its value is JSON
     if (changed == 1)
         return QCoreApplication::translate("ScenarioField", "%1: from %2 to %3")
             .arg(first->labelText(), shortened(first->valueText(before)),

@@ -136,8 +136,9 @@ bool Measurements::belongsTo(const Scenario& scenario, const Measurement& run) c
     }
     const auto [key, isNew] = m_keys.try_emplace({run.architecture, run.workers});
     if (isNew)
-        key->second
-            = setupKey(scalingVariant(scenario, run.architecture, run.workers).value_or(scenario));
+        key->second = setupKey(
+            scalingVariant(scenario, run.architecture, run.workers, AdaptationScope::Comparison)
+                .value_or(scenario));
     return run.setupKey == key->second;
 }
 

@@ -164,6 +164,20 @@ void Session::setScenario(const Scenario& scenario) {
     emit scenarioChanged();
 }
 
+void Session::restartWith(const Scenario& scenario) {
+    if (m_state == SessionState::Idle)
+        return setScenario(scenario);
+    if (scenario == m_nextScenario.value_or(m_scenario))
+        return;
+    const bool restarts = m_state != SessionState::Stopping || m_startWanted;
+    m_nextScenario = scenario;
+    m_nextFile.clear();
+    stop();
+    m_startWanted = restarts;
+    if (m_state == SessionState::Idle) // a run that was held has ended at once
+        startIfWanted();
+}
+
 void Session::takeRows(int generation, const RunBatchPointer& batch) {
     m_tail->acknowledge();
     if (generation != m_generation) {
@@ -205,6 +219,10 @@ void Session::endRun(const QString& reason, bool failed) {
         emit recordLost(m_lostRecord);
     if (m_store.end() && m_store.end()->outcome == Outcome::Finished)
         emit runFinished();
+    if (const auto next = std::exchange(m_nextScenario, std::nullopt))
+        setScenario(*next);
+    if (const QString file = std::exchange(m_nextFile, {}); !file.isEmpty())
+        return open(file);
     startIfWanted();
 }
 
@@ -223,8 +241,8 @@ void Session::startIfWanted() {
 
 void Session::open(const QString& path) {
     if (m_state != SessionState::Idle) {
-        emit openFailed(path, tr("A run is in progress. Stop it first, then open the file."));
-        return;
+        m_nextFile = QFileInfo(path).absoluteFilePath();
+        return stop();
     }
     emit runLeaves();
     m_openingPath = QFileInfo(path).absoluteFilePath(); // it is remembered for starts elsewhere

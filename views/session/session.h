@@ -72,6 +72,8 @@ public:
 
     /// Ignored while a run goes on: the controls are locked then.
     void setScenario(const Scenario& scenario);
+    /// The same, but a run in progress is stopped, and restarts with this scenario.
+    void restartWith(const Scenario& scenario);
     /// Starts a run. Does nothing while one is starting or running; during Stopping, and until the
     /// set-up of a file that is being opened is there, it is remembered once.
     void start();
@@ -98,7 +100,7 @@ public:
     bool canFinishNow() const;
     /// As stop(), with a shorter wait before the coordinator is killed: the window is closing.
     void close();
-    /// Shows a run file or takes over a scenario file. Refused with openFailed() during a run.
+    /// Shows a run file or takes over a scenario file. A run in progress is stopped first.
     void open(const QString& path);
     /// Reads a round of the run on screen again from its file; ends in roundRead() or
     /// roundMissing().
@@ -190,6 +192,8 @@ private:
     QString m_reason;
     QString m_recordPath;
     QString m_openingPath;
+    std::optional<Scenario> m_nextScenario; ///< replaces m_scenario once the run has stopped
+    QString m_nextFile; ///< is opened then
     bool m_held = false;
     std::optional<Prepared> m_heldRun;
     bool m_failed = false;

@@ -4,7 +4,6 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/buckets.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/settings.h"
 #include "engine/scenario/workloads.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/words/number_text.h"
@@ -35,7 +34,8 @@ double stepCost(const Scenario& scenario) {
 double stepCost(const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
     double cost = 0;
     for (const ArchitectureKind kind : kinds)
-        cost = std::max(cost, stepCost(withArchitecture(scenario, kind).value_or(scenario)));
+        cost = std::max(cost,
+            stepCost(scalingVariant(scenario, kind, scenario.cluster.workers).value_or(scenario)));
     return kinds.empty() ? stepCost(scenario) : cost;
 }
 

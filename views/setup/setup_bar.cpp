@@ -2,91 +2,39 @@
 #include "views/setup/setup_bar.h"
 
 #include "engine/scenario/allreduce_table.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/scenario_json.h"
 #include "views/scenario/architecture_box.h"
+#include "views/scenario/architecture_options.h"
 #include "views/scenario/choice_list.h"
-#include "views/scenario/split_choices.h"
+#include "views/scenario/scenario_field.h"
+#include "views/scenario/setup_summary.h"
+#include "views/setup/fixed_width_box.h"
+#include "views/widgets/plain_label.h"
+#include "views/words/catalog_words.h"
+#include "views/words/fault_text.h"
 #include "views/words/number_text.h"
 
-#include <QAbstractItemView>
 #include <QBoxLayout>
 #include <QPushButton>
-#include <QStyleOptionComboBox>
+#include <QStandardItemModel>
 
+#include <QTextDocument>
+#include <algorithm>
 #include <set>
 
 namespace ringside {
 
 namespace {
 
-/// A list as wide as its current entry. With their longest entries, the four would not fit the bar.
-template <typename Box>
-class FittedBox : public Box {
-public:
-    FittedBox(const QString& name, QWidget* parent)
-        : Box(parent) {
-        this->setAccessibleName(name);
-        this->setMaxVisibleItems(30);
-        QObject::connect(this, &QComboBox::currentTextChanged, this, &QWidget::updateGeometry);
-    }
-    QSize sizeHint() const override {
-        QStyleOptionComboBox option;
-        this->initStyleOption(&option);
-        const int icon = option.currentIcon.isNull() ? 0 : option.iconSize.width() + 4;
-        const QSize content(option.fontMetrics.horizontalAdvance(option.currentText) + icon + 4,
-            option.fontMetrics.height() + 2);
-        return this->style()->sizeFromContents(QStyle::CT_ComboBox, &option, content, this);
-    }
-    QSize minimumSizeHint() const override { return sizeHint().boundedTo({120, QWIDGETSIZE_MAX}); }
-    void showPopup() override {
-        this->view()->setMinimumWidth(this->view()->sizeHintForColumn(0) + 12);
-        Box::showPopup();
-    }
-};
+constexpr int architectureDigits = 24, controlGap = 5;
 
 /// Measured allreduce times replace the network.
 std::vector<Choice> selectableNetworks(const Scenario& scenario) {
     return usesAllreduceTable(scenario) ? std::vector<Choice>() : networkChoices();
 }
 
-} // namespace
-
-SetupBar::SetupBar(QWidget* parent)
-    : QWidget(parent)
-    , m_architecture(new FittedBox<ArchitectureBox>(tr("Architecture"), this))
-    , m_workers(new FittedBox<QComboBox>(tr("Workers"), this))
-    , m_network(new FittedBox<QComboBox>(tr("Network"), this))
-    , m_stragglers(new FittedBox<QComboBox>(tr("Stragglers"), this)) {
-    auto* more = new QPushButton(tr("More…"), this);
-    more->setToolTip(tr("Show or search all scenario settings (Ctrl+F)"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins({});
-    row->setSpacing(5);
-    for (QWidget* control : QWidgetList{m_architecture, m_workers, m_network, m_stragglers, more})
-        row->addWidget(control);
-
-    setLocked({});
-    connect(more, &QPushButton::clicked, this, &SetupBar::moreWanted);
-    connect(m_architecture, &QComboBox::activated, this,
-        [this] { submit(withChosenKind(m_scenario, m_architecture->kind())); });
-    connect(m_workers, &QComboBox::activated, this, [this](int index) {
-        submit(withWorkerCount(m_scenario, m_workers->itemData(index).toInt()));
-    });
-    connect(m_network, &QComboBox::activated, this, [this](int index) {
-        submit(withChoice(m_scenario, selectableNetworks(m_scenario), index));
-    });
-    connect(m_stragglers, &QComboBox::activated, this,
-        [this](int index) { submit(withChoice(m_scenario, stragglerChoices(m_scenario), index)); });
-}
-
-void SetupBar::submit(const Scenario& scenario) {
-    if (scenario != m_scenario)
-        emit edited(scenario);
-}
-
-void SetupBar::setScenario(const Scenario& scenario) {
-    m_scenario = scenario;
-    m_architecture->setKind(scenario.architecture.kind);
+std::set<int> listedWorkerCounts(const Scenario& scenario) {
     std::set<int> counts{24, 32, scenario.cluster.workers};
     for (int count = 1; count <= 16; ++count)
         counts.insert(count);
@@ -96,24 +44,186 @@ void SetupBar::setScenario(const Scenario& scenario) {
     std::erase_if(counts, [&](int count) {
         return count > perNode && count % perNode != 0 && count != scenario.cluster.workers;
     });
-    m_workers->clear();
-    for (const int count : counts)
-        m_workers->addItem(workersText(count), count);
-    m_workers->setCurrentIndex(m_workers->findData(scenario.cluster.workers));
-    fillChoices(m_network, selectableNetworks(scenario), scenario, networkText(scenario));
-    fillChoices(m_stragglers, stragglerChoices(scenario), scenario, stragglerText(scenario));
+    return counts;
 }
 
-void SetupBar::setLocked(const QString& reason, bool live) {
-    for (QComboBox* list : QList<QComboBox*>{m_architecture, m_workers, m_network, m_stragglers}) {
-        const bool immediate = live && (list == m_network || list == m_stragglers);
-        if (!reason.isEmpty() && !immediate)
-            list->clearFocus(); // otherwise the next list would get it, and with it the arrow keys
-        list->setEnabled(reason.isEmpty() || immediate);
-        list->setToolTip(immediate ? tr("Applies to the current run immediately.")
-                : reason.isEmpty() ? list->accessibleName()
-                                   : reason);
+/// A preset's straggler stays the preset's, although its rank depends on the worker count.
+Scenario withWorkerCount(Scenario scenario, int workers, const Scenario& own) {
+    const std::vector<Choice> presets = stragglerChoices(own);
+    const int preset = matching(presets, scenario);
+    scenario.cluster.workers = workers;
+    return withChoice(scenario, presets, preset);
+}
+
+/// A few words for a list entry that cannot be chosen; empty if it can.
+QString briefObstacle(const Adaptation& adaptation) {
+    const auto has
+        = [&](AdaptationReason note) { return std::ranges::count(adaptation.notes, note) > 0; };
+    if (!adaptation.errors.empty())
+        return adaptation.errors.front().path == "training.batch" ? SetupBar::tr("too few samples")
+                                                                  : SetupBar::tr("not possible");
+    if (has(AdaptationReason::OneLevel))
+        return SetupBar::tr("no equal racks");
+    if (has(AdaptationReason::NotSplit))
+        return SetupBar::tr("model not split");
+    return has(AdaptationReason::UnequalStages) ? SetupBar::tr("unequal stages") : QString();
+}
+
+void setEntryEnabled(QComboBox* list, int index, bool enabled, const QString& toolTip) {
+    static_cast<QStandardItemModel*>(list->model())->item(index)->setEnabled(enabled);
+    list->setItemData(index, toolTip, Qt::ToolTipRole);
+}
+
+} // namespace
+
+SetupBar::SetupBar(QWidget* parent)
+    : QWidget(parent)
+    , m_architecture(
+          new FixedWidthBox<ArchitectureBox>(tr("Architecture"), architectureDigits, this))
+    , m_workers(new FixedWidthBox<>(tr("Workers"), 11, this))
+    , m_network(new FixedWidthBox<>(tr("Network"), 17, this))
+    , m_stragglers(new FixedWidthBox<>(tr("Stragglers"), 17, this))
+    , m_summary(new ElidedLabel("secondary", this))
+    , m_reset(new QPushButton(tr("Reset"), this))
+    , m_firstRow(new QHBoxLayout) {
+    auto* more = new QPushButton(tr("More…"), this);
+    more->setToolTip(tr("Show or search all scenario settings (Ctrl+F)"));
+    for (QWidget* control : QWidgetList{m_architecture, m_workers, m_network, m_stragglers, more})
+        m_firstRow->addWidget(control);
+    m_firstRow->addStretch();
+    auto* secondRow = new QHBoxLayout;
+    for (QComboBox*& option : m_options) {
+        option
+            = new FixedWidthBox<>({}, &option == m_options.data() ? architectureDigits : 16, this);
+        option->setObjectName(QStringLiteral("compact"));
+        secondRow->addWidget(option);
     }
+    m_reset->setObjectName(QStringLiteral("compact"));
+    secondRow->addSpacing(controlGap);
+    secondRow->addWidget(m_summary, 1);
+    secondRow->addWidget(m_reset);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins({});
+    rows->setSpacing(3);
+    for (QHBoxLayout* row : {m_firstRow, secondRow}) {
+        row->setSpacing(controlGap);
+        rows->addLayout(row);
+    }
+    connect(more, &QPushButton::clicked, this, &SetupBar::moreWanted);
+    connect(m_reset, &QPushButton::clicked, this, &SetupBar::resetWanted);
+    connectLists();
+}
+
+void SetupBar::addToFirstRow(QWidget* widget) {
+    m_firstRow->insertWidget(m_firstRow->count() - 1, widget, 1);
+}
+
+void SetupBar::connectLists() {
+    connect(m_architecture, &QComboBox::activated, this, [this] {
+        Scenario changed = m_scenario;
+        changed.architecture.kind = m_architecture->kind();
+        submit(changed);
+    });
+    connect(m_workers, &QComboBox::activated, this, [this](int index) {
+        submit(
+            withWorkerCount(m_scenario, m_workers->itemData(index).toInt(), m_request.scenario()));
+    });
+    connect(m_network, &QComboBox::activated, this, [this](int index) {
+        if (const auto networks = selectableNetworks(m_scenario); index < std::ssize(networks))
+            emit networkChosen(networks[std::size_t(index)]);
+    });
+    connect(m_stragglers, &QComboBox::activated, this, [this](int index) {
+        submit(withChoice(m_scenario, stragglerChoices(m_request.scenario()), index));
+    });
+    for (std::size_t i = 0; i < m_options.size(); ++i)
+        connect(m_options[i], &QComboBox::activated, this, [this, i](int index) {
+            if (const auto options = mainOptions(m_scenario); i < options.size())
+                submit(withChoice(m_scenario, options[i].choices, index));
+        });
+}
+
+void SetupBar::submit(const Scenario& scenario) {
+    if (scenario != m_scenario)
+        emit edited(scenario);
+}
+
+void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& request) {
+    m_scenario = scenario;
+    m_request = request;
+    m_adaptation = request.adapted();
+    showArchitectures();
+    showWorkers();
+    const bool isAsAdapted = scenario.cluster == m_adaptation.scenario.cluster;
+    const bool hasOwnLinks = rackCount(scenario.cluster) == 1;
+    const Scenario& linked = isAsAdapted && !hasOwnLinks ? request.scenario() : scenario;
+    fillChoices(m_network, selectableNetworks(scenario), linked, networkText(linked));
+    fillChoices(
+        m_stragglers, stragglerChoices(request.scenario()), scenario, stragglerText(scenario));
+    showOptions();
+    showSummary();
+}
+
+void SetupBar::showArchitectures() {
+    m_architecture->setKind(m_scenario.architecture.kind);
+    for (const Architecture& row : catalog()) {
+        const std::vector<Fault> errors = m_request.withArchitecture(row.kind).adapted().errors;
+        const bool possible = errors.empty() || errors == m_adaptation.errors;
+        setEntryEnabled(m_architecture, m_architecture->findData(int(row.kind)), possible,
+            possible ? architectureSummary(row.kind) : faultText(errors.back()));
+    }
+}
+
+void SetupBar::showWorkers() {
+    m_workers->clear();
+    for (const int count : listedWorkerCounts(m_scenario)) {
+        const Scenario resized = withWorkerCount(m_scenario, count, m_request.scenario());
+        const Adaptation result = m_request.withEdit(m_scenario, resized).adapted();
+        const QString obstacle = count == m_scenario.cluster.workers || !m_adaptation.errors.empty()
+            ? QString()
+            : briefObstacle(result);
+        m_workers->addItem(obstacle.isEmpty()
+                ? workersText(count)
+                : QStringLiteral("%1 (%2)").arg(workersText(count), obstacle),
+            count);
+        if (!obstacle.isEmpty())
+            setEntryEnabled(m_workers, m_workers->count() - 1, false,
+                result.errors.empty() ? adaptationNoteTexts(result).join(u'\n')
+                                      : faultText(result.errors.front()));
+    }
+    m_workers->setCurrentIndex(m_workers->findData(m_scenario.cluster.workers));
+}
+
+void SetupBar::showOptions() {
+    const std::vector<ArchitectureOption> options = mainOptions(m_scenario);
+    for (std::size_t i = 0; i < m_options.size(); ++i) {
+        QComboBox* list = m_options[i];
+        const bool exists = i < options.size();
+        const ScenarioField* field
+            = exists ? scenarioField(QString::fromStdString(options[i].path)) : nullptr;
+        fillChoices(list, exists ? options[i].choices : std::vector<Choice>(), m_scenario,
+            tr("no options"));
+        list->setAccessibleName(field ? field->labelText() : tr("Option of the architecture"));
+        list->setToolTip(field ? field->tipText() : QString());
+        list->setEnabled(exists);
+        list->setVisible(exists || i == 0);
+    }
+}
+
+void SetupBar::showSummary() {
+    const QStringList notes = adaptationNoteTexts(m_adaptation), facts = setupFacts(m_scenario);
+    const QString separator = QStringLiteral(" · ");
+    m_summary->setText(notes.isEmpty()
+            ? facts.join(separator)
+            : QStringLiteral("⚠ %1 %2").arg(notes.join(u' '), facts.join(separator)));
+    const QString details
+        = (notes + QStringList{facts.join(separator)} + adjustmentTexts(m_adaptation)).join(u'\n');
+    m_summary->setToolTip(Qt::convertFromPlainText(details, Qt::WhiteSpaceNormal));
+    const std::string defaultName(builtInScenarios().front().name);
+    const bool isChanged = m_request.isChanged(),
+               isDefault = m_request.origin().name == defaultName;
+    m_reset->setEnabled(isChanged || !isDefault);
+    m_reset->setToolTip(isChanged && !isDefault ? tr("Return to the scenario as it was loaded")
+                                                : tr("Return to the default scenario"));
 }
 
 void SetupBar::setTheme(const Theme& theme) {
@@ -135,14 +245,6 @@ Scenario withChoice(Scenario scenario, const std::vector<Choice>& choices, int i
     if (std::size_t(index) < choices.size())
         choices[std::size_t(index)].apply(scenario);
     return scenario;
-}
-
-Scenario withWorkerCount(Scenario scenario, int workers) {
-    const std::vector<Choice> stragglers = stragglerChoices(scenario);
-    const int preset = matching(stragglers, scenario);
-    const Scenario before = scenario;
-    scenario.cluster.workers = workers;
-    return withFittedSplit(before, withFittingRacks(withChoice(scenario, stragglers, preset)));
 }
 
 } // namespace ringside

@@ -1,39 +1,60 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/scenario_request.h"
 #include "views/scenario/choices.h"
 #include "views/theme/theme.h"
 
 #include <QWidget>
 
+#include <array>
+
 class QComboBox;
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
 
 namespace ringside {
 
 class ArchitectureBox;
 
-/// The four main settings: architecture, workers, network and stragglers. SetupPanel has the rest.
+/// Architecture, workers, network and stragglers; below them the architecture's main options, a
+/// summary of the other settings, and Reset. SetupPanel edits the rest.
 class SetupBar : public QWidget {
     Q_OBJECT
 public:
     explicit SetupBar(QWidget* parent = nullptr);
 
-    void setScenario(const Scenario& scenario);
-    /// Disables the controls unless `reason` is empty. With `live`, network and stragglers stay
-    /// enabled.
-    void setLocked(const QString& reason, bool live = false);
+    /// `scenario` is the request as adapted, with any changes made during its run.
+    void setScenario(const Scenario& scenario, const ScenarioRequest& request);
+    /// Puts a widget into the rest of the first row.
+    void addToFirstRow(QWidget* widget);
     void setTheme(const Theme& theme);
 
 signals:
     void edited(const ringside::Scenario& scenario);
+    /// Applies to the user's own scenario, whose links an architecture may have replaced.
+    void networkChosen(const ringside::Choice& network);
+    void resetWanted();
     void moreWanted();
 
 private:
+    void connectLists();
     void submit(const Scenario& scenario);
+    void showArchitectures();
+    void showWorkers();
+    void showOptions();
+    void showSummary();
 
     Scenario m_scenario;
+    ScenarioRequest m_request;
+    Adaptation m_adaptation;
     ArchitectureBox* m_architecture;
     QComboBox *m_workers, *m_network, *m_stragglers;
+    std::array<QComboBox*, 2> m_options{};
+    QLabel* m_summary;
+    QPushButton* m_reset;
+    QHBoxLayout* m_firstRow;
 };
 
 /// Lists `choices` and selects the one that `scenario` matches, or else an extra entry
@@ -42,7 +63,5 @@ void fillChoices(QComboBox* list, const std::vector<Choice>& choices, const Scen
     const QString& customText);
 /// Applies entry `index` of such a list.
 Scenario withChoice(Scenario scenario, const std::vector<Choice>& choices, int index);
-/// Changes the worker count, and adapts racks, the split and the straggler preset to it.
-Scenario withWorkerCount(Scenario scenario, int workers);
 
 } // namespace ringside

@@ -5,7 +5,6 @@
 #include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
 #include "views/moment/split_text.h"
-#include "views/scenario/split_choices.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"
@@ -247,7 +246,10 @@ void SetupPanel::connectControls() {
         send(changed);
     });
     connect(m_tried, &TriedList::chosen, this, [this](ArchitectureKind kind, int workers) {
-        send(withWorkerCount(withChosenKind(m_scenario, kind), workers));
+        Scenario changed = m_scenario;
+        changed.architecture.kind = kind;
+        changed.cluster.workers = workers;
+        send(changed);
     });
     connect(m_model, &QComboBox::activated, this,
         [this](int index) { send(withChoice(m_scenario, modelChoices(m_scenario), index)); });
@@ -255,7 +257,7 @@ void SetupPanel::connectControls() {
 
 void SetupPanel::send(const Scenario& scenario) {
     if (!(scenario == m_scenario))
-        emit edited(m_live ? scenario : withFittedSplit(m_scenario, scenario));
+        emit edited(scenario);
 }
 
 void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measurements) {

@@ -327,7 +327,10 @@ QString studySummary(const SweepResults& results) {
             found(lossColumn, true), StudyText::tr("Significantly lower test loss than %1: %2."))
               << say(found(lossColumn, false),
                      StudyText::tr("Significantly higher test loss than %1: %2."));
-    lines << unequalSamplesNote(results.means);
+    lines << unequalSamplesNote(results.means) << skippedPointsText(plan, results.skipped);
+    if (const auto batches = unequalGlobalBatches(plan, results.means))
+        lines << StudyText::tr("The architectures have different global batches (%1 and %2).")
+                     .arg(countText(batches->first), countText(batches->second));
     if (!results.complete())
         lines << StudyText::tr("Provisional until all runs have finished.");
     if (const int comparisons = comparisonCount(plan); comparisons > 1)

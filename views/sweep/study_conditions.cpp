@@ -2,11 +2,13 @@
 #include "views/sweep/study_conditions.h"
 
 #include "views/sweep/sweep_words.h"
+#include "views/words/fault_text.h"
 #include "views/words/number_text.h"
 
 #include <QCoreApplication>
 
 #include <cmath>
+#include <ranges>
 
 namespace ringside {
 
@@ -24,6 +26,17 @@ QString unequalSamplesNote(const std::vector<SweepMean>& means) {
         return {};
     return StudyConditionsText::tr("The runs processed different numbers of samples (%1 to %2).")
         .arg(countText(std::llround(range->first)), countText(std::llround(range->second)));
+}
+
+QString skippedPointsText(const SweepPlan& plan, const std::vector<SkippedPoint>& skipped) {
+    constexpr std::ptrdiff_t maxLines = 5;
+    QStringList lines;
+    for (const SkippedPoint& point : skipped | std::views::take(maxLines))
+        lines << StudyConditionsText::tr("Skipped: %1. %2.")
+                     .arg(setupPhrase(plan, point.values), faultText(point.reason));
+    if (const auto more = std::ssize(skipped) - maxLines; more > 0)
+        lines << StudyConditionsText::tr("%n more configuration(s) skipped.", nullptr, int(more));
+    return lines.join(QLatin1Char('\n'));
 }
 
 QString studyConditions(const SweepResults& results) {

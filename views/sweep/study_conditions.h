@@ -10,4 +10,7 @@ QString unequalSamplesNote(const std::vector<SweepMean>& means);
 /// The settings that all runs share, followed by that sentence.
 QString studyConditions(const SweepResults& results);
 
+/// One line per grid point that cannot run, with the reason; at most five.
+QString skippedPointsText(const SweepPlan& plan, const std::vector<SkippedPoint>& skipped);
+
 } // namespace ringside

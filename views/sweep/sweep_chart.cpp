@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A result of a sweep against one of its fields, or against another result.
 #include "engine/catalog/architecture_words.h"
+#include "engine/sweep/paper_sweeps.h"
 #include "views/figure/figure_markers.h"
 #include "views/sweep/field_scale.h"
 #include "views/sweep/sweep_results.h"
@@ -122,7 +123,9 @@ public:
         constexpr std::array styles{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::CustomDashLine,
             Qt::DashDotLine, Qt::DashDotDotLine};
         FigureSeries model = modelOf(line);
-        model.line = styles[1 + place % (styles.size() - 1)];
+        model.line = showsPublishedEquations(m_results.plan)
+            ? Qt::DashLine
+            : styles[1 + place % (styles.size() - 1)];
         FigureSeries dots;
         for (const SweepMean* mean : line.points)
             addPoint(dots, *mean);
@@ -139,6 +142,8 @@ public:
         dots.line = alone ? Qt::NoPen : styles[place % styles.size()];
         if (!model.points.isEmpty() && line.named)
             figure.series.push_back(model);
+        if (FigureSeries published = publishedOf(line); !published.points.isEmpty())
+            figure.series.push_back(std::move(published));
         figure.series.push_back(std::move(dots));
     }
 
@@ -177,20 +182,48 @@ private:
             : QString();
     }
 
+    /// Null unless the chart shows epoch time or throughput against workers.
+    const ModelCurve* curveOf(const SweepLine& line) const {
+        if ((m_result != "whole_epoch_s" && m_result != "samples_per_s") || !m_scale
+            || m_against != "cluster.workers" || !m_results.model)
+            return nullptr;
+        const auto curve
+            = m_results.model->find(modelKey(m_results.plan, line.points.front()->values));
+        return curve == m_results.model->end() ? nullptr : &curve->second;
+    }
+
+    /// The equations or the speed-ups of the paper that the sweep repeats.
+    FigureSeries publishedOf(const SweepLine& line) const {
+        FigureSeries series{.name = SweepChartText::tr("%1, published").arg(line.name),
+            .architecture = line.kind,
+            .line = Qt::DotLine,
+            .width = 1.2};
+        if (const ModelCurve* curve = curveOf(line);
+            curve && showsPublishedEquations(m_results.plan))
+            for (const ModelCurve::Point& point : curve->points)
+                if (point.publishedEpochSeconds > 0)
+                    series.points << QPointF(m_scale->positionOf(point.workers),
+                        m_result == "whole_epoch_s" ? point.publishedEpochSeconds
+                                                    : point.publishedSamplesPerSecond);
+        if (m_result != speedupColumn || m_against != stragglerDelayPath)
+            return series;
+        for (const SweepMean* mean : line.points)
+            if (const auto reported = reportedSpeedup(m_results.plan, mean->values))
+                series.points << QPointF(m_scale->positionOf(mean->values[m_along]), *reported);
+        return series;
+    }
+
     /// The formulas' times between the runs, too; nothing where they have none.
     FigureSeries modelOf(const SweepLine& line) const {
         FigureSeries series;
-        if (m_result != "whole_epoch_s" || !m_scale || m_against != "cluster.workers"
-            || !m_results.model)
+        const ModelCurve* curve = curveOf(line);
+        if (!curve)
             return series;
-        const auto curve
-            = m_results.model->find(modelKey(m_results.plan, line.points.front()->values));
-        if (curve == m_results.model->end())
-            return series;
-        for (const ModelCurve::Point& point : curve->second.points)
-            series.points << QPointF(m_scale->positionOf(point.workers), point.epochSeconds);
-        series.name = (curve->second.simulated ? SweepChartText::tr("%1, simulated")
-                                               : SweepChartText::tr("%1, predicted"))
+        for (const ModelCurve::Point& point : curve->points)
+            series.points << QPointF(m_scale->positionOf(point.workers),
+                m_result == "whole_epoch_s" ? point.epochSeconds : point.samplesPerSecond);
+        series.name = (curve->simulated ? SweepChartText::tr("%1, simulated")
+                                        : SweepChartText::tr("%1, predicted"))
                           .arg(line.name);
         series.architecture = line.kind;
         series.width = 1.5;
@@ -250,12 +283,14 @@ std::string usualField(const SweepPlan& plan) {
 
 std::string usualResult(const SweepPlan& plan) {
     const bool learns = !plan.simulate || plan.train;
+    if (plan.base.name == eagerPaperSweep)
+        return speedupColumn;
     return usualField(plan) == "cluster.workers" || !learns ? "whole_epoch_s" : "test_accuracy";
 }
 
 const std::vector<std::string>& sweepResultColumns() {
     static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
-        "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s"};
+        "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn};
     return columns;
 }
 
@@ -270,6 +305,8 @@ Figure sweepChart(
         ? SweepChartText::tr("This chart needs training results. Run the sweep with real "
                              "processes, or select \"with real training\".")
         : SweepChartText::tr("The chart appears after the first run.");
+    if (result == speedupColumn && placeOf(results.plan, kindPath) == results.plan.axes.size())
+        figure.emptyText = SweepChartText::tr("A speed-up needs a sweep over architectures.");
     if (results.plan.axes.empty())
         return figure;
     const LineSeries series(results, result, against);

@@ -2,9 +2,11 @@
 #include "views/sweep/sweep_form.h"
 
 #include "engine/base/error.h"
+#include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_time.h"
 #include "views/figure/figure_frame.h"
 #include "views/scenario/scenario_field.h"
+#include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 
@@ -33,7 +35,7 @@ const QStringList& usualFields() {
         QStringLiteral("architecture.servers"), QStringLiteral("architecture.period"),
         QStringLiteral("cluster.bandwidth_bits_per_s"), QStringLiteral("cluster.latency_s"),
         QStringLiteral("cluster.compute.cv"), QStringLiteral("training.learning_rate"),
-        QString::fromLatin1(runKindPath.data())};
+        QString::fromLatin1(stragglerDelayPath.data()), QString::fromLatin1(runKindPath.data())};
     return fields;
 }
 
@@ -219,6 +221,8 @@ SweepPlan SweepForm::written() const {
     plan.repeats = m_repeats->value();
     plan.simulate = m_simulate->isChecked() || isTimingStudy(m_base);
     plan.train = plan.simulate && !isTimingStudy(m_base) && m_train->isChecked();
+    plan.steadyState = isTimingStudy(m_base)
+        && std::ranges::count(plan.axes, "training.steps", &SweepAxis::path) == 0;
     return plan;
 }
 
@@ -233,12 +237,13 @@ void SweepForm::check() {
         const SweepPlan plan = written();
         if (plan.axes.empty())
             throw ScenarioError("", tr("Choose a field to vary, and its values.").toStdString());
-        const std::vector<SweepPoint> points = sweepPoints(plan);
+        std::vector<SkippedPoint> skipped;
+        const std::vector<SweepPoint> points = sweepPoints(plan, &skipped);
         m_runs = points.size();
         m_roughSeconds = 0;
         for (const SweepPoint& point : points)
             m_roughSeconds += roughWallSeconds(point);
-        m_verdict->clear();
+        m_verdict->setText(skippedPointsText(plan, skipped));
         m_valid = true;
     } catch (const ScenarioError& error) {
         m_verdict->setText(plainFaults(error));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the marks of a study's chart mean: in its legend, and in words for the text around it.
+#include "engine/sweep/paper_sweeps.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
@@ -24,9 +25,26 @@ bool hasWhiskers(const Figure& figure) {
     });
 }
 
-bool hasModel(const Figure& figure) {
-    return std::ranges::any_of(
-        figure.series, [](const FigureSeries& series) { return series.marker == Marker::None; });
+bool isPublished(const FigureSeries& series, const SweepResults& results) {
+    const std::string& name = results.plan.base.name;
+    return series.marker == Marker::None && series.line == Qt::DotLine
+        && (name == modelPaperSweep || name == eagerPaperSweep);
+}
+
+bool hasModel(const Figure& figure, const SweepResults& results) {
+    return std::ranges::any_of(figure.series, [&](const FigureSeries& series) {
+        return series.marker == Marker::None && !isPublished(series, results);
+    });
+}
+
+/// Empty if the figure has nothing from a paper.
+QString publishedText(const Figure& figure, const SweepResults& results) {
+    if (std::ranges::none_of(figure.series,
+            [&](const FigureSeries& series) { return isPublished(series, results); }))
+        return {};
+    return showsPublishedEquations(results.plan)
+        ? SweepLegendText::tr("equations of arXiv 1909.02061")
+        : SweepLegendText::tr("reported in arXiv 1908.04207");
 }
 
 /// "5"; a study that still grows has more of some set-ups: "4 – 5".
@@ -59,8 +77,10 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
     if (hasWhiskers(figure))
         legend.push_back({.word = SweepLegendText::tr("95 % CI, n = %1").arg(runsText(results)),
             .whisker = true});
-    if (hasModel(figure))
+    if (hasModel(figure, results))
         legend.push_back({.word = modelSourceText(results), .line = Qt::DashLine});
+    if (const QString published = publishedText(figure, results); !published.isEmpty())
+        legend.push_back({.word = published, .line = Qt::DotLine});
     if (std::ranges::any_of(figure.series, [](const FigureSeries& series) {
             return !series.pointLabels.join(QString()).isEmpty();
         }))
@@ -83,8 +103,10 @@ QString captionOf(const Figure& figure, const SweepResults& results) {
                               "Points: means of %1 seeds; bars: 95 % confidence intervals (Student's t).")
                                         .arg(runs)
                                   : SweepLegendText::tr("Points: means of %1 seeds.").arg(runs));
-    if (hasModel(figure))
+    if (hasModel(figure, results))
         sentences << SweepLegendText::tr("Lines: %1.").arg(modelSourceText(results));
+    if (const QString published = publishedText(figure, results); !published.isEmpty())
+        sentences << SweepLegendText::tr("Dotted lines: %1.").arg(published);
     sentences << studyConditions(results);
     return sentences.join(QLatin1Char(' '));
 }

@@ -26,11 +26,14 @@ double SweepResults::roughSeconds(bool done, int more) const {
 
 void SweepResults::setPlan(const SweepPlan& wanted) {
     plan = wanted;
-    const std::vector<SweepPoint> points = sweepPoints(plan);
+    skipped.clear();
+    const std::vector<SweepPoint> points = sweepPoints(plan, &skipped);
     runs = points.size();
     columns = sweepColumns(plan);
-    for (std::size_t place = 0; place < placesOf(plan); ++place)
-        rough.push_back(roughWallSeconds(points[place]));
+    rough.assign(placesOf(plan), 0);
+    for (const SweepPoint& point : points)
+        if (point.repeat == 1)
+            rough[std::size_t(point.number - 1)] = roughWallSeconds(point);
 }
 
 namespace {

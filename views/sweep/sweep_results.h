@@ -15,6 +15,7 @@ namespace ringside {
 struct SweepResults {
     SweepPlan plan;
     std::size_t runs = 0; ///< in the whole sweep
+    std::vector<SkippedPoint> skipped;
     std::vector<std::string> columns;
     std::map<int, std::vector<std::string>> rows; ///< finished runs, by number
     std::vector<SweepMean> means;

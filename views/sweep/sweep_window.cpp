@@ -102,12 +102,17 @@ QString SweepWindow::open(const QString& folderOrFigure) {
     return {};
 }
 
-void SweepWindow::compare(const Scenario& first, const Scenario& second) {
+void SweepWindow::startPlan(const SweepPlan& plan) {
     if (m_call.running()) {
         m_said = tr("A sweep is running. Pause it first.");
         return showState();
     }
     beginNew();
+    m_form->setPlan(plan);
+    start();
+}
+
+void SweepWindow::compare(const Scenario& first, const Scenario& second) {
     SweepPlan plan;
     plan.base = first;
     plan.base.name = "two-setups";
@@ -123,8 +128,7 @@ void SweepWindow::compare(const Scenario& first, const Scenario& second) {
         plan.setups[axis.values.back()] = *setup;
     }
     plan.axes = {axis};
-    m_form->setPlan(plan);
-    start();
+    startPlan(plan);
 }
 
 /// Shows what the figure was made of; Start runs all of it again.

@@ -48,6 +48,8 @@ public:
 
     /// Runs five seeds of each of two set-ups, to tell what is chance between them.
     void compare(const Scenario& first, const Scenario& second);
+    /// Starts a new sweep, unless one is running.
+    void startPlan(const SweepPlan& plan);
 
     SweepForm* form() const { return m_form; }
     const SweepResults& results() const { return m_results; }

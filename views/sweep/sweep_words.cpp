@@ -10,7 +10,9 @@
 #include "views/words/number_text.h"
 
 #include "engine/scenario/json_text.h"
+#include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_input.h"
+#include "engine/sweep/sweep_table.h"
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -39,7 +41,7 @@ struct ResultColumn {
     double factor = 1;
 };
 /// The results that charts and tables show.
-constexpr std::array<ResultColumn, 8> resultColumns{{
+constexpr std::array<ResultColumn, 9> resultColumns{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("SweepText", "Epoch time"), "s"},
     {"samples_per_s", QT_TRANSLATE_NOOP("SweepText", "Throughput"),
         QT_TRANSLATE_NOOP("SweepText", "samples/s")},
@@ -49,6 +51,7 @@ constexpr std::array<ResultColumn, 8> resultColumns{{
     {"wait_s", QT_TRANSLATE_NOOP("SweepText", "Wait time per worker"), "s"},
     {"compute_s", QT_TRANSLATE_NOOP("SweepText", "Compute time per worker"), "s"},
     {"exposed_communication_s", QT_TRANSLATE_NOOP("SweepText", "Exposed communication"), "s"},
+    {speedupColumn, QT_TRANSLATE_NOOP("SweepText", "Speed-up"), ""},
 }};
 const ResultColumn* resultColumn(const std::string& column) {
     const auto found = std::ranges::find_if(
@@ -61,14 +64,18 @@ const ResultColumn* resultColumn(const std::string& column) {
     QT_TRANSLATE_NOOP("SweepText", "Is it worth waiting for stragglers?"),
     QT_TRANSLATE_NOOP("SweepText", "When does eager-SGD lose accuracy?"),
     QT_TRANSLATE_NOOP("SweepText", "Is an epoch's communication independent of the batch size?"),
-    QT_TRANSLATE_NOOP("SweepText", "How do quorum size and full rounds affect accuracy?")};
+    QT_TRANSLATE_NOOP("SweepText", "How do quorum size and full rounds affect accuracy?"),
+    QT_TRANSLATE_NOOP("SweepText", "Servers, peer to peer or ring? (arXiv 1909.02061)"),
+    QT_TRANSLATE_NOOP("SweepText", "How much faster is eager-SGD? (arXiv 1908.04207)")};
 
 QString withUnit(const QString& name, const QString& unit) {
     return unit.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, unit);
 }
 
 const NumberField* numberField(const std::string& path) {
-    const ScenarioField* field = scenarioField(wordOf(path));
+    // A delay has no editor of its own, and is written like a latency.
+    const ScenarioField* field
+        = scenarioField(wordOf(path == stragglerDelayPath ? "cluster.latency_s" : path));
     return field ? std::get_if<NumberField>(&field->kind) : nullptr;
 }
 
@@ -156,6 +163,8 @@ QString sweepFieldName(const std::string& path) {
         return SweepText::tr("Run mode");
     if (path == setupPath)
         return SweepText::tr("Scenario");
+    if (path == stragglerDelayPath)
+        return SweepText::tr("Straggler delay");
     if (path == "cluster.compute.cv") // "Spread" alone says nothing outside its section
         return SweepText::tr("Spread of compute times");
     if (const ScenarioField* field = scenarioField(wordOf(path)))

@@ -113,6 +113,7 @@ QToolButton#choice:checked { color: @text; font-weight: 600; background: @softAc
 QToolButton#choice:hover { color: @text; }
 QToolButton#choice:focus { border-color: @accent; }
 QComboBox { combobox-popup: 0; background: @panel; border: 1px solid @border; border-radius: 6px; padding: 4px 8px; min-height: 18px; }
+QComboBox#compact { padding: 1px 8px; font-size: 12px; }
 QComboBox:hover { background: @hover; }
 QComboBox:disabled { color: @secondary; background: @window; }
 QComboBox::drop-down { border: none; width: 22px; }

@@ -12,6 +12,7 @@
 
 #include <QMenu>
 #include <QTabWidget>
+#include <algorithm>
 
 namespace ringside {
 
@@ -92,6 +93,12 @@ void CompareTab::showRace() {
 void CompareTab::showSweep() {
     select(m_sweep);
     focusFirstControl(&m_sweep->content());
+}
+
+void CompareTab::runBuiltInSweep(std::string_view name) {
+    showSweep();
+    m_sweep->content().startPlan(
+        sweepFromText(std::ranges::find(builtInSweeps(), name, &BuiltInSweep::name)->text));
 }
 
 void CompareTab::compare(const QString& first, const QString& second) {

@@ -22,6 +22,7 @@ public:
 
     void showRace();
     void showSweep();
+    void runBuiltInSweep(std::string_view name);
     /// Compares two run files; by default the displayed run and the newest other one.
     void compare(const QString& first = {}, const QString& second = {});
 

@@ -63,8 +63,7 @@ ExportableChart Exports::runChart(ChartKind kind, const Figure& figure) const {
     recipe.chart = kind;
     recipe.choice = m_charts->choice();
     if (!recipe.choice.architectures) // those on screen, whatever is run later
-        recipe.choice.architectures
-            = relevantArchitectures(session.scenario(), m_bench.measurements);
+        recipe.choice.architectures = relevantArchitectures(session.scenario());
     return {figure, recipe, session.store().empty() ? QString() : session.recordPath()};
 }
 

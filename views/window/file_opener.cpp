@@ -68,8 +68,9 @@ void FileOpener::open(const QStringList& paths) {
                 return m_bench.say({tr("Only profiler traces and benchmarks can be opened "
                                        "together. Select one file."),
                     true});
-            if (selection.files.empty() || session.state() != SessionState::Idle)
-                return session.open(request.front()); // which refuses during a run
+            if (selection.files.empty())
+                return session.open(request.front());
+            session.stop();
             m_bench.tabs->drawer().open(&page());
             page().start(selection.files, session.scenario(), !selection.hasTraces);
         });
@@ -81,7 +82,7 @@ ImportPage& FileOpener::page() {
     m_page = new ImportPage;
     m_bench.tabs->drawer().addPage(m_page, 448);
     connect(m_page, &ImportPage::imported, this, [this](const Scenario& scenario) {
-        m_bench.setup.edit(scenario, m_page->windowTitle());
+        m_bench.setup.replace(scenario, m_page->windowTitle());
         if (m_paths.size() == 1)
             emit imported(m_paths.front());
     });

@@ -16,7 +16,7 @@ KeptRuns::KeptRuns(Workbench& bench, LibraryPanel* library)
     connect(library, &LibraryPanel::openRequested, &bench.session, &Session::open);
 
     connect(library, &LibraryPanel::scenarioRequested, this, [this](const Scenario& scenario) {
-        m_bench.setup.edit(scenario, tr("scenario of a saved run"));
+        m_bench.setup.replace(scenario, tr("scenario of a saved run"));
     });
     connect(&bench.session, &Session::runReplaced, this,
         [this] { m_library->setOpenRun(m_bench.session.recordPath()); });

@@ -4,18 +4,20 @@
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/sweep/paper_sweeps.h"
 #include "views/help/glossary_window.h"
 #include "views/help/help_dialogs.h"
 #include "views/help/help_seeker.h"
 #include "views/help/manual_window.h"
 #include "views/machines/machines_window.h"
 #include "views/scenario/scenario_field.h"
-#include "views/scenario/split_choices.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
+#include "views/sweep/sweep_words.h"
 #include "views/widgets/background.h"
 #include "views/widgets/save_dialog.h"
 #include "views/window/command_palette.h"
+#include "views/window/compare_tab.h"
 #include "views/window/file_opener.h"
 #include "views/window/focus_order.h"
 #include "views/window/live_changes.h"
@@ -54,8 +56,7 @@ FileMenu::FileMenu(Workbench& bench, FileOpener* opener)
     , m_bench(bench)
     , m_opener(opener) {
     QMenu* menu = bench.menus.file;
-    QAction* open = menu->addAction(tr("&Open..."), this, &FileMenu::choose);
-    open->setShortcut(QKeySequence::Open);
+    menu->addAction(tr("&Open..."), this, &FileMenu::choose)->setShortcut(QKeySequence::Open);
     m_recent = menu->addMenu(tr("Open &recent"));
     m_recent->setToolTipsVisible(true);
     addExamples();
@@ -65,8 +66,6 @@ FileMenu::FileMenu(Workbench& bench, FileOpener* opener)
     fillRecent();
     const Session& session = bench.session;
     connect(m_recent, &QMenu::aboutToShow, this, &FileMenu::greyMissing);
-    connect(&session, &Session::stateChanged, open,
-        [open, &session] { open->setEnabled(session.state() == SessionState::Idle); });
     connect(&session, &Session::fileOpened, this, &FileMenu::remember);
     connect(opener, &FileOpener::imported, this, &FileMenu::remember);
     connect(&session, &Session::fieldLeftOut, this, [this](const QString& field) {
@@ -81,12 +80,16 @@ FileMenu::FileMenu(Workbench& bench, FileOpener* opener)
 void FileMenu::addExamples() {
     QMenu* examples = m_bench.menus.file->addMenu(tr("&Examples"));
     examples->setToolTipsVisible(true);
+    for (const std::string_view name : {modelPaperSweep, eagerPaperSweep})
+        examples->addAction(questionText(std::string(name)), this,
+            [this, name] { m_bench.window->findChild<CompareTab*>()->runBuiltInSweep(name); });
+    examples->addSeparator();
     for (const BuiltInScenario& built : builtInScenarios()) {
         const Scenario scenario = scenarioFromJson(built.text);
         const QString title = titleText(built);
         examples
-            ->addAction(
-                title, this, [this, scenario, title] { m_bench.setup.edit(scenario, title); })
+            ->addAction(title, this,
+                [this, scenario, title] { m_bench.setup.loadExample(scenario, title); })
             ->setToolTip(notesText(scenario));
     }
 }
@@ -182,22 +185,30 @@ EditMenu::EditMenu(Workbench& bench, const LiveChanges& live, SetupPanel* setup,
     menu->addSeparator();
     menu->addAction(tr("&Settings..."), this, &EditMenu::showSettings)
         ->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_Comma));
-    const auto show = [this, &live] {
-        m_setup->setScenario(live.scenario(), m_bench.measurements);
-        m_bar->setScenario(live.scenario());
+    SetupEdits& edits = bench.setup;
+    // While a run stops for a restart, the controls already show the next scenario.
+    const auto shown = [this, &live, &edits]() -> const Scenario& {
+        return m_bench.session.state() == SessionState::Stopping ? edits.scenario()
+                                                                 : live.scenario();
+    };
+    const auto showPanel = [this, shown] { m_setup->setScenario(shown(), m_bench.measurements); };
+    const auto showBar = [this, shown, &edits] { m_bar->setScenario(shown(), edits.request()); };
+    const auto show = [showPanel, showBar] {
+        showPanel();
+        showBar();
     };
     connect(&bench.session, &Session::scenarioChanged, this, show);
-    connect(&bench.measurements, &Measurements::changed, this, show);
+    connect(&bench.measurements, &Measurements::changed, this, showPanel);
     connect(&live, &LiveChanges::changed, this, show);
+    connect(&edits, &SetupEdits::changed, this, showBar);
     connect(&bench.session, &Session::stateChanged, this, &EditMenu::lock);
-    const auto edit = [this](const Scenario& scenario) {
-        const QString notice = splitNotice(m_bench.session.scenario(), scenario);
-        m_bench.setup.edit(scenario);
-        if (!notice.isEmpty())
-            m_bench.say({notice});
-    };
-    connect(setup, &SetupPanel::edited, this, edit);
-    connect(bar, &SetupBar::edited, this, edit);
+    connect(setup, &SetupPanel::edited, &edits, &SetupEdits::edit);
+    connect(bar, &SetupBar::edited, this,
+        [shown, &edits](const Scenario& edited) { edits.choose(Scenario(shown()), edited); });
+    connect(bar, &SetupBar::networkChosen, this, [shown, &edits](const Choice& network) {
+        edits.chooseNetwork(Scenario(shown()), network);
+    });
+    connect(bar, &SetupBar::resetWanted, &edits, &SetupEdits::reset);
     connect(bar, &SetupBar::moreWanted, this, [this] { m_bench.tabs->drawer().toggle(m_setup); });
 }
 
@@ -227,7 +238,6 @@ void EditMenu::lock() {
                     "other changes, restart the run.")
                : tr("Settings are locked. Stop the run to edit them.");
     m_setup->setLocked(reason, live);
-    m_bar->setLocked(reason, live);
 }
 
 void EditMenu::findSetting(const QString& words) {

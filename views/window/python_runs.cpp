@@ -191,14 +191,14 @@ void PythonRuns::applyPending() {
     Scenario scenario = session.scenario();
     scenario.python = m_fileCode;
     if (!m_fileCode)
-        return m_bench.setup.edit(scenario, tr("Close the Python file"));
+        return m_bench.setup.replace(scenario, tr("Close the Python file"));
     if (!suitsCode(scenario, *m_fileCode)) {
         scenario = exampleFor(*m_fileCode);
         m_bench.say(
             {tr("The previous settings do not fit this code, so the example \"%1\" was loaded.")
                     .arg(QString::fromStdString(scenario.name))});
     }
-    m_bench.setup.edit(scenario, tr("Load the Python file"));
+    m_bench.setup.replace(scenario, tr("Load the Python file"));
     session.allowCode(*m_fileCode);
     m_bench.player->setMode(LensMode::Follow);
     session.start();

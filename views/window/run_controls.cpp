@@ -32,8 +32,7 @@ RunControls::RunControls(Workbench& bench, RunBar* bar, const SetupPanel* setup)
     connect(bench.tabs, &MainTabs::currentChanged, this, &RunControls::refresh);
     connectBar();
     connect(&session, &Session::simulationReduced, this,
-        [this](const Scenario& reduced, const QString& explanation) {
-            m_bench.setup.edit(reduced, tr("Reduced simulation"));
+        [this](const Scenario&, const QString& explanation) {
             m_bench.say({explanation, true});
         });
     connect(bench.navigator, &RunNavigator::grown, this, &RunControls::refresh);

@@ -86,8 +86,7 @@ void ScalingRuns::start() {
         return m_bench.say({tr("A timing study cannot be trained. What if > Scaling shows it with "
                                "up to 1,024 workers.")});
     m_base = withoutPython(m_bench.session.scenario());
-    m_kinds = m_charts->choice().architectures.value_or(
-        relevantArchitectures(m_base, m_bench.measurements));
+    m_kinds = m_charts->choice().architectures.value_or(relevantArchitectures(m_base));
     if (m_kinds.empty())
         for (const Architecture& row : catalog())
             m_kinds.push_back(row.kind);
@@ -95,7 +94,7 @@ void ScalingRuns::start() {
     brief.training.epochs = std::min(brief.training.epochs, scalingEpochs);
     for (int workers = 1; workers <= m_maxWorkers; ++workers)
         for (const ArchitectureKind kind : m_kinds)
-            if (const auto run = scalingVariant(brief, kind, workers);
+            if (const auto run = scalingVariant(brief, kind, workers, AdaptationScope::Comparison);
                 run && validate(*run).empty() && stepsPerEpoch(*run, assumedSampleCount(*run)) > 0)
                 m_remaining.push_back(*run);
     m_total = m_remaining.size();

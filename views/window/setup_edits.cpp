@@ -2,15 +2,19 @@
 #include "views/window/setup_edits.h"
 
 #include "engine/scenario/scenario_json.h"
+#include "views/scenario/choices.h"
+#include "views/scenario/live_fields.h"
 #include "views/scenario/scenario_field.h"
 #include "views/session/session.h"
 #include "views/window/window_settings.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
-#include <QStringList>
+#include <QElapsedTimer>
+#include <QUndoCommand>
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace ringside {
@@ -31,75 +35,188 @@ bool isExample(const Scenario& scenario) {
         [&](const BuiltInScenario& example) { return example.name == scenario.name; });
 }
 
-/// What was changed, but for a name that followed.
-QString editText(const Scenario& before, const Scenario& after) {
-    Scenario same = after;
-    same.name = before.name;
-    same.notes = before.notes;
-    return changeText(before, same == before ? after : same);
+Scenario namedAdaptation(const ScenarioRequest& request) {
+    const Scenario adapted = request.adapted().scenario;
+    return request.isChanged() ? namedAnew(request.origin(), adapted) : adapted;
+}
+
+/// What the user changed, without the adjustments that followed.
+QString editText(const ScenarioRequest& before, const ScenarioRequest& after) {
+    if (before.architecture() != after.architecture())
+        return SetupEdits::tr("Architecture: from %1 to %2")
+            .arg(architectureShortName(before.architecture()),
+                architectureShortName(after.architecture()));
+    const QString text = changeText(before.scenario(), after.scenario());
+    return text.isEmpty() ? changeText(before.adapted().scenario, after.adapted().scenario) : text;
 }
 
 constexpr int keepAfterMs = 2000; ///< what a crash may cost
 
-Scenario lastSetup(const WindowSettings& settings) {
-    try {
-        if (const QByteArray text = settings.setup(); !text.isEmpty())
-            return scenarioFromJson(text.toStdString());
-    } catch (const ScenarioError&) { }
-    return scenarioFromJson(builtInScenarios().front().text);
+ScenarioRequest defaultRequest() {
+    return ScenarioRequest(scenarioFromJson(builtInScenarios().front().text));
 }
 
-/// Sets the session's scenario while `editing` is true.
-auto scenarioSetter(Session& session, bool& editing) {
-    return [&session, &editing](const Scenario& scenario) {
-        editing = true;
-        if (scenario != session.scenario())
-            session.setScenario(scenario);
-        editing = false;
-    };
+/// Earlier releases store only the scenario, and may have changed it since.
+ScenarioRequest lastRequest(const WindowSettings& settings) {
+    ScenarioRequest request = defaultRequest();
+    try {
+        const Scenario scenario = scenarioFromJson(settings.setup().toStdString());
+        request = ScenarioRequest(scenario);
+        const ScenarioRequest saved = ScenarioRequest::fromText(settings.request().toStdString());
+        Scenario adapted = saved.adapted().scenario;
+        adapted.name = scenario.name; // depends on the language
+        adapted.notes = scenario.notes;
+        return adapted == scenario ? saved : request;
+    } catch (const ScenarioError&) {
+        return request;
+    }
 }
+
+/// One edit of the set-up, which can be taken back. Edits of the same fields that follow each other
+/// within a second (a slider that moves) become one.
+class RequestEdit : public QUndoCommand {
+public:
+    RequestEdit(const ScenarioRequest& before, const ScenarioRequest& after,
+        std::function<void(const ScenarioRequest&)> apply, const QString& text)
+        : QUndoCommand(text.isEmpty() ? editText(before, after) : text)
+        , m_before(before)
+        , m_after(after)
+        , m_apply(std::move(apply))
+        , m_isEdit(text.isEmpty() && before.architecture() == after.architecture()) {
+        m_since.start();
+    }
+
+    void undo() override { m_apply(m_before); }
+    void redo() override { m_apply(m_after); }
+    int id() const override { return m_isEdit ? 1 : -1; }
+    bool mergeWith(const QUndoCommand* newer) override {
+        const auto& next = static_cast<const RequestEdit&>(*newer);
+        if (m_since.elapsed() > sameMoveMs || fields() != next.fields())
+            return false;
+        m_after = next.m_after;
+        m_since.restart();
+        setText(editText(m_before, m_after));
+        return true;
+    }
+
+private:
+    PathSet fields() const { return changedPaths(m_before.scenario(), m_after.scenario()); }
+
+    ScenarioRequest m_before, m_after;
+    std::function<void(const ScenarioRequest&)> m_apply;
+    bool m_isEdit;
+    QElapsedTimer m_since;
+};
 
 } // namespace
 
 SetupEdits::SetupEdits(Session& session, WindowSettings& settings)
     : m_session(session)
-    , m_settings(settings) {
+    , m_settings(settings)
+    , m_request(ScenarioRequest::exactly(session.scenario()))
+    , m_adapted(session.scenario()) {
     m_keep.setSingleShot(true);
     m_keep.setInterval(keepAfterMs);
     connect(&m_keep, &QTimer::timeout, this, &SetupEdits::keep);
-    connect(
-        &session, &Session::scenarioChanged, this, [this, previous = session.scenario()]() mutable {
-            const Scenario replaced = std::exchange(previous, m_session.scenario());
-            m_keep.start();
-            if (m_editing)
-                return;
-            const bool unsaved = !m_undo.isClean() && replaced != previous;
-            m_undo.clear(); // another file: nothing before it is an edit of it
-            if (unsaved) { // Undo brings the replaced settings back
-                m_undo.push(
-                    new ScenarioEdit(replaced, previous, scenarioSetter(m_session, m_editing)));
-                m_undo.setClean();
-            }
-        });
+    connect(&session, &Session::scenarioChanged, this, &SetupEdits::onScenarioChanged);
+    connect(&session, &Session::simulationReduced, this,
+        [this](const Scenario& reduced) { m_reduced = reduced; });
 }
 
-void SetupEdits::edit(const Scenario& scenario, const QString& text) {
-    if (m_session.state() == SessionState::Running)
-        emit editedLive(scenario);
-    if (m_session.state() != SessionState::Idle || scenario == m_session.scenario())
+/// A scenario that does not come from here is that of a file or a fork.
+void SetupEdits::onScenarioChanged() {
+    m_keep.start();
+    const Scenario& scenario = m_session.scenario();
+    if (scenario == m_adapted || scenario == m_reduced)
         return;
-    const auto show = scenarioSetter(m_session, m_editing);
-    m_undo.push(new ScenarioEdit(
-        m_session.scenario(), namedAnew(m_session.scenario(), scenario), show, text));
+    const ScenarioRequest opened = ScenarioRequest::exactly(scenario);
+    const bool unsaved = !m_undo.isClean();
+    m_undo.clear(); // another file: nothing before it is an edit of it
+    if (!unsaved)
+        return apply(opened);
+    push(opened, tr("Open a file")); // Undo brings the replaced settings back
+    m_undo.setClean();
+}
+
+void SetupEdits::apply(const ScenarioRequest& request) {
+    m_request = request;
+    m_adapted = namedAdaptation(request);
+    m_reduced.reset();
+    m_session.restartWith(m_adapted);
+    emit changed();
+}
+
+void SetupEdits::push(const ScenarioRequest& request, const QString& text) {
+    if (request != m_request)
+        m_undo.push(new RequestEdit(
+            m_request, request, [this](const ScenarioRequest& next) { apply(next); }, text));
+}
+
+void SetupEdits::edit(const Scenario& edited) {
+    if (m_session.state() == SessionState::Running)
+        emit editedLive(edited);
+    else if (m_session.state() == SessionState::Idle)
+        push(m_request.withEdit(m_session.scenario(), edited));
+}
+
+bool SetupEdits::appliesLive(const Scenario& shown, const Scenario& edited) const {
+    return m_session.state() == SessionState::Running && shown.cluster.emulate
+        && differLiveOnly(shown, edited) && validate(edited).empty();
+}
+
+/// What was changed during a run is on screen, so it carries over to the restart.
+ScenarioRequest SetupEdits::requestWithLiveChanges(const Scenario& shown) const {
+    return m_session.state() == SessionState::Running
+        ? m_request.withEdit(m_session.scenario(), shown)
+        : m_request;
+}
+
+void SetupEdits::choose(const Scenario& shown, const Scenario& edited) {
+    if (appliesLive(shown, edited))
+        emit editedLive(edited);
+    else
+        push(requestWithLiveChanges(shown).withEdit(shown, edited));
+}
+
+void SetupEdits::chooseNetwork(const Scenario& shown, const Choice& network) {
+    const ScenarioRequest current = requestWithLiveChanges(shown);
+    Scenario own = current.scenario();
+    network.apply(own);
+    const ScenarioRequest next = current.withEdit(current.scenario(), own);
+    Scenario edited = shown;
+    edited.cluster = next.adapted().scenario.cluster;
+    if (appliesLive(shown, edited))
+        emit editedLive(edited);
+    else
+        push(next);
+}
+
+void SetupEdits::replace(const Scenario& scenario, const QString& text) {
+    if (scenario != m_session.scenario())
+        push(ScenarioRequest::exactly(scenario), text);
+}
+
+void SetupEdits::loadExample(const Scenario& example, const QString& text) {
+    push(ScenarioRequest(example), text);
+}
+
+void SetupEdits::reset() {
+    push(m_request.isChanged() ? m_request.reset() : defaultRequest(), tr("Reset"));
 }
 
 void SetupEdits::restore() {
-    m_session.setScenario(lastSetup(m_settings));
+    begin(lastRequest(m_settings));
+}
+
+void SetupEdits::begin(const ScenarioRequest& request) {
+    m_undo.clear();
+    apply(request);
 }
 
 void SetupEdits::keep() {
     m_keep.stop();
-    m_settings.setup = QByteArray::fromStdString(scenarioToText(m_session.scenario()));
+    m_settings.setup = QByteArray::fromStdString(scenarioToText(m_adapted));
+    m_settings.request = QByteArray::fromStdString(m_request.toText());
     if (!m_settings.save() && !std::exchange(m_saidUnkept, true))
         emit unkept(tr(
             "Cannot save your settings and the current scenario. Check whether the disk is full."));
@@ -113,33 +230,6 @@ Scenario namedAnew(const Scenario& before, Scenario after) {
     if (isExample(before) || before.name.empty() || before.name == ownName(before))
         after.name = ownName(after);
     return after;
-}
-
-ScenarioEdit::ScenarioEdit(const Scenario& before, const Scenario& after,
-    std::function<void(const Scenario&)> show, const QString& text)
-    : QUndoCommand(text.isEmpty() ? editText(before, after) : text)
-    , m_before(before)
-    , m_after(after)
-    , m_show(std::move(show)) {
-    m_since.start();
-}
-
-QString ScenarioEdit::fields() const {
-    QStringList paths;
-    for (const ScenarioField& field : scenarioFields())
-        if (field.valueText(m_before) != field.valueText(m_after))
-            paths << QString::fromStdString(field.path());
-    return paths.join(QLatin1Char(' '));
-}
-
-bool ScenarioEdit::mergeWith(const QUndoCommand* newer) {
-    const auto& next = static_cast<const ScenarioEdit&>(*newer);
-    if (m_since.elapsed() > sameMoveMs || fields() != next.fields())
-        return false;
-    m_after = next.m_after;
-    m_since.restart();
-    setText(editText(m_before, m_after));
-    return true;
 }
 
 } // namespace ringside

@@ -1,71 +1,76 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/scenario_request.h"
 
-#include <QElapsedTimer>
 #include <QTimer>
-#include <QUndoCommand>
 #include <QUndoStack>
 
-#include <functional>
+#include <optional>
 
 namespace ringside {
 
 class Session;
 class WindowSettings;
+struct Choice;
 
 /// An edited scenario with a name that fits it: an example's, or one that came from here, speaks of
 /// what it was before. Names that somebody has chosen stay.
 Scenario namedAnew(const Scenario& before, Scenario after);
 
-/// One edit of the set-up, which can be taken back. Edits of the same fields that follow each other
-/// within a second (a slider that moves) become one.
-class ScenarioEdit : public QUndoCommand {
-public:
-    /// `show`: makes a scenario the one of the window.
-    ScenarioEdit(const Scenario& before, const Scenario& after,
-        std::function<void(const Scenario&)> show, const QString& text = {});
-
-    void undo() override { m_show(m_before); }
-    void redo() override { m_show(m_after); }
-    int id() const override { return 1; }
-    bool mergeWith(const QUndoCommand* newer) override;
-
-private:
-    QString fields() const;
-    Scenario m_before, m_after;
-    std::function<void(const Scenario&)> m_show;
-    QElapsedTimer m_since;
-};
-
 /// The set-up as something that people edit: each edit can be taken back, and the last one is there
-/// at the next start.
+/// at the next start. It keeps the user's request; the session gets its adaptation.
 class SetupEdits : public QObject {
     Q_OBJECT
 public:
     /// Both outlive it.
     SetupEdits(Session& session, WindowSettings& settings);
 
-    /// Makes `scenario` the one of the window. `text`: what was done, for the menu; empty = what
-    /// differs. During a run the set-up stays, and editedLive() is all that happens.
-    void edit(const Scenario& scenario, const QString& text = {});
+    const ScenarioRequest& request() const { return m_request; }
+    /// The request as adapted. While a run stops for a restart, the session does not have it yet.
+    const Scenario& scenario() const { return m_adapted; }
+
+    /// Takes over what differs from the session's scenario. During a run the set-up stays, and
+    /// editedLive() is all that happens.
+    void edit(const Scenario& edited);
+    /// The same for the setup bar, which shows `shown`. A run restarts unless it can take the
+    /// change while it runs.
+    void choose(const Scenario& shown, const Scenario& edited);
+    void chooseNetwork(const Scenario& shown, const Choice& network);
+    /// Starts from this scenario, exactly as it is. `text` names the step for Undo. A run restarts.
+    void replace(const Scenario& scenario, const QString& text = {});
+    /// The same for a built-in scenario, whose epochs are then counted in samples.
+    void loadExample(const Scenario& example, const QString& text = {});
+    /// Returns to the scenario as it was loaded, and from there to the default.
+    void reset();
+
     QUndoStack& undoStack() { return m_undo; }
     /// The set-up as it was left the last time; the first example where that is of no use any more.
     void restore();
+    /// Starts from a request without an Undo step.
+    void begin(const ScenarioRequest& request);
     /// Writes at once what is else written a little later.
     void keep();
 
 signals:
+    void changed();
     /// The settings file cannot be written; said once.
     void unkept(const QString& sentence);
     void editedLive(const ringside::Scenario& scenario);
 
 private:
+    bool appliesLive(const Scenario& shown, const Scenario& edited) const;
+    ScenarioRequest requestWithLiveChanges(const Scenario& shown) const;
+    void push(const ScenarioRequest& request, const QString& text = {});
+    void apply(const ScenarioRequest& request);
+    void onScenarioChanged();
+
     Session& m_session;
     WindowSettings& m_settings;
+    ScenarioRequest m_request;
+    Scenario m_adapted;
+    std::optional<Scenario> m_reduced; ///< m_adapted as the session has shortened it to simulate it
     QUndoStack m_undo;
-    bool m_editing = false; ///< the scenario that comes is one of m_undo's
     QTimer m_keep; ///< gathers edits
     bool m_saidUnkept = false;
 };

@@ -40,7 +40,7 @@ TablePreview& TableImport::preview() {
         m_preview->setEnabled(m_bench.session.state() == SessionState::Idle);
         m_bench.tabs->drawer().addPage(m_preview, 640);
         connect(m_preview, &TablePreview::edited, this,
-            [this](const Scenario& scenario) { m_bench.setup.edit(scenario); });
+            [this](const Scenario& scenario) { m_bench.setup.replace(scenario); });
     }
     return *m_preview;
 }

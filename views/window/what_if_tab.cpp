@@ -58,7 +58,7 @@ ExploreWindow* WhatIfTab::createExplorer() {
         = new ExploreWindow(m_bench.measurements, m_bench.paths.coordinator, m_bench.paths.runs);
     m_bench.appearance.dress(page);
     connect(page, &ExploreWindow::adopted, this, [this](const Scenario& explored, bool run) {
-        m_bench.setup.edit(explored, tr("Scenario from What if"));
+        m_bench.setup.replace(explored, tr("Scenario from What if"));
         if (run)
             m_bench.session.start();
         m_bench.tabs->select(Tab::Run);
@@ -90,7 +90,7 @@ void WhatIfTab::animate(const Scenario& scenario) {
     if (m_bench.session.state() != SessionState::Idle)
         return m_bench.say({tr("A run is in progress. Stop it first.")});
     m_bench.tabs->select(Tab::Run);
-    m_bench.setup.edit(scenario, tr("Scenario from What if"));
+    m_bench.setup.replace(scenario, tr("Scenario from What if"));
     m_bench.session.start();
     m_followed = m_bench.cluster().scenario; // the sliders stay where they are
 }

@@ -45,7 +45,8 @@ class Lab {
     for (let next; (next = this.#changes.shift());) {
       const slot = this.editedIndex;
       try {
-        shell.slots[slot] = await shell.loadSlot({ scenario: shell.slots[slot].scenario.link, ...next.request });
+        const { link, choices } = shell.slots[slot].scenario;
+        shell.slots[slot] = await shell.loadSlot({ scenario: link, choices, ...next.request });
         shell.showError('');
         if (this.#changes.length) showRuns(false);
       } catch (error) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/adaptation.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/settings.h"
 #include "tests/support/timing_report.h"
@@ -185,7 +186,7 @@ private slots:
         for (std::size_t i = 0; i < catalog().size(); ++i) {
             kinds->setKind(catalog()[i].kind);
             emit kinds->activated(kinds->currentIndex());
-            QCOMPARE(window.scenario(), withKind(scenario, catalog()[i].kind));
+            QCOMPARE(window.scenario(), adapt(scenario, catalog()[i].kind).scenario);
         }
     }
 

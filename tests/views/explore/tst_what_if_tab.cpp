@@ -3,6 +3,7 @@
 #include "engine/scenario/buckets.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/workloads.h"
+#include "tests/support/adapted.h"
 #include "tests/support/paths.h"
 #include "views/charts/chart_catalog.h"
 #include "views/explain/residuals_window.h"
@@ -121,7 +122,7 @@ private slots:
             QVERIFY(linkPresetOf(clusterNetworks(), networkSpeed(builtIn.cluster)));
             for (const Architecture& row : catalog())
                 if (!splitsModel(row.kind)) // a workload has no layers to split
-                    QVERIFY2(validate(withKind(builtIn, row.kind)).empty(), row.id.data());
+                    QVERIFY2(validate(adaptedTo(builtIn, row.kind)).empty(), row.id.data());
         }
     }
 
@@ -159,7 +160,7 @@ private slots:
     }
 
     void reportsAdjustmentsAndTableLimits() {
-        Scenario scenario = withKind(resNet(), ArchitectureKind::Ring);
+        Scenario scenario = adaptedTo(resNet(), ArchitectureKind::Ring);
         scenario.architecture.overlap = Overlap::None;
         scenario.cluster.allreduceTable = AllreduceTable{8, {{1e6, 1e-3}}};
         showScaling(scenario);
@@ -178,7 +179,7 @@ private slots:
         const ShortSimulation merged = shortSimulation(scenario);
         QCOMPARE(merged.scenario.cluster.workers, 1024);
         QVERIFY(merged.reduction.contains("buckets from 4 to 1"));
-        const ShortSimulation ring = shortSimulation(withKind(scenario, ArchitectureKind::Ring));
+        const ShortSimulation ring = shortSimulation(adaptedTo(scenario, ArchitectureKind::Ring));
         QCOMPARE(ring.scenario.cluster.workers, 128); // 128 x 254 x 4 messages; 256 need 522,240
         QCOMPARE(bucketsOf(ring.scenario).size(), std::size_t(4));
         QVERIFY(ring.reduction.contains("to 128"));
@@ -227,7 +228,7 @@ private slots:
     void splitModelsStayValidOnEveryPage() {
         using enum ExploreWindow::Page;
         for (const ArchitectureKind kind : {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
-            m_window.part<WhatIfTab>().advise(withKind(Scenario(), kind));
+            m_window.part<WhatIfTab>().advise(adaptedTo(Scenario(), kind));
             for (const auto shown : {Advice, Scaling, Curves, Equations, Layouts})
                 for (const char* workers : {"1", "7", "48", "1024"}) {
                     page()->setPage(shown);

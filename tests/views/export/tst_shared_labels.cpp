@@ -2,6 +2,7 @@
 // The animation, the timeline, the matrix, videos and web pages describe a run alike.
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/settings.h"
+#include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/run_figures.h"
 #include "views/contributions/contribution_view.h"
@@ -40,7 +41,7 @@ Scenario cluster(ArchitectureKind kind, double factor = 2) {
         scenario.cluster.gradientBytes.reset();
         scenario.model.layers = {196, 64, 64, 64, 10};
     }
-    return withKind(scenario, kind);
+    return adaptedTo(scenario, kind);
 }
 
 /// A simulated run, shown in the GUI's views.

@@ -2,11 +2,11 @@
 // What a page holds, without a browser.
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/scenario_json.h"
+#include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_choice.h"
 #include "views/page/page_export_form.h"
 #include "views/page/page_writer.h"
-#include "views/scenario/split_choices.h"
 #include "views/words/window_language.h"
 
 #include <QCryptographicHash>
@@ -139,7 +139,7 @@ private slots:
             scenario.architecture.kind
                 = splitsModel(kind.kind) ? ArchitectureKind::Ring : kind.kind;
             QTest::newRow(kind.id.data())
-                << (splitsModel(kind.kind) ? withChosenKind(scenario, kind.kind) : scenario)
+                << (splitsModel(kind.kind) ? adaptedTo(scenario, kind.kind) : scenario)
                 << (splitsModel(kind.kind) ? 300'000 : 160'000);
         }
         scenario.architecture.kind = ArchitectureKind::Ring;

@@ -21,7 +21,8 @@ private slots:
     void offersEveryArchitecture() {
         const Scenario start = scenarioFromLink("first-run");
         for (std::size_t index = 0; index < catalog().size(); ++index) {
-            const Scenario scenario = withControl(start, "architecture", index);
+            const Scenario scenario
+                = withControl(ScenarioRequest(start), "architecture", index).adapted().scenario;
             QVERIFY(scenario.architecture.kind == catalog()[index].kind);
             const Json run
                 = ask({{"op", "run"}, {"scenario", scenarioLink(scenario)}, {"effort", "quick"}});
@@ -32,33 +33,35 @@ private slots:
 
     void pipelineHasControlsOfItsOwn() {
         const auto edit = [&](const Json& from, const char* control, int index) {
-            return ask(
-                {{"op", "edit"}, {"scenario", from}, {"control", control}, {"index", index}});
+            return ask({{"op", "edit"}, {"scenario", from["link"]}, {"choices", from["choices"]},
+                {"control", control}, {"index", index}});
         };
-        QVERIFY(controlsJson(scenarioFromLink("first-run")).back()["hidden"]);
-        const Json pipeline = edit("first-run", "architecture", int(ArchitectureKind::Pipeline));
-        QVERIFY(pipeline["notes"].get<std::string>().ends_with("(4 stages, 5 micro-batches)."));
+        const Json start = ask({{"op", "edit"}, {"scenario", "first-run"}});
+        QVERIFY(start["controls"].back()["hidden"]);
+        const Json pipeline = edit(start, "architecture", int(ArchitectureKind::Pipeline));
+        QVERIFY(pipeline["notes"].get<std::string>().starts_with("Adjusted: "));
         QVERIFY(!pipeline["controls"].back()["hidden"]);
-        const Json interleaved = edit(pipeline["link"], "schedule", 2);
-        QCOMPARE(interleaved["controls"].back()["options"].dump(), R"(["4","8","12","24"])");
-        const Scenario chosen
-            = scenarioFromLink(edit(interleaved["link"], "microbatches", 1)["link"]);
-        QCOMPARE(chosen.architecture.microbatches, 8);
+        const Json interleaved = edit(pipeline, "schedule", 2);
+        const Json chosen = edit(interleaved, "microbatches", 1);
+        QCOMPARE(scenarioFromLink(chosen["link"]).architecture.microbatches, 20);
+        QCOMPARE(edit(pipeline, "architecture", int(ArchitectureKind::Ring))["link"], "first-run");
     }
 
     void anySequenceOfChoicesIsValidAndSurvivesTheLink() {
         QRandomGenerator random(1);
-        Scenario scenario = scenarioFromLink("first-run");
+        ScenarioRequest request(scenarioFromLink("first-run"));
         for (int change = 0; change < 1500; ++change) {
-            const Json controls = controlsJson(scenario);
+            const Json controls = controlsJson(request.adapted().scenario);
             const Json& control = controls[random.bounded(quint32(controls.size()))];
-            const Scenario changed = withControl(
-                scenario, control["id"], random.bounded(quint32(control["options"].size())));
-            const std::vector<Fault> errors = validate(changed);
+            const ScenarioRequest next = withControl(
+                request, control["id"], random.bounded(quint32(control["options"].size())));
+            const auto [changed, adjustments, notes, errors, factor] = next.adapted();
+            if (changed.cluster.gradientBytes && splitsModel(changed.architecture.kind))
+                continue; // refused: a timing study has no layers
             QVERIFY2(errors.empty(),
                 errors.empty() ? "" : (errors[0].sentence + scenarioToText(changed, -1)).c_str());
             QVERIFY(scenarioFromLink(scenarioLink(changed)) == changed);
-            scenario = changed;
+            request = next;
         }
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/settings.h"
+#include "tests/support/adapted.h"
 #include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/figure/figure.h"
@@ -58,22 +59,12 @@ Racer racerWith(std::vector<std::pair<double, double>> accuracies) {
 class RaceTest : public QObject {
     Q_OBJECT
 private slots:
-    void racersDifferInTheKindAlone() {
-        Scenario scenario = raceScenario();
-        scenario.faults.push_back({});
-        for (const ArchitectureKind kind : {ArchitectureKind::Ps, ArchitectureKind::EagerSolo}) {
-            const auto changed = withArchitecture(scenario, kind);
-            QVERIFY(changed);
-            QCOMPARE(changed->architecture.kind, kind);
-            QCOMPARE(changed->seed, scenario.seed);
-            QCOMPARE(changed->training.batch, scenario.training.batch);
-            QVERIFY(changed->faults.empty());
-        }
-        QVERIFY(
-            !ratesDiffer({Racer{.scenario = *withArchitecture(scenario, ArchitectureKind::Ring)},
-                Racer{.scenario = *withArchitecture(scenario, ArchitectureKind::EagerSolo)}}));
-        QVERIFY(ratesDiffer({Racer{.scenario = *withArchitecture(scenario, ArchitectureKind::Ring)},
-            Racer{.scenario = *withArchitecture(scenario, ArchitectureKind::PsAsync)}}));
+    void learningRatesDifferOnlyWithAnAsynchronousServer() {
+        const auto racer = [](ArchitectureKind kind) {
+            return Racer{.scenario = adaptedTo(raceScenario(), kind)};
+        };
+        QVERIFY(!ratesDiffer({racer(ArchitectureKind::Ring), racer(ArchitectureKind::EagerSolo)}));
+        QVERIFY(ratesDiffer({racer(ArchitectureKind::Ring), racer(ArchitectureKind::PsAsync)}));
     }
 
     void finishLinesAreReadFromEvaluations() {
@@ -112,7 +103,7 @@ private slots:
         RaceWindow window(none, coordinator, {});
         window.show();
         for (const ArchitectureKind kind : {Ring, EagerSolo, Ps, Ring}) {
-            window.setScenario(withKind(raceScenario(), kind));
+            window.setScenario(adaptedTo(raceScenario(), kind));
             QCOMPARE(window.chosen(), (std::vector{kind == Ps ? Ps : Ring, EagerSolo}));
         }
     }

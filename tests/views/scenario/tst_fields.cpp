@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The fields of a scenario in words and as orders, without the panel that shows them.
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/scenario_request.h"
+#include "views/scenario/architecture_options.h"
 #include "views/scenario/choices.h"
 #include "views/scenario/live_fields.h"
 #include "views/scenario/scenario_field.h"
-#include "views/scenario/split_choices.h"
+#include "views/scenario/setup_summary.h"
 
 #include <nlohmann/json.hpp>
 
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QTest>
-
-#include <functional>
-#include <utility>
 
 using namespace ringside;
 
@@ -42,48 +41,36 @@ private slots:
         QVERIFY(!differLiveOnly(before, after));
     }
 
-    void choosingASplitGivesARunnableScenario() {
-        for (const BuiltInScenario& builtIn : builtInScenarios())
-            for (const ArchitectureKind kind :
-                {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
-                const Scenario before = scenarioFromJson(builtIn.text);
-                const Scenario after = withChosenKind(before, kind);
-                const std::vector<Fault> errors = validate(after);
-                QVERIFY2(errors.empty(),
-                    errors.empty()
-                        ? ""
-                        : (before.name + ": " + errors[0].path + ' ' + errors[0].sentence).c_str());
-                QVERIFY2(
-                    replicaCount(after) < std::max(2, after.cluster.workers), before.name.c_str());
-                QVERIFY(before.model.layers == after.model.layers
-                    || splitNotice(before, after).contains(layersText(after.model.layers)));
-            }
+    void everyMainOptionIsValidAndFoundAgain() {
+        const ScenarioRequest start(scenarioFromJson(builtInScenarios().front().text));
+        for (const Architecture& row : catalog()) {
+            const ScenarioRequest request = start.withArchitecture(row.kind);
+            const Scenario shown = request.adapted().scenario;
+            for (const ArchitectureOption& option : mainOptions(shown))
+                for (const Choice& choice : option.choices) {
+                    Scenario edited = shown;
+                    choice.apply(edited);
+                    const Adaptation result = request.withEdit(shown, edited).adapted();
+                    QVERIFY2(result.errors.empty(), qPrintable(choice.text));
+                    QCOMPARE(matching({choice}, result.scenario), 0);
+                }
+        }
     }
 
-    void editsKeepTheSplitValid() {
-        Scenario scenario = withChosenKind(
-            scenarioFromJson(builtInScenarios().front().text), ArchitectureKind::Pipeline);
-        const auto edit = [&](const std::function<void(Scenario&)>& change) {
-            Scenario changed = scenario;
-            change(changed);
-            changed = withFittedSplit(scenario, changed);
-            return splitNotice(std::exchange(scenario, changed), changed);
-        };
-        QCOMPARE(edit([](Scenario& s) { s.cluster.workers = 16; }),
-            "The split was adjusted to fit: 2 replicas × 8 stages, 5 micro-batches, batch 25.");
-        edit([](Scenario& s) { s.cluster.workers = 4; });
-        QCOMPARE(gridOf(scenario).stages, 4); // the added replica is gone again
-        edit([](Scenario& s) { s.architecture.schedule = PipelineSchedule::Interleaved; });
-        QCOMPARE(gridOf(scenario).chunks(), 8);
-        QCOMPARE(scenario.training.batch, 24); // 25 has no multiple of 4 as a divisor
-        edit([](Scenario& s) { s.architecture.schedule = PipelineSchedule::GPipe; });
-        edit([](Scenario& s) { s.training.batch = 25; });
-        QCOMPARE(scenario.architecture.microbatches, 5);
-        QCOMPARE(edit([](Scenario& s) { s.architecture.dataParallel = 2; }), QString());
-        edit([](Scenario& s) { s.cluster.workers = 8; });
-        QCOMPARE(gridOf(scenario).replicas, 2); // the user's replicas stay
-        edit([](Scenario& s) { s.architecture.microbatches = 3; });
-        QCOMPARE(validate(scenario).at(0).path, "architecture.microbatches");
+    void theSummaryNamesWhatDiffersFromTheDefault() {
+        const Scenario first = scenarioFromJson(builtInScenarios().front().text);
+        QCOMPARE(setupFacts(first),
+            (QStringList{"Model 196-64-10", "global batch 100", "20 ms per batch of 25"}));
+        QVERIFY(setupFacts(adapt(first, ArchitectureKind::Hierarchical).scenario)
+                    .contains("2 racks, 10 Mbit/s between them"));
+        QVERIFY(setupFacts(withSetting(first, "optimizer=adam")).last().startsWith("Optimizer: "));
+    }
+
+    void undoNamesStragglersInWords() {
+        const Scenario first = scenarioFromJson(builtInScenarios().front().text);
+        Scenario slow = first;
+        stragglerChoices(first)[1].apply(slow);
+        QCOMPARE(changeText(first, slow), "Stragglers: one straggler × 2");
     }
 
     void everyChoiceIsValidAndFoundAgain() {
@@ -94,7 +81,8 @@ private slots:
                 for (std::size_t i = 0; i < choices.size(); ++i) {
                     Scenario changed = scenario;
                     choices[i].apply(changed);
-                    changed = withFittedSplit(scenario, changed);
+                    changed
+                        = ScenarioRequest(scenario).withEdit(scenario, changed).adapted().scenario;
                     const auto faults = validate(changed);
                     QVERIFY2(faults.empty(),
                         faults.empty()

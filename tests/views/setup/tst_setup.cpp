@@ -11,7 +11,6 @@
 #include "views/setup/setup_panel.h"
 #include "views/setup/value_slider.h"
 #include "views/widgets/wheel_guard.h"
-#include "views/window/setup_edits.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -22,7 +21,6 @@
 #include <QSignalSpy>
 #include <QSlider>
 #include <QTest>
-#include <QUndoStack>
 #include <QWheelEvent>
 
 using namespace ringside;
@@ -72,21 +70,18 @@ class TestSetup : public QObject {
     Measurements m_none;
 
 private slots:
-    void aRunUnlocksExactlyTheLiveControls() {
-        SetupBar panel;
-        panel.setScenario(scenarioFromJson(builtInScenarios().front().text));
-        panel.setLocked(QStringLiteral("needs a restart"), true);
-        int free = 0;
-        for (QComboBox* list : panel.findChildren<QComboBox*>())
-            if (const QString name = list->accessibleName();
-                name == QStringLiteral("Network") || name == QStringLiteral("Stragglers"))
-                free += list->isEnabled();
-            else
-                QVERIFY2(!list->isEnabled(), qPrintable(name));
-        QCOMPARE(free, 2);
-        panel.setLocked(QStringLiteral("needs a restart"));
-        for (QComboBox* list : panel.findChildren<QComboBox*>())
-            QVERIFY(!list->isEnabled());
+    void senselessWorkerCountsAreDisabledWithTheReason() {
+        const ScenarioRequest request
+            = ScenarioRequest(firstRun()).withArchitecture(ArchitectureKind::Hierarchical);
+        SetupBar bar;
+        bar.setScenario(request.adapted().scenario, request);
+        const auto* workers = named<QComboBox>(bar, "Workers");
+        for (const int count : {1, 2, 3, 4, 5, 6, 7, 8, 9, 13}) {
+            const QModelIndex entry = workers->model()->index(workers->findData(count), 0);
+            const bool hasRacks = count == 4 || count == 6 || count == 8 || count == 9;
+            QCOMPARE(entry.flags().testFlag(Qt::ItemIsEnabled), hasRacks);
+            QCOMPARE(entry.data(Qt::ToolTipRole).toString().contains("plain ring"), !hasRacks);
+        }
     }
 
     void theWheelScrollsAndChangesNothing() {
@@ -162,7 +157,7 @@ private slots:
 
     void controlsEditTheScenario() {
         SetupBar panel;
-        panel.setScenario(firstRun());
+        panel.setScenario(firstRun(), ScenarioRequest(firstRun()));
         QSignalSpy edited(&panel, &SetupBar::edited);
         emit named<QComboBox>(panel, "Workers")->activated(7); // eight workers
         QCOMPARE(edited.count(), 1);
@@ -178,7 +173,7 @@ private slots:
         Scenario scenario = firstRun();
         stragglerChoices(scenario)[1].apply(scenario);
         QCOMPARE(scenario.cluster.stragglers[0].worker, 3);
-        panel.setScenario(scenario);
+        panel.setScenario(scenario, ScenarioRequest(scenario));
         QSignalSpy edited(&panel, &SetupBar::edited);
         emit named<QComboBox>(panel, "Workers")->activated(1); // two workers
         const auto changed = edited.back()[0].value<Scenario>();
@@ -265,7 +260,7 @@ private slots:
         scenario.training.batch = 33;
         panel.setScenario(scenario, m_none);
         SetupBar bar;
-        bar.setScenario(scenario);
+        bar.setScenario(scenario, ScenarioRequest(scenario));
         QCOMPARE(named<QComboBox>(bar, "Network")->currentText(), "37 Mbit/s, 100 µs");
         QCOMPARE(
             named<QComboBox>(panel, "Model")->currentText(), QStringLiteral("196-50-10 (custom)"));
@@ -359,37 +354,6 @@ private slots:
             const auto faults = validate(changed);
             QVERIFY2(faults.empty(), faults.empty() ? "" : faults[0].sentence.c_str());
         }
-    }
-
-    void editsAreTakenBackWithATextAndSlidersAsOne() {
-        Scenario scenario = firstRun();
-        const Scenario first = scenario;
-        QUndoStack stack;
-        const auto push = [&](auto change) {
-            Scenario changed = scenario;
-            change(changed);
-            stack.push(new ScenarioEdit(
-                scenario, changed, [&](const Scenario& shown) { scenario = shown; }));
-        };
-        for (int workers : {5, 6, 7, 8})
-            push([=](Scenario& changed) { changed.cluster.workers = workers; });
-        QCOMPARE(stack.count(), 1);
-        // Without a translation, not even the English one, plurals stay in their raw form.
-        QCOMPARE(stack.undoText(), QStringLiteral("Workers: from 4 worker(s) to 8 worker(s)"));
-        push([](Scenario& changed) { changed.seed = 9; });
-        push([](Scenario& changed) {
-            changed.cluster.bandwidthBitsPerS = 1e9;
-            changed.cluster.latencyS = 1e-3;
-        });
-        QCOMPARE(stack.count(), 3);
-        QCOMPARE(stack.undoText(), QStringLiteral("Bandwidth and 1 more setting(s)"));
-        const Scenario last = scenario;
-        for (int i = 0; i < 3; ++i)
-            stack.undo();
-        QVERIFY(scenario == first);
-        for (int i = 0; i < 3; ++i)
-            stack.redo();
-        QVERIFY(scenario == last);
     }
 };
 

@@ -181,16 +181,14 @@ private slots:
                 }
     }
 
-    void aChartStartsWithTheThreeLatestArchitectures() {
+    void aChartAlwaysHasTheRingAsItsBaseline() {
         using enum ArchitectureKind;
-        Measurements measurements;
-        for (int day = 1; const auto kind : {Ps, Gossip, P2p, Tree}) {
-            Measurement run = measured(kind, 4, 1);
-            run.startedAt = "2024-05-0" + std::to_string(day++);
-            measurements.add(run);
-        }
-        QCOMPARE(relevantArchitectures(smallScenario(Ring, 4, false), measurements),
-            (std::vector{Ring, Tree, P2p}));
+        QCOMPARE(
+            relevantArchitectures(smallScenario(Ring, 4, false)), (std::vector{Ring, Ps, P2p}));
+        QCOMPARE(relevantArchitectures(smallScenario(EagerSolo, 4, false)),
+            (std::vector{EagerSolo, Ring}));
+        QCOMPARE(relevantArchitectures(smallScenario(PsAsync, 4, false)),
+            (std::vector{PsAsync, Ring, Ps}));
     }
 
     void comparedCurves() {

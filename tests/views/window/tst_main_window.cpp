@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "tests/support/paths.h"
@@ -6,6 +7,7 @@
 #include "views/charts/chart_column.h"
 #include "views/figure/chart_panel.h"
 #include "views/playback/run_navigator.h"
+#include "views/scenario/architecture_box.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/table_preview.h"
 #include "views/sweep/sweep_form.h"
@@ -54,6 +56,12 @@ class TestMainWindow : public QObject {
         scenario.notes = notes;
         scenario.training.epochs = epochs;
         return scenario;
+    }
+
+    static void choose(MainWindow& window, ArchitectureKind kind) {
+        auto* list = window.findChild<SetupBar*>()->findChild<ArchitectureBox*>();
+        list->setKind(kind);
+        emit list->activated(list->currentIndex());
     }
 
 private slots:
@@ -108,14 +116,11 @@ private slots:
         StallMeter meter;
         window->show();
         window->session().setScenario(quick("quick", 4));
-        auto* setup = window->findChild<SetupBar*>();
         auto* status = window->findChild<StatusStrip*>();
         auto* charts = window->findChild<ChartColumn*>();
         window->session().start();
-        QVERIFY(!setup->findChild<QComboBox*>()->isEnabled());
         QVERIFY(QTest::qWaitFor(
             [&] { return window->session().state() == SessionState::Idle; }, 30000));
-        QVERIFY(setup->findChild<QComboBox*>()->isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(
             status->sentence().startsWith("Worker 1 arrived last in 200 of 200"), 3000);
         const auto dotted = [&] {
@@ -165,6 +170,98 @@ private slots:
         QTRY_VERIFY(!list->view()->isVisible());
         QVERIFY(list->currentIndex() != before);
     }
+
+    void walkingTheArchitecturesRestoresTheScenarioAndMovesNoControl() {
+        auto window = makeWindow();
+        window->resize(1280, 720);
+        window->show();
+        const auto positions = [&] {
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+            QList<QPoint> points;
+            for (const QWidget* control : window->findChild<SetupBar*>()->findChildren<QWidget*>())
+                if (qobject_cast<const QPushButton*>(control)
+                    || qobject_cast<const QComboBox*>(control))
+                    if (control->accessibleName() != u"Micro-batches" && control->isVisible())
+                        points << control->mapTo(window.get(), QPoint());
+            return points;
+        };
+        const Scenario start = window->session().scenario();
+        const QList<QPoint> before = positions();
+        for (const Architecture& row : catalog()) {
+            choose(*window, row.kind);
+            QVERIFY(window->session().scenario().architecture.kind == row.kind);
+            QVERIFY(validate(window->session().scenario()).empty());
+            QCOMPARE(positions(), before);
+        }
+        choose(*window, start.architecture.kind);
+        QCOMPARE(scenarioToText(window->session().scenario()), scenarioToText(start));
+    }
+
+    void adjustmentsDoNotOutliveARestartOfTheProgram() {
+        auto window = makeWindow();
+        const Scenario start = window->session().scenario();
+        choose(*window, ArchitectureKind::Hierarchical);
+        window->bench().setup.keep();
+        window->bench().setup.begin(ScenarioRequest());
+        window->bench().setup.restore();
+        QCOMPARE(window->session().scenario().cluster.racks, 2);
+        choose(*window, ArchitectureKind::Ring);
+        QCOMPARE(scenarioToText(window->session().scenario()), scenarioToText(start));
+    }
+
+    void choosingDuringARunRestartsItWithTheLiveChanges() {
+        auto window = makeWindow();
+        window->show();
+        Session& session = window->session();
+        session.setPace(1);
+        session.start();
+        QTRY_VERIFY_WITH_TIMEOUT(!session.store().epochs().empty(), 20000);
+        const int generation = session.generation();
+        for (QComboBox* list : window->findChild<SetupBar*>()->findChildren<QComboBox*>())
+            if (list->accessibleName() == u"Stragglers")
+                emit list->activated(1);
+        QCOMPARE(session.state(), SessionState::Running);
+        choose(*window, ArchitectureKind::Tree);
+        choose(*window, ArchitectureKind::EagerSolo);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            session.generation() == generation + 1 && session.state() == SessionState::Running,
+            20000);
+        QVERIFY(hasSampleEpochs(session.store().scenario()));
+        QCOMPARE(session.store().scenario().cluster.stragglers.size(), std::size_t(1));
+        QTRY_VERIFY_WITH_TIMEOUT(!session.store().epochs().empty(), 20000);
+        session.stop();
+        QTRY_COMPARE_WITH_TIMEOUT(session.state(), SessionState::Idle, 20000);
+        QVERIFY(window->bench()
+                    .measurements.points(session.scenario(), ArchitectureKind::EagerSolo)
+                    .empty());
+        choose(*window, ArchitectureKind::Ring);
+        QCOMPARE(session.state(), SessionState::Idle);
+        const Figure& figure
+            = window->findChild<ChartColumn*>()->upToDate(ChartKind::EpochTime).figure();
+        for (const FigureSeries& series : figure.series)
+            QVERIFY2(series.marker == Marker::None, qPrintable(series.name));
+        window->bench().setup.reset();
+        QVERIFY(session.scenario().cluster.stragglers.empty());
+    }
+
+    void editsAreTakenBackWithATextAndSlidersAsOne() {
+        auto window = makeWindow();
+        SetupEdits& edits = window->bench().setup;
+        const Scenario first = edits.scenario();
+        for (const char* setting : {"workers=5", "workers=6", "workers=8", "seed=9"})
+            edits.edit(withSetting(edits.scenario(), setting));
+        choose(*window, ArchitectureKind::Pipeline);
+        QUndoStack& stack = edits.undoStack();
+        QCOMPARE(stack.count(), 3);
+        QVERIFY(stack.text(0).startsWith("Workers: from 4 "));
+        QCOMPARE(stack.undoText(), "Architecture: from ring to pipeline");
+        const Scenario last = window->session().scenario();
+        stack.setIndex(0);
+        QVERIFY(window->session().scenario() == first);
+        stack.setIndex(3);
+        QVERIFY(window->session().scenario() == last);
+    }
+
     void undoRestoresSettingsThatAFileReplaced() {
         auto window = makeWindow();
         window->bench().setup.edit(quick("edited", 77));

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/architecture_argument.h"
+
+#include "app/ringside-cli/commands.h"
+#include "app/ringside-cli/messages.h"
+#include "engine/catalog/architecture_words.h"
+#include "engine/compare/scenario_differences.h"
+#include "engine/scenario/adaptation.h"
+#include "engine/scenario/nearest_name.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/typed_values.h"
+
+namespace ringside {
+
+namespace {
+
+PathSet assignedPaths(const std::vector<std::string>& assignments) {
+    PathSet paths;
+    for (const std::string& assignment : assignments)
+        if (const std::size_t equals = assignment.find('='); equals != std::string::npos)
+            paths.insert(
+                typedSetting(assignment.substr(0, equals), assignment.substr(equals + 1)).path);
+    return paths;
+}
+
+Scenario withAssignments(const Scenario& scenario, const std::vector<std::string>& assignments) {
+    if (assignments.empty())
+        return scenario;
+    FieldPaths obsolete;
+    const Scenario changed = withUncheckedSettings(scenario, assignments, &obsolete);
+    for (const std::string& path : obsolete)
+        say(path + " is obsolete and was ignored.");
+    return changed;
+}
+
+void printAdaptation(const Scenario& before, const Adaptation& adaptation) {
+    for (const Adjustment& adjustment : adaptation.adjustments)
+        say("adjusted " + settingChangeText(adjustment.path, before, adaptation.scenario) + ". "
+            + reasonText(adjustment.reason));
+    for (const AdaptationReason note : adaptation.notes)
+        say(std::string("note: ") + reasonText(note));
+}
+
+/// Names --architecture in the refusal if that would make the scenario valid.
+Scenario strictly(
+    const Scenario& scenario, ArchitectureKind own, const std::vector<std::string>& assignments) {
+    try {
+        return checkedScenario(scenario);
+    } catch (const ScenarioError& error) {
+        const ArchitectureKind kind = scenario.architecture.kind;
+        Scenario base = scenario;
+        base.architecture.kind = own;
+        if (!adapt(base, kind, {.required = assignedPaths(assignments)}).errors.empty())
+            throw;
+        std::vector<Fault> errors = error.faults();
+        errors.back().sentence = sentence(errors.back().sentence) + " To adapt the scenario, use "
+            + "--architecture " + std::string(wordOf(kind))
+            + (assigns(assignments, "architecture.kind") ? " instead of --set architecture.kind"
+                                                         : "");
+        throw ScenarioError(std::move(errors));
+    }
+}
+
+} // namespace
+
+ArchitectureKind architectureOfArgument(const std::string& word) {
+    if (const Architecture* row = architectureNamed(word))
+        return row->kind;
+    std::vector<std::string> known;
+    for (const Architecture& row : catalog())
+        known.emplace_back(row.id);
+    const std::string likely = likelyName(word, known);
+    throw ScenarioError("",
+        "There is no architecture \"" + word + "\"; "
+            + (likely.empty() ? "\"ringside-cli catalog\" lists them"
+                              : "the closest match is \"" + likely + '"'));
+}
+
+bool assigns(const std::vector<std::string>& assignments, std::string_view path) {
+    return assignedPaths(assignments).contains(path);
+}
+
+void ArchitectureArgument::addTo(CLI::App& command) {
+    addValue(command, "--architecture", m_kind,
+        "Use this architecture and adapt the scenario to it: layers, racks, batch and the meaning "
+        "of an epoch. Values from --set are kept. Adjustments go to standard error",
+        "KIND");
+}
+
+std::optional<ArchitectureKind> ArchitectureArgument::kind() const {
+    return m_kind.empty() ? std::nullopt : std::optional(architectureOfArgument(m_kind));
+}
+
+Scenario ArchitectureArgument::appliedTo(
+    const Scenario& scenario, const std::vector<std::string>& assignments) const {
+    const std::optional<ArchitectureKind> chosen = kind();
+    Scenario own = withAssignments(scenario, assignments);
+    if (!chosen)
+        return strictly(own, scenario.architecture.kind, assignments);
+    if (assigns(assignments, "architecture.kind") && own.architecture.kind != *chosen)
+        throw ScenarioError(
+            "--architecture", "contradicts --set architecture.kind; use one of the two");
+    own.architecture.kind = scenario.architecture.kind;
+    const Adaptation adaptation = adapt(own, *chosen, {.required = assignedPaths(assignments)});
+    const Scenario adapted = checkedScenario(adaptation.scenario);
+    printAdaptation(own, adaptation);
+    return adapted;
+}
+
+} // namespace ringside

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace CLI {
+class App;
+}
+
+namespace ringside {
+
+/// Throws ScenarioError, with the closest name, if there is no such architecture.
+ArchitectureKind architectureOfArgument(const std::string& word);
+
+/// --architecture, and --set beside it.
+class ArchitectureArgument {
+public:
+    void addTo(CLI::App& command);
+    std::optional<ArchitectureKind> kind() const;
+
+    /// Applies the assignments to a scenario whose fields may contradict each other. With the
+    /// option, it then adapts the scenario and prints the adjustments. Throws ScenarioError.
+    Scenario appliedTo(const Scenario& scenario, const std::vector<std::string>& assignments) const;
+
+private:
+    std::string m_kind;
+};
+
+/// Whether one of the assignments (PATH=VALUE) sets this field.
+bool assigns(const std::vector<std::string>& assignments, std::string_view path);
+
+} // namespace ringside

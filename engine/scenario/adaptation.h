@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// How much of a scenario adapt() may change. Each scope includes the previous one.
+enum class AdaptationScope : std::uint8_t {
+    Options, ///< only options that the architecture does not support
+    Comparison, ///< also what makes an epoch the same work: the global batch and the sample count
+    Full, ///< also the model and the cluster, so that the architecture shows its purpose
+};
+
+/// Why a field was adjusted, or which purpose a value of the user's defeats.
+enum class AdaptationReason : std::uint8_t {
+    Unsupported,
+    FlatNetwork,
+    WorkerCount,
+    Racks,
+    EqualStages,
+    LayerPairs,
+    EqualUnits,
+    Split,
+    GlobalBatch,
+    ComputeTime,
+    EqualSamples,
+    SampleBudget,
+    Quorum,
+    SteadyState,
+    // Only in notes.
+    OneLevel,
+    NotSplit,
+    UnequalStages,
+    UnequalUnits,
+    OtherGlobalBatch,
+    UnscaledCompute,
+    EpochInRounds,
+    StepsPerWorker,
+    TooFewSteps,
+    Count
+};
+/// One English sentence.
+const char* reasonText(AdaptationReason reason);
+
+struct Adjustment {
+    std::string path; ///< of a setting, or "python"
+    AdaptationReason reason = AdaptationReason::Unsupported;
+    bool operator==(const Adjustment&) const = default;
+};
+
+/// Canonical paths. The path of an object stands for its members, and the reverse.
+using PathSet = std::set<std::string, std::less<>>;
+
+struct AdaptationOptions {
+    AdaptationScope scope = AdaptationScope::Full;
+    PathSet required; ///< never adjusted
+    PathSet preferred; ///< adjusted only if the scenario would otherwise be invalid
+};
+
+struct Adaptation {
+    Scenario scenario;
+    std::vector<Adjustment> adjustments;
+    std::vector<AdaptationReason> notes; ///< purposes that the result does not serve
+    std::vector<Fault> errors; ///< empty if the result is valid
+    double batchFactor = 1; ///< new batch size over the old one; scales a measured compute time
+};
+
+/// The scenario under an architecture. Its fields must be in range, but may contradict each other.
+/// A valid scenario keeps its model and cluster under its own architecture, unless the options name
+/// cluster.workers.
+Adaptation adapt(const Scenario& scenario, ArchitectureKind kind, const AdaptationOptions& = {});
+
+} // namespace ringside

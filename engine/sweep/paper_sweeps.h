@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/sweep/sweep_plan.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// The built-in sweeps that repeat the experiments of arXiv 1909.02061 and arXiv 1908.04207.
+inline constexpr std::string_view modelPaperSweep = "paper-models", eagerPaperSweep = "paper-eager";
+inline constexpr std::string_view stragglerDelayPath = "cluster.stragglers[0].delay_s";
+
+/// Whether the sweep's results are shown beside the equations of arXiv 1909.02061.
+inline bool showsPublishedEquations(const SweepPlan& plan) {
+    return plan.base.name == modelPaperSweep;
+}
+
+/// The speed-up over the ring that arXiv 1908.04207 reports for this grid point. nullopt if the
+/// paper has none, or if the point's timing differs from that of the built-in sweep.
+std::optional<double> reportedSpeedup(
+    const SweepPlan& plan, const std::vector<std::string>& values);
+
+} // namespace ringside

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Adapting a scenario to an architecture, and the requests of a GUI that build on it.
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/model_units.h"
+#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/scenario_request.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace ringside;
+
+namespace {
+
+using Kind = ArchitectureKind;
+using Reason = AdaptationReason;
+
+Scenario example(std::string_view name, const std::vector<std::string>& settings = {}) {
+    const auto found = std::ranges::find(builtInScenarios(), name, &BuiltInScenario::name);
+    return withUncheckedSettings(scenarioFromJson(found->text), settings);
+}
+
+bool hasNote(const Adaptation& adaptation, Reason note) {
+    return std::ranges::count(adaptation.notes, note) > 0;
+}
+
+std::string errorText(const Adaptation& adaptation) {
+    return adaptation.errors.empty() ? ""
+                                     : adaptation.errors[0].path + ": "
+            + adaptation.errors[0].sentence + '\n' + scenarioToText(adaptation.scenario, -1);
+}
+
+ScenarioRequest edited(const ScenarioRequest& request, const std::string& setting) {
+    const Scenario shown = request.adapted().scenario;
+    return request.withEdit(shown, withUncheckedSettings(shown, {setting}));
+}
+
+Kind randomKind(QRandomGenerator& random) {
+    return catalog()[random.bounded(quint32(catalog().size()))].kind;
+}
+
+} // namespace
+
+class TestAdaptation : public QObject {
+    Q_OBJECT
+private slots:
+    void everyExampleRunsUnderEveryArchitecture() {
+        for (const BuiltInScenario& builtIn : builtInScenarios())
+            for (const Architecture& row : catalog()) {
+                const Scenario scenario = scenarioFromJson(builtIn.text);
+                const Adaptation result = adapt(scenario, row.kind);
+                const bool hasNoLayers = scenario.cluster.gradientBytes && splitsModel(row.kind);
+                QVERIFY2(result.errors.empty() != hasNoLayers, errorText(result).c_str());
+                if (hasNoLayers)
+                    continue;
+                QVERIFY2(result.notes.empty(),
+                    reasonText(result.notes.empty() ? Reason::Split : result.notes[0]));
+                QCOMPARE(globalBatch(result.scenario), globalBatch(scenario));
+                QCOMPARE(adapt(result.scenario, row.kind).scenario, result.scenario);
+                PathSet listed{"architecture.kind"};
+                for (const Adjustment& adjustment : result.adjustments)
+                    listed.insert(adjustment.path);
+                QVERIFY(std::ranges::includes(listed, changedPaths(scenario, result.scenario)));
+            }
+    }
+
+    void aPipelineHasEqualStagesAndTheSameTimePerSample() {
+        for (int workers = 2; workers <= 16; ++workers) {
+            const Scenario ring = example("first-run", {"workers=" + std::to_string(workers)});
+            const Scenario pipeline = adapt(ring, Kind::Pipeline).scenario;
+            QCOMPARE(gridOf(pipeline).stages, workers);
+            QCOMPARE((std::ssize(pipeline.model.layers) - 1) % workers, 0);
+            QVERIFY(pipeline.architecture.layerTimes.equal);
+            QVERIFY(pipeline.architecture.microbatches >= workers);
+            QCOMPARE(pipeline.training.batch, 25 * workers);
+            QCOMPARE(pipeline.cluster.compute.seconds, 0.02 * workers);
+        }
+        const Scenario ring = adapt(example("pipeline"), Kind::Ring).scenario;
+        QCOMPARE(ring.training.batch, 24);
+        QCOMPARE(ring.cluster.compute.seconds, 0.024);
+    }
+
+    void eachArchitectureShowsItsPurpose() {
+        const Scenario base = example("first-run");
+        const Scenario racks = adapt(base, Kind::Hierarchical).scenario;
+        QCOMPARE(racks.cluster.racks, 2);
+        QCOMPARE(racks.cluster.betweenRacks.bandwidthBitsPerS, 1e7);
+        for (const ModelUnit& layer : layersOf(adapt(base, Kind::Sharded).scenario.model.layers))
+            QVERIFY(layer.fraction < 0.35);
+        QCOMPARE(adapt(base, Kind::PsAsync).scenario.architecture.quota, Quota::Shared);
+        QCOMPARE(adapt(base, Kind::EagerSolo).scenario.training.epochBy, EpochBy::Samples);
+        const Scenario flat = adapt(example("resnet-50"), Kind::Ps).scenario;
+        QVERIFY(!flat.cluster.gpusPerNode);
+        QCOMPARE(flat.cluster.bandwidthBitsPerS, 9.41e9);
+        QCOMPARE(adapt(example("vgg-16", {"period=64"}), Kind::LocalSgd).scenario.training.steps,
+            std::optional<Step>(64));
+    }
+
+    void theUsersValuesWinWithANote() {
+        const Scenario seven = example("first-run", {"workers=7"});
+        QCOMPARE(adapt(seven, Kind::Hierarchical).scenario.cluster.workers, 8);
+        const Adaptation kept = adapt(seven, Kind::Hierarchical, {.required = {"cluster.workers"}});
+        QCOMPARE(kept.scenario.cluster.workers, 7);
+        QVERIFY(hasNote(kept, Reason::OneLevel));
+        const Scenario base = example("first-run");
+        const auto note = [&](Kind kind, const char* path, Reason reason) {
+            const Adaptation result = adapt(base, kind, {.required = {path}});
+            return result.errors.empty() && hasNote(result, reason)
+                && !changedPaths(base, result.scenario).contains(path);
+        };
+        QVERIFY(note(Kind::Sharded, "model.layers", Reason::UnequalUnits));
+        QVERIFY(note(Kind::Pipeline, "training.batch", Reason::OtherGlobalBatch));
+        QVERIFY(note(Kind::Pipeline, "cluster.compute", Reason::UnscaledCompute));
+        QVERIFY(note(Kind::EagerSolo, "training.epoch_by", Reason::EpochInRounds));
+        QVERIFY(note(Kind::PsAsync, "architecture.quota", Reason::StepsPerWorker));
+    }
+
+    void onlyPreferredValuesYield() {
+        const Scenario overlapping = example("first-run", {"overlap=true"});
+        const PathSet overlap{"architecture.overlap"};
+        QVERIFY(!adapt(overlapping, Kind::Tree, {.required = overlap}).errors.empty());
+        QVERIFY(adapt(overlapping, Kind::Tree, {.preferred = overlap}).errors.empty());
+    }
+
+    void comparisonsKeepTheModelAndTheCluster() {
+        for (const Architecture& row : catalog()) {
+            const Scenario base = example("two-racks");
+            const Adaptation result = adapt(base, row.kind, {.scope = AdaptationScope::Comparison});
+            QCOMPARE(result.scenario.model, base.model);
+            QCOMPARE(result.scenario.cluster.racks, 2);
+            QCOMPARE(globalBatch(result.scenario), globalBatch(base));
+            QVERIFY(spansRacks(row.kind) || !result.errors.empty());
+        }
+    }
+
+    void choicesThatEndWhereTheyBeganRestoreTheScenario() {
+        QRandomGenerator random(1);
+        for (const BuiltInScenario& builtIn : builtInScenarios())
+            for (int walk = 0; walk < 10; ++walk) {
+                const Scenario file = scenarioFromJson(builtIn.text);
+                const ScenarioRequest start = ScenarioRequest::exactly(file);
+                QCOMPARE(start.adapted().scenario, file);
+                ScenarioRequest request = start;
+                for (int step = 0; step < 6; ++step)
+                    request = random.bounded(3) > 0
+                        ? request.withArchitecture(randomKind(random))
+                        : edited(request, "workers=" + std::to_string(random.bounded(1, 17)));
+                request = edited(request.withArchitecture(file.architecture.kind),
+                    "workers=" + std::to_string(file.cluster.workers));
+                QCOMPARE(scenarioToText(request.adapted().scenario), scenarioToText(file));
+                QVERIFY(!request.isChanged());
+            }
+    }
+
+    void editsSurviveOtherArchitecturesAndStayValid() {
+        const std::vector<std::string> settings{"workers=3", "workers=8", "workers=13", "batch=30",
+            "overlap=true", "compression=top-k", "accumulation_steps=2", "schedule=interleaved",
+            "microbatches=3", "racks=2", "zero_stage=1", "quorum=3", "on_death=continue",
+            "layers=196-32-32-10", "data_parallel=2", "tensor_parallel=2"};
+        QRandomGenerator random(2);
+        for (int walk = 0; walk < 300; ++walk) {
+            ScenarioRequest request(example("first-run"));
+            for (int step = 0; step < 4; ++step)
+                request = edited(request.withArchitecture(randomKind(random)),
+                    settings[random.bounded(quint32(settings.size()))]);
+            const Kind own = request.architecture(), other = randomKind(random);
+            if (other == own)
+                continue;
+            const Adaptation there = request.withArchitecture(other).adapted();
+            QVERIFY2(there.errors.empty(), errorText(there).c_str());
+            const ScenarioRequest back = request.withArchitecture(other).withArchitecture(own);
+            if (request.adapted().errors.empty())
+                QCOMPARE(scenarioToText(back.adapted().scenario),
+                    scenarioToText(request.adapted().scenario));
+            QCOMPARE(ScenarioRequest::fromText(request.toText()), request);
+        }
+    }
+
+    void anEditUnderOneArchitectureDoesNotKeepItsAdjustments() {
+        const ScenarioRequest start(example("first-run"));
+        for (const Kind kind : {Kind::Hierarchical, Kind::Pipeline, Kind::Sharded}) {
+            const ScenarioRequest request = edited(start.withArchitecture(kind), "workers=8");
+            QCOMPARE(request.withArchitecture(Kind::Ring).adapted().scenario,
+                example("first-run", {"workers=8"}));
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TestAdaptation)
+#include "tst_adaptation.moc"

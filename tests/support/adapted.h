@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/adaptation.h"
+
+namespace ringside {
+
+/// The scenario under another architecture, with its own definition of an epoch and its own length.
+inline Scenario adaptedTo(const Scenario& scenario, ArchitectureKind kind) {
+    return adapt(
+        scenario, kind, {.required = {"training.epoch_by", "architecture.quota", "training.steps"}})
+        .scenario;
+}
+
+} // namespace ringside

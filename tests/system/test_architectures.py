@@ -1,0 +1,142 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""--architecture, the meaning of an epoch, partial sweeps and the two papers, on the command line."""
+import csv
+import json
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+CLI = os.environ["RINGSIDE_CLI"]
+KINDS = ("ps p2p p2p-sharded ring sharded recursive-doubling halving-doubling tree hierarchical eager-solo "
+         "eager-majority eager-quorum ps-async gossip local-sgd pipeline tensor").split()
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def cli(self, command, code=0):
+        done = subprocess.run([CLI, *command.split()], cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done
+
+    def json(self, command):
+        return json.loads(self.cli(command + " --json").stdout)
+
+    def rows(self, name):
+        with open(self.folder / name, newline="") as file:
+            return list(csv.DictReader(file))
+
+    def assertNear(self, value, expected, tolerance):
+        self.assertAlmostEqual(value / expected, 1, delta=tolerance)
+
+
+class Adapting(Case):
+    def test_every_architecture_trains_on_the_same_samples(self):
+        ring = self.json("simulate one-slow-worker --set epochs=2 --train")
+        for kind in KINDS:
+            with self.subTest(kind):
+                run = self.json(f"simulate one-slow-worker --architecture {kind} --set epochs=2 --train")
+                self.assertNear(run["samples_processed"], ring["samples_processed"], 0.02)
+                self.assertGreater(run["evaluations"][-1]["test_accuracy"], 0.3)
+                if kind in ("ps-async", "eager-solo"):
+                    self.assertLess(run["mean_epoch_s"], 0.8 * ring["mean_epoch_s"])
+
+    def test_adjustments_go_to_standard_error_and_set_wins(self):
+        done = self.cli("scenario show first-run --architecture pipeline")
+        self.assertIn("adjusted training.batch: 25", done.stderr)
+        self.assertEqual(json.loads(done.stdout)["training"]["batch"], 100)
+        done = self.cli("scenario show first-run --architecture pipeline --set batch=40")
+        self.assertEqual(json.loads(done.stdout)["training"]["batch"], 40)
+        self.assertIn("note: The global batch differs", done.stderr)
+        self.cli("simulate first-run --architecture tree --set overlap=true", 2)
+
+    def test_strict_refusals_name_the_option(self):
+        (self.folder / "p.json").write_text('{"ringside": 1, "architecture": {"kind": "pipeline"}}')
+        for command in ("first-run --set architecture.kind=pipeline", "p.json"):
+            self.assertIn("--architecture pipeline", self.cli("scenario validate " + command, 2).stderr)
+        self.cli("scenario validate p.json --architecture pipeline")
+        self.assertNotIn("--architecture", self.cli("scenario validate first-run --set workers=0", 2).stderr)
+
+    def test_one_gpu_per_node_is_a_flat_network(self):
+        runs = [self.json("simulate resnet-50 --set workers=8 --set overlap=none --set architecture.kind=ps " + option)
+                for option in ("--set gpus_per_node=1", "--gpus-per-node 1")]
+        self.assertEqual(runs[0]["cluster_s"], runs[1]["cluster_s"])
+
+    def test_comparisons_name_another_global_batch(self):
+        for name, setting in (("p", "seed=1"), ("r", "architecture.kind=ring")):
+            self.cli(f"simulate pipeline --set epochs=1 --set {setting} --record {name}.ringside")
+        text = self.cli("compare r.ringside p.ringside").stdout
+        self.assertIn("global batch: 384 -> 96", text)
+        self.assertIn("different global batches", text)
+
+
+class Epochs(Case):
+    def test_steps_never_limit_a_prediction(self):
+        for scenario in ("first-run", "paper-a", "resnet-50"):
+            short, long = (self.json(f"predict {scenario} --set steps={steps}")["rows"] for steps in (3, 7))
+            self.assertEqual(short, long)
+        times = [row["corrected"]["epoch_s"] for row in self.json("predict paper-a --kind ps --workers 1..7")["rows"]]
+        self.assertEqual(times, sorted(times, reverse=True))
+        self.assertNear(times[0], 600 * (0.0698 + 2 * 872232 / 125e6 + 2e-4), 1e-6)
+
+    def test_the_mean_epoch_agrees_with_the_throughput(self):
+        run = self.json("simulate one-slow-worker --set architecture.kind=ps-async --set steps=50")
+        self.assertNear(run["whole_epoch_s"] * run["samples_per_s"], 5000, 1e-6)
+
+    def test_timing_studies_reach_their_steady_state(self):
+        study = "vgg-16 --set architecture.kind=local-sgd --set overlap=none --set workers=16"
+        self.cli(f"sweep {study} --vary period=5,16,64,500 --out s")
+        for row in self.rows("s/sweep.csv"):
+            self.assertNear(float(row["epoch_s"]), float(row["model_epoch_s"]), 0.01)
+        study = "first-run --workload resnet-50 --network ethernet-10 --set architecture.kind=ps-async"
+        predicted = self.json(f"predict {study} --kind ps-async")["rows"][0]["model"]["epoch_s"]
+        self.assertNear(self.json("simulate " + study)["mean_epoch_s"], predicted, 0.02)
+        self.assertIn("steady state", self.cli(f"simulate {study} --set steps=5").stderr)
+
+    def test_predict_explains_omissions_and_keeps_notes_for_later(self):
+        command = "predict resnet-50 --network ethernet-10 --workers 8,64,1024"
+        text = self.cli(command).stdout
+        self.assertIn("--gpus-per-node 1", text)
+        self.assertLess(len(text.splitlines()), 30)
+        self.assertIn("Eq. 21", self.cli(command + " --notes").stdout)
+        result = self.json(command)
+        self.assertEqual(len(result["rows"]) + len(result["omitted"]), 3 * len(KINDS))
+
+
+class Sweeps(Case):
+    def test_valid_points_run_and_the_others_are_listed(self):
+        command = "sweep first-run --simulate --set epochs=1 --vary architecture.kind=tree,ring --vary overlap=none,within_step"
+        text = self.cli(command + " --repeat 2 --out s").stdout
+        self.assertIn("Skipped architecture.kind=tree, architecture.overlap=within_step", text)
+        self.assertEqual([row["run"] for row in self.rows("s/sweep.csv")], ["1", "3", "4", "5", "7", "8"])
+        self.cli("sweep --resume --repeat 3 --out s")
+        self.assertEqual(len(self.rows("s/sweep.csv")), 9)
+        self.cli("sweep first-run --simulate --vary workers=0,2 --out range", 2)
+        self.cli("sweep first-run --simulate --set overlap=true --vary architecture.kind=tree,tensor --out none", 2)
+
+    def test_the_published_equations_are_too_optimistic(self):
+        self.cli("sweep paper-models --out s")
+        rows = self.rows("s/sweep.csv")
+        self.assertEqual(len(rows), 35)
+        for row in rows:
+            self.assertNear(float(row["epoch_s"]), float(row["model_epoch_s"]), 0.01)
+            if row["workers"] == "7":
+                self.assertLess(float(row["printed_epoch_s"]), 0.95 * float(row["epoch_s"]))
+
+    def test_solo_has_the_reported_speedups(self):
+        text = self.cli("sweep paper-eager --repeat 1 --set epochs=12 --out s").stdout
+        self.assertIn("2.01", text)
+        times = {(row["architecture"], row["cluster.stragglers[0].delay_s"]): float(row["epoch_s"])
+                 for row in self.rows("s/sweep.csv")}
+        for delay, reported in (("0.2", 1.50), ("0.3", 1.75), ("0.4", 2.01)):  # arXiv 1908.04207, Figure 10
+            self.assertNear(times["ring", delay] / times["eager-solo", delay], reported, 0.03)
+
+
+if __name__ == "__main__":
+    unittest.main()

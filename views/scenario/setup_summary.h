@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/adaptation.h"
+
+#include <QStringList>
+
+namespace ringside {
+
+/// The model, the global batch, and every other setting that matters and that neither has its
+/// default nor a list in the setup bar: "Model 196-64-10", "2 racks, 10 Mbit/s between them".
+QStringList setupFacts(const Scenario& scenario);
+
+/// One sentence per reason, after the names of the settings that it changed.
+QStringList adjustmentTexts(const Adaptation& adaptation);
+/// The purposes that the result does not serve.
+QStringList adaptationNoteTexts(const Adaptation& adaptation);
+
+} // namespace ringside
