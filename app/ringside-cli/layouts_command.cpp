@@ -75,8 +75,24 @@ nlohmann::ordered_json layoutToJson(const Layout& layout, const Scenario& scenar
             {"step_s", layout.stepSeconds}, {"idle_fraction", layout.idleFraction},
             {"peak_memory_bytes", layout.peakBytes},
             {"source", layout.simulated ? "simulated" : "approximate"},
+            {"dropped_settings", layout.droppedSettings},
             {"scenario", scenarioToJson(layout.setup.scenario)}});
     return json;
+}
+
+/// One line, or empty if the layouts use all settings.
+std::string droppedSettingsLine(const std::vector<Layout>& layouts) {
+    const DroppedSettings dropped = droppedSettingsOf(layouts);
+    std::string line;
+    const auto add = [&](const std::string& heading, const std::vector<std::string>& paths) {
+        if (!paths.empty())
+            line += (line.empty() ? "" : " ") + heading;
+        for (const std::string& path : paths)
+            line += ' ' + path + (&path == &paths.back() ? '.' : ',');
+    };
+    add("Ignored by all layouts:", dropped.byAll);
+    add("Ignored by layouts that split the model:", dropped.bySplitLayouts);
+    return line.empty() ? line : line + '\n';
 }
 
 std::string layoutsText(const std::vector<Layout>& layouts, const Scenario& scenario) {
@@ -105,7 +121,8 @@ std::string layoutsText(const std::vector<Layout>& layouts, const Scenario& scen
             + layoutName(best.grid) + ", " + timeText(best.stepSeconds) + " per step.\n"
                                                                   : "No layout fits.\n";
     return table.text() + (estimates ? "* Estimated by formula: too large to simulate.\n" : "")
-        + (impossible.empty() ? "" : "\nImpossible:\n" + impossible) + '\n' + verdict;
+        + (impossible.empty() ? "" : "\nImpossible:\n" + impossible) + '\n'
+        + droppedSettingsLine(layouts) + verdict;
 }
 
 int listLayouts(const LayoutsArguments& arguments) {

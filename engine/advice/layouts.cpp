@@ -3,14 +3,19 @@
 
 #include "engine/base/side_by_side.h"
 #include "engine/node/node.h"
+#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
+#include "engine/scenario/synonyms.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cmath>
@@ -24,11 +29,10 @@ namespace {
 constexpr int maxLayoutMicrobatches = 64;
 constexpr double transfersPerLayout = 4e5; ///< to simulate the candidates of one layout
 
-/// Without what only some layouts could use, so that all train and communicate alike.
+/// Without what no layout can use, and with a learning rate that does not depend on the layout.
 Setup commonSetup(Setup setup) {
     Scenario& scenario = setup.scenario;
     clearPlans(scenario);
-    scenario.cluster.allreduceTable.reset();
     std::erase_if(scenario.cluster.nodes, [&](const NodeOverride& link) {
         return rankOf(link.node, scenario.cluster.workers) >= scenario.cluster.workers;
     });
@@ -41,13 +45,34 @@ Setup commonSetup(Setup setup) {
     return setup;
 }
 
+/// A ring with the overlap and compression of `from`.
+ArchitectureSettings ringSettings(const ArchitectureSettings& from) {
+    ArchitectureSettings ring;
+    if (from.compression != Compression::None) {
+        ring.compression = from.compression;
+        ring.keep = from.keep;
+        ring.errorFeedback = from.errorFeedback;
+    }
+    ring.overlap = from.overlap;
+    if (stepsOverlap(ring)) {
+        ring.transmit = from.transmit;
+        ring.units = from.units;
+    } else if (ring.overlap != Overlap::None) {
+        ring.buckets = from.buckets;
+        ring.bucketBytes = from.bucketBytes;
+    }
+    return ring;
+}
+
 /// The replicas must divide the global batch, and the micro-batches each replica's part of it.
 Setup setupWithGrid(const Setup& common, const ParallelGrid& grid) {
     Setup setup = common;
     Scenario& scenario = setup.scenario;
-    ArchitectureSettings& settings = scenario.architecture = {};
     const bool splits = grid.workers() > grid.replicas;
+    ArchitectureSettings& settings = scenario.architecture
+        = splits ? ArchitectureSettings() : ringSettings(common.scenario.architecture);
     if (splits) {
+        scenario.cluster.allreduceTable.reset();
         settings.dataParallel = grid.replicas;
         settings.layerTimes = common.scenario.architecture.layerTimes;
         settings.kind = ArchitectureKind::Tensor;
@@ -135,11 +160,11 @@ void addFormulaTimes(std::vector<Layout>& candidates) {
     }
 }
 
-/// More steps where they differ from each other.
+/// More steps where they differ from each other. With overlap across steps, the last one does.
 Step layoutSteps(const Scenario& scenario) {
     const bool random = theory::stepsDiffer(scenario) || scenario.cluster.jitterS > 0
         || scenario.cluster.loss > 0;
-    return random ? 24 : 4;
+    return random || stepsOverlap(scenario.architecture) ? 24 : 4;
 }
 
 void simulateLayout(Layout& layout, const KeepGoing& keepGoing) {
@@ -207,6 +232,33 @@ Layout tunedLayout(
     return best;
 }
 
+/// Whether every layout sets the field in its own way, to do the same work.
+bool isChosenByLayout(const std::string& path, const Scenario& scenario) {
+    if (path == "architecture.kind")
+        return splitsModel(scenario.architecture.kind)
+            || scenario.architecture.kind == ArchitectureSettings().kind;
+    return path.starts_with("training.") || path.starts_with("cluster.compute.")
+        || isListedIn(path,
+            "architecture.data_parallel architecture.tensor_parallel architecture.microbatches "
+            "architecture.schedule architecture.virtual_stages architecture.layer_times");
+}
+
+std::vector<std::string> droppedSettings(const Scenario& scenario, Scenario row) {
+    const Scenario defaults;
+    std::vector<std::string> paths;
+    for (const Setting& field : settings()) {
+        if (!field.acts(scenario) || field.value(scenario) == field.value(defaults)
+            || isChosenByLayout(field.path, scenario))
+            continue;
+        if (!field.acts(row) || field.value(row) != field.value(scenario))
+            paths.push_back(field.path);
+    }
+    row.cluster.emulate = true; // as in simulateLayout()
+    if (row.cluster.allreduceTable && !usesAllreduceTable(row))
+        paths.emplace_back("cluster.allreduce_table");
+    return paths;
+}
+
 } // namespace
 
 std::vector<Layout> rankLayouts(
@@ -228,7 +280,24 @@ std::vector<Layout> rankLayouts(
     std::ranges::stable_sort(layouts, {}, [](const Layout& layout) {
         return std::tuple(layout.status, layout.stepSeconds, layout.peakBytes);
     });
+    for (Layout& layout : layouts)
+        if (layout.isPossible())
+            layout.droppedSettings = droppedSettings(setup.scenario, layout.setup.scenario);
     return layouts;
+}
+
+DroppedSettings droppedSettingsOf(const std::vector<Layout>& layouts) {
+    DroppedSettings dropped;
+    for (const Setting& field : settings()) {
+        bool dropsIt = false, keepsIt = false;
+        for (const Layout& layout : layouts)
+            if (layout.isPossible())
+                (std::ranges::count(layout.droppedSettings, field.path) > 0 ? dropsIt : keepsIt)
+                    = true;
+        if (dropsIt)
+            (keepsIt ? dropped.bySplitLayouts : dropped.byAll).push_back(field.path);
+    }
+    return dropped;
 }
 
 } // namespace ringside

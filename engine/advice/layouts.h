@@ -33,17 +33,27 @@ struct Layout {
     double idleFraction = 0; ///< of the workers' time, in which they do not compute
     double peakBytes = 0; ///< of the fullest worker, activations included
     bool simulated = true; ///< else too large for that, and estimated by formula
+    /// Paths of the settings that have an effect in the scenario but not in this layout.
+    std::vector<std::string> droppedSettings{};
 
     bool isPossible() const { return status <= LayoutStatus::OverLimit; }
 };
 
 /// All layouts of the scenario's workers: those that fit into `memoryLimit` bytes per worker,
 /// fastest first, then the others. Each trains on the scenario's global batch, and compute time is
-/// proportional to the number of samples. Planned faults and changes are left out.
+/// proportional to the number of samples. Only pure data parallelism, a ring, uses the
+/// scenario's overlap, compression and allreduce table. Planned faults and changes are left out.
 ///
 /// Throws ScenarioError if the scenario states a gradient size instead of layers, and RunStopped
 /// if `keepGoing` returns false.
 std::vector<Layout> rankLayouts(
     const Setup&, std::optional<double> memoryLimit, const KeepGoing& keepGoing = {});
+
+/// The dropped settings of all rows, as paths.
+struct DroppedSettings {
+    std::vector<std::string> byAll;
+    std::vector<std::string> bySplitLayouts; ///< pure data parallelism keeps these
+};
+DroppedSettings droppedSettingsOf(const std::vector<Layout>&);
 
 } // namespace ringside

@@ -155,8 +155,7 @@ double RunFacts::timeTo(double accuracy) const {
 }
 
 double RunFacts::byFormula(std::string_view name) const {
-    theory::Constants constants = theory::constantsOf(m_scenario, m_samples, m_batchS);
-    constants.stepsPerEpoch = stepsPerEpoch(m_scenario, m_samples); // even if the run is shorter
+    const theory::Constants constants = theory::constantsOf(m_scenario, m_samples, m_batchS);
     const theory::Prediction prediction = theory::predict(m_scenario.architecture.kind, constants);
     const bool reported = name.starts_with(reportedPrefix);
     const double epoch

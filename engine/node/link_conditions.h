@@ -31,6 +31,14 @@ struct NicSettings {
     std::shared_ptr<const NicSettings> betweenRacks;
     Rank rackSize = 0; ///< then: workers of a rack
     MeasuredHops measured;
+    /// By message kind: how many times longer a transfer takes than the rates say. At least 1, so
+    /// that the rates remain bounds for the lookahead. Empty if it is 1 for all kinds.
+    std::vector<double> slowdown{};
+
+    /// The bytes that take as long at the nodes' rates as `bytes` of this kind.
+    double effectiveBytes(MessageKind kind, double bytes) const {
+        return slowdown.empty() ? bytes : bytes * slowdown[static_cast<std::size_t>(kind)];
+    }
 };
 
 /// A fault of the link between two nodes. Cut: what one sends to the other is held back until the

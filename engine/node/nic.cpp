@@ -119,10 +119,11 @@ void Nic::transmitNext(Time at) {
     const Segment segment = takeSegment(at);
     const MeasuredHops& measured = m_conditions.measured();
     const MessageEvent& message = segment.packet->event;
+    const NicSettings& settings = m_conditions.settings(at);
     const Time duration = measured.covers(message)
         ? measured.transfer(message, segment.bytes)
-        : m_sending.of(segment.bytes,
-            m_conditions.settings(at).nodes[static_cast<std::size_t>(m_rank)].egress);
+        : m_sending.of(settings.effectiveBytes(message.kind, segment.bytes),
+            settings.nodes[static_cast<std::size_t>(m_rank)].egress);
     m_sendBusy += duration;
     if (!segment.packet->dropped)
         m_wire.transmit(segment);
@@ -222,15 +223,16 @@ void Nic::schedule(Packet* packet, const Segment& segment, Time departure) {
     const Time firstBit = packet->event.start < m_hears
         ? departure
         : m_conditions.firstBit(packet->event, departure, first);
-    const auto& rates = m_conditions.settings(departure).nodes;
+    const NicSettings& settings = m_conditions.settings(departure);
+    const auto& rates = settings.nodes;
+    const double bytes = settings.effectiveBytes(packet->event.kind, segment.bytes);
     const BytesPerSecond egress = rates[static_cast<std::size_t>(from)].egress;
     const BytesPerSecond ingress = rates[static_cast<std::size_t>(m_rank)].ingress;
     const bool measured = m_conditions.measured().covers(packet->event);
     const Time service = measured ? m_conditions.measured().transfer(packet->event, segment.bytes)
-                                  : m_receiving.of(segment.bytes, ingress);
-    const Time out = measured || egress.value == ingress.value
-        ? service
-        : transferTime({segment.bytes}, egress);
+                                  : m_receiving.of(bytes, ingress);
+    const Time out
+        = measured || egress.value == ingress.value ? service : transferTime({bytes}, egress);
     const std::size_t place = takePlace();
     Arrival& arrival = m_arrivals[place];
     arrival.packet = packet;

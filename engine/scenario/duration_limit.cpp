@@ -75,8 +75,12 @@ double longStepSeconds(const Scenario& scenario) {
         latency = std::max(latency, cluster.betweenRacks.latencyS);
     }
     const double nodes = cluster.workers + serverCount(scenario);
-    return seconds + scenario.architecture.updateS
-        + serialGradients(scenario) * 8 * gradientBytes(scenario) / bitsPerS + 2 * nodes * latency;
+    const ArchitectureSettings& settings = scenario.architecture;
+    const bool gathersPerBatch = shardsState(settings.kind) && settings.zeroStage == 3;
+    const double exchange
+        = serialGradients(scenario) * 8 * gradientBytes(scenario) / bitsPerS + 2 * nodes * latency;
+    return seconds + settings.updateS
+        + (gathersPerBatch ? scenario.training.accumulationSteps : 1) * exchange;
 }
 
 } // namespace

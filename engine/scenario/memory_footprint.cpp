@@ -13,7 +13,7 @@ namespace ringside {
 namespace {
 
 MemoryFootprint withModelState(const Scenario& scenario, double weights) {
-    return {weights, weights, optimizerSlots(scenario.training) * weights};
+    return {weights, weights, optimizerStateRatio(scenario) * weights};
 }
 
 /// The ring reduce-scatter leaves chunk rank + 1 of each unit with a worker. The first chunks have
@@ -39,9 +39,10 @@ MemoryFootprint workerModelState(
     if (!shardsState(settings.kind))
         return withModelState(scenario, whole);
     const double shard = zeroShardBytes(scenario, rank);
-    const int stage = scenario.training.accumulationSteps > 1 ? 1 : settings.zeroStage;
-    return {stage >= 3 ? shard : whole, stage >= 2 ? shard : whole,
-        optimizerSlots(scenario.training) * shard};
+    const bool shardsGradients
+        = settings.zeroStage >= 2 && scenario.training.accumulationSteps == 1;
+    return {settings.zeroStage >= 3 ? shard : whole, shardsGradients ? shard : whole,
+        optimizerStateRatio(scenario) * shard};
 }
 
 void addActivations(MemoryFootprint& memory, const ModelPartition& partition, GridPosition at) {
@@ -66,6 +67,11 @@ MemoryFootprint memoryFootprint(const Scenario& scenario, Rank rank) {
     if (scenario.cluster.gradientBytes)
         memory.activations = 0;
     return memory;
+}
+
+double optimizerStateRatio(const Scenario& scenario) {
+    const int bits = scenario.cluster.gradientBytes ? scenario.cluster.gradientBits : 32;
+    return optimizerSlots(scenario.training) * 32.0 / bits;
 }
 
 bool storesGradientShard(const Scenario& scenario) {

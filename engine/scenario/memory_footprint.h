@@ -15,9 +15,13 @@ struct MemoryFootprint {
     double total() const { return modelState() + activations; }
 };
 
-/// The scenario must be valid. Gradient accumulation undoes the sharding of weights and gradients:
-/// ZeRO needs them whole until the last batch of a step.
+/// The scenario must be valid. Gradient accumulation undoes the sharding of gradients: ZeRO needs
+/// them whole until the last batch of a step.
 MemoryFootprint memoryFootprint(const Scenario&, Rank);
+
+/// Bytes of optimizer state per byte of weights. The state has 32 bits per value at any
+/// cluster.gradient_bits.
+double optimizerStateRatio(const Scenario&);
 
 /// Whether a ZeRO worker stores its shard of the gradient between steps. Stage 3 with SGD does
 /// not: it applies each unit's shard as soon as it is summed.

@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/collectives/compression.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/memory_footprint.h"
 #include "engine/strategies/snapshot_layout.h"
 
 namespace ringside {
@@ -145,29 +146,28 @@ Work Replica::pieceWork(Step step, int piece) {
     work.continues = piece > 0;
     work.unfinished = piece + 1 < pieces();
     work.job = m_train && (piece == 0 || lowest < m_buckets[index - 1].layer) ? this : nullptr;
-    m_passes = {layerCount(), lowest};
+    m_passes = {layerCount(), lowest, batches() - 1};
     return work;
 }
 
-Work Replica::forwardWork(Step step, const ModelUnit& unit) {
-    const bool first = &unit == &m_units.front();
+Work Replica::forwardWork(Step step, const ModelUnit& unit, int batch, int batchesBetween) {
+    const bool first = batch == 0 && &unit == &m_units.front();
     if (first)
         beginPieces(step);
-    const int batchesBetween = &unit == &m_units.back() ? batches() - 1 : 0;
     Work work = shareOfWork(step, (unit.forward + batchesBetween) / batches());
     work.continues = !first;
     work.unfinished = true;
     work.job = m_train ? this : nullptr;
-    m_passes = {unit.endLayer, layerCount()};
+    m_passes = {unit.endLayer, layerCount(), batch + batchesBetween};
     return work;
 }
 
-Work Replica::backwardWork(Step step, const ModelUnit& unit) {
+Work Replica::backwardWork(Step step, const ModelUnit& unit, int batch) {
     Work work = shareOfWork(step, unit.backward / batches());
     work.continues = true;
-    work.unfinished = &unit != &m_units.front();
+    work.unfinished = batch + 1 < batches() || &unit != &m_units.front();
     work.job = m_train ? this : nullptr;
-    m_passes = {layerCount(), unit.firstLayer};
+    m_passes = {layerCount(), unit.firstLayer, batch};
     return work;
 }
 
@@ -265,7 +265,7 @@ std::vector<Vector> Replica::restartState(OptimizerState& state) const {
         return {};
     std::optional<double> stated;
     if (m_statedBytes)
-        stated = *m_statedBytes * perWeight;
+        stated = *m_statedBytes * optimizerStateRatio(m_scenario);
     return {Vector(state.serialized(), m_parameters * perWeight, stated,
         state.serialized().size() - state.values().size())};
 }
@@ -314,7 +314,7 @@ void Replica::tell(Step step, int unit, UnitWork work) const {
         .step = step,
         .work = work,
         .unit = unit,
-        .own = {(1 + optimizerSlots(m_scenario.training)) * size},
+        .own = {(1 + optimizerStateRatio(m_scenario)) * size},
         .weights = {},
         .gradient = {size}});
 }

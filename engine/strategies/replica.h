@@ -73,9 +73,12 @@ public:
     /// The units of a sharded model, and of steps that overlap; none with another.
     std::span<const ModelUnit> units() const { return m_units; }
     /// Unit by unit: the forward pass from the first to the last, then the backward pass back to
-    /// the first. Reads the weights of that unit alone.
-    Work forwardWork(Step step, const ModelUnit&);
-    Work backwardWork(Step step, const ModelUnit&);
+    /// the first. Reads the weights of that unit alone. With `batchesBetween`, the last unit's
+    /// forward pass continues to the loss of that many further batches, which needs all weights.
+    Work forwardWork(Step step, const ModelUnit&, int batch, int batchesBetween = 0);
+    Work backwardWork(Step step, const ModelUnit&, int batch);
+    /// Accumulated batches per step.
+    int batches() const { return m_scenario.training.accumulationSteps; }
     /// Throws NotFinite when the gradient just computed is not one.
     void requireFinite(Step step) const;
 
@@ -161,7 +164,6 @@ private:
     void beginPieces(Step step);
     Work shareOfWork(Step step, double share) const;
     double readyShare(std::size_t bucket) const;
-    int batches() const { return m_scenario.training.accumulationSteps; }
     int layerCount() const { return static_cast<int>(m_scenario.model.layers.size()) - 1; }
     Vector part(std::span<float> values, const ModelPart&) const;
 

@@ -2,7 +2,9 @@
 #include "engine/strategies/run_plan.h"
 
 #include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/split_validation.h"
+#include "engine/scenario/uplink_sharers.h"
 #include "engine/strategies/live_change.h"
 
 #include <algorithm>
@@ -59,9 +61,30 @@ MeasuredHops measuredHops(const Scenario& scenario) {
     return hops;
 }
 
+/// By message kind: the workers among which a split model's shared uplink is divided. It is the
+/// whole rack for kinds whose pattern is unknown, such as those of Python code.
+std::vector<double> sharersByKind(const Scenario& scenario) {
+    const UplinkSharers sharers = uplinkSharers(gridOf(scenario), rackSize(scenario));
+    std::vector<double> byKind(messageKinds.size(), rackSize(scenario));
+    for (const auto& [kind, count] : {std::pair{MessageKind::TensorChunk, sharers.tensorRings},
+             {MessageKind::Chunk, sharers.replicaRings},
+             {MessageKind::Forward, sharers.stageMessages},
+             {MessageKind::Backward, sharers.stageMessages}})
+        if (count > 0)
+            byKind[static_cast<std::size_t>(kind)] = count;
+    return byKind;
+}
+
 /// Of the second interfaces: as the first, but for their links.
 std::shared_ptr<const NicSettings> betweenRacks(const Scenario& scenario, NicSettings settings) {
-    const double bytesPerS = farBandwidth(scenario) / 8;
+    double bytesPerS = farBandwidth(scenario) / 8;
+    if (splitsModel(scenario.architecture.kind) && scenario.cluster.betweenRacks.shared) {
+        settings.slowdown = sharersByKind(scenario);
+        const double fewest = std::ranges::min(settings.slowdown);
+        bytesPerS = scenario.cluster.betweenRacks.bandwidthBitsPerS / fewest / 8;
+        for (double& factor : settings.slowdown)
+            factor /= fewest;
+    }
     const Time latency = Time::fromSeconds(scenario.cluster.betweenRacks.latencyS);
     for (LinkRates& link : settings.nodes) {
         link.egress = link.ingress = {bytesPerS};

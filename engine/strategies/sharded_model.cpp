@@ -16,7 +16,7 @@ ShardedModel::ShardedModel(Node& node, Replica& replica)
     , m_passes(node)
     , m_gathered(node)
     , m_updated(node) {
-    const double copies = 1 + optimizerSlots(replica.scenario().training);
+    const double copies = 1 + optimizerStateRatio(replica.scenario());
     for (int number = 0; number < units(); ++number) {
         m_own += {copies * own(replica.weights(unit(number))).size.value};
         m_held[index(number)] = {.weights = !shardsWeights(), .gradient = !shardsGradients()};
@@ -40,36 +40,29 @@ void ShardedModel::forget(int number) {
                 std::numeric_limits<float>::quiet_NaN());
 }
 
-Task<> ShardedModel::gather(Step step, int number, Pass pass) {
+/// Message parts are numbered through all passes of the step, two per batch.
+Task<> ShardedModel::gather(Step step, int batch, int number, Pass pass) {
     m_held[index(number)].weights = true;
     tell(step, number, UnitWork::Gather);
-    const int before = pass == Pass::Forward ? number : units() + number;
+    const int before = (2 * batch + (pass == Pass::Forward ? 0 : 1)) * units() + number;
     co_await ringAllgather(m_node, m_all, m_replica.weights(unit(number)),
         {MessageKind::Gathered, step, before * m_node.workers()});
 }
 
-/// With gradient accumulation, the last unit's forward pass includes all batches but one. They need
-/// the weights and gradients of all units, as under FSDP's no_sync.
-Task<> ShardedModel::forward(Step step, int number) {
-    const int last = units() - 1;
-    const bool accumulates = m_replica.scenario().training.accumulationSteps > 1;
-    if (accumulates && number == last)
-        for (Held& held : m_held)
-            held.gradient = true;
+Task<> ShardedModel::forward(Step step, int batch, int number) {
     tell(step, number, UnitWork::Forward);
-    m_fingerprint.add(m_replica.weights(unit(number)).values());
-    co_await m_node.compute(m_replica.forwardWork(step, unit(number)));
+    if (batch == 0)
+        m_fingerprint.add(m_replica.weights(unit(number)).values());
+    co_await m_node.compute(m_replica.forwardWork(step, unit(number), batch));
     m_replica.requireFinite(step);
-    if (!reshards() || (accumulates && number < last))
-        co_return;
-    for (int used = accumulates ? 0 : number; used <= number && used < last; ++used)
-        throwAwayWeights(step, used);
+    if (reshards() && number + 1 < units())
+        throwAwayWeights(step, number);
 }
 
-Task<> ShardedModel::backward(Step step, int number) {
+Task<> ShardedModel::backward(Step step, int batch, int number) {
     m_held[index(number)].gradient = true;
     tell(step, number, UnitWork::Backward);
-    co_await m_node.compute(m_replica.backwardWork(step, unit(number)));
+    co_await m_node.compute(m_replica.backwardWork(step, unit(number), batch));
     m_replica.requireFinite(step);
 }
 

@@ -37,17 +37,20 @@ public:
 
     Step steps() const { return m_replica.steps(); }
     int units() const { return static_cast<int>(m_replica.units().size()); }
+    int batches() const { return m_replica.batches(); }
+    /// Earlier batches only accumulate whole gradients, as under FSDP's no_sync.
+    bool reducesIn(int batch) const { return batch + 1 == batches(); }
     bool shardsWeights() const { return m_replica.settings().zeroStage >= 3; }
     bool shardsGradients() const { return m_replica.settings().zeroStage >= 2; }
     /// Whether gathered weights are thrown away after the forward pass, and gathered again.
     bool reshards() const { return shardsWeights() && m_replica.settings().reshardAfterForward; }
 
     /// Collects the unit's weights from all shares: ring allgather.
-    Task<> gather(Step, int unit, Pass);
+    Task<> gather(Step, int batch, int unit, Pass);
     bool has(int unit) const { return m_held[index(unit)].weights; }
     /// Computes with them. If the model reshards, frees the weights that no forward pass needs.
-    Task<> forward(Step, int unit);
-    Task<> backward(Step, int unit);
+    Task<> forward(Step, int batch, int unit);
+    Task<> backward(Step, int batch, int unit);
     /// Adds up the own share of the unit's gradient, ring reduce-scatter, and updates it at once.
     Task<> reduce(Step, int unit);
     void throwAwayWeights(Step, int unit);

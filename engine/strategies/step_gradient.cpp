@@ -23,6 +23,7 @@ StepGradient::StepGradient(const Scenario& scenario, const nn::Shape& shape,
 
 void StepGradient::begin(Step step) {
     m_step = step;
+    m_batch = 0;
     m_forwardTo = 0;
     m_backwardTo = layers();
     m_earlierLoss = 0;
@@ -42,31 +43,32 @@ void StepGradient::computeAll(std::span<const float> weights, std::span<float> g
 
 void StepGradient::advance(
     const Passes& passes, std::span<const float> weights, std::span<float> gradient) {
+    while (m_batch < passes.batch) {
+        advanceBatch({layers(), 0, m_batch}, weights, gradient);
+        accumulate(m_batch++, gradient);
+        m_forwardTo = 0;
+        m_backwardTo = layers();
+    }
+    advanceBatch(passes, weights, gradient);
+}
+
+void StepGradient::advanceBatch(
+    const Passes& passes, std::span<const float> weights, std::span<float> gradient) {
+    const bool isLast = m_batch + 1 == m_batches;
     if (m_forwardTo == 0)
-        gather(0);
+        gather(m_batch);
     const bool reachesLoss = m_forwardTo < layers() && passes.forwardTo == layers();
     for (; m_forwardTo < passes.forwardTo; ++m_forwardTo)
         m_network.forward(weights, gathered(), m_forwardTo);
-    if (reachesLoss)
-        finishForward(weights, gradient);
+    if (reachesLoss && isLast)
+        setLoss(m_network.loss(gathered()));
+    else if (reachesLoss)
+        m_earlierLoss += static_cast<double>(m_network.loss(gathered()));
     while (m_backwardTo > passes.backwardTo) {
         m_network.backward(weights, gathered(), --m_backwardTo, gradient);
-        finishLayers(m_backwardTo, m_backwardTo + 1, gradient);
+        if (isLast)
+            finishLayers(m_backwardTo, m_backwardTo + 1, gradient);
     }
-}
-
-/// Goes from the forward pass of the first batch to the loss of the last.
-void StepGradient::finishForward(std::span<const float> weights, std::span<float> gradient) {
-    for (int batch = 0; batch + 1 < m_batches; ++batch) {
-        m_earlierLoss += static_cast<double>(m_network.loss(gathered()));
-        for (int layer = layers() - 1; layer >= 0; --layer)
-            m_network.backward(weights, gathered(), layer, gradient);
-        accumulate(batch, gradient);
-        gather(batch + 1);
-        for (int layer = 0; layer < layers(); ++layer)
-            m_network.forward(weights, gathered(), layer);
-    }
-    setLoss(m_network.loss(gathered()));
 }
 
 void StepGradient::gather(int batch) {

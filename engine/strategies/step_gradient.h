@@ -15,6 +15,7 @@ public:
     /// How far the passes are to go: forward up to a layer, then backward down to one.
     struct Passes {
         int forwardTo, backwardTo;
+        int batch = 0;
     };
 
     StepGradient(const Scenario&, const nn::Shape&, std::shared_ptr<const Dataset> train, Rank);
@@ -22,9 +23,8 @@ public:
     /// Starts a gradient. `step` counts from the start of training.
     void begin(Step step);
     void computeAll(std::span<const float> weights, std::span<float> gradient);
-    /// The same in pieces, with the same bits. The forward passes are those of the first batch and
-    /// the backward passes those of the last. Everything between them runs with the forward pass
-    /// of the last layer, and then needs all weights.
+    /// The same in pieces, with the same bits. First completes the batches before the given one.
+    /// Reads only the weights of the layers that it computes.
     void advance(const Passes&, std::span<const float> weights, std::span<float> gradient);
 
     float loss() const { return m_loss; }
@@ -36,7 +36,7 @@ private:
     void gather(int batch);
     nn::Batch gathered() const;
     void accumulate(int batch, std::span<const float> gradient);
-    void finishForward(std::span<const float> weights, std::span<float> gradient);
+    void advanceBatch(const Passes&, std::span<const float> weights, std::span<float> gradient);
     void setLoss(float ofLastBatch);
     void finishLayers(int first, int end, std::span<float> gradient);
 
@@ -50,7 +50,7 @@ private:
     std::vector<float> m_earlierSum; ///< of the gradients of all batches but the last
     double m_earlierLoss = 0;
     Step m_step = 0;
-    int m_forwardTo = 0, m_backwardTo = 0; ///< the passes done so far
+    int m_batch = 0, m_forwardTo = 0, m_backwardTo = 0; ///< the passes done so far
     float m_loss = 0;
     bool m_finite = true;
 };

@@ -49,16 +49,19 @@ Task<> unitUpdated(Node& node, Replica& replica, Step step, int number) {
 
 Task<> trainAcrossSteps(Node& node, Replica& replica) {
     const int units = static_cast<int>(replica.units().size());
+    const int lastBatch = replica.batches() - 1;
     for (Step step = 0; step < replica.steps(); ++step) {
         for (int unit = 0; unit < units; ++unit) {
             if (step > 0)
                 co_await unitUpdated(node, replica, step - 1, unit);
             replica.tell(step, unit, UnitWork::Forward);
-            co_await node.compute(replica.forwardWork(step, unitOf(replica, unit)));
+            const int batchesBetween = unit + 1 == units ? lastBatch : 0;
+            co_await node.compute(
+                replica.forwardWork(step, unitOf(replica, unit), 0, batchesBetween));
         }
         for (int unit = units - 1; unit >= 0; --unit) {
             replica.tell(step, unit, UnitWork::Backward);
-            co_await node.compute(replica.backwardWork(step, unitOf(replica, unit)));
+            co_await node.compute(replica.backwardWork(step, unitOf(replica, unit), lastBatch));
             replica.requireFinite(step);
             node.spawn(exchangeUnit(node, replica, step, unit));
         }

@@ -11,16 +11,20 @@ namespace {
 Task<> trainWithWholeWeights(Node& node, ShardedModel& model) {
     const int last = model.units() - 1;
     for (Step step = 0; step < model.steps(); ++step) {
-        for (int unit = 0; unit <= last; ++unit)
-            co_await model.forward(step, unit);
-        for (int unit = last; unit >= 0; --unit) {
-            co_await model.backward(step, unit);
-            co_await model.reduce(step, unit);
-            if (model.shardsGradients())
-                model.throwAwayGradient(step, unit);
+        for (int batch = 0; batch < model.batches(); ++batch) {
+            for (int unit = 0; unit <= last; ++unit)
+                co_await model.forward(step, batch, unit);
+            for (int unit = last; unit >= 0; --unit) {
+                co_await model.backward(step, batch, unit);
+                if (!model.reducesIn(batch))
+                    continue;
+                co_await model.reduce(step, unit);
+                if (model.shardsGradients())
+                    model.throwAwayGradient(step, unit);
+            }
         }
         for (int unit = 0; unit <= last; ++unit)
-            co_await model.gather(step, unit, Pass::Forward);
+            co_await model.gather(step, 0, unit, Pass::Forward);
         model.keep(step, last);
         co_await node.sendsDone();
         model.done(step);
@@ -31,17 +35,21 @@ Task<> trainWithWholeWeights(Node& node, ShardedModel& model) {
 Task<> trainWithShardedWeights(Node& node, ShardedModel& model) {
     const int last = model.units() - 1;
     for (Step step = 0; step < model.steps(); ++step) {
-        for (int unit = 0; unit <= last; ++unit) {
-            co_await model.gather(step, unit, Pass::Forward);
-            co_await model.forward(step, unit);
-        }
-        for (int unit = last; unit >= 0; --unit) {
-            if (!model.has(unit))
-                co_await model.gather(step, unit, Pass::Backward);
-            co_await model.backward(step, unit);
-            co_await model.reduce(step, unit);
-            model.throwAwayGradient(step, unit);
-            model.throwAwayWeights(step, unit);
+        for (int batch = 0; batch < model.batches(); ++batch) {
+            for (int unit = 0; unit <= last; ++unit) {
+                co_await model.gather(step, batch, unit, Pass::Forward);
+                co_await model.forward(step, batch, unit);
+            }
+            for (int unit = last; unit >= 0; --unit) {
+                if (!model.has(unit))
+                    co_await model.gather(step, batch, unit, Pass::Backward);
+                co_await model.backward(step, batch, unit);
+                if (model.reducesIn(batch)) {
+                    co_await model.reduce(step, unit);
+                    model.throwAwayGradient(step, unit);
+                }
+                model.throwAwayWeights(step, unit);
+            }
         }
         co_await node.sendsDone();
         model.done(step);

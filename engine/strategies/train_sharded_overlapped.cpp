@@ -6,30 +6,38 @@ namespace ringside {
 using Pass = ShardedModel::Pass;
 
 namespace {
-/// The second activity: all collectives of the run, in an order that is the same on all workers. A
-/// step has 2G passes, forward 1 to G and backward G to 1; weights are gathered once the pass two
-/// before is over, so that at most one unit lies ready in advance.
-Task<> exchangeUnits(Node& node, ShardedModel& model) {
+/// A batch has 2G passes, forward 1 to G and backward G to 1; weights are gathered once the pass
+/// two before is over, so that at most one unit lies ready in advance. As in FSDP, nothing is
+/// prefetched for the next batch.
+Task<> exchangeBatch(ShardedModel& model, Step step, int batch) {
     const int units = model.units();
-    for (Step step = 0; step < model.steps(); ++step) {
-        const std::int64_t before = 2 * units * step;
-        for (int unit = 0; unit < units; ++unit) {
-            co_await model.passes().reach(before + unit - 1);
-            co_await model.gather(step, unit, Pass::Forward);
+    const std::int64_t before = (step * model.batches() + batch) * 2 * units;
+    for (int unit = 0; unit < units; ++unit) {
+        co_await model.passes().reach(before + std::max(0, unit - 1));
+        co_await model.gather(step, batch, unit, Pass::Forward);
+        model.gathered().advance();
+    }
+    model.gathered().advance(model.reshards() ? 1 : units); // are still there
+    for (int unit = units - 1; unit >= 0; --unit) {
+        const std::int64_t passesBefore = before + 2 * units - 1 - unit;
+        if (unit > 0 && model.reshards()) {
+            co_await model.passes().reach(passesBefore);
+            co_await model.gather(step, batch, unit - 1, Pass::Backward);
             model.gathered().advance();
         }
-        model.gathered().advance(model.reshards() ? 1 : units); // are still there
-        for (int unit = units - 1; unit >= 0; --unit) {
-            const std::int64_t passesBefore = before + 2 * units - 1 - unit;
-            if (unit > 0 && model.reshards()) {
-                co_await model.passes().reach(passesBefore);
-                co_await model.gather(step, unit - 1, Pass::Backward);
-                model.gathered().advance();
-            }
-            co_await model.passes().reach(passesBefore + 1);
-            co_await model.reduce(step, unit);
-            model.throwAwayGradient(step, unit);
-        }
+        if (!model.reducesIn(batch))
+            continue;
+        co_await model.passes().reach(passesBefore + 1);
+        co_await model.reduce(step, unit);
+        model.throwAwayGradient(step, unit);
+    }
+}
+
+/// The second activity: all collectives of the run, in an order that is the same on all workers.
+Task<> exchangeUnits(Node& node, ShardedModel& model) {
+    for (Step step = 0; step < model.steps(); ++step) {
+        for (int batch = 0; batch < model.batches(); ++batch)
+            co_await exchangeBatch(model, step, batch);
         co_await node.sendsDone();
         model.updated().advance();
     }
@@ -41,16 +49,18 @@ Task<> trainShardedOverlapped(Node& node, ShardedModel& model) {
     const int last = model.units() - 1;
     std::int64_t pass = 0;
     for (Step step = 0; step < model.steps(); ++step) {
-        for (int unit = 0; unit <= last; ++unit) {
-            co_await model.gathered().reach(++pass);
-            co_await model.forward(step, unit);
-            model.passes().advance();
-        }
-        for (int unit = last; unit >= 0; --unit) {
-            co_await model.gathered().reach(++pass);
-            co_await model.backward(step, unit);
-            model.throwAwayWeights(step, unit);
-            model.passes().advance();
+        for (int batch = 0; batch < model.batches(); ++batch) {
+            for (int unit = 0; unit <= last; ++unit) {
+                co_await model.gathered().reach(++pass);
+                co_await model.forward(step, batch, unit);
+                model.passes().advance();
+            }
+            for (int unit = last; unit >= 0; --unit) {
+                co_await model.gathered().reach(++pass);
+                co_await model.backward(step, batch, unit);
+                model.throwAwayWeights(step, unit);
+                model.passes().advance();
+            }
         }
         co_await model.updated().reach(step + 1);
         model.done(step);

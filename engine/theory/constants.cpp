@@ -4,6 +4,7 @@
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compressed_size.h"
+#include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/model_partition.h"
 #include "engine/scenario/shard_map.h"
 #include "engine/scenario/split_validation.h"
@@ -58,6 +59,8 @@ std::vector<std::string> caveatsOf(const Scenario& scenario, bool drawn) {
     const ArchitectureSettings& a = scenario.architecture;
     if (isEager(a.kind) && (a.fullRoundEvery > 0 || a.streakLimit > 0 || a.pendingLimit > 0))
         caveats.push_back("The formula ignores full rounds, which wait for all workers.");
+    if (isEager(a.kind) && a.modelSyncEveryEpochs > 0)
+        caveats.push_back("The formula ignores the time and traffic of model synchronization.");
     if (triggerOf(a.kind) == Trigger::Quorum && a.adaptEvery > 0)
         caveats.push_back("The quorum is adaptive; the formula uses its initial value.");
     if (!cluster.emulate)
@@ -115,6 +118,7 @@ Constants constantsOf(
     constants.latency = cluster.latencyS;
     constants.racks = cluster.workers / rackSize(scenario);
     constants.farBandwidth = farBandwidth(scenario) / 8;
+    constants.sharedUplink = cluster.betweenRacks.shared;
     constants.farLatency = cluster.betweenRacks.latencyS;
     constants.pieceBytes = scenario.architecture.pieceBytes;
     constants.accumulationSteps = scenario.training.accumulationSteps;
@@ -126,7 +130,7 @@ Constants constantsOf(
     constants.period = scenario.architecture.period;
     constants.overlap = scenario.architecture.overlap != Overlap::None;
     constants.firstLayersFirst = scenario.architecture.transmit == Transmit::FirstLayersFirst;
-    constants.stepsPerEpoch = scenario.training.steps.value_or(stepsPerEpoch(scenario, samples));
+    constants.stepsPerEpoch = stepsPerEpoch(scenario, samples);
     constants.wholeParameters = cluster.gradientBytes ? 0 : parameterCount(scenario.model.layers);
     constants.quorum = scenario.architecture.quorum;
     constants.doubling = scenario.architecture.collective == Collective::RecursiveDoubling;
@@ -140,8 +144,10 @@ Constants constantsOf(
         constants.computeSeconds = constants.readySeconds.back();
     constants.buckets = bucketsOf(scenario);
     constants.units = unitsOf(scenario);
-    addEarlierBatches(constants);
+    if (!shardsState(scenario.architecture.kind)) // its formula goes through every batch
+        addEarlierBatches(constants);
     constants.optimizerSlots = optimizerSlots(scenario.training);
+    constants.optimizerStateRatio = optimizerStateRatio(scenario);
     constants.zeroStage = scenario.architecture.zeroStage;
     if (splitsModel(scenario.architecture.kind))
         addPartition(constants, scenario);

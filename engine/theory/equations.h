@@ -85,6 +85,7 @@ Overlapped overlappedUnits(const Constants&);
 Corrected shardedModel(const Constants&);
 /// What a worker of it sends in a step.
 double shardedBytes(const Constants&);
+double shardedMessages(const Constants&);
 Memory shardedMemory(const Constants&);
 
 /// W, or its compressed size.

@@ -76,6 +76,11 @@ int foldMessages(const Constants& c) {
     return powerOf(c) == c.workers ? 0 : 1;
 }
 
+/// Full-size messages of the busiest worker in recursive doubling.
+int doublingMessages(const Constants& c) {
+    return hypercubeHops(c) + foldMessages(c);
+}
+
 double treeBytes(const Constants& c) { // an inner node of one tree is a leaf of the other
     if (c.racks > 1 && c.racks < c.workers) // a rack's first worker also feeds its chain
         return (std::min(c.racks, 4) / 2.0 + 1) * c.modelBytes;
@@ -97,6 +102,11 @@ template <ArchitectureKind kind>
 constexpr Formulas eagerFormulas{
     .kind = kind,
     .corrected = [](const Constants& c) { return eagerRound(kind, c); },
+    .bytesPerStep =
+        [](const Constants& c) {
+            return c.doubling ? doublingMessages(c) * c.modelBytes : allreduceBytes(c);
+        },
+    .chunks = [](const Constants& c) { return c.doubling ? 1 : c.workers; },
     .notes = [](const Constants& c) { return Notes{roundTrigger(kind, c).condition}; },
     .assumption = nullptr,
     .isExact = neverExact, // activations travel as workers happen to be ready
@@ -183,6 +193,7 @@ constexpr Formulas formulaRows[]{
         .kind = ArchitectureKind::Sharded,
         .corrected = shardedModel,
         .bytesPerStep = shardedBytes,
+        .messagesPerStep = shardedMessages,
         .memory = shardedMemory,
         .overlapped = overlappedUnits,
         .coversStragglers
@@ -192,8 +203,7 @@ constexpr Formulas formulaRows[]{
     {
         .kind = ArchitectureKind::RecursiveDoubling,
         .corrected = recursiveDoubling,
-        .bytesPerStep
-        = [](const Constants& c) { return (hypercubeHops(c) + foldMessages(c)) * c.modelBytes; },
+        .bytesPerStep = [](const Constants& c) { return doublingMessages(c) * c.modelBytes; },
         .chunks = unchunked,
         .notes =
             [](const Constants& c) {

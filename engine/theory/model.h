@@ -33,6 +33,7 @@ struct Constants {
     double latency = 0; ///< alpha
     int racks = 1; ///< R, of g = w/R workers each
     double farBandwidth = 0; ///< B', of one worker's link to other racks
+    bool sharedUplink = false; ///< split models: B' assumes that the whole rack sends together
     double farLatency = 0; ///< alpha', between racks
     std::optional<AllreduceTable> allreduceTable; ///< replaces the links in ring allreduces
     double pieceBytes = 1e12; ///< tree: what of a half travels at once, at most
@@ -41,7 +42,7 @@ struct Constants {
     double segmentBytes = 0; ///< 0 = fifo: whole messages
     int period = 1; ///< H, local steps between two averages (local-sgd)
     bool overlap = false; ///< communication may hide behind compute
-    Step stepsPerEpoch = 0; ///< K = floor(n / global batch), or training.steps
+    Step stepsPerEpoch = 0; ///< K = floor(n / global batch), whatever training.steps is
     std::int64_t wholeParameters
         = 0; ///< shares of W are whole parameters of this many; 0 = real numbers
     int quorum = 1; ///< Q (eager-quorum)
@@ -54,6 +55,7 @@ struct Constants {
     std::vector<ModelUnit> units; ///< of a sharded model, and of steps that overlap; else none
     bool firstLayersFirst = false; ///< steps that overlap: what leaves first of all that waits
     int optimizerSlots = 0; ///< floats of optimizer state per parameter
+    double optimizerStateRatio = 0; ///< size of the optimizer state in units of W
     int zeroStage = 3; ///< of a sharded model
     /// Pipeline and tensor parallelism. Without it, every worker is a whole replica.
     std::shared_ptr<const ModelPartition> partition;

@@ -288,7 +288,7 @@ Memory modelParallelMemory(const Constants& c) {
     if (!c.partition)
         return replicaMemory(c);
     const double bytes
-        = (2 + c.optimizerSlots) * maxOver(stageCosts(c).stages, &StageCost::parameterBytes);
+        = (2 + c.optimizerStateRatio) * maxOver(stageCosts(c).stages, &StageCost::parameterBytes);
     return {bytes, bytes};
 }
 
@@ -303,7 +303,8 @@ std::vector<std::string> modelParallelNotes(const Constants& c) {
             "gradients.");
     if (stageCosts(c).crossesRacks)
         notes.emplace_back("For messages between racks, B and alpha are the inter-rack bandwidth "
-                           "per worker and the inter-rack latency.");
+                           "per worker and the inter-rack latency. A shared uplink is divided "
+                           "among the workers that cross it together.");
     return notes;
 }
 

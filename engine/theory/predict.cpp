@@ -49,7 +49,7 @@ double allreduceBytes(const Constants& c) {
 }
 
 Memory replicaMemory(const Constants& c) {
-    const double bytes = (2 + c.optimizerSlots) * c.modelBytes;
+    const double bytes = (2 + c.optimizerStateRatio) * c.modelBytes;
     return {bytes, bytes};
 }
 

@@ -14,18 +14,26 @@ double collectiveSeconds(const Constants& c, const ModelUnit& unit) {
     return (c.workers - 1) * ringHop(c, unit.fraction * c.modelBytes / c.workers).seconds();
 }
 
-/// Collectives of a step: each unit is gathered, its gradient is added up, and all but the last are
-/// gathered again where they are thrown away after the forward pass.
+/// How often a unit's weights are gathered in a step. Stage 3 does so for every batch, and twice if
+/// it reshards, except for the last unit.
+int allgathersOf(const Constants& c, const ModelUnit& unit) {
+    const int perBatch = c.reshards && &unit != &c.units.back() ? 2 : 1;
+    return c.zeroStage == 3 ? c.accumulationSteps * perBatch : 1;
+}
+
+/// Allgathers and reduce-scatters of a step.
 double collectives(const Constants& c) {
-    const auto units = static_cast<double>(c.units.size());
-    return 2 * units + (c.reshards ? units - 1 : 0);
+    double count = 0;
+    for (const ModelUnit& unit : c.units)
+        count += allgathersOf(c, unit) + 1;
+    return count;
 }
 
 /// All hops of a step, added up.
 RingHop allHops(const Constants& c) {
     RingHop sum;
     for (const ModelUnit& unit : c.units) {
-        const int hops = (c.workers - 1) * (c.reshards && &unit != &c.units.back() ? 3 : 2);
+        const double hops = (c.workers - 1.0) * (allgathersOf(c, unit) + 1);
         const RingHop hop = ringHop(c, unit.fraction * c.modelBytes / c.workers);
         sum.transfer += hops * hop.transfer;
         sum.latency += hops * hop.latency;
@@ -33,9 +41,14 @@ RingHop allHops(const Constants& c) {
     return sum;
 }
 
-/// What travels around the ring in a step, in units of W.
-double gathered(const Constants& c) {
-    return 2 + (c.reshards && !c.units.empty() ? 1 - c.units.back().fraction : 0);
+/// Weights gathered for the forward passes of a step, in units of W.
+int forwardGathers(const Constants& c) {
+    return c.zeroStage == 3 ? c.accumulationSteps : 1;
+}
+
+/// The same for the backward passes.
+double backwardGathers(const Constants& c) {
+    return c.reshards && !c.units.empty() ? c.accumulationSteps * (1 - c.units.back().fraction) : 0;
 }
 
 /// The fraction of the gradient that a worker stores between steps. Stage 3 with SGD stores none.
@@ -49,8 +62,9 @@ class UnitClock {
 public:
     UnitClock(const Constants& c, double computing)
         : m_constants(c)
-        , m_computing(computing) {
-        c.overlap ? overlapped() : inTurn();
+        , m_computing(computing / c.accumulationSteps) {
+        for (; m_batch < c.accumulationSteps; ++m_batch)
+            c.overlap ? overlapped() : inTurn();
     }
     double end() const { return std::max(m_link, m_pass); }
     /// Gathered weights and gradient, the most at any moment, in units of W. What is thrown away at
@@ -72,7 +86,7 @@ private:
     double gradient(std::size_t i) const {
         return unit(i).fraction * (1 - gradientShard(m_constants));
     }
-    bool accumulates() const { return m_constants.accumulationSteps > 1; }
+    bool reduces() const { return m_batch + 1 == m_constants.accumulationSteps; }
     void exchange(double notBefore, std::size_t i) {
         m_link = std::max(m_link, notBefore) + collectiveSeconds(m_constants, unit(i));
     }
@@ -80,22 +94,13 @@ private:
         hold(std::max(m_link, notBefore), weights(i));
         exchange(notBefore, i);
     }
-    /// Accumulated batches need all weights and gradients until the last forward pass ends.
     void forward(double ready, std::size_t i) {
-        const std::size_t last = m_constants.units.size() - 1;
-        const double start = std::max(m_pass, ready);
-        m_pass = start + unit(i).forward * m_computing;
-        if (accumulates() && i < last)
-            return;
-        for (std::size_t used = accumulates() ? 0 : i; used <= i; ++used) {
-            if (accumulates())
-                hold(start, gradient(used));
-            if (m_constants.reshards && used < last)
-                hold(m_pass, -weights(used));
-        }
+        m_pass = std::max(m_pass, ready) + unit(i).forward * m_computing;
+        if (m_constants.reshards && i + 1 < m_constants.units.size())
+            hold(m_pass, -weights(i));
     }
     void backward(double ready, std::size_t i) {
-        if (!accumulates())
+        if (m_batch == 0)
             hold(std::max(m_pass, ready), gradient(i));
         m_pass = std::max(m_pass, ready) + unit(i).backward * m_computing;
     }
@@ -112,16 +117,17 @@ private:
         }
         for (std::size_t i = units; i-- > 0;) {
             if (m_constants.reshards && i + 1 < units)
-                gather(m_link, i);
+                gather(m_pass, i);
             backward(m_link, i);
-            reduce(i);
-            hold(m_link, -weights(i));
+            if (reduces())
+                reduce(i);
+            hold(end(), -weights(i));
         }
     }
     /// Weights are gathered once the pass two before is over.
     void overlapped() {
         const std::size_t units = m_constants.units.size();
-        double twoBefore = 0;
+        double twoBefore = m_pass;
         for (std::size_t i = 0; i < units; ++i) {
             gather(twoBefore, i);
             twoBefore = m_pass;
@@ -136,20 +142,50 @@ private:
             }
             backward(now, i);
             hold(m_pass, -weights(i));
-            reduce(i);
+            if (reduces())
+                reduce(i);
         }
     }
 
     const Constants& m_constants;
-    double m_computing;
+    double m_computing; ///< seconds per batch
+    int m_batch = 0;
     double m_link = 0, m_pass = 0;
     std::vector<std::pair<double, double>> m_changes; ///< when, by which share of W
 };
 
+/// The collectives of a step within one rack.
+void addShardedCollectives(Sum& sum, const Constants& c) {
+    const double whole = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
+    const bool perBatch = forwardGathers(c) > 1;
+    const std::string count = perBatch ? "K k" : "K";
+    const std::string batches = perBatch ? ", for each of the k accumulated batches" : "";
+    sum.add(Part::Communication, count + " (w-1) W/(w B)",
+        c.zeroStage == 3 ? "forward pass: allgather of each FSDP unit's weights" + batches
+                         : "after the update: allgather of each unit's weights",
+        forwardGathers(c) * whole);
+    if (c.reshards && c.units.size() > 1)
+        sum.add(Part::Communication, count + " (1-f) (w-1) W/(w B)",
+            "backward pass: weights are gathered again, except those of the last FSDP unit "
+            "(fraction f of the model)"
+                + batches,
+            backwardGathers(c) * whole);
+    sum.add(Part::Communication, "K (w-1) W/(w B)", "reduce-scatter of the gradient", whole);
+    const char* const latencies[2][2]{{"2 K G (w-1) alpha", "K (3 G - 1) (w-1) alpha"},
+        {"K (k+1) G (w-1) alpha", "K (k (2 G - 1) + G) (w-1) alpha"}};
+    sum.add(Part::Latency, latencies[perBatch ? 1 : 0][c.reshards ? 1 : 0],
+        "one latency per hop for each of the G FSDP units", shardedMessages(c) * c.latency);
+}
+
 } // namespace
 
 double shardedBytes(const Constants& c) {
-    return gathered(c) * (c.workers - 1) / c.workers * c.modelBytes;
+    return (1 + forwardGathers(c) + backwardGathers(c)) * (c.workers - 1) / c.workers
+        * c.modelBytes;
+}
+
+double shardedMessages(const Constants& c) {
+    return (c.units.empty() ? 2 : collectives(c)) * (c.workers - 1);
 }
 
 Memory shardedMemory(const Constants& c) {
@@ -157,7 +193,7 @@ Memory shardedMemory(const Constants& c) {
         return replicaMemory(c);
     const double shard = 1.0 / c.workers;
     const double held = (c.zeroStage < 3 ? 1 : shard) + (c.zeroStage < 2 ? 1 : gradientShard(c))
-        + c.optimizerSlots * shard;
+        + c.optimizerStateRatio * shard;
     double temporary = 0;
     if (c.zeroStage == 3)
         temporary = UnitClock(c, slowestSeconds(c)).mostHeld();
@@ -197,20 +233,7 @@ Corrected shardedModel(const Constants& c) {
             sum.add(Part::Latency, "K sum (w-1) ((1-R/w) alpha + (R/w) alpha')",
                 "one latency per hop", hops.latency);
     } else if (exchanges) {
-        const double whole = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
-        sum.add(Part::Communication, "K (w-1) W/(w B)",
-            c.zeroStage == 3 ? "forward pass: allgather of each FSDP unit's weights"
-                             : "after the update: allgather of each unit's weights",
-            whole);
-        if (c.reshards && c.units.size() > 1)
-            sum.add(Part::Communication, "K (1-f) (w-1) W/(w B)",
-                "backward pass: weights are gathered again, except those of the last FSDP unit "
-                "(fraction f of the model)",
-                (gathered(c) - 2) * whole);
-        sum.add(Part::Communication, "K (w-1) W/(w B)", "reduce-scatter of the gradient", whole);
-        sum.add(Part::Latency, c.reshards ? "K (3 G - 1) (w-1) alpha" : "2 K G (w-1) alpha",
-            "one latency per hop for each of the G FSDP units",
-            collectives(c) * (c.workers - 1) * c.latency);
+        addShardedCollectives(sum, c);
     }
     if (exchanges && c.overlap)
         sum.add(Part::Communication, "-K h",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/stage_costs.h"
 
+#include "engine/scenario/uplink_sharers.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -20,7 +22,9 @@ public:
         : m_constants(c)
         , m_partition(*c.partition)
         , m_grid(m_partition.grid())
-        , m_tensorRank(tensorRank) {
+        , m_tensorRank(tensorRank)
+        , m_sharers(c.racks > 1 && c.sharedUplink ? uplinkSharers(m_grid, c.workers / c.racks)
+                                                  : UplinkSharers()) {
         m_costs.stages.resize(static_cast<std::size_t>(m_grid.stages));
         for (int chunk = 0; chunk < m_grid.chunks(); ++chunk) {
             addPasses(chunk);
@@ -38,9 +42,11 @@ private:
     }
 
     /// From each worker of a stage to the one that is `offset` further in the grid, cyclically.
-    LinkClass linksFrom(int stage, const GridPosition& offset) {
+    LinkClass linksFrom(int stage, const GridPosition& offset, int sharers) {
         const Constants& c = m_constants;
         const int rackSize = c.workers / c.racks;
+        const double farBandwidth
+            = sharers > 0 ? c.farBandwidth * rackSize / sharers : c.farBandwidth;
         bool inside = c.racks == 1, between = false;
         for (int replica = 0; c.racks > 1 && replica < m_grid.replicas; ++replica)
             for (int j = 0; j < m_grid.tensorRanks; ++j) {
@@ -53,9 +59,9 @@ private:
         m_costs.crossesRacks = m_costs.crossesRacks || between;
         if (inside != between)
             return inside ? LinkClass{c.bandwidth, c.latency}
-                          : LinkClass{c.farBandwidth, c.farLatency};
+                          : LinkClass{farBandwidth, c.farLatency};
         m_costs.uniformLinks = false;
-        return {std::min(c.bandwidth, c.farBandwidth), std::max(c.latency, c.farLatency)};
+        return {std::min(c.bandwidth, farBandwidth), std::max(c.latency, c.farLatency)};
     }
 
     /// One ring allreduce among `size` workers, which runs `count` times per step.
@@ -78,7 +84,8 @@ private:
         cost.weightGradient += seconds(PassKind::WeightGradient);
         if (m_grid.tensorRanks == 1)
             return;
-        const LinkClass link = linksFrom(chunk % m_grid.stages, {.tensorRank = 1});
+        const LinkClass link
+            = linksFrom(chunk % m_grid.stages, {.tensorRank = 1}, m_sharers.tensorRings);
         const auto allreduceAt = [&](int layer) {
             return addAllreduce(
                 cost, link, m_grid.tensorRanks, m_partition.cutBytes(layer), m_grid.microbatches);
@@ -94,7 +101,9 @@ private:
     /// Between a virtual stage and the next.
     void addCut(int chunk) {
         const double bytes = m_partition.cutBytes(m_partition.layersOf(chunk).end);
-        const NetworkTime message = linksFrom(chunk % m_grid.stages, {.stage = 1}).message(bytes);
+        const NetworkTime message
+            = linksFrom(chunk % m_grid.stages, {.stage = 1}, m_sharers.stageMessages)
+                  .message(bytes);
         costOf(chunk).onward += message;
         for (StageCost* sender : {&costOf(chunk), &costOf(chunk + 1)}) {
             sender->egress += message.transfer;
@@ -108,14 +117,16 @@ private:
         const Rank rank = m_grid.rankAt({.stage = stage, .tensorRank = m_tensorRank});
         cost.parameterBytes = 4.0 * static_cast<double>(m_partition.parametersOf(rank));
         if (m_grid.replicas > 1)
-            cost.replicaAllreduce = addAllreduce(
-                cost, linksFrom(stage, {.replica = 1}), m_grid.replicas, cost.parameterBytes, 1);
+            cost.replicaAllreduce
+                = addAllreduce(cost, linksFrom(stage, {.replica = 1}, m_sharers.replicaRings),
+                    m_grid.replicas, cost.parameterBytes, 1);
     }
 
     const Constants& m_constants;
     const ModelPartition& m_partition;
     ParallelGrid m_grid;
     int m_tensorRank;
+    UplinkSharers m_sharers; ///< all 0 unless uplinks are shared
     StageCosts m_costs;
 };
 

@@ -23,6 +23,17 @@ void Sum::add(Part part, std::string symbol, std::string meaning, double seconds
     m_result.epochSeconds += epoch;
 }
 
+/// A term that saves time can exceed its own part: overlap also hides latency, a ring's head start
+/// also hides transfers, and with a shared quota the faster workers compute more of the batches.
+Corrected Sum::take() {
+    using enum Part;
+    for (const auto& [part, other] : {std::pair{Communication, Latency}, {Latency, Communication},
+             {Communication, Wait}, {Wait, Compute}})
+        if (sumOf(part) < 0)
+            sumOf(other) += std::exchange(sumOf(part), 0);
+    return std::move(m_result);
+}
+
 double& Sum::sumOf(Part part) {
     switch (part) {
     case Part::Compute:

@@ -23,7 +23,8 @@ public:
     /// `seconds` of one step.
     void add(Part, std::string symbol, std::string meaning, double seconds);
     double stepSeconds() const { return m_steps > 0 ? m_result.epochSeconds / m_steps : 0; }
-    Corrected take() { return std::move(m_result); }
+    /// No part of the result is negative.
+    Corrected take();
 
 private:
     double& sumOf(Part);

@@ -99,6 +99,38 @@ private slots:
         QCOMPARE(statusOf(layouts, 2, 1), LayoutStatus::OddLayers);
     }
 
+    void dataParallelRowUsesTheRingsSettings() {
+        std::vector<std::pair<Setup, std::string>> cases(3, {deepModel(4), ""});
+        cases[0].first.scenario.architecture.compression = Compression::TopK;
+        cases[0].second = "architecture.compression";
+        cases[1].first.scenario.architecture.overlap = Overlap::WithinStep;
+        cases[1].second = "architecture.overlap";
+        cases[2].first.scenario.cluster.allreduceTable = AllreduceTable{4, {{256, 0.05}, {1e9, 2}}};
+        cases[2].second = "cluster.allreduce_table";
+        for (auto& [setup, path] : cases) {
+            setup.scenario.training.steps = 4;
+            const double step = simulate(setup.scenario, {}).end.cluster.seconds() / 4;
+            const std::vector<Layout> layouts = rankLayouts(setup, std::nullopt);
+            for (const Layout& layout : layouts) {
+                const bool isRing = layout.grid.replicas == 4;
+                QCOMPARE(layout.stepSeconds == step, isRing);
+                QCOMPARE(layout.droppedSettings,
+                    isRing ? std::vector<std::string>() : std::vector{path});
+            }
+            QCOMPARE(droppedSettingsOf(layouts).bySplitLayouts, std::vector{path});
+            QVERIFY(droppedSettingsOf(layouts).byAll.empty());
+        }
+    }
+
+    void droppedSettingsAreNamed() {
+        QVERIFY(droppedSettingsOf(rankLayouts(pipeline(6), std::nullopt)).byAll.empty());
+        Setup setup = deepModel(4);
+        setup.scenario.architecture = {.kind = ArchitectureKind::Ps, .servers = 2, .period = 9};
+        setup.scenario.faults = {{.step = 1, .node = "worker-1", .action = FaultAction::Slow}};
+        QCOMPARE(droppedSettingsOf(rankLayouts(setup, std::nullopt)).byAll,
+            (std::vector<std::string>{"architecture.kind", "architecture.servers", "faults"}));
+    }
+
     void refusesAndCancels() {
         Setup setup = deepModel();
         QVERIFY_THROWS_EXCEPTION(RunStopped, rankLayouts(setup, 1e6, [] { return false; }));

@@ -2,9 +2,15 @@
 // The memory and the messages of ZeRO stages 1, 2 and 3.
 #include "engine/scenario/memory_footprint.h"
 #include "engine/sim/simulation.h"
+#include "tests/support/paths.h"
 #include "tests/support/trace_list.h"
 
 #include <QtTest>
+
+#include <nlohmann/json.hpp>
+
+#include <fstream>
+#include <set>
 
 using namespace ringside;
 
@@ -89,10 +95,43 @@ private slots:
             Scenario scenario = zeroScenario(stage, 2);
             scenario.training.accumulationSteps = 4;
             const NodeAccount account = Simulated(scenario).accounts.front();
-            QCOMPARE(account.memoryPeak.value, (8 + 8.0 / 2) * parameters);
-            QCOMPARE(memoryFootprint(scenario, 0).modelState(), account.memoryPeak.value);
+            const double state = ((stage == 3 ? 4.0 / 2 : 4) + 4 + 8.0 / 2) * parameters;
+            QCOMPARE(memoryFootprint(scenario, 0).modelState(), state);
+            const double gatheredUnit = stage == 3 ? 4.0 * 197 * 64 / 2 : 0;
+            QCOMPARE(account.memoryPeak.value, state + gatheredUnit);
             QCOMPARE(account.activationPeak.value, 4.0 * 10 * (196 + 64 + 64));
         }
+    }
+
+    /// Reference: tests/golden/make_fsdp_collectives.py. Unlike PyTorch, Ringside does not gather
+    /// the last unit again for its backward pass.
+    void collectivesEqualThoseOfFsdp() {
+        const auto fsdp = nlohmann::json::parse(
+            std::ifstream(sourcePath("tests/golden/fsdp_collectives.json").toStdString()));
+        QCOMPARE(fsdp["cases"].size(), 4U);
+        for (const auto& counted : fsdp["cases"])
+            for (const Overlap overlap : {Overlap::None, Overlap::WithinStep}) {
+                const int batches = counted["batches"], workers = fsdp["ranks"];
+                const bool reshards = counted["reshard_after_forward"];
+                Scenario scenario = zeroScenario(3, workers);
+                scenario.model.layers.assign(fsdp["layers"].get<std::size_t>() + 1, 16);
+                scenario.model.layers.front() = 196;
+                scenario.model.layers.back() = 10;
+                scenario.architecture.overlap = overlap;
+                scenario.architecture.reshardAfterForward = reshards;
+                scenario.training.accumulationSteps = batches;
+                const Simulated run(scenario);
+                std::map<MessageKind, std::set<int>> collectives;
+                for (const MessageEvent& message : run.trace.messages)
+                    if (message.step == 1)
+                        collectives[message.kind].insert(message.part / workers);
+                QCOMPARE(std::ssize(collectives[MessageKind::Gathered]),
+                    counted["allgathers"].get<int>() - (reshards ? batches : 0));
+                QCOMPARE(std::ssize(collectives[MessageKind::Chunk]),
+                    counted["reduce_scatters"].get<int>());
+                scenario.architecture = {};
+                QCOMPARE(run.trace.snapshots, Simulated(scenario).trace.snapshots);
+            }
     }
 
     void serversHoldTheOptimizerState() {

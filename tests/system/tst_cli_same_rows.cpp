@@ -98,6 +98,10 @@ void TestCliSameRows::runEqualsSimulation_data() {
         deep
             + QStringList{"cluster.workers=8", "cluster.racks=2", "architecture.data_parallel=2",
                 "architecture.tensor_parallel=2", uneven});
+    add("one ring but two activations cross each uplink",
+        deep
+            + QStringList{
+                "cluster.workers=8", "cluster.racks=4", "architecture.data_parallel=4", uneven});
     for (const char* kind : {"pipeline", "tensor"})
         add(qPrintable(QString("more activations than parameters, ") + kind),
             {QString("architecture.kind=") + kind, "cluster.workers=2", "data.source=spiral",
@@ -296,6 +300,10 @@ void TestCliSameRows::runEqualsSimulation_data() {
         add(qPrintable(QString("AdamW, accumulation, ") + setting),
             adamW
                 + QStringList{"training.accumulation_steps=3", QString("architecture.") + setting});
+    add("AdamW, accumulation, sharded with overlap",
+        adamW
+            + QStringList{"training.accumulation_steps=3", "architecture.kind=sharded",
+                "architecture.overlap=within_step"});
     for (const int stage : {1, 2, 3})
         add(qPrintable(QString("AdamW, ZeRO stage %1").arg(stage)),
             adamW

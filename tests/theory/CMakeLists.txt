@@ -1,5 +1,6 @@
 ringside_test(eager_theory)
 ringside_test(model_parallel_theory LINK engine-prediction)
+ringside_test(predicted_quantities LINK engine-prediction)
 ringside_test(theory)
 ringside_test(theory_golden)
 ringside_test(units)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/shard_map.h"
 #include "engine/scenario/topology.h"
 #include "engine/theory/model.h"
 #include "views/charts/run_figures.h"
@@ -10,7 +11,9 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
+#include <ranges>
 
 namespace ringside {
 
@@ -20,35 +23,81 @@ struct BytesFigureText {
     Q_DECLARE_TR_FUNCTIONS(TotalsFigures)
 };
 
-void addFormulaLegend(Figure& figure, const ArchitectureSettings& settings) {
-    if (splitsModel(settings.kind)) { // the sum of up to three kinds of traffic
-        figure.legend.push_back({.word = BytesFigureText::tr("formula for the busiest worker"),
-            .line = Qt::NoPen,
-            .tick = true});
-        return;
-    }
-    const bool likeRing = shardsState(settings.kind) && settings.zeroStage < 3;
-    const QString traffic = QString::fromUtf8(
-        architecture(likeRing ? ArchitectureKind::Ring : settings.kind).traffic);
-    figure.legend.push_back({BytesFigureText::tr("formula: %1 per worker per step").arg(traffic),
-        Qt::NoPen, Marker::None, {}, {}, true});
-    figure.legend.push_back({BytesFigureText::tr("W: gradient size; w: workers")});
-    if (traffic.contains(u'f'))
-        figure.legend.push_back({BytesFigureText::tr("f: last FSDP unit's fraction of the model")});
-    if (traffic.contains(u'H'))
-        figure.legend.push_back({BytesFigureText::tr("H: local steps per allreduce")});
+/// A worker's bytes per step in symbols. Empty if workers differ, or if there is no short form.
+QString trafficFormula(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    const int workers = scenario.cluster.workers;
+    ArchitectureKind like = settings.kind;
+    if (settings.compression != Compression::None)
+        return hasServers(like) ? QStringLiteral("p") : QStringLiteral("(w-1) p");
+    if (shardsState(like) && settings.zeroStage == 3 && scenario.training.accumulationSteps > 1)
+        return settings.reshardAfterForward ? QStringLiteral("(k(2-f)+1)(w-1)/w W")
+                                            : QStringLiteral("(k+1)(w-1)/w W");
+    if (shardsState(like) && (settings.zeroStage < 3 || !settings.reshardAfterForward))
+        like = ArchitectureKind::Ring;
+    if (isEager(like) && settings.collective == Collective::RecursiveDoubling)
+        like = ArchitectureKind::RecursiveDoubling;
+    const Topology topology = topologyOf(like);
+    if (splitsModel(like) // the sum of up to three kinds of traffic
+        || (topology == Topology::Hypercube && !std::has_single_bit(unsigned(workers)))
+        || (topology == Topology::Trees && (workers < 4 || rackSize(scenario) < workers))
+        || (familyOf(like) == Family::Gossip && workers < 3))
+        return {};
+    return QString::fromUtf8(architecture(like).traffic);
+}
+
+void addFormulaLegend(Figure& figure, const Scenario& scenario) {
+    const QString traffic = trafficFormula(scenario);
+    figure.legend.push_back({.word = traffic.isEmpty()
+            ? BytesFigureText::tr("formula for the busiest worker")
+            : BytesFigureText::tr("formula: %1 per worker per step").arg(traffic),
+        .line = Qt::NoPen,
+        .tick = true});
+    const auto add = [&](bool applies, const QString& text) {
+        if (applies)
+            figure.legend.push_back({text});
+    };
+    add(traffic.contains(u'W'), BytesFigureText::tr("W: gradient size; w: workers"));
+    add(traffic.contains(u'p'), BytesFigureText::tr("p: compressed gradient size; w: workers"));
+    add(traffic.contains(u'f'), BytesFigureText::tr("f: last FSDP unit's fraction of the model"));
+    add(traffic.contains(u'k'), BytesFigureText::tr("k: accumulated batches"));
+    add(traffic.contains(u'H'), BytesFigureText::tr("H: local steps per allreduce"));
+    add(isEager(scenario.architecture.kind) && scenario.architecture.modelSyncEveryEpochs > 0,
+        BytesFigureText::tr("the formula omits model synchronization"));
+    add(!scenario.faults.empty(), BytesFigureText::tr("the formula omits faults"));
+}
+
+/// The steps whose messages a node has sent. Eager workers send in every round, with or without a
+/// gradient, and a server answers the pushes of all workers.
+double stepsSentBy(Rank rank, const RunStore& store, const RunTotals& totals) {
+    const int workers = store.scenario().cluster.workers;
+    if (isEager(store.scenario().architecture.kind))
+        return double(store.rounds().size());
+    if (rank < workers)
+        return double(totals.accounts[std::size_t(rank)].gradients);
+    double gradients = 0;
+    for (const NodeAccount& account : totals.accounts | std::views::take(workers))
+        gradients += double(account.gradients);
+    return gradients / workers;
 }
 
 } // namespace
 
 double closedFormBytes(const Scenario& scenario, std::int64_t samples, Rank rank, double steps) {
-    const theory::Constants constants = theory::constantsOf(scenario, samples, 0.001);
-    const double worker = theory::predict(scenario.architecture.kind, constants).bytesPerStepWorker;
-    if (rank < scenario.cluster.workers)
-        return worker * steps;
-    const int servers = serverCount(scenario);
-    // What all workers push in a step comes back to them as weights, in even shares of the servers.
-    return servers > 0 ? worker * scenario.cluster.workers / servers * steps : NAN;
+    const int workers = scenario.cluster.workers;
+    if (const int server = rank - workers; server >= 0) // its weights, never compressed
+        return server < serverCount(scenario)
+            ? ShardMap(scenario).whole(server).size.value * workers * steps
+            : NAN;
+    theory::Constants constants = theory::constantsOf(scenario, samples, 0.001);
+    const auto perStep
+        = [&] { return theory::predict(scenario.architecture.kind, constants).bytesPerStepWorker; };
+    // Local SGD also averages at the end of an incomplete epoch.
+    const double rest
+        = constants.stepsPerEpoch > 0 ? std::fmod(steps, double(constants.stepsPerEpoch)) : steps;
+    const double inWholeEpochs = perStep() * (steps - rest);
+    constants.stepsPerEpoch = std::llround(rest);
+    return inWholeEpochs + perStep() * rest;
 }
 
 Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
@@ -60,11 +109,9 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
     }
     const Scenario& scenario = store.scenario();
     const int workers = scenario.cluster.workers;
-    double most = 0, steps = 0;
-    for (const NodeAccount& account : totals->accounts) {
+    double most = 0;
+    for (const NodeAccount& account : totals->accounts)
         most = std::max(most, double(account.bytesSent.value));
-        steps = std::max(steps, double(account.gradients));
-    }
     const bool large = most >= 1e9;
     const double unit = large ? 1e9 : 1e6;
     figure.subtitle = (store.end() ? BytesFigureText::tr("payload in %1, whole run")
@@ -79,7 +126,7 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
         const auto rank = Rank(bars.rows.size());
         bars.rows << shortName(rank, workers);
         sent.values << double(account.bytesSent.value) / unit;
-        const double done = rank < workers ? double(account.gradients) : steps;
+        const double done = stepsSentBy(rank, store, *totals);
         const double formula
             = closedFormBytes(scenario, store.run() ? store.run()->samples : 0, rank, done) / unit;
         bars.marks << (formula > 0 ? formula : NAN);
@@ -91,7 +138,7 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
     bars.parts.push_back(sent);
     figure.legend.push_back(
         {BytesFigureText::tr("sent"), Qt::NoPen, Marker::None, BarFill::Striped});
-    addFormulaLegend(figure, scenario.architecture);
+    addFormulaLegend(figure, scenario);
     const double length = longestBar(bars);
     figure.x = niceAxis(0, length > 0 ? length : 1, 5);
     figure.x.title = large ? QStringLiteral("GB") : QStringLiteral("MB");

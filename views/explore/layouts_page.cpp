@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/layouts_page.h"
 
+#include "engine/scenario/settings.h"
 #include "views/explore/quantity_slider.h"
 #include "views/widgets/plain_label.h"
 #include "views/words/catalog_words.h"
@@ -9,6 +10,7 @@
 
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QCoreApplication>
 #include <QHeaderView>
 #include <QPainter>
 #include <QPushButton>
@@ -80,6 +82,25 @@ QString layoutRemark(const Layout& layout, const Scenario& scenario) {
     return faultText(layout.error);
 }
 
+QString settingLabels(const std::vector<std::string>& paths) {
+    QStringList labels;
+    for (const std::string& path : paths)
+        labels << QCoreApplication::translate("ScenarioField", setting(path)->label);
+    return labels.join(QStringLiteral(", "));
+}
+
+QString droppedSettingsText(const std::vector<Layout>& layouts) {
+    const DroppedSettings dropped = droppedSettingsOf(layouts);
+    QStringList sentences;
+    if (!dropped.byAll.empty())
+        sentences
+            << LayoutsPage::tr("Ignored by all layouts: %1.").arg(settingLabels(dropped.byAll));
+    if (!dropped.bySplitLayouts.empty())
+        sentences << LayoutsPage::tr("Ignored by layouts that split the model: %1.")
+                         .arg(settingLabels(dropped.bySplitLayouts));
+    return sentences.join(u' ');
+}
+
 void fillLayoutRow(QTreeWidgetItem& item, const Layout& layout) {
     const ParallelGrid& grid = layout.grid;
     const QString none = QStringLiteral("–");
@@ -123,6 +144,7 @@ QString layoutsSentence(const LayoutSearch::Result& result) {
 LayoutsPage::LayoutsPage(QWidget* parent)
     : QWidget(parent)
     , m_answer(wrappedLabel({}, "lessonValue", this))
+    , m_dropped(wrappedLabel({}, "secondary", this))
     , m_limited(new QCheckBox(tr("Limit the memory")))
     , m_limit(new QuantitySlider(
           tr("Memory per worker"), Unit::Bytes, 1e4, 1e9, QuantitySlider::Scale::Logarithmic))
@@ -155,6 +177,8 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     auto* inside = new QVBoxLayout(panel);
     inside->setContentsMargins(14, 10, 14, 10);
     inside->addWidget(m_answer);
+    inside->addWidget(m_dropped);
+    m_dropped->hide();
     inside->addLayout(controls);
     inside->addWidget(m_table, 1);
     auto* column = new QVBoxLayout(this);
@@ -216,6 +240,8 @@ void LayoutsPage::search() {
 void LayoutsPage::showResult() {
     const LayoutSearch::Result& result = m_search.result();
     m_answer->setText(layoutsSentence(result));
+    m_dropped->setText(droppedSettingsText(result.layouts));
+    m_dropped->setHidden(m_dropped->text().isEmpty());
     m_table->clear();
     double slowest = 0;
     for (const Layout& layout : result.layouts)

@@ -47,6 +47,7 @@ private:
     std::optional<Setup> m_setup;
     Theme m_theme = Theme::light();
     QLabel* m_answer;
+    QLabel* m_dropped;
     QCheckBox* m_limited;
     QuantitySlider* m_limit;
     QTreeWidget* m_table;

@@ -40,9 +40,12 @@ QString unitPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
     furthest = furthest ? furthest : pass; // ZeRO stages 1 and 2 compute before any exchange
     if (!furthest || frame.at >= slice.round.end)
         return furthest ? StageText::tr("complete") : StageText::tr("computing");
-    const bool backward = pass && pass->work == UnitWork::Backward;
-    const QString direction = backward ? StageText::tr("backward") : StageText::tr("forward");
     const bool computes = pass && pass->at >= furthest->at;
+    // An allgather after the first unit's backward pass begins the next accumulated batch.
+    const bool nextBatch
+        = pass && !computes && pass->unit == 0 && furthest->work == UnitWork::Gather;
+    const bool backward = pass && pass->work == UnitWork::Backward && !nextBatch;
+    const QString direction = backward ? StageText::tr("backward") : StageText::tr("forward");
     const QString unit = unitText(computes ? *pass : *furthest, index);
     frame.step = QStringLiteral("%1, %2").arg(direction, unit);
     if (computes)

@@ -4,7 +4,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/uplink_sharers.h"
 #include "engine/theory/model.h"
 #include "views/moment/stage_words.h"
 #include "views/words/number_text.h"
@@ -25,6 +25,15 @@ QString inModels(double value) {
     return StageText::tr("%1 ×").arg(QLocale().toString(value, 'f', value < 0.2 ? 3 : 2));
 }
 
+/// The most workers of a rack that use its shared uplink together.
+int maxUplinkSharers(const Scenario& scenario) {
+    const int size = rackSize(scenario);
+    if (!splitsModel(scenario.architecture.kind) || scenario.python)
+        return hasFeature(scenario.architecture.kind, AllCrossRacks) ? size : 1;
+    const UplinkSharers sharers = uplinkSharers(gridOf(scenario), size);
+    return std::max({1, sharers.tensorRings, sharers.replicaRings, sharers.stageMessages});
+}
+
 } // namespace
 
 RackWords rackWords(const Scenario& scenario) {
@@ -32,12 +41,14 @@ RackWords rackWords(const Scenario& scenario) {
     const int size = rackSize(scenario);
     if (size == scenario.cluster.workers || !scenario.cluster.emulate)
         return {};
-    const bool divided = link.shared && farBandwidth(scenario) < link.bandwidthBitsPerS;
+    const int sharers = maxUplinkSharers(scenario);
+    const bool divided = link.shared && sharers > 1;
     return {StageText::tr("%1 in rack").arg(rateText(scenario.cluster.bandwidthBitsPerS)),
         rateText(link.bandwidthBitsPerS),
-        divided ? StageText::tr("%1 workers share a rack's link: %2 each")
-                      .arg(size)
-                      .arg(rateText(farBandwidth(scenario)).replace(u' ', QChar(QChar::Nbsp)))
+        divided
+            ? StageText::tr("%1 workers share a rack's link: %2 each")
+                  .arg(sharers)
+                  .arg(rateText(link.bandwidthBitsPerS / sharers).replace(u' ', QChar(QChar::Nbsp)))
             : link.shared ? StageText::tr("one link per rack")
                           : StageText::tr("one link per worker"),
         flatRingSeconds(scenario)};
@@ -97,17 +108,18 @@ std::vector<MemoryRow> memoryRows(const Scenario& scenario) {
     const std::array own{StageText::tr("own shard"), StageText::tr("own shard, with momentum"),
         StageText::tr("own shard, with optimizer state")};
     const bool keepsShard = storesGradientShard(scenario);
-    const QString gradient = stage == 1 ? StageText::tr("whole gradient")
-        : keepsShard                    ? StageText::tr("gradient: own shard and one layer")
-                                        : StageText::tr("gradient of one layer");
-    return {
-        {MemoryLook::Own, own[static_cast<std::size_t>(state)], inModels((1 + state) / workers)},
+    const bool wholeGradient = stage == 1 || scenario.training.accumulationSteps > 1;
+    const QString gradient = wholeGradient ? StageText::tr("whole gradient")
+        : keepsShard                       ? StageText::tr("gradient: own shard and one layer")
+                                           : StageText::tr("gradient of one layer");
+    return {{MemoryLook::Own, own[static_cast<std::size_t>(state)],
+                inModels((1 + optimizerStateRatio(scenario)) / workers)},
         {MemoryLook::Weights,
             stage < 3 ? StageText::tr("all other weights")
                       : StageText::tr("gathered weights of one layer"),
             inModels((stage < 3 ? 1 : largest) * (1 - 1 / workers))},
         {MemoryLook::Gradient, gradient,
-            inModels(largest + (keepsShard ? (1 - largest) / workers : 0))},
+            inModels(wholeGradient ? 1 : largest + (keepsShard ? (1 - largest) / workers : 0))},
         {MemoryLook::Most, StageText::tr("peak memory"),
             inModels(mostHeld(scenario, ArchitectureKind::Sharded))}};
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "views/charts/run_figures.h"
+#include "views/charts/run_tally.h"
 #include "views/charts/step_figures.h"
 #include "views/figure/figure_json.h"
 #include "views/moment/step_diagrams.h"
@@ -52,6 +54,26 @@ QString laneText(const LaneDiagram& diagram, std::size_t lane) {
 class TestStepFigures : public QObject {
     Q_OBJECT
 private slots:
+    void theoreticalBytesEqualThoseSent() {
+        const std::vector<std::string> cases[]{{"kind=eager-solo", "collective=recursive-doubling"},
+            {"kind=ps", "compression=int8"}, {"kind=ps", "servers=2", "placement=whole_variables"},
+            {"kind=ps-async", "quota=shared"}, {"kind=local-sgd", "period=5"},
+            {"kind=sharded", "accumulation_steps=4"}};
+        const Scenario base = scenarioFromJson(R"({"training": {"steps": 50}, "cluster": {
+            "compute": {"kind": "per_worker", "seconds": [0.01, 0.01, 0.01, 0.03]}}})");
+        for (const std::vector<std::string>& settings : cases) {
+            const Scenario scenario = withSettings(base, settings);
+            RunTotals totals;
+            totals.accounts = simulate(scenario, {}).accounts;
+            totals.waits.resize(totals.accounts.size());
+            const FigureBars bars = bytesFigure(simulatedStore(scenario), &totals).bars;
+            QCOMPARE(bars.marks.size(), std::ssize(totals.accounts));
+            for (qsizetype i = 0; i < bars.marks.size(); ++i)
+                QVERIFY2(std::abs(bars.marks[i] / bars.parts[0].values[i] - 1) < 0.025,
+                    settings.back().c_str());
+        }
+    }
+
     void showsTheTextbookSchedule_data() {
         QTest::addColumn<int>("schedule");
         QTest::addColumn<QString>("secondStage");
