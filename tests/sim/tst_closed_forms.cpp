@@ -85,8 +85,8 @@ void compareWithForm(const Scenario& scenario, bool hasForm) {
     TraceList trace;
     Simulation simulation(scenario, planOf(scenario, 0, 0), nullptr, trace);
     simulation.run();
-    const theory::Constants constants
-        = theory::constantsOf(scenario, 0, scenario.cluster.compute.seconds);
+    const theory::Constants constants = theory::constantsOf(
+        scenario, 5 * globalBatch(scenario), scenario.cluster.compute.seconds);
     const auto expected = theory::runSeconds(scenario.architecture.kind, constants, 5);
     const theory::Memory memory = theory::memoryOf(scenario.architecture.kind, constants);
     const NodeAccount account = simulation.accounts().front();

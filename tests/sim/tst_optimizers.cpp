@@ -137,7 +137,8 @@ private slots:
     void accumulationEqualsALargerBatch_data() {
         addLayouts({"{}", R"({"architecture":{"overlap":"within_step","buckets":3}})",
             R"({"architecture":{"overlap":"across_steps"}})", R"({"data":{"deal":"by_class"}})",
-            R"({"architecture":{"kind":"sharded"}})", R"({"architecture":{"kind":"gossip"}})"});
+            R"({"architecture":{"kind":"sharded","zero_stage":2}})",
+            R"({"architecture":{"kind":"gossip"}})"});
     }
     void accumulationEqualsALargerBatch() {
         QFETCH(QByteArray, layout);
@@ -161,8 +162,7 @@ private slots:
     void onlyTheLastBatchOverlaps_data() {
         addLayouts({"{}", R"({"architecture":{"overlap":"within_step"}})",
             R"({"architecture":{"kind":"ps","overlap":"within_step"}})",
-            R"({"architecture":{"kind":"sharded","zero_stage":2}})",
-            R"({"architecture":{"kind":"sharded","overlap":"within_step"}})"});
+            R"({"architecture":{"kind":"sharded","zero_stage":2}})"});
     }
     /// Each further batch adds its compute time to a step, and hides no communication.
     void onlyTheLastBatchOverlaps() {

@@ -38,8 +38,9 @@ double simulated(const Scenario& scenario) {
 }
 
 double predicted(const Scenario& scenario) {
+    const std::int64_t samples = totalSteps(scenario, 0) * globalBatch(scenario); // one epoch
     return theory::predict(
-        scenario.architecture.kind, theory::constantsOf(scenario, 0, computeSeconds))
+        scenario.architecture.kind, theory::constantsOf(scenario, samples, computeSeconds))
         .corrected.epochSeconds;
 }
 

@@ -197,6 +197,7 @@ private slots:
         scenario.cluster.latencyS = 0;
         scenario.cluster.betweenRacks = {.bandwidthBitsPerS = 8 * uplink, .latencyS = 0};
         scenario.training.steps = 1;
+        scenario.data.samples = globalBatch(scenario);
         const double expected
             = 0.01 + 2 * activationBytes / (uplink / 8) + 2 * 31 * (stageBytes / 32) / uplink;
         for (const double seconds : {simulate(scenario, {}).end.cluster.seconds(),

@@ -216,7 +216,7 @@ private slots:
         QCOMPARE(c.computeSeconds, 0.5);
         QVERIFY(c.caveats.empty());
         QCOMPARE(constantsOf(withSetting(scenario, "training.steps=7"), 5000, 0.5).stepsPerEpoch,
-            Step(7));
+            c.stepsPerEpoch);
     }
 };
 
