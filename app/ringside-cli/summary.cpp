@@ -38,6 +38,52 @@ std::string outcomeWords(const RunResult& result) {
     return "failed" + reason;
 }
 
+/// Whole epochs or, before the first has ended, the steps and their fraction of an epoch.
+std::string trainedText(const RunResult& result) {
+    if (const std::size_t epochs = result.epochs.size(); epochs > 0)
+        return std::to_string(epochs) + (epochs == 1 ? " epoch" : " epochs");
+    const RunMetrics metrics = runMetrics(result);
+    const std::string steps
+        = std::to_string(metrics.steps) + (metrics.steps == 1 ? " step" : " steps");
+    if (metrics.steps == 0 || result.run.stepsPerEpoch <= 0)
+        return steps;
+    const double done = hasSampleEpochs(result.scenario)
+        ? static_cast<double>(metrics.gradients) / result.scenario.cluster.workers
+        : static_cast<double>(metrics.steps);
+    const double fraction = done / static_cast<double>(result.run.stepsPerEpoch);
+    return steps + " (" + fixedText(fraction, fraction < 0.1 ? 3 : 2) + " of an epoch)";
+}
+
+/// What an epoch means, where unequal workers make it differ from a synchronous pass over the data.
+std::string epochNote(const RunResult& result, const RunMetrics& metrics) {
+    const Scenario& scenario = result.scenario;
+    const ArchitectureKind kind = scenario.architecture.kind;
+    const std::string option = "`--architecture " + std::string(architecture(kind).id) + '`';
+    const std::int64_t synchronous = metrics.steps * scenario.cluster.workers;
+    if (result.eager && !hasSampleEpochs(scenario) && isUnequalWork(metrics.gradients, synchronous))
+        return "; a synchronous run computes " + std::to_string(synchronous)
+            + " gradients in the same number of steps\nnote: with training.epoch_by=rounds, an "
+              "epoch is "
+            + std::to_string(result.run.stepsPerEpoch) + " rounds, not one pass over the data. "
+            + option + " counts epochs in samples.";
+    if (!updatesOnArrival(kind) || scenario.architecture.quota != Quota::PerWorker
+        || result.end.outcome != Outcome::Finished || !result.ended)
+        return {};
+    Time first = result.end.cluster;
+    for (const NodeAccount& account : result.accounts)
+        if (account.node < scenario.cluster.workers && account.gradients >= result.run.steps)
+            first = std::min(first, account.finish);
+    const double idle = (result.end.cluster - first).seconds();
+    const double run = result.end.cluster.seconds();
+    // Equal workers also finish up to one step apart.
+    if (idle <= run * std::max(0.05, 1.0 / static_cast<double>(std::max<Step>(1, metrics.steps))))
+        return {};
+    return "\nnote: with architecture.quota=per_worker, every worker computes the same number of "
+           "gradients, so the fastest was idle for the last "
+        + timeText(idle) + " and the later epochs are slower. " + option
+        + " counts epochs in samples that all workers share.";
+}
+
 } // namespace
 
 void sayMissed(const RunResult& result) {
@@ -46,8 +92,7 @@ void sayMissed(const RunResult& result) {
 }
 
 std::string summaryLine(const RunResult& result) {
-    std::string text = outcomeWords(result) + ": " + std::to_string(result.epochs.size())
-        + (result.epochs.size() == 1 ? " epoch" : " epochs");
+    std::string text = outcomeWords(result) + ": " + trainedText(result);
     if (const Step steps = runMetrics(result).steps; isTimingStudy(result.scenario) && steps > 0)
         text = outcomeWords(result) + ": timing study, " + std::to_string(steps)
             + (steps == 1 ? " step, " : " steps, ")
@@ -84,10 +129,7 @@ std::string workLines(const RunResult& result) {
             + "; workers are idle or communicate for " + fixedText(100 * (1 - compute / seconds), 1)
             + " % of it";
     }
-    const std::int64_t synchronous = metrics.steps * scenario.cluster.workers;
-    if (result.eager && !hasSampleEpochs(scenario) && isUnequalWork(metrics.gradients, synchronous))
-        text += "; a synchronous run computes " + std::to_string(synchronous)
-            + " gradients in the same number of steps (see training.epoch_by)";
+    text += epochNote(result, metrics);
     if (scenario.python)
         text += "\ncommunication: " + scenario.python->fileName
             + "; predictions describe the built-in "

@@ -110,7 +110,7 @@ void addTime(Rows& rows) {
         share([](const TimeShares& s) { return s.wait; }));
     constexpr std::array<std::string_view, waitCauseCount> names{"waiting: straggler",
         "waiting: link", "waiting: server queue", "waiting: barrier", "waiting: pipeline bubble",
-        "waiting: unexplained"};
+        "waiting: gradient computation", "waiting: unexplained"};
     static_assert(!names.back().empty());
     for (std::size_t cause = 0; cause < names.size(); ++cause)
         rows.add(waitShareIds[cause], names[cause], group, Share, Better::Less,

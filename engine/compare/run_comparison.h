@@ -34,7 +34,7 @@ struct ComparedQuantity {
 /// The shares of waiting by cause among the quantities, in the order of WaitCause.
 inline constexpr std::array<std::string_view, waitCauseCount> waitShareIds{"wait_straggler_share",
     "wait_link_share", "wait_hub_share", "wait_barrier_share", "wait_bubble_share",
-    "wait_unexplained_share"};
+    "wait_compute_share", "wait_unexplained_share"};
 
 /// What a reader must know before believing the numbers.
 enum class ComparisonCaution : std::uint8_t {

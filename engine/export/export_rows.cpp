@@ -27,7 +27,8 @@ std::string word(const std::array<std::string_view, size>& words, auto number) {
 std::vector<std::string> withLaterNodeColumns(std::vector<std::string> columns) {
     for (const DeprecatedCell& cell : deprecatedNodeCells({}))
         columns.emplace_back(cell.column);
-    columns.insert(columns.end(), {"wait_bubble_s", "peak_microbatches", "activation_peak_bytes"});
+    columns.insert(columns.end(),
+        {"wait_bubble_s", "peak_microbatches", "activation_peak_bytes", "wait_compute_s"});
     return columns;
 }
 
@@ -52,6 +53,7 @@ RowCount writeNodes(const std::string& runFile, ExportTable& table) {
         cells.emplace_back(waited(WaitCause::Bubble));
         cells.emplace_back(account.peakMicrobatches);
         cells.emplace_back(account.activationPeak.value);
+        cells.emplace_back(waited(WaitCause::Compute));
         table.row(cells);
     }
     return {static_cast<std::int64_t>(result.accounts.size()), result.ended};
@@ -101,6 +103,8 @@ RowCount writeRounds(const std::string& runFile, ExportTable& table) {
 }
 
 void feed(WaitCauses& causes, const RunBatch& batch) {
+    for (const ChangeEvent& change : batch.changes)
+        causes.change(change);
     for (const MessageEvent& message : batch.messages)
         causes.message(message);
     for (const StateEvent& state : batch.states)

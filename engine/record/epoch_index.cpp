@@ -2,6 +2,7 @@
 #include "engine/record/epoch_index.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -19,18 +20,52 @@ EpochIndex::EpochIndex(
     m_steps = row.steps;
 }
 
+void EpochIndex::countUpdates(std::span<const EpochRow> epochs, std::int64_t gradients) {
+    m_epochs = epochs;
+    // The epochs of a file that is being opened arrive before its gradients.
+    m_meanSteps = std::max(static_cast<double>(gradients) / std::max(1, m_workers),
+        static_cast<double>(std::ssize(epochs) * m_stepsPerEpoch));
+}
+
+/// Interpolates between the ends of the recorded epochs, and from the last of them to the latest
+/// round.
+double EpochIndex::epochsAt(Time moment) const {
+    const auto perEpoch = static_cast<double>(std::max<Step>(1, m_stepsPerEpoch));
+    const auto open = std::ranges::upper_bound(m_epochs, moment, {}, &EpochRow::end);
+    const bool first = open == m_epochs.begin();
+    const Time begin = first ? Time{} : std::prev(open)->end;
+    const double before
+        = first ? static_cast<double>(m_origin) / perEpoch : std::prev(open)->epoch + 1.0;
+    const bool recorded = open != m_epochs.end();
+    const Time end = recorded ? open->end : m_rounds.back().end;
+    const double after = recorded
+        ? open->epoch + 1.0
+        : std::clamp((static_cast<double>(m_origin) + *m_meanSteps) / perEpoch, before,
+            std::max(before, std::floor(before) + 0.999));
+    return end > begin
+        ? before + (after - before) * (moment - begin).seconds() / (end - begin).seconds()
+        : before;
+}
+
 double EpochIndex::epochsAfter(Step steps) const {
     const auto perEpoch = static_cast<double>(std::max<Step>(1, m_stepsPerEpoch));
-    if (!m_bySamples)
+    if (!m_bySamples && !m_meanSteps)
         return static_cast<double>(m_origin + steps) / perEpoch;
     const auto next = std::ranges::lower_bound(m_rounds, steps, {}, &RoundRow::step);
-    return next == m_rounds.begin()
-        ? static_cast<double>(m_origin) / perEpoch
+    if (next == m_rounds.begin())
+        return static_cast<double>(m_origin) / perEpoch;
+    return m_meanSteps
+        ? epochsAt(std::prev(next)->end)
         : static_cast<double>(std::prev(next)->totalGradients) / (perEpoch * m_workers);
 }
 
 Step EpochIndex::firstStep(Step epoch) const {
     const Step synchronous = epoch * m_stepsPerEpoch - m_origin;
+    if (m_meanSteps && synchronous > 0) {
+        const auto first = std::ranges::partition_point(
+            m_rounds, [&](const RoundRow& round) { return epochOf(round.step) < epoch; });
+        return first == m_rounds.end() ? recordedSteps() : first->step;
+    }
     if (!m_bySamples || synchronous <= 0)
         return synchronous;
     const auto previous = std::ranges::lower_bound(
@@ -39,7 +74,7 @@ Step EpochIndex::firstStep(Step epoch) const {
 }
 
 double EpochIndex::progress() const {
-    auto done = static_cast<double>(recordedSteps());
+    double done = m_meanSteps.value_or(static_cast<double>(recordedSteps()));
     if (m_bySamples && !m_hasStepLimit && !m_rounds.empty())
         done = static_cast<double>(m_rounds.back().totalGradients) / m_workers
             - static_cast<double>(m_origin);

@@ -16,6 +16,11 @@ public:
     /// Keeps a view of `rounds`, which are in step order.
     EpochIndex(const Scenario&, const std::optional<RunRow>&, std::span<const RoundRow> rounds);
 
+    /// For asynchronous servers, whose epochs count the updates of all workers, whereas a round is
+    /// a step of the slowest worker. Keeps a view of `epochs`; `gradients` have been computed so
+    /// far.
+    void countUpdates(std::span<const EpochRow> epochs, std::int64_t gradients);
+
     /// False until the length of an epoch is known.
     bool isValid() const { return m_stepsPerEpoch > 0; }
     /// Epochs trained, with their fraction, after this many steps of the run.
@@ -32,8 +37,11 @@ public:
 
 private:
     Step recordedSteps() const { return m_rounds.empty() ? 0 : m_rounds.back().step + 1; }
+    double epochsAt(Time) const;
 
     std::span<const RoundRow> m_rounds;
+    std::span<const EpochRow> m_epochs;
+    std::optional<double> m_meanSteps; ///< per worker so far; set by countUpdates()
     Step m_stepsPerEpoch = 0, m_origin = 0, m_steps = 0;
     int m_workers = 1;
     bool m_bySamples = false, m_hasStepLimit = false;

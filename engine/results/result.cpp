@@ -105,6 +105,8 @@ void Gatherer::add(RunBatch& batch) {
 }
 
 void Gatherer::addEvents(const RunBatch& batch) {
+    for (const ChangeEvent& change : batch.changes)
+        m_causes.change(change);
     for (const MessageEvent& message : batch.messages) {
         m_book.message(message);
         m_causes.message(message);
@@ -151,8 +153,7 @@ void Gatherer::keep(std::vector<EagerRound> rounds) {
 }
 
 void Gatherer::settle(bool all) {
-    for (const WaitInterval& wait : m_causes.settle(all))
-        add(wait);
+    m_causes.settle(all, [this](const WaitInterval& wait) { add(wait); });
 }
 
 void Gatherer::add(const WaitInterval& wait) {

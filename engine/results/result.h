@@ -28,7 +28,7 @@ struct RunResult {
     std::vector<NoteRow> notes; ///< for reading; not part of the JSON
     std::vector<MachineRow> machines; ///< none: the run was on one
     std::vector<MachineLinkRow> machineLinks; ///< without emulation
-    BlameMatrix blame; ///< who waited for whom; not part of the JSON
+    BlameMatrix blame; ///< who waited for whom; only from run files, and not in the JSON
     std::vector<ChangeEvent> changes; ///< faults and live changes; not part of the JSON
     std::optional<EagerBook> eager; ///< eager kinds: ledger, streaks, quorums
     std::vector<EagerRound> eagerRounds;

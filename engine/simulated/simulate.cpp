@@ -58,9 +58,12 @@ public:
     void drift(const DriftPart& part) override { m_journal.drift(part); }
     void memory(const MemoryEvent& event) override { m_journal.memory(event); }
     void call(const CallEvent& event) override { m_journal.call(event); }
-    void change(const ChangeEvent& event) override { m_journal.change(event); }
+    void change(const ChangeEvent& event) override {
+        m_journal.change(event);
+        if (m_causes)
+            m_causes->change(event);
+    }
     void update(const UpdateEvent& event) override { m_journal.update(event); }
-    const BlameMatrix& blame() const { return m_blame; }
     std::int64_t steps() const { return m_steps; } ///< of all workers
     std::optional<double> overlapEfficiency() {
         return m_overlap ? m_overlap->sums().efficiency() : std::nullopt;
@@ -73,23 +76,26 @@ public:
 
 private:
     void settle(bool all = false) {
-        for (const WaitInterval& wait : m_causes->settle(all))
-            add(wait);
+        m_causes->settle(all, [this](const WaitInterval& wait) { add(wait); });
     }
-    void add(const WaitInterval& wait) {
-        m_waits[static_cast<std::size_t>(wait.node)] += wait;
-        m_blame.add(wait);
-    }
+    void add(const WaitInterval& wait) { m_waits[static_cast<std::size_t>(wait.node)] += wait; }
     RunJournal& m_journal;
     std::optional<WaitCauses> m_causes;
     std::optional<OverlapMeter> m_overlap;
     std::vector<WaitSums> m_waits;
-    BlameMatrix m_blame;
     std::int64_t m_rows = 0, m_steps = 0;
     /// Bounds what the walk back keeps, so that it stays in the processor's cache; it looks at
     /// every node then, so some rows of each must have come.
     const std::int64_t m_settleEvery = std::max<std::int64_t>(4096, 8 * std::ssize(m_waits));
 };
+
+/// Tracing waits back keeps a step's messages in memory, whose number grows with workers squared.
+std::vector<WaitSums> linkWaits(const std::vector<NodeAccount>& accounts) {
+    std::vector<WaitSums> waits(accounts.size());
+    for (std::size_t rank = 0; rank < accounts.size(); ++rank)
+        waits[rank][static_cast<std::size_t>(WaitCause::Link)] = accounts[rank].wait;
+    return waits;
+}
 
 void requireSimulable(
     const Scenario& scenario, const SimulateOptions& options, const RunPlan& plan) {
@@ -151,7 +157,8 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
     RunJournal journal(scenario, plan, test, recorder.get());
     journal.gather(result);
     result.data = journal.data();
-    SimulationSink sink(scenario, journal, options.causes);
+    const bool linksOnly = options.causes && hasOnlyLinkWaits(scenario);
+    SimulationSink sink(scenario, journal, options.causes && !linksOnly);
     Simulation simulation(scenario, plan, train, sink);
     const auto hasLearnt = [&] {
         if (!options.untilAccuracy)
@@ -186,13 +193,12 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
             throw;
         end(Outcome::Failed, {.text = error.what()});
     }
-    result.waits = sink.finish();
-    result.blame = sink.blame();
     result.appliedGradients = sink.steps();
     result.changes = journal.changes();
     result.overlapEfficiency = sink.overlapEfficiency();
     journal.finish(simulation.end());
     result.accounts = simulation.accounts();
+    result.waits = linksOnly ? linkWaits(result.accounts) : sink.finish();
     result.epochs = journal.epochs();
     result.evaluations = journal.evaluations();
     result.eager = journal.eager();

@@ -82,6 +82,7 @@ std::optional<CsvLine> migratedRow(const CsvLine& header, const CsvLine& row, co
         return std::nullopt;
     const std::size_t firstResult = firstResultColumn(plan);
     ResultCells cells{{"wait_bubble_s", decimal(0)}}; // tables without it have no pipelines
+    cells["wait_compute_s"] = decimal(0); // earlier tables count it in wait_straggler_s
     for (const DeprecatedCell& cell : deprecatedRunCells({}))
         cells[std::string(cell.column)] = deprecatedCellText(cell);
     for (std::size_t i = firstResult; i < row.size(); ++i)

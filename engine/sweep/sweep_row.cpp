@@ -61,7 +61,7 @@ void addTimes(std::vector<std::string>& row, const RunResult& result, const RunM
     for (const double seconds : {sums.compute, sums.exposed, sums.wait})
         row.push_back(decimal(seconds / workers));
     for (std::size_t cause = 0; cause < sums.causes.size(); ++cause)
-        if (static_cast<WaitCause>(cause) != WaitCause::Bubble)
+        if (WaitCause(cause) != WaitCause::Bubble && WaitCause(cause) != WaitCause::Compute)
             row.push_back(decimal(sums.causes[cause] / workers));
     row.push_back(decimal(sums.bytes / workers / steps));
 }
@@ -84,6 +84,7 @@ std::vector<std::string> sweepColumns(const SweepPlan& plan) {
     for (const DeprecatedCell& cell : deprecatedRunCells({}))
         columns.emplace_back(cell.column);
     columns.emplace_back("wait_bubble_s"); // last, so that no earlier column moves
+    columns.emplace_back("wait_compute_s");
     return columns;
 }
 
@@ -117,8 +118,9 @@ std::vector<std::string> sweepRow(
     row.emplace_back(model ? estimateSourceId(model->source) : "");
     for (const DeprecatedCell& cell : deprecatedRunCells(result.v1Timing))
         row.push_back(deprecatedCellText(cell));
-    row.push_back(decimal(sumsOf(result).causes[static_cast<std::size_t>(WaitCause::Bubble)]
-        / scenario.cluster.workers));
+    for (const WaitCause cause : {WaitCause::Bubble, WaitCause::Compute})
+        row.push_back(decimal(
+            sumsOf(result).causes[static_cast<std::size_t>(cause)] / scenario.cluster.workers));
     return row;
 }
 

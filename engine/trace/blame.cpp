@@ -12,19 +12,19 @@ void BlameMatrix::add(const WaitInterval& wait) {
 }
 
 Blame& BlameMatrix::entryOf(const WaitInterval& wait) {
+    const Rank culprit = wait.waitedFor();
     const auto waiter = static_cast<std::size_t>(wait.node);
     if (waiter >= m_latest.size())
         m_latest.resize(waiter + 1, 0);
     if (std::size_t& place = m_latest[waiter]; place < m_entries.size()) {
         const Blame& latest = m_entries[place];
-        if (latest.waiter == wait.node && latest.culprit == wait.culprit
-            && latest.cause == wait.cause)
+        if (latest.waiter == wait.node && latest.culprit == culprit && latest.cause == wait.cause)
             return m_entries[place];
     }
     const auto [found, isNew]
-        = m_places.try_emplace({wait.node, wait.culprit, wait.cause}, m_entries.size());
+        = m_places.try_emplace({wait.node, culprit, wait.cause}, m_entries.size());
     if (isNew)
-        m_entries.push_back({wait.node, wait.culprit, wait.cause, {}});
+        m_entries.push_back({wait.node, culprit, wait.cause, {}});
     m_latest[waiter] = found->second;
     return m_entries[found->second];
 }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/trace/waits.h"
 
+#include "engine/scenario/architectures.h"
+
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -30,7 +33,44 @@ void dropFront(std::vector<Row>& rows, std::size_t leastPiece, Old old) {
         rows.erase(rows.begin(), std::partition_point(rows.begin(), rows.end(), old));
 }
 
+bool isComputeField(std::string_view path) {
+    return path.starts_with("cluster.compute") || path.starts_with("cluster.stragglers");
+}
+
+bool hasConstantTime(const ComputeSettings& compute) {
+    if (compute.kind == ComputeKind::PerWorker)
+        return std::ranges::adjacent_find(compute.perWorker, std::not_equal_to())
+            == compute.perWorker.end();
+    return compute.kind == ComputeKind::Fixed || compute.kind == ComputeKind::PerSample;
+}
+
 } // namespace
+
+bool computeTimesCanDiffer(const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    const auto delays = [](const Straggler& straggler) {
+        return straggler.kind != StragglerKind::Fixed || straggler.factor != 1
+            || straggler.delayS != 0;
+    };
+    const auto slows = [](const PlannedFault& fault) {
+        return fault.action == FaultAction::Slow || fault.action == FaultAction::Freeze;
+    };
+    return !cluster.emulate || !hasConstantTime(cluster.compute)
+        || std::ranges::any_of(cluster.stragglers, delays)
+        || std::ranges::any_of(scenario.faults, slows)
+        || std::ranges::any_of(scenario.changes, isComputeField, &PlannedChange::path);
+}
+
+bool affectsComputeTimes(const ChangeEvent& change) {
+    return change.action == ChangeAction::Slow || change.action == ChangeAction::Freeze
+        || (change.action == ChangeAction::Set && isComputeField(change.field));
+}
+
+bool hasOnlyLinkWaits(const Scenario& scenario) {
+    const ArchitectureKind kind = scenario.architecture.kind;
+    return serverCount(scenario) == 0 && !isEager(kind) && !splitsModel(kind) && !scenario.python
+        && scenario.faults.empty() && !computeTimesCanDiffer(scenario);
+}
 
 WaitSums& operator+=(WaitSums& sums, const WaitInterval& interval) {
     sums[static_cast<std::size_t>(interval.cause)] += interval.end - interval.begin;
@@ -67,6 +107,11 @@ void WaitCauses::state(const StateEvent& event) {
     states.push_back(event);
 }
 
+void WaitCauses::change(const ChangeEvent& event) {
+    if (affectsComputeTimes(event))
+        m_unequalFrom = std::min(m_unequalFrom, event.at);
+}
+
 std::optional<WaitInterval> WaitCauses::stateAhead(const StateEvent& event) {
     state(event);
     if (!known(event.node) || static_cast<int>(m_nodes.size()) > m_workers)
@@ -101,6 +146,12 @@ Time WaitCauses::toldByAll() const {
 }
 
 std::vector<WaitInterval> WaitCauses::settle(bool all) {
+    std::vector<WaitInterval> intervals;
+    settle(all, [&](const WaitInterval& interval) { intervals.push_back(interval); });
+    return intervals;
+}
+
+void WaitCauses::settle(bool all, const std::function<void(const WaitInterval&)>& consume) {
     const Time told = all ? Time::max() : toldByAll();
     std::vector<Piece> ended;
     Time needed = Time::max();
@@ -123,15 +174,17 @@ std::vector<WaitInterval> WaitCauses::settle(bool all) {
         return a.end != b.end ? a.end < b.end : a.node < b.node;
     });
     std::vector<WaitInterval> intervals;
-    for (const Piece& wait : ended)
+    for (const Piece& wait : ended) {
+        intervals.clear();
         explain(wait, intervals);
+        std::ranges::for_each(intervals, std::cref(consume));
+    }
     forgetBefore(std::min(needed, told));
-    return intervals;
 }
 
 void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
-    const auto first = static_cast<std::ptrdiff_t>(found.size());
     Rank at = wait.node; // whose doings explain the time before `end`
+    Rank server = noRank; // the latest one that the walk has passed
     Time end = wait.end;
     std::size_t hops = 0; // since `end` last moved: without emulation messages take no time
     const auto add = [&](Time begin, WaitCause cause, Rank culprit, Rank peer) {
@@ -151,7 +204,9 @@ void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
         const bool handsOn
             = m_scenario.architecture.overlap != Overlap::None && deliveryAt(at, end);
         if (state->state == NodeState::Compute && !handsOn) {
-            add(begin, waitForCompute(wait.node, at), at, noRank);
+            explainCompute({wait.node, begin, end}, *state, server, found);
+            end = begin;
+            hops = 0;
         } else if (state->state == NodeState::Update && !handsOn) {
             add(begin, WaitCause::Hub, at, noRank);
         } else if (const MessageEvent* message = deliveryAt(at, end)) {
@@ -160,6 +215,7 @@ void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
             hops = queued < end ? 0 : hops + 1;
             end = queued;
             at = message->from;
+            server = at >= m_workers ? at : server;
         } else if (state->state == NodeState::Send) {
             add(begin, at < m_workers ? WaitCause::Link : WaitCause::Hub, at,
                 receiverFrom(at, end));
@@ -169,15 +225,73 @@ void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
                 noRank);
         }
     }
-    std::reverse(found.begin() + first, found.end());
+    std::ranges::reverse(found);
 }
 
 /// An eager kind needs nobody's gradient: who waits there while somebody computes waits for a round
 /// to be triggered, for a full round or at a barrier.
-WaitCause WaitCauses::waitForCompute(Rank waiting, Rank computing) const {
-    if (m_grid.stages > 1 && m_grid.positionOf(waiting).stage != m_grid.positionOf(computing).stage)
-        return WaitCause::Bubble;
-    return isEager(m_scenario.architecture.kind) ? WaitCause::Barrier : WaitCause::Straggler;
+void WaitCauses::explainCompute(
+    Piece part, const StateEvent& compute, Rank server, std::vector<WaitInterval>& found) {
+    if (part.node >= m_workers)
+        return explainServerWait(part, compute, found);
+    const ArchitectureKind kind = m_scenario.architecture.kind;
+    WaitInterval wait{part.node, part.begin, part.end, WaitCause::Link, compute.node};
+    if (m_grid.stages > 1
+        && m_grid.positionOf(part.node).stage != m_grid.positionOf(compute.node).stage) {
+        wait.cause = WaitCause::Bubble;
+    } else if (isEager(kind)) {
+        wait.cause = WaitCause::Barrier;
+    } else if (part.end > m_unequalFrom) {
+        wait.cause = WaitCause::Straggler;
+    } else if (splitsModel(kind)) { // the shards of a layer can differ in size
+        wait.cause = WaitCause::Compute;
+    } else {
+        wait.lateStart = true;
+        if (server != noRank && !hasSlowerLink(compute.node, part.node)) {
+            wait.cause = WaitCause::Hub;
+            wait.linkPeer = std::exchange(wait.culprit, server);
+        }
+    }
+    found.push_back(wait);
+}
+
+/// An asynchronous server takes whichever gradient comes next, so no straggler delays it.
+void WaitCauses::explainServerWait(
+    Piece part, const StateEvent& compute, std::vector<WaitInterval>& found) {
+    Time normalEnd = part.end;
+    if (part.end > m_unequalFrom && !updatesOnArrival(m_scenario.architecture.kind))
+        if (const Time median = medianComputeTime(compute.step, part.end); median > Time{})
+            normalEnd = std::clamp(compute.at + median, part.begin, part.end);
+    if (normalEnd < part.end)
+        found.push_back({part.node, normalEnd, part.end, WaitCause::Straggler, compute.node});
+    if (part.begin < normalEnd)
+        found.push_back({part.node, part.begin, normalEnd, WaitCause::Compute, compute.node});
+}
+
+/// Lower median over the workers that started the step before that moment; 0 if none has finished.
+Time WaitCauses::medianComputeTime(Step step, Time before) const {
+    std::vector<Time> durations;
+    for (const Node& worker : std::span(m_nodes).first(static_cast<std::size_t>(m_workers))) {
+        auto next = std::ranges::lower_bound(worker.states, before, {}, &StateEvent::at);
+        for (; next != worker.states.begin(); --next) {
+            const StateEvent& state = *std::prev(next);
+            if (state.state != NodeState::Compute || state.step > step)
+                continue;
+            if (state.step == step && next != worker.states.end())
+                durations.push_back(next->at - state.at);
+            break;
+        }
+    }
+    if (durations.empty())
+        return {};
+    const auto middle = durations.begin() + (std::ssize(durations) - 1) / 2;
+    std::nth_element(durations.begin(), middle, durations.end());
+    return *middle;
+}
+
+bool WaitCauses::hasSlowerLink(Rank rank, Rank other) const {
+    const auto a = static_cast<std::size_t>(rank), b = static_cast<std::size_t>(other);
+    return m_rate[a] < m_rate[b] || m_latency[a] > m_latency[b];
 }
 
 /// The queue comes first and the way itself after it, whatever segments were served in between.
@@ -297,6 +411,7 @@ void WaitCauses::forgetBefore(Time moment) {
         while (keep < own.settled && own.states[keep + 1].at <= moment)
             ++keep;
         if (keep > leastPiece) {
+            keep -= servers ? 8 : 0; // medianComputeTime() looks back to the start of the step
             own.states.erase(
                 own.states.begin(), own.states.begin() + static_cast<std::ptrdiff_t>(keep));
             own.settled -= keep;

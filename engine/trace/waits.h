@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -14,19 +15,20 @@ namespace ringside {
 
 /// Why a node waited (semantics: Waiting).
 enum class WaitCause : std::uint8_t {
-    Straggler, ///< S: somebody was computing
+    Straggler, ///< S: a slower worker was still computing
     Link, ///< L: a message was on its way
     Hub, ///< H: at a server: queued behind others, its narrower link, or its update
     Barrier, ///< B: a quorum was not reached; unused by the synchronous kinds
     Bubble, ///< P: another pipeline stage was computing
+    Compute, ///< G: a gradient was being computed at normal speed
     Unexplained, ///< no delivery in the record accounts for it
 };
-inline constexpr std::size_t waitCauseCount = 6;
+inline constexpr std::size_t waitCauseCount = 7;
 /// Letters of the causes; the unexplained rest has none.
-inline constexpr std::array<std::string_view, 5> waitCauseLetters{"S", "L", "H", "B", "P"};
+inline constexpr std::array<std::string_view, 6> waitCauseLetters{"S", "L", "H", "B", "P", "G"};
 /// What a cause is called everywhere; the words begin with those letters.
-inline constexpr std::array<std::string_view, waitCauseCount> waitCauseWords{
-    "straggler", "link", "hub", "barrier", "pipeline bubble", "unexplained"};
+inline constexpr std::array<std::string_view, waitCauseCount> waitCauseWords{"straggler", "link",
+    "hub", "barrier", "pipeline bubble", "gradient computation", "unexplained"};
 
 /// A piece of a node's wait with one cause.
 struct WaitInterval {
@@ -35,7 +37,25 @@ struct WaitInterval {
     WaitCause cause = WaitCause::Unexplained;
     Rank culprit = noRank; ///< Straggler: who computed; Hub: the server; Link: the sender
     Rank linkPeer = noRank; ///< Link, Hub: the other end of the link, where there is one
+    /// Link, Hub: a worker was computing at normal speed, but had received its input later. It is
+    /// the culprit of a Link wait and the linkPeer of a Hub wait.
+    bool lateStart = false;
+
+    /// The other node that this one waited for, or noRank. A wait on the node's own link or queue
+    /// is a wait for the peer at the other end.
+    Rank waitedFor() const {
+        const Rank other = culprit != node ? culprit : linkPeer;
+        return other != node ? other : noRank;
+    }
 };
+
+/// Whether the scenario lets one worker compute longer than another at any time.
+bool computeTimesCanDiffer(const Scenario&);
+/// Whether a fault or live change does so.
+bool affectsComputeTimes(const ChangeEvent&);
+/// Whether WaitCauses attributes every wait of a simulated run to a link. The sums by cause then
+/// follow from the nodes' accounts.
+bool hasOnlyLinkWaits(const Scenario&);
 
 /// Waits of one node, summed by cause.
 using WaitSums = std::array<Time, waitCauseCount>;
@@ -49,6 +69,10 @@ WaitSums& operator+=(WaitSums&, const WaitInterval&);
 /// delivery that ended that. The intervals of a wait touch and do not overlap: together they are
 /// the wait.
 ///
+/// Computation counts as Straggler only if compute times can differ. Otherwise the worker started
+/// late, which is due to the links or the server queue. A server always waits for computation: that
+/// is Compute, and Straggler only beyond the median compute time of the step.
+///
 /// Feed it a record's events in their order, and settle() now and then: it keeps only what waits
 /// that are still open can need. States of one node must come in order, and after the messages
 /// delivered before.
@@ -58,6 +82,8 @@ public:
 
     void message(const MessageEvent&);
     void state(const StateEvent&);
+    /// Call this before the waits that follow the change are settled.
+    void change(const ChangeEvent&);
     /// The same for sums, to which the order is no matter: gives the wait that ended with it, if
     /// the way of one message explains all of it, as nearly always without servers. settle() then
     /// leaves it out.
@@ -66,6 +92,8 @@ public:
     /// The waits that have ended, by their end, at or before the earliest moment of which all nodes
     /// have told; with `all`, every wait that has ended. Each is given once.
     std::vector<WaitInterval> settle(bool all = false);
+    /// The same, but passes the intervals on one at a time instead of collecting them.
+    void settle(bool all, const std::function<void(const WaitInterval&)>& consume);
 
 private:
     struct Node {
@@ -87,7 +115,11 @@ private:
     const MessageEvent* deliveryAt(Rank rank, Time moment);
     const MessageEvent* lastDeliveryBefore(Rank rank, Time moment);
     Rank receiverFrom(Rank rank, Time moment);
-    WaitCause waitForCompute(Rank waiting, Rank computing) const;
+    void explainCompute(
+        Piece part, const StateEvent& compute, Rank server, std::vector<WaitInterval>&);
+    void explainServerWait(Piece part, const StateEvent& compute, std::vector<WaitInterval>&);
+    Time medianComputeTime(Step step, Time before) const;
+    bool hasSlowerLink(Rank rank, Rank other) const;
     void explainMessage(Piece part, const MessageEvent&, std::vector<WaitInterval>&);
     Time timeWithoutServer(const MessageEvent&) const;
     bool narrowedByServer(const MessageEvent&) const;
@@ -98,6 +130,8 @@ private:
     Scenario m_scenario;
     int m_workers;
     ParallelGrid m_grid = gridOf(m_scenario);
+    /// Compute times can differ from this moment on.
+    Time m_unequalFrom = computeTimesCanDiffer(m_scenario) ? Time{} : Time::max();
     std::vector<double> m_rate; ///< bytes per second, by rank
     std::vector<double> m_latency; ///< seconds, by rank
     std::vector<Node> m_nodes;

@@ -34,6 +34,8 @@ private slots:
     void everyFaultHasALine();
     void helpNamesEveryCommand();
     void simulateRepeatsItself();
+    void summaryExplainsEpochs();
+    void jsonWaitsMatchTheRunFile();
     void simulateNeedsACalibration();
     void resultHasItsKeys();
     void predictsRows();
@@ -144,6 +146,26 @@ void Cli::simulateRepeatsItself() {
     QCOMPARE(withoutWallTime(first.out), withoutWallTime(second.out));
     const CallResult other = m_cli.call(arguments + words("--set seed=2"));
     QVERIFY(first.json().value("weights_sha256") != other.json().value("weights_sha256"));
+}
+
+void Cli::summaryExplainsEpochs() {
+    const auto summary = [this](const char* line) { return m_cli.call(words(line)).out; };
+    QVERIFY(summary("simulate first-run --set steps=12").contains(": 12 steps (0.24 of an epoch)"));
+    QVERIFY(summary("simulate one-slow-worker --set architecture.kind=eager-solo")
+                .contains("an epoch is 33 rounds, not one pass over the data. `--architecture"));
+    QVERIFY(summary("simulate one-slow-worker --set architecture.kind=ps-async")
+                .contains("`--architecture ps-async`"));
+    QVERIFY(!summary("simulate first-run --set architecture.kind=ps-async").contains("note:"));
+}
+
+/// The simulator skips tracing the waits of equal workers; `inspect` traces them.
+void Cli::jsonWaitsMatchTheRunFile() {
+    const auto simulated = m_cli.call(words("simulate mpt-7b --set workers=16 --set steps=2 --json "
+                                            "--record waits.ringside"));
+    const QJsonArray nodes = simulated.json().value("nodes").toArray();
+    QVERIFY(nodes.at(0)["wait_by_cause_s"]["L"].toDouble() > 0);
+    QCOMPARE(
+        m_cli.call(words("inspect waits.ringside --json")).json().value("nodes").toArray(), nodes);
 }
 
 void Cli::simulateNeedsACalibration() {

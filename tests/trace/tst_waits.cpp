@@ -3,6 +3,7 @@
 // exactly.
 #include "engine/trace/blame.h"
 
+#include "engine/catalog/catalog.h"
 #include "engine/sim/simulation.h"
 #include "tests/support/trace_list.h"
 
@@ -38,6 +39,13 @@ Scenario smallScenario(ArchitectureKind kind, int workers) {
     return scenario;
 }
 
+/// For traces in which worker compute times differ.
+Scenario unequalRing(int workers) {
+    Scenario scenario = smallScenario(ArchitectureKind::Ring, workers);
+    scenario.cluster.compute = {.kind = ComputeKind::Measured};
+    return scenario;
+}
+
 void expect(const WaitInterval& interval, std::int64_t beginMs, std::int64_t endMs, WaitCause cause,
     Rank culprit) {
     QCOMPARE(interval.begin, ms(beginMs));
@@ -68,6 +76,9 @@ private slots:
     void chargesASlowWorkerWithTheWaiting();
     void chargesASlowServerLinkToTheHub();
     void blamesTheStraggler();
+    void equalWorkersAreNoStragglers();
+    void serverWaitsForAStragglerOnlyBeyondTheMedian();
+    void liveSlowdownMakesAStraggler();
 
 private:
     static TraceList simulated(const Scenario&);
@@ -86,7 +97,7 @@ void Waits::blamesTheComputerAndTheLink() {
         {0, ms(10), NodeState::Wait, 0}, {1, ms(30), NodeState::Send, 0},
         {0, ms(35), NodeState::Compute, 1}};
     trace.messages = {messageOf(1, 0, MessageKind::Chunk, 30, 35)};
-    WaitCauses causes(smallScenario(ArchitectureKind::Ring, 2));
+    WaitCauses causes(unequalRing(2));
     feed(causes, trace);
     const auto found = causes.settle(true);
     QCOMPARE(found.size(), std::size_t{2});
@@ -106,7 +117,7 @@ void Waits::followsAChainOfWaits() {
         {0, ms(45), NodeState::Compute, 0}};
     trace.messages = {
         messageOf(2, 1, MessageKind::Chunk, 40, 42), messageOf(1, 0, MessageKind::Chunk, 42, 45)};
-    WaitCauses causes(smallScenario(ArchitectureKind::Ring, 3));
+    WaitCauses causes(unequalRing(3));
     feed(causes, trace);
     std::vector<WaitInterval> found = causes.settle(true);
     std::erase_if(found, [](const WaitInterval& interval) { return interval.node != 0; });
@@ -144,7 +155,7 @@ void Waits::keepsWhatNothingExplains() {
     trace.states = {{0, ms(0), NodeState::Wait, 0}, {1, ms(0), NodeState::Compute, 0},
         {0, ms(30), NodeState::Compute, 0}};
     trace.messages = {messageOf(1, 0, MessageKind::Chunk, 10, 20)};
-    WaitCauses causes(smallScenario(ArchitectureKind::Ring, 2));
+    WaitCauses causes(unequalRing(2));
     feed(causes, trace);
     const auto found = causes.settle(true);
     QCOMPARE(found.size(), std::size_t{3});
@@ -305,15 +316,73 @@ void Waits::chargesASlowServerLinkToTheHub() {
     scenario.training.steps = 20;
     const BlameMatrix blame = blameOf(scenario);
     const Rank server = 6;
-    const double all = blame.total().seconds();
+    double all = 0; // the server's own waits are charged to the workers
+    for (const Blame& entry : blame.entries())
+        all += entry.waiter == server ? 0 : entry.waited.seconds();
     QVERIFY2(blame.chargedTo(server, WaitCause::Hub).seconds() > 0.9 * all,
         qPrintable(QString::number(blame.chargedTo(server, WaitCause::Hub).seconds() / all)));
     QCOMPARE(blame.entries().front().culprit, server);
+    for (const Blame& entry : blame.entries())
+        QVERIFY(entry.culprit != entry.waiter && entry.culprit != noRank);
 
     // A slow link of one worker is that link's, not the server's.
     scenario.cluster.nodes = {{.node = "worker-2", .bandwidthBitsPerS = 2e7}};
     const BlameMatrix other = blameOf(scenario);
     QVERIFY(other.chargedTo(server, WaitCause::Hub).seconds() < 0.1 * other.total().seconds());
+}
+
+void Waits::equalWorkersAreNoStragglers() {
+    for (const Architecture& row : catalog()) {
+        if (splitsModel(row.kind))
+            continue;
+        Scenario scenario = smallScenario(row.kind, 6);
+        scenario.cluster.latencyS = 1e-3;
+        scenario.cluster.nodes = {{.node = "worker-2", .bandwidthBitsPerS = 4e6}};
+        scenario.training.steps = 9;
+        const std::vector<Blame> entries = blameOf(scenario).entries();
+        QVERIFY(!entries.empty());
+        for (const Blame& entry : entries) {
+            QVERIFY2(entry.cause != WaitCause::Straggler, row.id.data());
+            QVERIFY2(entry.cause == WaitCause::Link || !hasOnlyLinkWaits(scenario), row.id.data());
+            QVERIFY2(entry.culprit != entry.waiter, row.id.data());
+        }
+    }
+}
+
+void Waits::serverWaitsForAStragglerOnlyBeyondTheMedian() {
+    Scenario scenario = smallScenario(ArchitectureKind::Ps, 3);
+    scenario.cluster.stragglers = {{.worker = 1, .delayS = 0.5}};
+    scenario.training.steps = 400; // long enough that rows are forgotten on the way
+    const TraceList trace = simulated(scenario);
+    WaitCauses causes(scenario);
+    WaitSums server{};
+    const auto add = [&](const WaitInterval& wait) {
+        if (wait.node == 3)
+            server += wait;
+    };
+    for (const MessageEvent& message : trace.messages)
+        causes.message(message);
+    for (const StateEvent& state : trace.states) {
+        causes.state(state);
+        causes.settle(false, add);
+    }
+    causes.settle(true, add);
+    QCOMPARE(server[static_cast<std::size_t>(WaitCause::Straggler)], ms(400 * 500));
+    QCOMPARE(server[static_cast<std::size_t>(WaitCause::Compute)], ms(400 * 10));
+}
+
+void Waits::liveSlowdownMakesAStraggler() {
+    TraceList trace;
+    trace.states = {{0, ms(0), NodeState::Wait, 0}, {1, ms(0), NodeState::Compute, 0},
+        {1, ms(10), NodeState::Send, 0}, {0, ms(12), NodeState::Compute, 1}};
+    trace.messages = {messageOf(1, 0, MessageKind::Chunk, 10, 12)};
+    for (const std::int64_t slowedAt : {0, 20}) {
+        WaitCauses causes(smallScenario(ArchitectureKind::Ring, 2));
+        causes.change({.at = ms(slowedAt), .node = 1, .action = ChangeAction::Slow});
+        feed(causes, trace);
+        expect(causes.settle(true).at(0), 0, 10,
+            slowedAt == 0 ? WaitCause::Straggler : WaitCause::Link, 1);
+    }
 }
 
 QTEST_GUILESS_MAIN(Waits)

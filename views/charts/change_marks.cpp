@@ -15,7 +15,7 @@ double epochsAt(const RunStore& store, Time moment) {
     const auto& rounds = store.rounds();
     const auto next = std::lower_bound(rounds.begin(), rounds.end(), moment,
         [](const RoundRow& round, Time time) { return round.end < time; });
-    return EpochIndex(store.scenario(), store.run(), rounds).epochsAfter(next - rounds.begin());
+    return store.epochIndex().epochsAfter(next - rounds.begin());
 }
 
 } // namespace

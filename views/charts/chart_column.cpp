@@ -70,6 +70,7 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
             ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
             ChartKind::StepTimes, ChartKind::Memory});
     });
+    connect(&m_feed, &TallyFeed::changed, this, &ChartColumn::totalsChanged);
     connect(&session, &Session::runReplaced, this, &ChartColumn::beginRun);
     connect(&session, &Session::scenarioChanged, this, &ChartColumn::setupChanged);
     connect(&session, &Session::batchArrived, this, &ChartColumn::addRows);

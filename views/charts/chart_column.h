@@ -57,9 +57,12 @@ public:
     /// Adds a control to the row above the charts.
     void addControl(QWidget* control);
     const ChartChoice& choice() const { return m_choice; }
+    /// The totals behind the charts; null until the first rows of a run have been added up.
+    const RunTotalsPointer& totals() const { return m_feed.totals(); }
 
 signals:
     void openChartsChanged();
+    void totalsChanged();
     /// Somebody wants this chart as a file.
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);
     /// Somebody wants to know why a measured epoch took what it took.

@@ -55,7 +55,7 @@ FigureSeries roundLossSeries(const RunStore& store, LearningClock clock) {
     series.architecture = store.scenario().architecture.kind;
     series.width = 1;
     series.strength = 0.45;
-    const EpochIndex index(store.scenario(), store.run(), store.rounds());
+    const EpochIndex index = store.epochIndex();
     QList<QPointF> points;
     points.reserve(qsizetype(store.rounds().size()));
     for (const RoundRow& round : store.rounds())
@@ -126,7 +126,7 @@ void addCompared(Figure& figure, const RunStore& store, const Measurements& meas
 double expectedEnd(const RunStore& store, LearningClock clock) {
     if (!store.run() || store.rounds().empty() || store.end())
         return 0;
-    const EpochIndex index(store.scenario(), store.run(), store.rounds());
+    const EpochIndex index = store.epochIndex();
     if (clock == LearningClock::Epochs)
         return index.expectedEpochs();
     return index.progress() > 0 ? store.rounds().back().end.seconds() / index.progress() : 0;

@@ -23,10 +23,12 @@ int nodeCount(const Scenario& scenario) {
 RunTally::RunTally(const Scenario& scenario)
     : m_workers(std::max(scenario.cluster.workers, 0))
     , m_causes(scenario)
-    , m_book(nodeCount(scenario)) {
+    , m_book(nodeCount(scenario))
+    , m_computes(scenario) {
     const auto nodes = std::size_t(nodeCount(scenario)), workers = std::size_t(m_workers);
     m_totals.waits.resize(nodes);
     m_totals.waitedFor.assign(nodes, std::vector<double>(nodes));
+    m_totals.stragglerSeconds.resize(workers);
     m_totals.places.assign(workers, std::vector<std::int64_t>(workers));
     m_totals.sliceSeconds = firstSliceSeconds;
     if (isEager(scenario.architecture.kind))
@@ -34,6 +36,8 @@ RunTally::RunTally(const Scenario& scenario)
 }
 
 void RunTally::add(const RunBatch& batch) {
+    for (const ChangeEvent& change : batch.changes)
+        m_causes.change(change);
     for (const MessageEvent& message : batch.messages) {
         m_book.message(message);
         m_causes.message(message);
@@ -41,7 +45,12 @@ void RunTally::add(const RunBatch& batch) {
     for (const StateEvent& state : batch.states) {
         m_book.state(state);
         m_causes.state(state);
+        m_computes.add(state);
+        m_totals.elapsed = std::max(m_totals.elapsed, state.at);
     }
+    m_computes.forgetBefore(m_totals.elapsed);
+    if (batch.end && !batch.more)
+        m_totals.elapsed = std::max(m_totals.elapsed, batch.end->cluster);
     for (const StepEvent& step : batch.steps)
         addStep(step);
     if (m_totals.eager)
@@ -52,13 +61,16 @@ void RunTally::add(const RunBatch& batch) {
 }
 
 void RunTally::settle(bool all) {
-    const auto nodes = Rank(m_totals.waits.size());
-    for (const WaitInterval& wait : m_causes.settle(all)) {
+    m_causes.settle(all, [this](const WaitInterval& wait) {
         m_totals.waits[std::size_t(wait.node)] += wait;
-        if (wait.culprit >= 0 && wait.culprit < nodes)
-            m_totals.waitedFor[std::size_t(wait.node)][std::size_t(wait.culprit)]
-                += (wait.end - wait.begin).seconds();
-    }
+        const Rank culprit = wait.waitedFor();
+        if (culprit == noRank)
+            return;
+        const double seconds = (wait.end - wait.begin).seconds();
+        m_totals.waitedFor[std::size_t(wait.node)][std::size_t(culprit)] += seconds;
+        if (wait.cause == WaitCause::Straggler && wait.node < m_workers && culprit < m_workers)
+            m_totals.stragglerSeconds[std::size_t(culprit)] += seconds;
+    });
 }
 
 void RunTally::addContributions(const RunBatch& batch) {
@@ -117,6 +129,7 @@ void RunTally::addArrivals(const std::vector<StepEvent>& arrivals) {
 
 RunTotals RunTally::totals() const {
     RunTotals totals = m_totals;
+    totals.slowdowns = m_computes.meanFactors();
     totals.accounts = m_book.accounts();
     for (const NodeAccount& told : m_told)
         if (told.node >= 0 && std::size_t(told.node) < totals.accounts.size())

@@ -26,6 +26,7 @@ constexpr std::array<CauseLook, waitCauseCount> causeLooks{{
     {WaitCause::Hub, BarFill::Dotted},
     {WaitCause::Barrier, BarFill::Crossed},
     {WaitCause::Bubble, BarFill::Level},
+    {WaitCause::Compute, BarFill::Pale},
     {WaitCause::Unexplained, BarFill::Empty},
 }};
 
@@ -162,7 +163,7 @@ Figure blameFigure(const RunStore& store, const RunTotals* totals) {
         matrix.rows << shortName(Rank(rank), store.scenario().cluster.workers);
         for (std::size_t culprit = 0; culprit < nodes; ++culprit) {
             const double seconds = totals->waitedFor[rank][culprit];
-            matrix.values << (rank == culprit && seconds == 0 ? NAN : seconds / unit.seconds);
+            matrix.values << (rank == culprit ? NAN : seconds / unit.seconds);
         }
     }
     matrix.columns = matrix.rows;

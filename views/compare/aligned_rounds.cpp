@@ -23,6 +23,7 @@ class RoundCollector {
 public:
     explicit RoundCollector(const ComparedRun& run)
         : m_scenario(run.result.scenario)
+        , m_changes(run.result.changes)
         , m_reader(run.path, m_scenario)
         , m_told(std::size_t(m_scenario.cluster.workers + serverCount(m_scenario)),
               Time{std::numeric_limits<std::int64_t>::min()}) { }
@@ -43,6 +44,7 @@ private:
     bool add();
 
     Scenario m_scenario;
+    std::vector<ChangeEvent> m_changes;
     RoundReader m_reader;
     Step m_next = 0;
     std::vector<RoundRow> m_rounds;
@@ -78,6 +80,8 @@ bool RoundCollector::add() {
 void RoundCollector::finish(AlignedRounds& rounds) {
     const Time zero = m_rounds.front().begin;
     WaitCauses causes(m_scenario);
+    for (const ChangeEvent& change : m_changes)
+        causes.change(change);
     std::ranges::stable_sort(m_messages, {}, &MessageEvent::delivered);
     for (const MessageEvent& message : m_messages)
         causes.message(message);

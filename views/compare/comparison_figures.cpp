@@ -132,7 +132,8 @@ double beginOf(const RunComparison& comparison, bool second) {
 
 /// Computing, exposed communication, then the causes in the order of WaitCause.
 constexpr std::array partLooks{BarFill::Solid, BarFill::Striped, BarFill::Diagonal,
-    BarFill::Upright, BarFill::Dotted, BarFill::Crossed, BarFill::Level, BarFill::Empty};
+    BarFill::Upright, BarFill::Dotted, BarFill::Crossed, BarFill::Level, BarFill::Pale,
+    BarFill::Empty};
 static_assert(partLooks.size() == 2 + waitCauseCount);
 
 FigureBarPart emptyPart(std::size_t index) {

@@ -23,6 +23,16 @@ double lowerMedian(std::vector<double> values) {
     return *middle;
 }
 
+/// Zeros are unknown values and stay 0.
+std::vector<double> relativeToMedian(std::vector<double> values) {
+    std::vector<double> known = values;
+    std::erase(known, 0.0);
+    const double median = lowerMedian(std::move(known));
+    for (double& value : values)
+        value = median > 0 ? value / median : 0;
+    return values;
+}
+
 } // namespace
 
 QString slowdownText(double factor) {
@@ -62,6 +72,8 @@ void ComputeHistory::add(const StateEvent& event) {
         if (finished || (computes && event.step != worker.currentStep)) {
             if (worker.gradients.empty() || worker.gradients.back().duration != gradient.duration)
                 worker.gradients.push_back(gradient);
+            worker.totalDuration += gradient.duration;
+            ++worker.finished;
             current.reset();
         }
     }
@@ -94,12 +106,15 @@ std::vector<double> ComputeHistory::factorsAt(Time moment) const {
     std::vector<double> factors(m_workers.size());
     for (std::size_t worker = 0; worker < factors.size(); ++worker)
         factors[worker] = secondsAt(Rank(worker), moment) / m_workers[worker].load;
-    std::vector<double> known = factors;
-    std::erase(known, 0.0);
-    const double median = lowerMedian(std::move(known));
-    for (double& factor : factors)
-        factor = median > 0 ? factor / median : 0;
-    return factors;
+    return relativeToMedian(std::move(factors));
+}
+
+std::vector<double> ComputeHistory::meanFactors() const {
+    std::vector<double> means;
+    for (const Worker& worker : m_workers)
+        means.push_back(worker.totalDuration.seconds() / worker.load
+            / double(std::max<std::int64_t>(1, worker.finished)));
+    return relativeToMedian(std::move(means));
 }
 
 std::vector<Slowdown> ComputeHistory::stragglers(Time from, Time to) const {

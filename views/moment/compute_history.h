@@ -39,6 +39,9 @@ public:
     double secondsAt(Rank worker, Time moment) const;
     /// Workers that are stragglers for most of the interval, by rank.
     std::vector<Slowdown> stragglers(Time from, Time to) const;
+    /// Each worker's mean compute time over the whole run, relative to the median worker; 0 if
+    /// unknown. forgetBefore() does not affect it.
+    std::vector<double> meanFactors() const;
 
 private:
     struct Gradient {
@@ -50,6 +53,8 @@ private:
             gradients; ///< only those whose duration differs from the previous one
         std::optional<Gradient> current; ///< may be computed in several intervals, one per layer
         Step currentStep = 0;
+        Time totalDuration; ///< of all finished gradients
+        std::int64_t finished = 0;
         StateEvent last;
         double load = 1; ///< its fraction of the compute time of a replica
     };

@@ -14,6 +14,7 @@ constexpr std::array<const char*, waitCauseCount> collectedCauses{
     QT_TRANSLATE_NOOP("WaitCause", "straggler"), QT_TRANSLATE_NOOP("WaitCause", "link"),
     QT_TRANSLATE_NOOP("WaitCause", "server queue"), QT_TRANSLATE_NOOP("WaitCause", "barrier"),
     QT_TRANSLATE_NOOP("WaitCause", "pipeline bubble"),
+    QT_TRANSLATE_NOOP("WaitCause", "gradient computation"),
     QT_TRANSLATE_NOOP("WaitCause", "unexplained")};
 static_assert(collectedCauses.back() != nullptr, "every cause needs a label");
 

@@ -2,8 +2,10 @@
 #include "views/page/page_facts.h"
 
 #include "engine/trace/setting_changes.h"
+#include "views/charts/run_tally.h"
 #include "views/moment/change_words.h"
 #include "views/moment/stage_words.h"
+#include "views/page/page_request.h"
 #include "views/page/page_text.h"
 #include "views/scenario/choices.h"
 #include "views/session/status_sentence.h"
@@ -127,21 +129,34 @@ QStringList nodeRow(const PageRun& run, const NodeAccount& node) {
         number(node.bytesSent.value / 1e6)};
 }
 
+RunTotals readTotals(const PageRun& run, const std::function<bool()>& keepGoing) {
+    RunReader reader(run.file);
+    RunTally tally(run.scenario());
+    readBatches(reader, [&](const RunBatch& batch) {
+        if (keepGoing && !keepGoing())
+            throw PageStopped();
+        tally.add(batch);
+    });
+    return tally.totals();
+}
+
 } // namespace
 
-QString pageSentence(const PageRun& run) {
+QString pageSentence(const PageRun& run, const std::function<bool()>& keepGoing) {
+    const RunTotals totals = readTotals(run, keepGoing);
+    const QString status = StatusSentence::ofRun(run.store, &totals);
     const ArchitectureKind kind = run.scenario().architecture.kind;
     if (hasCommonRounds(kind) || !run.store.changes().empty())
-        return StatusSentence::ofRun(run.store);
+        return status;
     const ContributionRows& rows = run.contributions;
     const std::vector<Slowdown> stragglers = rows.stragglers(0, rows.rounds());
     if (stragglers.empty())
-        return StatusSentence::ofWaiting(run.store);
+        return status;
     const Rank late = std::ranges::max(stragglers, {}, &Slowdown::factor).worker;
     Step inTime = 0;
     for (Step round = 0; round < rows.rounds(); ++round)
         inTime += rows.cell(late, round).what == ContributionCell::What::OnTime;
-    return StatusSentence::ofWaiting(run.store) + u' '
+    return status + u' '
         + PageText::tr("The straggler, worker %1, contributed on time in %2 of %3 rounds.")
               .arg(QString::number(late), countText(inTime), countText(rows.rounds()));
 }

@@ -12,8 +12,9 @@ QString pageSetup(const Scenario&);
 /// "measured", "emulated" or "simulated", as in the window's status line.
 QString pageKind(const PageRun&);
 /// What matters about the run: the window's status sentence, but for kinds that wait for nobody,
-/// where it would name panels that a page lacks.
-QString pageSentence(const PageRun&);
+/// where it would name panels that a page lacks. Reads the run file again; throws
+/// PageStopped when `keepGoing` returns false.
+QString pageSentence(const PageRun&, const std::function<bool()>& keepGoing = {});
 /// The scenario as others may have it: what was changed by hand becomes part of the plan, and files
 /// are named without the folders of the author's computer.
 Scenario pageScenario(const PageRun&);

@@ -69,8 +69,6 @@ void addRun(PageValues& values, const PageRun& run, std::size_t kept, bool alone
     const std::string heading = alone ? "" : "<h3>" + name + "</h3>";
     values["setup"] += "<p class=\"setup\">" + (alone && !titled ? "" : name + " · ")
         + escaped(pageSetup(run.scenario())) + "</p>";
-    values["sentence"]
-        += "<p>" + (alone ? "" : "<b>" + name + ":</b> ") + escaped(pageSentence(run)) + "</p>";
     values["facts"] += heading + "<dl>" + pageFacts(run, kept) + "</dl>";
     values["code"] += codeMarkup(run.scenario());
     values["tables"] += heading + "<div class=\"tables\">" + pageTables(run) + "</div>";
@@ -98,6 +96,11 @@ void addRuns(PageValues& values, const PagePhrases& phrases, const PageRequest& 
             [&](double done) { return request.goesOn((double(i) + done) / count); });
         content.add(one.json, i);
         addRun(values, runs[i], one.rounds, runs.size() == 1, !request.title.isEmpty());
+        const QString sentence
+            = pageSentence(runs[i], [&] { return request.goesOn(double(i + 1) / count); });
+        values["sentence"] += "<p>"
+            + (runs.size() == 1 ? "" : "<b>" + escaped(nameOf(runs[i])) + ":</b> ")
+            + escaped(sentence) + "</p>";
     }
     values["data"] = packedText(content.json());
 }

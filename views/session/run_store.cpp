@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/run_store.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "views/moment/round_slice.h"
 
@@ -10,9 +11,6 @@
 namespace ringside {
 
 namespace {
-
-/// Steps of rounds that never complete (a worker died) must not pile up.
-constexpr std::size_t openStepLimit = 4096;
 
 /// Appends those of the rows that are not here yet; `told` of them had come before.
 template <typename Row>
@@ -49,8 +47,6 @@ void RunStore::setHead(const Scenario& scenario, const HostRow& host) {
     const auto nodes = workers + static_cast<std::size_t>(std::max(serverCount(scenario), 0));
     m_nodes.resize(nodes);
     m_states.resize(nodes);
-    m_arrivals.last.resize(workers);
-    m_arrivals.waitedSeconds.resize(workers);
 }
 
 void RunStore::appendTables(const RunBatch& batch) {
@@ -90,7 +86,7 @@ void RunStore::append(const RunBatch& batch) {
     appendTables(batch);
     appendStates(batch);
     appendMessages(batch);
-    appendSteps(batch);
+    m_gradients += std::ssize(batch.steps);
     forgetOldRounds();
 }
 
@@ -122,41 +118,11 @@ void RunStore::appendStates(const RunBatch& batch) {
     }
 }
 
-void RunStore::appendSteps(const RunBatch& batch) {
-    m_gradients += std::ssize(batch.steps);
-    for (const StepEvent& step : batch.steps) {
-        auto& open = m_openSteps[step.step];
-        open.push_back(step);
-        if (open.size() < m_arrivals.last.size())
-            continue;
-        tally(open);
-        m_openSteps.erase(step.step);
-    }
-    while (m_openSteps.size() > openStepLimit)
-        m_openSteps.erase(m_openSteps.begin());
-}
-
-void RunStore::tally(const std::vector<StepEvent>& arrivals) {
-    const auto earlier
-        = [](const StepEvent& a, const StepEvent& b) { return a.computeEnd < b.computeEnd; };
-    const StepEvent last = *std::max_element(arrivals.begin(), arrivals.end(), earlier);
-    double waited = 0;
-    std::size_t atLast = 0;
-    for (const StepEvent& arrival : arrivals) {
-        waited += (last.computeEnd - arrival.computeEnd).seconds();
-        atLast += arrival.computeEnd == last.computeEnd ? 1 : 0;
-    }
-    ++m_arrivals.rounds;
-    if (atLast > 1) {
-        ++m_arrivals.tiedRounds;
-        return;
-    }
-    const auto worker = static_cast<std::size_t>(last.node);
-    if (worker >= m_arrivals.last.size())
-        return;
-    ++m_arrivals.last[worker];
-    if (arrivals.size() > 1)
-        m_arrivals.waitedSeconds[worker] += waited / static_cast<double>(arrivals.size() - 1);
+EpochIndex RunStore::epochIndex() const {
+    EpochIndex index(m_scenario, m_run, m_rounds);
+    if (updatesOnArrival(m_scenario.architecture.kind))
+        index.countUpdates(m_epochs, m_gradients);
+    return index;
 }
 
 void RunStore::forgetOldRounds() {
@@ -265,7 +231,7 @@ RoundSlice RunStore::sliceOf(const RoundRow& shown) const {
     slice.round = shown;
     slice.messages = messagesOf(slice.round);
     sortByStart(slice.messages);
-    slice.memory.resize(m_arrivals.last.size());
+    slice.memory.resize(static_cast<std::size_t>(std::max(m_scenario.cluster.workers, 0)));
     for (const Step of : {step, step + 1})
         if (const auto rows = m_messages.find(of); rows != m_messages.end())
             addMemory(slice.memory, rows->second.memory, slice.round);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/record/epoch_index.h"
 #include "engine/record/record.h"
 #include "engine/trace/wait_cycle.h"
 #include "views/moment/round_slice.h"
@@ -12,15 +13,6 @@
 #include <vector>
 
 namespace ringside {
-
-/// Who came last, and what that cost: over the complete rounds seen so far.
-struct ArrivalTally {
-    std::int64_t rounds = 0;
-    std::int64_t tiedRounds = 0;
-    std::vector<std::int64_t> last; ///< per worker: rounds in which it alone came last
-    std::vector<double>
-        waitedSeconds; ///< per worker: what each other worker waited for it, on average, in s
-};
 
 /// What a node was doing when the newest rows were written.
 struct NodeNow {
@@ -68,7 +60,8 @@ public:
         return m_nodes;
     } ///< by rank, servers after the workers
     const LatestCalls& latestCalls() const { return m_latestCalls; }
-    const ArrivalTally& arrivals() const { return m_arrivals; }
+    /// Valid until the next rows are appended.
+    EpochIndex epochIndex() const;
     /// Rows of the step table so far: one per finished gradient.
     std::int64_t gradients() const { return m_gradients; }
     /// Latest cluster time of any row.
@@ -101,8 +94,6 @@ private:
     void appendTables(const RunBatch& batch);
     void appendMessages(const RunBatch& batch);
     void appendStates(const RunBatch& batch);
-    void appendSteps(const RunBatch& batch);
-    void tally(const std::vector<StepEvent>& arrivals);
     void forgetOldRounds();
     RoundSlice sliceOf(const RoundRow& shown) const;
     std::vector<MessageEvent> messagesOf(const RoundRow& shown) const;
@@ -132,10 +123,7 @@ private:
         Time last; ///< latest delivery
     };
     std::map<Step, StepMessages> m_messages;
-    std::map<Step, std::vector<StepEvent>>
-        m_openSteps; ///< of rounds that not all workers have finished
     LatestCalls m_latestCalls;
-    ArrivalTally m_arrivals;
     std::size_t m_kept = 0;
     std::int64_t m_forgotten = 0;
     std::int64_t m_gradients = 0;

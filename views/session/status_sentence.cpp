@@ -5,6 +5,7 @@
 #include "engine/scenario/topology.h"
 #include "views/moment/change_words.h"
 #include "views/moment/compute_history.h"
+#include "views/moment/stage_words.h"
 #include "views/words/catalog_words.h"
 #include "views/words/fault_text.h"
 #include "views/words/number_text.h"
@@ -27,10 +28,10 @@ struct Shares {
     double compute = 0, communication = 0, total = 0; ///< seconds, summed over the workers
 };
 
-Shares sharesOf(const RunStore& store) {
+Shares sharesOf(const RunStore& store, const RunTotals& totals) {
     Shares shares;
     const auto workers = static_cast<std::size_t>(store.scenario().cluster.workers);
-    for (const NodeAccount& account : store.accounts()) {
+    for (const NodeAccount& account : totals.accounts) {
         if (static_cast<std::size_t>(account.node) >= workers)
             continue;
         shares.compute += account.compute.seconds();
@@ -52,6 +53,25 @@ Time downtime(const RunStore& store, Rank node) {
     return total;
 }
 
+/// Whether the scenario, a fault or a live change makes a worker slow on purpose.
+bool hasInjectedStraggler(const RunStore& store) {
+    return !store.scenario().cluster.stragglers.empty()
+        || std::ranges::any_of(store.changes(), affectsComputeTimes);
+}
+
+double sumOf(const std::vector<double>& values) {
+    return std::accumulate(values.begin(), values.end(), 0.0);
+}
+
+std::size_t indexOfMax(const std::vector<double>& values) {
+    return std::size_t(std::ranges::max_element(values) - values.begin());
+}
+
+/// The mean of the workers' straggler bars in the chart of waits, in seconds.
+double meanStragglerWait(const RunTotals& totals) {
+    return sumOf(totals.stragglerSeconds) / double(totals.stragglerSeconds.size());
+}
+
 } // namespace
 
 /// Whom a round waits for, where not for everybody.
@@ -70,18 +90,43 @@ QString StatusSentence::waitingFor(const ArchitectureSettings& settings) {
         : tr("the first worker to finish its gradient starts the allreduce.");
 }
 
-QString StatusSentence::ofWaiting(const RunStore& store) {
+QString StatusSentence::ofWaiting(const RunStore& store, const RunTotals& totals) {
     const Scenario& scenario = store.scenario();
-    Time longest;
-    for (const NodeAccount& account : store.accounts())
-        if (account.node < scenario.cluster.workers)
-            longest = std::max(longest, account.wait - downtime(store, account.node));
-    const QString rule = capital(waitingFor(scenario.architecture));
-    if (store.accounts().empty() || !store.end()) // until then the accounts lag behind the chart
-        return rule;
-    return rule + u' '
-        + tr("No worker waited more than %1 in total during %2 of training.")
-              .arg(durationText(longest.seconds()), durationText(store.now().seconds()));
+    Time longest, allDowntime;
+    for (Rank worker = 0; worker < scenario.cluster.workers; ++worker) {
+        const WaitSums& waits = totals.waits[std::size_t(worker)];
+        const Time down = downtime(store, worker);
+        longest = std::max(longest, std::accumulate(waits.begin(), waits.end(), Time{}) - down);
+        allDowntime += down;
+    }
+    QStringList sentences{capital(waitingFor(scenario.architecture)), lateButNotSlow(store, totals),
+        tr("No worker waited more than %1 in total during %2 of training.")
+            .arg(durationText(longest.seconds()), durationText(totals.elapsed.seconds())),
+        allDowntime > Time{} ? tr("Downtime is not counted.") : QString()};
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+/// With constant compute times, a worker that gets each result after the initiator misses every
+/// round by the same small margin.
+QString StatusSentence::lateButNotSlow(const RunStore& store, const RunTotals& totals) {
+    constexpr Step minRounds = 10;
+    constexpr double sameSpeed = 1.001;
+    if (!totals.eager || totals.eager->rounds() < minRounds)
+        return {};
+    const int workers = store.scenario().cluster.workers;
+    const double fastest = std::ranges::min(totals.slowdowns);
+    QStringList names;
+    for (Rank worker = 0; worker < workers && fastest > 0; ++worker)
+        if (2 * totals.eager->longestLateStreak(worker) > totals.eager->rounds()
+            && totals.slowdowns[std::size_t(worker)] <= sameSpeed * fastest)
+            names << shortName(worker, workers);
+    if (names.isEmpty())
+        return {};
+    return names.size() == 1
+        ? tr("%1 is late but not slow: it gets each result just after the initiator.").arg(names[0])
+        : tr("%1 workers are late but not slow: they get each result just after the initiator.")
+              .arg(names.size());
 }
 
 QString StatusSentence::beforeRun(const Scenario& scenario) {
@@ -91,92 +136,112 @@ QString StatusSentence::beforeRun(const Scenario& scenario) {
         .arg(architectureName(scenario), workersText(scenario.cluster.workers));
 }
 
-QString StatusSentence::ofRun(const RunStore& store) {
+QString StatusSentence::ofRun(const RunStore& store, const RunTotals* totals) {
     const QStringList dead = departures(store.changes(), store.crew());
-    return dead.isEmpty() ? ofLiving(store) : dead.join(u' ') + u' ' + ofLiving(store);
+    return (dead + QStringList{ofLiving(store, totals)}).join(u' ');
 }
 
-QString StatusSentence::ofLiving(const RunStore& store) {
+QString StatusSentence::ofLiving(const RunStore& store, const RunTotals* totals) {
     if (store.rounds().empty())
         return tr("Waiting for the first step.");
+    const int workers = store.scenario().cluster.workers;
+    if (!totals || std::ssize(totals->slowdowns) != workers || sharesOf(store, *totals).total <= 0
+        || totals->elapsed <= Time{})
+        return tr("Adding up the wait times.");
     const ArchitectureKind kind = store.scenario().architecture.kind;
     if (!hasCommonRounds(kind))
-        return ofWaiting(store);
-    if (splitsModel(kind) && store.scenario().cluster.workers > 1)
-        return ofSplitModel(store);
-    const QString late = lateness(store);
-    return late.isEmpty() ? network(store) : late;
+        return ofWaiting(store, *totals);
+    if (splitsModel(kind) && workers > 1)
+        return ofSplitModel(store, *totals);
+    const QString late = workers > 1 ? lateness(store, *totals) : QString();
+    return late.isEmpty() ? network(store, *totals) : late;
 }
 
-QString StatusSentence::ofSplitModel(const RunStore& store) {
-    const Shares shares = sharesOf(store);
-    if (shares.total <= 0)
-        return tr("Waiting for the first step.");
+QString StatusSentence::ofSplitModel(const RunStore& store, const RunTotals& totals) {
+    const Shares shares = sharesOf(store, totals);
     const QString busy = shareText(shares.compute / shares.total);
-    const QString usage = gridOf(store.scenario()).stages > 1
+    const bool pipelined = gridOf(store.scenario()).stages > 1;
+    const std::size_t slowest = indexOfMax(totals.slowdowns);
+    if (totals.slowdowns[slowest] >= stragglerThreshold)
+        return tr("Workers compute %1 of the time. Worker %2 is a straggler (%3), and the others "
+                  "wait for it.")
+            .arg(busy, QString::number(slowest), slowdownText(totals.slowdowns[slowest]));
+    const QString usage = pipelined
         ? tr("Workers compute %1 of the time; the rest is pipeline bubble and communication.")
               .arg(busy)
         : tr("Workers compute %1 of the time and spend the rest in allreduces.").arg(busy);
-    std::vector<NodeAccount> accounts = store.accounts();
+    std::vector<NodeAccount> accounts = totals.accounts;
     std::ranges::sort(accounts, {}, &NodeAccount::compute);
     const double median = accounts[(accounts.size() - 1) / 2].compute.seconds();
     const double factor = median > 0 ? accounts.back().compute.seconds() / median : 0;
     if (factor < stragglerThreshold)
         return usage;
     return usage + u' '
-        + tr("Worker %1 computes %2× as long as the median.")
+        + tr("The split is uneven: worker %1 computes %2× as long as the median.")
               .arg(accounts.back().node)
               .arg(QLocale().toString(factor, 'f', 1));
 }
 
-QString StatusSentence::lateness(const RunStore& store) {
-    const ArrivalTally& tally = store.arrivals();
-    const double elapsed = store.now().seconds();
-    if (tally.rounds == 0 || elapsed <= 0 || tally.last.size() < 2)
+/// Names a worker only if it is slow on average or stragglers were injected. With random compute
+/// times alone, some worker always has the largest share by chance.
+QString StatusSentence::lateness(const RunStore& store, const RunTotals& totals) {
+    const double all = sumOf(totals.stragglerSeconds);
+    const std::size_t worker = indexOfMax(all > 0 ? totals.stragglerSeconds : totals.slowdowns);
+    const double share = all > 0 ? totals.stragglerSeconds[worker] / all : 1;
+    const double mean = meanStragglerWait(totals), elapsed = totals.elapsed.seconds();
+    const bool slow = totals.slowdowns[worker] >= stragglerThreshold;
+    if (!slow && mean / elapsed < worthSaying)
         return {};
-    const auto worst = std::max_element(tally.waitedSeconds.begin(), tally.waitedSeconds.end());
-    const auto worker = worst - tally.waitedSeconds.begin();
-    const double total
-        = std::accumulate(tally.waitedSeconds.begin(), tally.waitedSeconds.end(), 0.0);
-    if (total / elapsed < worthSaying)
-        return {};
-    const double ofAll = *worst / total;
-    if (ofAll < 0.5)
-        return tr("Every step waits for the slowest worker. This has cost %1 (%2 of elapsed time). "
-                  "Worker %4 causes the largest share (%3).")
-            .arg(durationText(total), shareText(total / elapsed), shareText(ofAll))
-            .arg(worker);
-    if (tally.last[std::size_t(worker)] * 2 < tally.rounds)
-        return tr("Worker %1 causes %2 of the waiting, though it came last in only %3 of %4 steps. "
-                  "The others waited %5 for it (%6 of elapsed time).")
-            .arg(worker)
-            .arg(shareText(ofAll))
-            .arg(tally.last[std::size_t(worker)])
-            .arg(tally.rounds)
-            .arg(durationText(*worst), shareText(*worst / elapsed));
-    return tr("Worker %1 arrived last in %2 of %3 steps; the others waited %4 for it (%5 of "
-              "elapsed time).")
-        .arg(worker)
-        .arg(tally.last[std::size_t(worker)])
-        .arg(tally.rounds)
-        .arg(durationText(*worst), shareText(*worst / elapsed));
+    const bool named = slow || hasInjectedStraggler(store);
+    if (named && share >= 0.5)
+        return ofStraggler(totals, worker, share);
+    const QString cost = tr("Every step waits for the slowest worker. This has cost each worker %1 "
+                            "on average (%2 of elapsed time).")
+                             .arg(durationText(mean), shareText(mean / elapsed));
+    if (!named)
+        return cost;
+    return cost + u' '
+        + tr("Worker %1 causes the largest share (%2).").arg(worker).arg(shareText(share));
 }
 
-QString StatusSentence::network(const RunStore& store) {
-    const Shares shares = sharesOf(store);
-    if (shares.total <= 0)
-        return tr("No stragglers.");
+QString StatusSentence::ofStraggler(
+    const RunTotals& totals, std::size_t worker, double shareOfWaits) {
+    const double waited = totals.stragglerSeconds[worker] / double(totals.places.size() - 1);
+    const QString time = durationText(waited), share = shareText(waited / totals.elapsed.seconds());
+    const std::int64_t last = totals.places[worker].back();
+    if (2 * last < totals.arrivalRounds)
+        return tr("Worker %1 causes %2 of the waiting for stragglers, though it came last in only "
+                  "%3 of %4 steps. The others waited %5 each for it (%6 of elapsed time).")
+            .arg(worker)
+            .arg(shareText(shareOfWaits))
+            .arg(last)
+            .arg(totals.arrivalRounds)
+            .arg(time, share);
+    return tr("Worker %1 arrived last in %2 of %3 steps; the others waited %4 each for it (%5 of "
+              "elapsed time).")
+        .arg(worker)
+        .arg(last)
+        .arg(totals.arrivalRounds)
+        .arg(time, share);
+}
+
+QString StatusSentence::network(const RunStore& store, const RunTotals& totals) {
     if (store.scenario().cluster.workers == 1 && serverCount(store.scenario()) == 0)
         return tr("Single worker: all time is spent computing.");
-    const double share = shares.communication / shares.total;
+    const Shares shares = sharesOf(store, totals);
+    const double share = std::max(0.0,
+        shares.communication / shares.total - meanStragglerWait(totals) / totals.elapsed.seconds());
+    if (share > 0.5)
+        return tr("The network is the bottleneck: communication takes %1 of elapsed time.")
+            .arg(shareText(share));
+    if (hasInjectedStraggler(store) || std::ranges::max(totals.slowdowns) >= stragglerThreshold)
+        return tr("Stragglers cause little waiting: communication takes %1 of elapsed time.")
+            .arg(shareText(share));
     if (share < 0.05)
         return tr(
             "No stragglers and little network overhead: computation takes %1 of elapsed time.")
             .arg(shareText(shares.compute / shares.total));
-    if (share > 0.5)
-        return tr("The network is the bottleneck: communication takes %1 of every step.")
-            .arg(shareText(share));
-    return tr("No stragglers: communication takes %1 of every step.").arg(shareText(share));
+    return tr("No stragglers: communication takes %1 of elapsed time.").arg(shareText(share));
 }
 
 QString StatusSentence::speed(const Session& session) {

@@ -50,7 +50,7 @@ std::vector<TimelinePainter::LegendEntry> TimelinePainter::legendEntries(
         {Sign::State, {}, StageText::tr("update"), NodeState::Update},
         {Sign::State, {}, StageText::tr("wait"), NodeState::Wait}};
     for (const WaitCause cause : {WaitCause::Straggler, WaitCause::Link, WaitCause::Hub,
-             WaitCause::Barrier, WaitCause::Bubble})
+             WaitCause::Barrier, WaitCause::Bubble, WaitCause::Compute})
         if (std::ranges::any_of(scene.waits, [&](const WaitInterval& wait) {
                 return wait.cause == cause && seen(wait.begin, wait.end);
             }))

@@ -57,7 +57,15 @@ QString waitSentence(const WaitInterval& wait, int workers) {
         = Words::tr("%1 waited %2")
               .arg(shortName(wait.node, workers), durationText((wait.end - wait.begin).seconds()));
     const QString culprit = wait.culprit == noRank ? QString() : shortName(wait.culprit, workers);
+    if (wait.lateStart && wait.cause == WaitCause::Hub)
+        return Words::tr("%1 for %2, which started computing later because %3 served it later.")
+            .arg(who, shortName(wait.linkPeer, workers), culprit);
+    if (wait.lateStart)
+        return Words::tr("%1 for %2, which started computing later because its data arrived later.")
+            .arg(who, culprit);
     switch (wait.cause) {
+    case WaitCause::Compute:
+        return Words::tr("%1 for %2, which was computing at normal speed.").arg(who, culprit);
     case WaitCause::Straggler:
         return Words::tr("%1 for %2, which was still computing.").arg(who, culprit);
     case WaitCause::Link:
@@ -121,11 +129,12 @@ QString timelineKey(ArchitectureKind kind) {
         Words::tr("Drag the cursor to move within a step."),
         Words::tr("The letter in a hatched box shows the cause of the wait:")};
     const std::pair<WaitCause, QString> causes[]{
-        {WaitCause::Straggler, Words::tr("another worker was still computing")},
+        {WaitCause::Straggler, Words::tr("a slower worker was still computing")},
         {WaitCause::Link, Words::tr("a message was in transit")},
         {WaitCause::Hub, Words::tr("a server was serving other workers or applying an update")},
         {WaitCause::Barrier, Words::tr("not enough workers were ready")},
-        {WaitCause::Bubble, Words::tr("another pipeline stage was still computing")}};
+        {WaitCause::Bubble, Words::tr("another pipeline stage was still computing")},
+        {WaitCause::Compute, Words::tr("a worker was computing at normal speed")}};
     for (const auto& [cause, words] : causes)
         if (cause != WaitCause::Bubble || hasFeature(kind, HasStages))
             lines << QStringLiteral("  %1  %2: %3").arg(waitLetter(cause), causeWord(cause), words);

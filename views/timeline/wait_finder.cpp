@@ -51,7 +51,8 @@ std::vector<WaitInterval> joined(const std::vector<WaitInterval>& pieces) {
     for (const WaitInterval& piece : pieces) {
         const bool goesOn = !waits.empty() && waits.back().node == piece.node
             && waits.back().end == piece.begin && waits.back().cause == piece.cause
-            && waits.back().culprit == piece.culprit && waits.back().linkPeer == piece.linkPeer;
+            && waits.back().culprit == piece.culprit && waits.back().linkPeer == piece.linkPeer
+            && waits.back().lateStart == piece.lateStart;
         if (goesOn)
             waits.back().end = piece.end;
         else
@@ -115,6 +116,8 @@ std::optional<std::vector<WaitInterval>> WaitFinder::explain(
     const std::size_t first = span.first > 0 ? span.first - 1 : 0;
     const std::size_t last = std::min(span.last + 1, rounds.size() - 1);
     WaitCauses causes(store.scenario());
+    for (const ChangeEvent& change : store.changes())
+        causes.change(change);
     Feeder feeder(causes, lanes.nodes());
     std::size_t messages = 0;
     m_missing.reset();
@@ -144,11 +147,12 @@ std::optional<RoundSlice> WaitFinder::roundOf(const RunStore& store, Step step) 
 }
 
 std::optional<WaitTarget> targetOf(const WaitInterval& wait, const Lanes& lanes) {
-    const Rank node = wait.culprit != wait.node ? wait.culprit : wait.linkPeer;
-    if (node < 0 || node >= lanes.nodes() || node == wait.node)
+    const Rank node = wait.waitedFor();
+    if (node < 0 || node >= lanes.nodes())
         return std::nullopt;
     const Time last = std::max(wait.begin, wait.end - Time{1});
-    if (wait.cause != WaitCause::Straggler && wait.cause != WaitCause::Bubble)
+    if (wait.cause != WaitCause::Straggler && wait.cause != WaitCause::Bubble
+        && wait.cause != WaitCause::Compute)
         return WaitTarget{node, middle(wait), wait.begin, wait.end};
     const auto index = lanes.find(node, last);
     if (!index)

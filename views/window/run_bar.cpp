@@ -100,8 +100,9 @@ void RunBar::showProgress(const Session& session) {
         m_bar->setValue(0);
         return;
     }
-    const EpochIndex index(store.scenario(), store.run(), store.rounds());
-    const double share = index.progress();
+    const EpochIndex index = store.epochIndex();
+    const bool finished = store.end() && store.end()->outcome == Outcome::Finished;
+    const double share = finished ? 1 : index.progress();
     const auto epochs = Step(std::ceil(index.expectedEpochs()));
     const auto epoch = std::min<Step>(index.epochOf(store.rounds().back().step) + 1, epochs);
     m_epoch->setText(isTimingStudy(store.scenario())
@@ -109,7 +110,7 @@ void RunBar::showProgress(const Session& session) {
             : tr("epoch %1 of %2").arg(epoch).arg(epochs));
     m_bar->setValue(int(std::lround(share * barSteps)));
     if (session.state() == SessionState::Idle)
-        m_left->setText(store.end() && store.end()->outcome == Outcome::Finished
+        m_left->setText(finished
                 ? tr("finished in %1").arg(durationText(store.end()->cluster.seconds()))
                 : (store.end() ? tr("ended after %1") : tr("unfinished at %1"))
                       .arg(durationText(store.now().seconds())));

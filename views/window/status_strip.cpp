@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/status_strip.h"
 
+#include "views/charts/chart_column.h"
 #include "views/session/short_simulation.h"
 #include "views/session/status_sentence.h"
 #include "views/theme/window_style.h"
@@ -26,7 +27,8 @@ constexpr QSize signSize(18, 18);
 
 } // namespace
 
-StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator, QWidget* parent)
+StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
+    const ChartColumn* charts, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_badge(plainLabel({}, "badge", this))
@@ -54,6 +56,11 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator, 
     row->addWidget(m_line, 1);
     row->addWidget(m_facts);
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
+    connect(charts, &ChartColumn::totalsChanged, this, [this, charts] {
+        m_totals = charts->totals();
+        if (m_totals)
+            refresh();
+    });
     connect(&session, &Session::warningChanged, this, &StatusStrip::refresh);
     connect(&session.machines(), &JoinedMachines::changed, this, &StatusStrip::refresh);
 }
@@ -115,7 +122,7 @@ void StatusStrip::showRun() {
     else if (m_session.paused())
         m_text = tr("Paused. Press F6 to resume.");
     else
-        m_text = StatusSentence::ofRun(store);
+        m_text = StatusSentence::ofRun(store, m_totals.get());
 }
 
 QString StatusStrip::startWords() const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "views/playback/run_navigator.h"
+#include "views/session/run_totals.h"
 
 #include <QWidget>
 
@@ -10,14 +11,17 @@ class QLabel;
 
 namespace ringside {
 
+class ChartColumn;
+
 /// The bottom row: what kind of numbers these are, the sentence that matters, and how fast the
 /// cluster is played. While something is wrong, the sentence is the warning: on amber and with a
 /// sign.
 class StatusStrip : public QWidget {
     Q_OBJECT
 public:
-    /// Both outlive it.
-    StatusStrip(const Session& session, const RunNavigator* navigator, QWidget* parent = nullptr);
+    /// The session and the navigator outlive it. The sentence takes its numbers from `charts`.
+    StatusStrip(const Session& session, const RunNavigator* navigator, const ChartColumn* charts,
+        QWidget* parent = nullptr);
     void setScale(double scale);
     QString sentence() const;
     /// What another tab is at; shown while there is no run here. Empty = nothing.
@@ -35,6 +39,7 @@ private:
     void showSentence();
 
     const Session& m_session;
+    std::shared_ptr<const RunTotals> m_totals;
     QLabel* m_badge;
     QFrame* m_line; ///< the sign and the sentence
     QLabel* m_sign;

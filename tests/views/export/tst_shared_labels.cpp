@@ -130,9 +130,9 @@ private slots:
     void healthyLateWorkerGetsItsReason() {
         ShownRun run(cluster(ArchitectureKind::EagerSolo));
         run.stage.setMoment(run.store.rounds()[30].lastArrival + Time::fromSeconds(0.001), {});
-        QCOMPARE(
-            run.stage.frame().nodes[1].role, QString("started %1 later").arg(durationText(1e-4)));
-        QVERIFY(run.stage.factsOf(1).contains("Late because this worker started computing"));
+        QCOMPARE(run.stage.frame().nodes[1].role,
+            QString("not slow: %1 behind").arg(durationText(1e-4)));
+        QVERIFY(run.stage.factsOf(1).contains("Not a straggler: this worker computes"));
     }
 
     void videoShowsEagerLabels() {

@@ -1,9 +1,10 @@
 ringside_test(open_run LINK recorded-run views-timeline)
 ringside_test(run_priority)
+ringside_test(run_tab_texts LINK recorded-run views-window)
 ringside_test(run_warnings)
 ringside_test(session SOURCES ${PROJECT_SOURCE_DIR}/app/ringside/options.cpp LINK views-window)
 ringside_test(session_files)
-ringside_test(status_sentence)
+ringside_test(status_sentence LINK recorded-run views-charts)
 
 # Runs in files.
 ringside_fixture(recorded-run recorded_run.cpp LINK views-session engine-simulated)

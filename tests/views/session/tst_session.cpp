@@ -2,6 +2,7 @@
 #include "app/ringside/options.h"
 #include "engine/scenario/scenario_json.h"
 #include "tests/support/paths.h"
+#include "views/charts/run_tally.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/session/status_sentence.h"
@@ -47,6 +48,9 @@ private slots:
     void runsToItsEnd() {
         Session session(paths());
         QSignalSpy finished(&session, &Session::runFinished);
+        RunTally tally(mood("quick", 3));
+        connect(&session, &Session::rowsArrived, this,
+            [&tally](const RunBatch& batch) { tally.add(batch); });
         session.setScenario(mood("quick", 3));
         session.start();
         QCOMPARE(session.state(), SessionState::Starting); // at once, without a wait
@@ -63,8 +67,8 @@ private slots:
         QCOMPARE(slice.messages.size(), std::size_t(24));
         QCOMPARE(slice.states.size(), std::size_t(4));
         QVERIFY(slice.states[0].front().at <= slice.round.begin);
-        QCOMPARE(store.arrivals().last[1], std::int64_t(150));
-        const QString sentence = StatusSentence::ofRun(store);
+        const RunTotals totals = tally.totals();
+        const QString sentence = StatusSentence::ofRun(store, &totals);
         QVERIFY2(
             sentence.startsWith("Worker 1 arrived last in 150 of 150 steps"), qPrintable(sentence));
         const auto measured = [&store](const std::vector<ChangeEvent>& changes) {

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The one sentence of the status bar, before a run and of one.
 #include "engine/scenario/scenario_json.h"
+#include "tests/views/session/recorded_run.h"
+#include "views/charts/run_tally.h"
 #include "views/session/status_sentence.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace ringside;
@@ -13,6 +16,21 @@ Scenario firstRun() {
     return scenarioFromJson(builtInScenarios().front().text);
 }
 
+/// The sentence after 40 simulated steps.
+QString sentenceAfter(Scenario scenario) {
+    scenario.training.steps = 40;
+    const QTemporaryDir folder;
+    const QString file = folder.filePath("run.ringside");
+    record(scenario, file);
+    RunStore store;
+    readInto(store, file);
+    RunTally tally(scenario);
+    RunReader reader(file.toStdString());
+    readBatches(reader, [&](const RunBatch& batch) { tally.add(batch); });
+    const RunTotals totals = tally.totals();
+    return StatusSentence::ofRun(store, &totals);
+}
+
 } // namespace
 
 class TestStatusSentence : public QObject {
@@ -20,26 +38,10 @@ class TestStatusSentence : public QObject {
 private slots:
     void sentencesSayWhatMatters() {
         RunStore store;
-        Scenario scenario = firstRun();
-        scenario.cluster.workers = 2;
-        store.begin(scenario);
-        QCOMPARE(StatusSentence::ofRun(store), QStringLiteral("Waiting for the first step."));
-        RunBatch batch;
-        for (Step step = 0; step < 10; ++step) {
-            const auto t
-                = [step](double offset) { return Time::fromSeconds(double(step) + offset); };
-            batch.steps.push_back({0, step, t(0), t(0.5), t(1)});
-            batch.steps.push_back({1, step, t(0), t(0.5), t(1)});
-            batch.rounds.push_back({step, t(0), t(1), t(0.5), 0, true, 1, true});
-        }
-        NodeAccount account;
-        account.node = 0;
-        account.compute = Time::fromSeconds(7.4);
-        account.wait = Time::fromSeconds(2.6);
-        batch.accounts.push_back(account);
-        store.append(batch);
-        QCOMPARE(StatusSentence::ofRun(store),
-            QStringLiteral("No stragglers: communication takes 26 % of every step."));
+        store.begin(firstRun());
+        QCOMPARE(StatusSentence::ofRun(store, nullptr), "Waiting for the first step.");
+        QCOMPARE(
+            sentenceAfter(firstRun()), "No stragglers: communication takes 26 % of elapsed time.");
     }
 
     void nobodyArrivesLastInAPipeline() {
@@ -47,35 +49,34 @@ private slots:
         scenario.architecture.kind = ArchitectureKind::Pipeline;
         scenario.architecture.microbatches = 5;
         scenario.cluster.workers = 2;
-        RunStore store;
-        store.begin(scenario);
-        const auto s = Time::fromSeconds;
-        RunBatch batch;
-        batch.steps = {{0, 0, s(0), s(1), s(1)}, {1, 0, s(0.1), s(0.6), s(0.6)}};
-        batch.rounds.push_back({.end = s(1)});
-        batch.accounts = {{.node = 0, .compute = s(0.8), .wait = s(0.2)},
-            {.node = 1, .compute = s(0.4), .wait = s(0.6)}};
-        store.append(batch);
-        QCOMPARE(StatusSentence::ofRun(store),
-            "Workers compute 60 % of the time; the rest is pipeline bubble and communication. "
-            "Worker 0 computes 2.0× as long as the median.");
+        const QString sentence = sentenceAfter(scenario);
+        QVERIFY2(sentence.contains("the rest is pipeline bubble and communication. The split is "
+                                   "uneven: worker 0 computes"),
+            qPrintable(sentence));
     }
 
     void theLargestPartIsNotCalledMost() {
-        RunStore store;
-        store.begin(firstRun()); // of four workers
-        RunBatch batch;
-        for (Step step = 0; step < 7; ++step) // workers 0 to 2 are late twice, 3 only once
-            for (Rank worker = 0; worker < 4; ++worker) {
-                const auto t = [step](double s) { return Time::fromSeconds(double(step) + s); };
-                batch.steps.push_back(
-                    {worker, step, t(0), t(worker == step % 4 ? 0.9 : 0.5), t(1)});
-            }
-        batch.rounds.push_back({.step = 6, .end = Time::fromSeconds(7)});
-        store.append(batch);
-        const QString sentence = StatusSentence::ofRun(store);
+        Scenario scenario = firstRun();
+        scenario.cluster.stragglers = {{.kind = StragglerKind::RotatingSkew, .maxS = 0.03}};
+        const QString sentence = sentenceAfter(scenario);
+        QVERIFY2(sentence.contains("causes the largest share (2"), qPrintable(sentence));
+    }
+
+    void randomComputeTimesBlameNoWorker() {
+        Scenario scenario = firstRun();
+        scenario.cluster.workers = 2;
+        scenario.cluster.compute = {.kind = ComputeKind::Uniform, .lowS = 0.015, .highS = 0.025};
+        const QString sentence = sentenceAfter(scenario);
         QVERIFY2(
-            sentence.endsWith("Worker 0 causes the largest share (29 %)."), qPrintable(sentence));
+            sentence.startsWith("Every step waits for the slowest worker."), qPrintable(sentence));
+        QVERIFY(!sentence.contains("Worker"));
+    }
+
+    void aMildStragglerIsNotDenied() {
+        Scenario scenario = firstRun();
+        scenario.cluster.stragglers = {{.worker = 1, .factor = 1.01}};
+        const QString sentence = sentenceAfter(scenario);
+        QVERIFY2(sentence.startsWith("Stragglers cause little waiting"), qPrintable(sentence));
     }
 
     void timeSpentDeadIsNotWaiting() {
@@ -83,18 +84,20 @@ private slots:
         scenario.architecture.kind = ArchitectureKind::EagerSolo;
         RunStore store;
         store.begin(scenario);
+        const auto s = Time::fromSeconds;
         RunBatch batch;
-        batch.rounds.push_back({.end = Time::fromSeconds(9)});
-        batch.accounts.push_back({.node = 2, .wait = Time::fromSeconds(5)});
-        batch.changes = {{.at = Time::fromSeconds(1), .node = 2, .action = ChangeAction::Depart},
-            {.at = Time::fromSeconds(4), .node = 2, .action = ChangeAction::Restart}};
+        batch.rounds.push_back({.end = s(9)});
+        batch.states = {{2, s(0), NodeState::Wait, 0}, {2, s(5), NodeState::Finished, 0}};
+        batch.changes = {{.at = s(1), .node = 2, .action = ChangeAction::Depart},
+            {.at = s(4), .node = 2, .action = ChangeAction::Restart}};
+        batch.end.emplace();
         store.append(batch);
-        QVERIFY(!StatusSentence::ofRun(store).contains("waited"));
-        RunBatch last;
-        last.end.emplace();
-        store.append(last);
-        const QString sentence = StatusSentence::ofRun(store);
+        RunTally tally(scenario);
+        tally.add(batch);
+        const RunTotals totals = tally.totals();
+        const QString sentence = StatusSentence::ofRun(store, &totals);
         QVERIFY2(sentence.contains("waited more than 2 s"), qPrintable(sentence));
+        QVERIFY(sentence.endsWith("Downtime is not counted."));
     }
 
     void whatTheSetUpLacksIsSaidBeforeTheRun() {
