@@ -319,7 +319,7 @@ function paintPhases(pen, { run, phases }, t, { phases: [x, y, w], frameScale: k
 
 function paintRacks(pen, run, layout) {
   layout.racks.forEach(([[x, y, w, h], head], i) => {
-    const k = layout.frameScale, inside = run.links[0], name = fill(say.rack, i);
+    const k = layout.frameScale, inside = run.links[0], name = fill(run.rackName, i);
     pen.fill(box(x, y, w, h, 7 * k), soft('track', 0.35));
     pen.fill(box(x, y, w, head, 7 * k), colour.ink);
     pen.stroke(box(x, y, w, h, 7 * k), colour.ink, 1.6 * k);

@@ -149,8 +149,11 @@ Figure residualFigure(const Residuals& found) {
     rows.add(
         ResidualText::tr("inputs ±%1 %").arg(QLocale().toString(100 * found.tolerance, 'g', 6)),
         Rows::Band, found.bandLowSeconds, found.bandHighSeconds - found.bandLowSeconds, {});
-    rows.add(ResidualText::tr("predicted, %1").arg(sourceText(found.modelSource)), Rows::Whole, 0,
-        found.model.epochSeconds, durationText(found.model.epochSeconds));
+    const QString source = sourceText(found.modelSource);
+    rows.add(found.modelSource == EstimateSource::Formula
+            ? source
+            : ResidualText::tr("predicted, %1").arg(source),
+        Rows::Whole, 0, found.model.epochSeconds, durationText(found.model.epochSeconds));
     double reached = found.model.epochSeconds;
     for (std::size_t i = 0; i < found.gap.size(); ++i) {
         const double part = found.gap[i];

@@ -3,6 +3,7 @@
 #include "views/hall/lecture.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -56,10 +57,14 @@ void Lecture::addLetters() {
 /// Those that people give become answers to choose, by size.
 std::vector<TalkAnswer> Lecture::numbersFor(const LessonQuestion& question) {
     Rehearsal& rehearsal = m_lesson->rehearsal();
-    std::vector<std::pair<double, std::string>> values{
-        {rehearsal.value(question.values.front().right).value, {}}};
-    for (const Thought& thought : question.thoughts)
-        values.emplace_back(rehearsal.value(thought.values.front()).value, thought.sentence);
+    const Quantity right = rehearsal.value(question.values.front().right);
+    std::vector<std::pair<double, std::string>> values{{right.value, {}}};
+    const bool isCount = right.sameUnit({}) && right.value == std::round(right.value);
+    for (const Thought& thought : question.thoughts) {
+        // A fraction would give a wrong count away. Small values may be ratios and stay exact.
+        const double value = rehearsal.value(thought.values.front()).value;
+        values.emplace_back(isCount && value >= 10 ? std::round(value) : value, thought.sentence);
+    }
     std::ranges::sort(values);
     std::vector<TalkAnswer> answers;
     for (const auto& [value, thought] : values) {

@@ -129,18 +129,17 @@ void Lecture::addComparison(HallPage& page) const {
     page.headline = most
         ? tr("Most votes: %1. What explains the result?").arg(curves ? most->letter : most->text)
         : tr("What explains the result?");
-    if (most) {
+    if (most || !curves)
         addAnswersTo(page);
+    if (most)
         page.answersTitle = tr("Your votes");
-    }
+    for (std::size_t i = 0; i < page.answers.size(); ++i)
+        page.answers[i].byRun = m_answers[i].isRight;
     if (m_columns.empty()) { // words: the run's is marked among them
-        if (!most)
-            addAnswersTo(page);
         page.picture = {};
         page.answersTitle = most ? tr("%1, with your votes").arg(m_kind) : m_kind;
         const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
         for (std::size_t i = 0; i < page.answers.size(); ++i) {
-            page.answers[i].byRun = m_answers[i].isRight;
             if (question.kind == QuestionKind::Order)
                 page.answers[i].text
                     += QStringLiteral(" – ") + m_lesson->epochWords(question.answers[i].run);

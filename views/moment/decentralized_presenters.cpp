@@ -41,12 +41,13 @@ public:
 void gossipParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
     node.parts.assign(1, 1.0);
     for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)])
-        node.parts.push_back(
-            elapsedFraction(slice.messages[i].firstBit, slice.messages[i].delivered, t));
+        if (slice.messages[i].step == slice.round.step)
+            node.parts.push_back(
+                elapsedFraction(slice.messages[i].firstBit, slice.messages[i].delivered, t));
 }
 
 QString gossipPhase(StageFrame& frame, const RoundSlice& slice) {
-    const MessageCount weights = countMessages(slice, MessageKind::Mix, frame.at);
+    const MessageCount weights = countMessages(slice, MessageKind::Mix, frame.at, slice.round.step);
     if (weights.started == 0)
         return StageText::tr("computing");
     if (weights.delivered == weights.total)

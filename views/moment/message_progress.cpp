@@ -16,10 +16,11 @@ double elapsedFraction(Time from, Time to, Time t) {
         static_cast<double>((t - from).ps) / static_cast<double>((to - from).ps), 0.0, 1.0);
 }
 
-MessageCount countMessages(const RoundSlice& slice, MessageKind kind, Time t) {
+MessageCount countMessages(
+    const RoundSlice& slice, MessageKind kind, Time t, std::optional<Step> step) {
     MessageCount result;
     for (const MessageEvent& message : slice.messages)
-        if (message.kind == kind) {
+        if (message.kind == kind && (!step || message.step == *step)) {
             ++result.total;
             result.started += message.start <= t;
             result.delivered += message.delivered <= t;

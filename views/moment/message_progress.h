@@ -11,7 +11,8 @@ double elapsedFraction(Time from, Time to, Time t);
 struct MessageCount {
     int started = 0, delivered = 0, total = 0;
 };
-MessageCount countMessages(const RoundSlice&, MessageKind, Time);
+/// With `step`, leaves out the messages of other steps that the slice also holds.
+MessageCount countMessages(const RoundSlice&, MessageKind, Time, std::optional<Step> step = {});
 
 NodeTraffic trafficOf(const NodeFrame&, const RoundSlice&, const SliceIndex&, Time);
 

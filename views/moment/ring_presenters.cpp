@@ -162,6 +162,17 @@ void rackParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index
         part /= index.workers * index.buckets;
 }
 
+QString hierarchicalPhaseText(int phase, bool nodes) {
+    if (phase == 0)
+        return nodes ? StageText::tr("phase 1 of 3: reduce-scatter within each node")
+                     : StageText::tr("phase 1 of 3: reduce-scatter within each rack");
+    if (phase == 1)
+        return nodes ? StageText::tr("phase 2 of 3: allreduce of each chunk across nodes")
+                     : StageText::tr("phase 2 of 3: allreduce of each chunk across racks");
+    return nodes ? StageText::tr("phase 3 of 3: allgather within each node")
+                 : StageText::tr("phase 3 of 3: allgather within each rack");
+}
+
 /// The phase of whoever is furthest.
 QString rackPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
     const MessageCount across = countMessages(slice, MessageKind::Across, frame.at);
@@ -179,10 +190,7 @@ QString rackPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
     frame.step = phase == 0 ? StageText::tr("phase 1 of 3")
         : phase == 1        ? StageText::tr("phase 2 of 3")
                             : StageText::tr("phase 3 of 3");
-    const QString words = phase == 0
-        ? StageText::tr("phase 1 of 3: reduce-scatter within each rack")
-        : phase == 1 ? StageText::tr("phase 2 of 3: allreduce of each chunk across racks")
-                     : StageText::tr("phase 3 of 3: allgather within each rack");
+    const QString words = hierarchicalPhaseText(phase, index.racksAreNodes);
     return index.buckets == 1
         ? words
         : StageText::tr("bucket %1 of %2, %3").arg(bucket + 1).arg(index.buckets).arg(words);

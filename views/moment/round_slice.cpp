@@ -25,6 +25,8 @@ RoundRow shownRound(const ArchitectureSettings& a, const RoundRow& recorded,
 }
 
 bool belongsTo(ArchitectureKind kind, const MessageEvent& message, const RoundRow& shown) {
+    if (kind == ArchitectureKind::Gossip && message.step == shown.step)
+        return true;
     if (!hasCommonRounds(kind))
         return message.start <= shown.end && message.delivered >= shown.begin;
     // A server answers the pushes of this step with the weights of the next one.

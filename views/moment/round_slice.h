@@ -38,7 +38,8 @@ bool followsRound(const ArchitectureSettings&);
 RoundRow shownRound(
     const ArchitectureSettings&, const RoundRow& recorded, const std::optional<Time>& previousEnd);
 /// Common rounds: messages of the step, and a server's weights of the next one that leave within
-/// the round. Otherwise: every message that is on its way within the shown round.
+/// the round. Otherwise: every message that is on its way within the shown round, and for
+/// gossip also those that faster workers sent earlier in this step.
 bool belongsTo(ArchitectureKind, const MessageEvent&, const RoundRow& shown);
 /// Whether a message of the slice counts towards the round's traffic. A slice also holds messages
 /// of adjacent steps that are in flight during the round.

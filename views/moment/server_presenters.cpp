@@ -155,7 +155,7 @@ QString freePhase(StageFrame& frame, const RoundSlice& slice) {
             return message.start <= frame.at && frame.at < message.delivered;
         });
     frame.step = StageText::tr("%1 in transit").arg(moving);
-    return StageText::tr("as counted by the slowest worker; %1 computing, %2 messages in transit")
+    return StageText::tr("as counted by the slowest worker; %1 computing, messages in transit: %2")
         .arg(computing)
         .arg(moving);
 }

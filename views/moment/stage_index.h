@@ -50,6 +50,7 @@ struct SliceIndex {
     int workers = 0;
     int servers = 0;
     int racks = 1;
+    bool racksAreNodes = false; ///< multi-GPU nodes
     int buckets = 1; ///< of a step
     /// Workers of one ring: those who send chunks where there are any, else all. After a death
     /// there are fewer, and in a hierarchical allreduce those of a rack.

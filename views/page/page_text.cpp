@@ -72,7 +72,6 @@ constexpr Phrase playerWords[]{
     {"waits", QT_TRANSLATE_NOOP("PageText", "waits %1")},
     {"moving", QT_TRANSLATE_NOOP("PageText", "%1 in transit from %2 to %3.")},
     {"cut", QT_TRANSLATE_NOOP("PageText", "The link between %1 and %2 is cut.")},
-    {"rack", QT_TRANSLATE_NOOP("PageText", "Rack %1")},
     {"copied", QT_TRANSLATE_NOOP("PageText", "Link copied.")},
     {"old",
         QT_TRANSLATE_NOOP("PageText",

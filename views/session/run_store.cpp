@@ -237,7 +237,7 @@ std::vector<MessageEvent> RunStore::messagesOf(const RoundRow& shown) const {
                 take(found->second);
     } else {
         for (const auto& [step, rows] : m_messages)
-            if (rows.first <= shown.end && rows.last >= shown.begin)
+            if (step == shown.step || (rows.first <= shown.end && rows.last >= shown.begin))
                 take(rows);
     }
     return messages;

@@ -17,9 +17,63 @@ struct TableOverviewText {
     Q_DECLARE_TR_FUNCTIONS(TableOverviewText)
 };
 
+/// These name the preview's controls where the engine's messages name scenario fields.
+constexpr std::pair<TableIssue, const char*> previewPatterns[]{
+    {TableIssue::GuessedDecimal,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "In column %1, %2 was read as %3. If this is wrong, choose the decimal mark above.")},
+    {TableIssue::StrayText,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "In column %1, text such as %2 in line %3 counts as missing (cells: %4). To read the "
+            "column as categories, check Categorical.")},
+    {TableIssue::MergedSpelling,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "In column %1, %2 was read as %3. To keep both, check Categorical.")},
+    {TableIssue::DroppedId,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Dropped column %1, which looks like a row number or ID. To use it, check its box.")},
+    {TableIssue::PossibleId,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Column %1 is an input, but may be a row number or ID. To leave it out, clear its "
+            "box.")},
+    {TableIssue::DroppedText,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Dropped column %1, which has too many distinct text values, such as %2. Convert dates "
+            "and values with units to plain numbers; to one-hot encode it, check its box.")},
+    {TableIssue::GuessedLabel,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Column %1 was chosen as the label, but it could also be column %2. Choose under "
+            "Label.")},
+    {TableIssue::LabelCopy,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Input column %1 matches the label one to one, which inflates the accuracy. To leave "
+            "it out, clear its box.")},
+    {TableIssue::OneColumn,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Line %1 has one column, but an input and a label are needed. Check the separator.")},
+    {TableIssue::Ragged,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "Many lines have the wrong number of fields. Line %1: expected %3, found %2. Check the "
+            "quotes and the separator.")},
+    {TableIssue::NoInputs,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "No column is left as an input. Check the separator and the boxes of the columns.")},
+    {TableIssue::OneClass,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "The label, column %1, has only one value. Choose another column under Label, such as "
+            "%2.")},
+    {TableIssue::NotClasses,
+        QT_TRANSLATE_NOOP("TableOverviewText",
+            "The label, column %1, has too many different values for classification. Choose "
+            "another column under Label, or Regression under Task.")},
+};
+
 QString translatedNote(const TableNote& note) {
-    return QString::fromStdString(note.text(
-        QCoreApplication::translate("TableNote", messagePattern(note.issue)).toStdString()));
+    QString pattern = QCoreApplication::translate("TableNote", messagePattern(note.issue));
+    for (const auto& [issue, text] : previewPatterns)
+        if (issue == note.issue)
+            pattern = TableOverviewText::tr(text);
+    return QString::fromStdString(note.text(pattern.toStdString()));
 }
 
 TableOverview::Column columnOverview(const ParsedTable& table, const TableColumn& column) {

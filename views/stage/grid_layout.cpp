@@ -4,6 +4,7 @@
 #include "engine/scenario/split_validation.h"
 #include "views/moment/split_text.h"
 #include "views/moment/stage_words.h"
+#include "views/stage/stage_captions.h"
 
 #include <algorithm>
 #include <cmath>
@@ -178,7 +179,8 @@ void widenGaps(GridSpacing& spacing, const Arrangement& cells, const QRectF& bod
         extra(body.height() - total.height(), cells.rows, 50));
 }
 
-void placeGroups(StageLayout& layout, const Arrangement& cells, const GridSpacing& spacing) {
+void placeGroups(StageLayout& layout, const Scenario& scenario, const Arrangement& cells,
+    const GridSpacing& spacing) {
     std::vector<GridPlaces::Group>& groups = layout.grid.groups;
     const QPointF pad = spacing.padding;
     for (std::size_t rank = 0; rank < cells.groupOf.size(); ++rank) {
@@ -189,7 +191,7 @@ void placeGroups(StageLayout& layout, const Arrangement& cells, const GridSpacin
         groups[group].indent = pad.x();
         if (spacing.head > 0)
             groups[group].name
-                = (cells.groupsAreRacks ? StageText::tr("Rack %1") : StageText::tr("Replica %1"))
+                = (cells.groupsAreRacks ? rackNamePattern(scenario) : StageText::tr("Replica %1"))
                       .arg(group);
     }
 }
@@ -278,7 +280,7 @@ bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale)
         layout.cards.push_back({{corner + offset, spacing.card}, spacing.style, spacing.scale, {},
             titled ? modelPartText(partition, rank, spacing.style != CardStyle::Full) : QString()});
     }
-    placeGroups(layout, cells, spacing);
+    placeGroups(layout, scenario, cells, spacing);
     const std::vector<Link> links = builtInLinksOf(scenario); // sorted
     LaneRouter router(layout, cells);
     for (const Link& link : links)

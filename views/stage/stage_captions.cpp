@@ -33,18 +33,29 @@ RackWords rackWords(const Scenario& scenario) {
     if (size == scenario.cluster.workers || !scenario.cluster.emulate)
         return {};
     const bool divided = link.shared && farBandwidth(scenario) < link.bandwidthBitsPerS;
-    return {StageText::tr("%1 in rack").arg(rateText(scenario.cluster.bandwidthBitsPerS)),
+    const bool nodes = scenario.cluster.gpusPerNode.has_value();
+    const QString inside = nodes ? StageText::tr("%1 in node") : StageText::tr("%1 in rack");
+    const QString sharing = nodes ? StageText::tr("%1 workers share a node's link: %2 each")
+                                  : StageText::tr("%1 workers share a rack's link: %2 each");
+    const QString oneLink
+        = nodes ? StageText::tr("one link per node") : StageText::tr("one link per rack");
+    return {inside.arg(rateText(scenario.cluster.bandwidthBitsPerS)),
         rateText(link.bandwidthBitsPerS),
-        divided ? StageText::tr("%1 workers share a rack's link: %2 each")
-                      .arg(size)
-                      .arg(rateText(farBandwidth(scenario)).replace(u' ', QChar(QChar::Nbsp)))
-            : link.shared ? StageText::tr("one link per rack")
+        divided ? sharing.arg(size).arg(
+            rateText(farBandwidth(scenario)).replace(u' ', QChar(QChar::Nbsp)))
+            : link.shared ? oneLink
                           : StageText::tr("one link per worker"),
         flatRingSeconds(scenario)};
 }
 
-std::array<QString, 5> phaseWords() {
-    return {StageText::tr("1 reduce-scatter"), StageText::tr("2 across racks"),
+QString rackNamePattern(const Scenario& scenario) {
+    return scenario.cluster.gpusPerNode ? StageText::tr("Node %1") : StageText::tr("Rack %1");
+}
+
+std::array<QString, 5> phaseWords(const Scenario& scenario) {
+    return {StageText::tr("1 reduce-scatter"),
+        scenario.cluster.gpusPerNode ? StageText::tr("2 across nodes")
+                                     : StageText::tr("2 across racks"),
         StageText::tr("3 allgather"), StageText::tr("hierarchical"), StageText::tr("flat ring")};
 }
 
@@ -77,7 +88,8 @@ std::vector<GridKeyEntry> gridKey(const Scenario& scenario) {
     add(builtIn && grid.stages == 1 && grid.workers() > 1, Slot, "",
         StageText::tr("one allreduce of the step"));
     add(rackSize(scenario) < scenario.cluster.workers, DashedLine, "",
-        StageText::tr("between racks"));
+        scenario.cluster.gpusPerNode ? StageText::tr("between nodes")
+                                     : StageText::tr("between racks"));
     return key;
 }
 

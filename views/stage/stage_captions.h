@@ -17,8 +17,10 @@ struct RackWords {
     double flatRing = 0; ///< predicted seconds of the same exchange around one ring
 };
 RackWords rackWords(const Scenario&);
+/// "Rack %1", or "Node %1" for multi-GPU nodes.
+QString rackNamePattern(const Scenario&);
 /// Of the bar of a hierarchical exchange: its three phases, itself, and the flat ring under it.
-std::array<QString, 5> phaseWords();
+std::array<QString, 5> phaseWords(const Scenario&);
 /// Above the two trees of a double tree.
 std::array<QString, 2> treeHeadings();
 

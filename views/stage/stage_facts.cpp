@@ -262,7 +262,7 @@ QString nodeInWords(const NodeFrame& node) {
 QString stageInWords(const StageFrame& frame, const Scenario& scenario) {
     const int workers = scenario.cluster.workers;
     QStringList sentences{
-        StageText::tr("%1, %2 workers.").arg(architectureName(scenario)).arg(workers)};
+        QStringLiteral("%1, %2.").arg(architectureName(scenario), workersText(workers))};
     if (!frame.headline.isEmpty())
         sentences << capital(frame.headline) + u'.';
     for (const NodeFrame& node : frame.nodes)

@@ -33,7 +33,7 @@ void StagePainter::paintRacks(QPainter& painter) const {
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(place.box, radius, radius);
         const QRectF words = head.adjusted(9 * k, 0, -9 * k, 0);
-        const QString name = StageText::tr("Rack %1").arg(rack);
+        const QString name = m_rackNamePattern.arg(rack);
         painter.setPen(m_style.theme.panel);
         painter.setFont(m_frame.sized(12, true));
         painter.drawText(words, Qt::AlignLeft | Qt::AlignVCenter, name);
@@ -82,7 +82,7 @@ void StagePainter::paintPhases(QPainter& painter, const PhaseBar& phases) const 
                   height),
             Qt::AlignLeft, durationText(seconds));
     };
-    const std::array names = phaseWords();
+    const auto& names = m_phaseNames;
     const double top = room.top() + 18 * k;
     double left = room.left();
     for (std::size_t phase = 0; phase < phases.seconds.size(); ++phase) {

@@ -60,6 +60,8 @@ StagePainter::StagePainter(
     , m_links(scenario.python ? std::vector<Link>() : linksOf(scenario)) // only those it uses
     , m_traffic(trafficSentence(scenario))
     , m_rackWords(rackWords(scenario))
+    , m_rackNamePattern(rackNamePattern(scenario))
+    , m_phaseNames(phaseWords(scenario))
     , m_gridKey(gridKey(scenario)) { }
 
 void StagePainter::paintGround(QPainter& painter) const {

@@ -84,6 +84,8 @@ private:
     std::vector<Link> m_links;
     TrafficSentence m_traffic;
     RackWords m_rackWords;
+    QString m_rackNamePattern;
+    std::array<QString, 5> m_phaseNames;
     std::vector<GridKeyEntry> m_gridKey;
 };
 

@@ -58,8 +58,9 @@ QString architectureName(ArchitectureKind kind) {
 QString architectureNameInSentence(ArchitectureKind kind) {
     const std::string_view english = architecture(kind).name;
     const QString name = translated(english);
-    return name == QString::fromUtf8(english.data(), qsizetype(english.size())) ? name.toLower()
-                                                                                : name;
+    return name == QString::fromUtf8(english.data(), qsizetype(english.size()))
+        ? name.left(1).toLower() + name.mid(1)
+        : name;
 }
 
 QString architectureShortName(ArchitectureKind kind) {

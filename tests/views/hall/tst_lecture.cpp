@@ -12,6 +12,7 @@
 #include <QElapsedTimer>
 #include <QFontMetricsF>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTemporaryDir>
@@ -147,6 +148,12 @@ void LectureTest::pageDownLeadsThroughTheLesson() {
             || (step >= TalkStep::Compare && step != TalkStep::Transfer);
         QCOMPARE(
             console.findChild<HandsBox*>()->findChild<QLabel*>("lessonValue") != nullptr, revealed);
+        const std::vector<HallAnswer> shown = console.hall().page().answers;
+        for (std::size_t i = 0; step == TalkStep::Compare && i < shown.size(); ++i)
+            QCOMPARE(shown[i].byRun, lecture.answers()[i].isRight);
+        for (const HallAnswer& answer : shown)
+            QVERIFY2(!answer.text.contains(QRegularExpression(R"(\d\.\d+\Wrounds)")),
+                qPrintable(answer.text));
         const double read = smallestToRead(lecture), all = smallestWords(console.hall());
         QVERIFY2(read >= 0.03, qPrintable(QString::number(read)));
         QVERIFY2(all > 0.0145, qPrintable(QString::number(all)));

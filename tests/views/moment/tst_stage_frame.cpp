@@ -23,6 +23,48 @@ const NodeFrame& node(const StageFrame& frame, Rank rank) {
 class TestStageFrame : public QObject {
     Q_OBJECT
 private slots:
+    void gossipCountsTheModelsOfOneStep() {
+        const Scenario scenario = syntheticScenario(ArchitectureKind::Gossip, 6);
+        const RoundSlice ring = ringRound(std::vector(6, 0.020));
+        RunBatch rows;
+        for (const auto& states : ring.states)
+            rows.states.insert(rows.states.end(), states.begin(), states.end());
+        const auto send = [&](Rank from, Step step, double seconds) {
+            for (const Rank offset : {1, 5}) {
+                MessageEvent& message = rows.messages.emplace_back(ring.messages.front());
+                message.kind = MessageKind::Mix;
+                message.step = step;
+                message.from = from;
+                message.to = (from + offset) % 6;
+                message.start = message.firstBit = after(ring, seconds);
+                message.delivered = after(ring, seconds + 0.001);
+            }
+        };
+        // Worker 0 is a step ahead, and worker 5 is the slowest.
+        send(0, ring.round.step, -0.010);
+        send(0, ring.round.step + 1, 0.005);
+        for (Rank worker = 1; worker < 6; ++worker)
+            send(worker, ring.round.step, worker == 5 ? 0.020 : 0.005);
+        const StageFrame frame
+            = frameAt(cutRound(scenario, ring.round, rows), scenario, after(ring, 0.010));
+        QCOMPARE(frame.step, QStringLiteral("10 of 12 received"));
+        QCOMPARE(node(frame, 1).parts, (std::vector{1.0, 1.0, 1.0}));
+    }
+
+    void multiGpuNodesAreNotCalledRacks() {
+        Scenario scenario = syntheticScenario(ArchitectureKind::Hierarchical, 8);
+        QCOMPARE(rackNamePattern(scenario), QStringLiteral("Rack %1"));
+        scenario.cluster.gpusPerNode = 4;
+        QCOMPARE(rackNamePattern(scenario), QStringLiteral("Node %1"));
+        QVERIFY(rackWords(scenario).inside.endsWith(QStringLiteral("in node")));
+        QCOMPARE(phaseWords(scenario)[1], QStringLiteral("2 across nodes"));
+    }
+
+    void namesInSentencesKeepAcronyms() {
+        QCOMPARE(
+            architectureNameInSentence(ArchitectureKind::LocalSgd), QStringLiteral("local SGD"));
+    }
+
     void ringFrameOfAMoment() {
         // Worker 3 computes 10 ms longer; a chunk takes 1 ms and 0.1 ms of latency.
         const RoundSlice slice = ringRound({0.020, 0.020, 0.020, 0.030});
@@ -279,3 +321,5 @@ private slots:
 
 QTEST_GUILESS_MAIN(TestStageFrame)
 #include "tst_stage_frame.moc"
+#include "views/stage/stage_captions.h"
+#include "views/words/catalog_words.h"
