@@ -3,6 +3,7 @@
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/export_file.h"
+#include "engine/base/input_guard.h"
 #include "engine/base/shown_text.h"
 #include "engine/export/export_table.h"
 #include "engine/python/assignment.h"
@@ -72,6 +73,8 @@ int gradeAssignment(const AssignmentArguments& arguments) {
         throw FileError(folder.string() + " contains no .py files.");
     if (std::filesystem::path(arguments.table).extension() != ".csv")
         throw ScenarioError("--to", "must end with .csv, got " + arguments.table);
+    for (const python::Submission& submission : submissions)
+        protectInput(submission.file);
     Interruption interruption;
     const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
     ExportFile target(arguments.table);

@@ -4,6 +4,8 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "engine/base/export_file.h"
+#include "engine/base/input_guard.h"
+#include "engine/data/dataset.h"
 #include "engine/scenario/quantity_text.h"
 
 #include <iostream>
@@ -20,6 +22,11 @@ struct CalibrateArguments {
 
 int calibrate(const CalibrateArguments& arguments) {
     const Scenario scenario = arguments.scenario.load();
+    for (const Part part : {Part::Train, Part::Test})
+        for (const std::string& path : filesOf(scenario.data, part))
+            protectInput(path, InputKind::Data);
+    if (!arguments.out.empty())
+        requireSafeOutput(arguments.out);
     Interruption interruption; // before the first thread
     const HostCalibration found = calibrateHost(scenario, interruption);
     const std::string text = calibrationText(scenario, found);

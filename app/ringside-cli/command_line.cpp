@@ -5,10 +5,13 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/input_guard.h"
+#include "engine/base/temporary_path.h"
 #include "engine/import/import_files.h"
 #include "engine/scenario/nearest_name.h"
 
 #include <algorithm>
+#include <array>
+#include <filesystem>
 #include <iostream>
 #include <optional>
 #include <string>
@@ -57,13 +60,25 @@ void refuseEmptyWords(CLI::App& app) {
 }
 
 void protectInputArguments(const CLI::App& app) {
+    constexpr std::array inputOptions{"calibration", "recipe", "base", "python"};
     for (const CLI::Option* option : app.get_options())
-        if (option->get_positional() || option->check_lname("calibration")
-            || option->check_lname("recipe") || option->check_lname("lessons"))
+        if (option->get_positional()
+            || std::ranges::any_of(
+                inputOptions, [option](const char* name) { return option->check_lname(name); }))
             for (const std::string& path : option->results())
                 ringside::protectInput(path);
     for (const CLI::App* command : app.get_subcommands())
         protectInputArguments(*command);
+}
+
+/// The recorder itself refuses a name that exists.
+void requireSafeRecordName(const CLI::App& app) {
+    if (const CLI::Option* option = app.get_option_no_throw("--record"))
+        for (const std::string& path : option->results())
+            if (std::error_code ignored; !std::filesystem::exists(path, ignored))
+                ringside::requireSafeOutput(path, ringside::OutputKind::RunFile);
+    for (const CLI::App* command : app.get_subcommands())
+        requireSafeRecordName(*command);
 }
 
 /// A benchmark or trace would otherwise be read as a data table or an invalid scenario.
@@ -111,6 +126,7 @@ std::optional<int> readArguments(CLI::App& program, int argc, char** argv) {
 } // namespace
 
 int ringside::commandLine(int argc, char** argv) {
+    cleanUpOnTermination("ringside-cli: Interrupted.\n");
     CLI::App program("Ringside: watch distributed training happen.", "ringside-cli");
     program.set_version_flag(
         "--version", "ringside-cli " RINGSIDE_VERSION, "Show the version and exit");
@@ -134,6 +150,7 @@ int ringside::commandLine(int argc, char** argv) {
     try {
         enableInputGuard();
         protectInputArguments(program);
+        requireSafeRecordName(program);
         refuseMeasurementsAsScenario(program);
         return endOf(chosen());
     } catch (...) {

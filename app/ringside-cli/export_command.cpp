@@ -61,12 +61,14 @@ void protectDataOf(const std::string& file) {
 
 /// Refuses before any work is done.
 void requireOtherFile(const ExportArguments& arguments) {
-    if (std::error_code ignored; !std::filesystem::exists(arguments.to, ignored))
-        return;
-    for (const std::string& file : arguments.files)
-        protectDataOf(file);
-    if (const std::string conflict = inputConflict(arguments.to); !conflict.empty())
+    if (std::error_code ignored; std::filesystem::exists(arguments.to, ignored))
+        for (const std::string& file : arguments.files)
+            protectDataOf(file);
+    // Inputs and run files give exit code 2, and a sweep's files 3.
+    if (const std::string conflict = outputConflict(arguments.to, OutputKind::Managed);
+        !conflict.empty())
         throw ScenarioError("--to", conflict);
+    requireSafeOutput(arguments.to);
 }
 
 int done(bool whole, std::string_view what) {

@@ -7,6 +7,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
 #include "engine/import/import.h"
+#include "engine/import/import_files.h"
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/data_path.h"
 #include "engine/scenario/json_text.h"
@@ -27,13 +28,25 @@ struct ImportArguments {
     bool allowMissingRanks = false, json = false, progress = false;
 };
 
+void requireImportOutput(const ImportArguments& arguments, const ImportOptions& options) {
+    if (arguments.output.empty())
+        return;
+    ImportNotes ignored;
+    for (const std::string& file : importableFiles(arguments.paths, ignored))
+        protectInput(file, InputKind::Data);
+    if (options.base)
+        protectInput(options.base->data.path, InputKind::Data);
+    if (const std::string conflict = outputConflict(arguments.output); !conflict.empty())
+        throw ScenarioError("--to", conflict);
+}
+
 ImportResult importWithProgress(const ImportArguments& arguments) {
     ImportOptions options{{}, arguments.workers, arguments.allowMissingRanks, {}};
     if (!arguments.base.empty()) {
-        protectInput(arguments.base);
         Scenario& base = options.base.emplace(loadScenario(arguments.base));
         makeDataPathAbsolute(base.data);
     }
+    requireImportOutput(arguments, options);
     std::optional<Interruption> interruption; // would block Ctrl+C while a pipe is silent
     std::error_code ignored;
     if (std::ranges::none_of(arguments.paths,
@@ -131,8 +144,6 @@ int runImport(const ImportArguments& arguments) {
         if (note.isWarning())
             warnings.push_back(note.text());
     const std::string text = scenarioToText(result.scenario) + '\n';
-    if (const std::string conflict = inputConflict(arguments.output); !conflict.empty())
-        throw ScenarioError("--to", conflict);
     if (!arguments.output.empty())
         writeFile(arguments.output, text);
     if (arguments.json) {

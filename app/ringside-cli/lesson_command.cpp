@@ -5,6 +5,7 @@
 #include "app/ringside-cli/lesson_texts.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/export_file.h"
+#include "engine/base/input_guard.h"
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_check.h"
 #include "engine/lesson/lesson_files.h"
@@ -82,6 +83,8 @@ int checkLesson(const std::string& name, const CheckArguments& arguments, Simula
         const int code = report.holds() ? exitCode::done : exitCode::failed;
         return arguments.processes ? std::max(code, checkProcesses(lesson, facts, interruption))
                                    : code;
+    } catch (const RunStopped&) {
+        throw;
     } catch (const Error&) {
         return sayException();
     }
@@ -98,7 +101,9 @@ int checkLessons(const CheckArguments& arguments) {
     for (const std::string& name : lessons)
         if (!interruption.arrived())
             code = std::max(code, checkLesson(name, arguments, facts, interruption));
-    return interruption.arrived() ? exitCode::interrupted : code;
+    if (interruption.arrived())
+        throw RunStopped();
+    return code;
 }
 
 /// Own lessons take the place of built-in ones of the same name.
@@ -131,8 +136,10 @@ int writeFeedback(const std::string& folder, const GradeBook& book, SimulatedFac
         for (int copy = 2; !names.insert(name).second; ++copy)
             name = stem + '_' + std::to_string(copy);
         try {
-            writeFile((std::filesystem::path(folder) / (name + ".txt")).string(),
-                feedbackText(book, student, quantityText, facts), Links::Replace);
+            const std::string path = std::filesystem::path(folder) / (name + ".txt");
+            if (!std::filesystem::is_symlink(path, error)) // a link is replaced, not followed
+                requireSafeOutput(path);
+            writeFile(path, feedbackText(book, student, quantityText, facts), Links::Replace);
         } catch (const Error&) {
             code = sayException();
         }
@@ -194,9 +201,10 @@ struct PageArguments {
 };
 
 int writeLesson(const PageArguments& arguments) {
-    return exportLessonPage(arguments.lesson, arguments.path, arguments.language)
-        ? exitCode::done
-        : exitCode::interrupted;
+    if (exportLessonPage(arguments.lesson, arguments.path, arguments.language))
+        return exitCode::done;
+    say("Interrupted; no page was written.");
+    return exitCode::interrupted;
 }
 
 void addPage(CLI::App& command, Chosen& chosen) {

@@ -3,7 +3,6 @@
 
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
-#include "engine/base/input_guard.h"
 #include "engine/results/code_hash.h"
 #include "engine/scenario/python_code.h"
 
@@ -22,7 +21,6 @@ void PythonArguments::addTo(CLI::App& command) {
 Scenario PythonArguments::appliedTo(Scenario scenario) const {
     if (!m_file.empty()) {
         scenario.python = readPythonFile(m_file);
-        protectInput(m_file);
         if (std::vector<Fault> faults = validate(scenario); !faults.empty())
             throw ScenarioError(std::move(faults));
     } else if (scenario.python && m_trusted != codeHash(*scenario.python)) {

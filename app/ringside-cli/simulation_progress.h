@@ -8,7 +8,7 @@
 namespace ringside {
 
 /// Shows the progress of a simulation that lasts over a second. Without a terminal, and unless
-/// progress was requested, it only announces a long wait, once.
+/// progress was requested, it only announces a slow first step and a long wait, once each.
 class SimulationProgress {
 public:
     explicit SimulationProgress(bool requested)
@@ -21,7 +21,7 @@ public:
 private:
     ProgressStyle m_style;
     ProgressBar m_bar;
-    bool m_announced = false;
+    bool m_announced = false, m_announcedFirstStep = false;
     std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
 };
 

@@ -14,8 +14,8 @@ void requireInputsElsewhere(
     for (const SweepPoint& point : points)
         protectInput(point.scenario.data.path, InputKind::Data);
     allowDocumentUpdate(folder / "sweep.json"); // rewritten only to add seeds
-    for (const char* name : {"sweep.csv", "sweep-means.csv"})
-        requireNotInput(folder / name);
+    for (const char* name : {"sweep.csv", "sweep-means.csv", "data-checksums.json"})
+        requireSafeOutput(folder / name, OutputKind::Managed);
 }
 
 void requireTableOfRuns(

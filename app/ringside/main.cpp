@@ -93,8 +93,11 @@ void takeScreenshots(MainWindow& window, const Options& options, int& exitCode) 
     for (const Screenshot& screenshot : options.screenshots)
         QTimer::singleShot(int(screenshot.afterSeconds * 1000), &window,
             [&window, &exitCode, path = screenshot.path] {
-                if (inputConflict(path.toStdString()).empty() && window.grab().save(path, "PNG"))
+                const std::string conflict = outputConflict(path.toStdString());
+                if (conflict.empty() && window.grab().save(path, "PNG"))
                     return;
+                if (!conflict.empty())
+                    printLine(QString::fromStdString(conflict));
                 exitCode = pictureMissing;
                 printLine(QCoreApplication::translate("main", "Cannot write the screenshot to %1.")
                               .arg(path));

@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/input_guard.h"
+#include "engine/base/temporary_path.h"
 
 #include <fcntl.h>
 #include <filesystem>
@@ -42,9 +43,13 @@ void syncFolder(const std::string& folder) {
 
 ExportFile::ExportFile(const std::string& path, Links links)
     : m_path(path)
-    , m_place(links == Links::Follow ? placeOf(path) : path) {
-    requireNotInput(path);
-    requireNotInput(m_place); // differs if the path leads through a missing folder and ".."
+    , m_place(links == Links::Follow ? placeOf(path) : path)
+    , m_needsRunFileHeader(hasRunFileName(path)) {
+    const OutputKind kind = m_needsRunFileHeader ? OutputKind::RunFile
+        : links == Links::Follow                 ? OutputKind::Export
+                                                 : OutputKind::Managed;
+    requireSafeOutput(path, kind);
+    requireSafeOutput(m_place, kind); // differs if the path leads through a missing folder and ".."
     struct stat there { };
     if (stat(m_place.c_str(), &there) == 0 && !S_ISREG(there.st_mode))
         throw FileError(path + " could not be written: it is not a regular file.");
@@ -53,6 +58,7 @@ ExportFile::ExportFile(const std::string& path, Links links)
     // A process of this number may have been killed and have left its file behind.
     for (int attempt = 0; m_descriptor < 0 && attempt < 100; ++attempt) {
         m_beside = own + std::to_string(attempt) + ".part";
+        m_cleanup = std::make_unique<TemporaryPath>(m_beside);
         m_descriptor = open(m_beside.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
         if (m_descriptor < 0 && errno != EEXIST)
             fail(errno);
@@ -79,6 +85,8 @@ void ExportFile::write(std::string_view text) {
 }
 
 void ExportFile::flush() {
+    if (std::exchange(m_needsRunFileHeader, false) && !hasRunFileHeader(m_pending))
+        requireSafeOutput(m_path, OutputKind::Export);
     std::string_view left = m_pending;
     while (!left.empty()) {
         const ssize_t written = ::write(m_descriptor, left.data(), left.size());

@@ -3,6 +3,7 @@
 
 #include <cerrno>
 #include <cstring>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -13,13 +14,15 @@ namespace ringside {
 /// of the user's, and is replaced.
 enum class Links { Follow, Replace };
 
+class TemporaryPath;
+
 /// A file that appears whole or not at all: written under another name in the folder of its place,
 /// and moved there by commit(). Every write is checked. Whatever fails, or ends without commit(),
 /// leaves what was at the place before.
 class ExportFile {
 public:
     /// Throws FileError when the folder cannot be written to, or when the place is taken by
-    /// something that is no regular file (a folder, a device).
+    /// something that is no regular file (a folder, a device), or when outputConflict() objects.
     explicit ExportFile(const std::string& path, Links = Links::Follow);
     ~ExportFile();
     ExportFile(const ExportFile&) = delete;
@@ -38,8 +41,10 @@ private:
     std::string m_path; ///< as given, for people
     std::string m_place; ///< where it really is
     std::string m_beside;
+    std::unique_ptr<TemporaryPath> m_cleanup;
     std::string m_pending;
     int m_descriptor = -1;
+    bool m_needsRunFileHeader = false;
     bool m_committed = false;
 };
 

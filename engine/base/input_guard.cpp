@@ -2,18 +2,24 @@
 #include "engine/base/input_guard.h"
 
 #include "engine/base/error.h"
+#include "engine/base/file_text.h"
 #include "engine/base/text_encoding.h"
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <filesystem>
+#include <fstream>
 #include <mutex>
 #include <set>
+#include <strings.h>
 #include <utility>
 
 namespace ringside {
 
 namespace {
+
+constexpr std::size_t sqliteHeaderBytes = 100;
 
 struct InputRegistry {
     std::atomic<bool> enabled = false;
@@ -30,6 +36,87 @@ InputRegistry& inputRegistry() {
 bool isSameFile(const std::string& first, const std::string& second) {
     std::error_code ignored;
     return std::filesystem::equivalent(first, second, ignored);
+}
+
+std::string inputConflict(const std::string& output) {
+    constexpr const char* names[]{"input data", "run file", "input file"};
+    InputRegistry& registry = inputRegistry();
+    if (std::error_code ignored; !registry.enabled || !std::filesystem::exists(output, ignored))
+        return {};
+    const std::lock_guard lock(registry.mutex);
+    const auto found = std::ranges::find_if(
+        registry.files, [&](const auto& file) { return isSameFile(file.second, output); });
+    if (found == registry.files.end())
+        return {};
+    return "Writing " + output + " would overwrite the " + names[std::size_t(found->first)] + ' '
+        + found->second + "; choose another name.";
+}
+
+bool pathExists(const std::filesystem::path& path) {
+    std::error_code ignored;
+    return std::filesystem::exists(path, ignored);
+}
+
+/// Whether this process has the file open. Closing another descriptor of a database would release
+/// SQLite's locks on it.
+bool isOpenInThisProcess(const std::string& path) {
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry("/proc/self/fd", error), end;
+         !error && entry != end; entry.increment(error))
+        if (isSameFile(entry->path(), path))
+            return true;
+    return false;
+}
+
+bool containsRun(const std::string& path) {
+    if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored))
+        return false;
+    if (pathExists(path + "-wal") && isOpenInThisProcess(path))
+        return true;
+    std::string header(sqliteHeaderBytes, '\0');
+    std::ifstream(path, std::ios::binary).read(header.data(), std::ssize(header));
+    return hasRunFileHeader(header);
+}
+
+/// The run file whose log, index or claim has this name, or empty.
+std::string runFileOfCompanion(const std::string& path) {
+    for (const std::string_view suffix : {"-wal", "-shm", "-journal", "-writer"})
+        if (path.ends_with(suffix))
+            if (std::string run = path.substr(0, path.size() - suffix.size());
+                hasRunFileName(run) || containsRun(run))
+                return run;
+    return {};
+}
+
+bool isSweepFile(const std::filesystem::path& path) {
+    constexpr std::array<std::string_view, 6> names{"sweep.json", "sweep.csv", "sweep-means.csv",
+        "data-checksums.json", "plan.json", "notes.txt"};
+    constexpr std::size_t maxDescriptionBytes = 16 << 20;
+    const std::string name = path.filename();
+    const std::filesystem::path folder = path.parent_path();
+    if (std::ranges::count(names, name) == 0
+        || (name != "sweep.json" && !pathExists(folder / "sweep.csv")))
+        return false;
+    try {
+        const std::string text
+            = decodeText(fileText(folder / "sweep.json", maxDescriptionBytes)).text;
+        return text.find("ringside_sweep") != text.npos;
+    } catch (const Error&) {
+        return false;
+    }
+}
+
+/// Completes "Writing FILE would ..."; empty if nothing would be lost.
+std::string reasonToKeep(const std::string& path, OutputKind kind) {
+    if (containsRun(path) || (hasRunFileName(path) && pathExists(path)))
+        return "overwrite a run file";
+    if (const std::string run = runFileOfCompanion(path); !run.empty())
+        return "damage the run file " + run;
+    if (kind != OutputKind::RunFile && hasRunFileName(path))
+        return "use the extension .ringside, which is reserved for run files";
+    if (kind != OutputKind::Managed && isSweepFile(path))
+        return pathExists(path) ? "overwrite a file of a sweep" : "take the name of a sweep's file";
+    return {};
 }
 
 } // namespace
@@ -58,23 +145,33 @@ void allowDocumentUpdate(const std::string& path) {
     });
 }
 
-std::string inputConflict(const std::string& output) {
-    constexpr const char* names[]{"input data", "run file", "input file"};
-    InputRegistry& registry = inputRegistry();
-    if (std::error_code ignored; !registry.enabled || !std::filesystem::exists(output, ignored))
-        return {};
-    const std::lock_guard lock(registry.mutex);
-    const auto found = std::ranges::find_if(
-        registry.files, [&](const auto& file) { return isSameFile(file.second, output); });
-    if (found == registry.files.end())
-        return {};
-    return "Writing " + output + " would overwrite the " + names[std::size_t(found->first)] + ' '
-        + found->second + "; choose another name.";
+std::string outputConflict(const std::string& output, OutputKind kind) {
+    if (std::string conflict = inputConflict(output); !conflict.empty())
+        return conflict;
+    std::error_code error;
+    const std::string target = std::filesystem::canonical(output, error);
+    for (const std::string& path : {output, target}) {
+        if (const std::string reason = reasonToKeep(path, kind); !reason.empty())
+            return "Writing " + output + " would " + reason + "; choose another name.";
+    }
+    return {};
 }
 
-void requireNotInput(const std::string& output) {
-    if (const std::string conflict = inputConflict(output); !conflict.empty())
+void requireSafeOutput(const std::string& output, OutputKind kind) {
+    if (const std::string conflict = outputConflict(output, kind); !conflict.empty())
         throw FileError(conflict);
+}
+
+bool hasRunFileName(const std::string& path) {
+    constexpr std::string_view extension = ".ringside";
+    return path.size() >= extension.size()
+        && strcasecmp(path.c_str() + path.size() - extension.size(), extension.data()) == 0;
+}
+
+bool hasRunFileHeader(std::string_view start) {
+    constexpr std::size_t applicationIdOffset = 68;
+    return start.size() >= sqliteHeaderBytes && start.starts_with("SQLite format 3")
+        && start.substr(applicationIdOffset, 4) == "Ring";
 }
 
 } // namespace ringside

@@ -49,6 +49,9 @@ bool ChunkReader::next() {
     if (count == 0 && status == Z_BUF_ERROR)
         throw ImportError(ImportIssue::Truncated, {m_path});
     m_chunk.resize(std::size_t(count));
+    m_bytesRead += m_chunk.size();
+    if (m_bytesRead > maxBytes)
+        throw ImportError(ImportIssue::FileTooLarge, {m_path});
     if (m_encoding.empty())
         m_encoding = decodeText(m_chunk.substr(0, 4096)).encoding;
     if (m_encoding.starts_with("UTF-16") || m_encoding.starts_with("UTF-32"))

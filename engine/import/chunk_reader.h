@@ -13,6 +13,8 @@ namespace ringside {
 /// Streams a text file or pipe, gzipped or not, as ASCII. Other characters become spaces.
 class ChunkReader {
 public:
+    static constexpr std::uintmax_t maxBytes = std::uintmax_t{2} << 30; ///< unpacked
+
     /// Receives the position in the file after each chunk. It may throw to cancel.
     using Progress = std::function<void(std::int64_t)>;
 
@@ -27,6 +29,7 @@ public:
 private:
     std::string m_path, m_chunk, m_encoding;
     Progress m_progress;
+    std::uintmax_t m_bytesRead = 0;
     std::unique_ptr<gzFile_s, int (*)(gzFile_s*)> m_file;
 };
 

@@ -27,6 +27,10 @@ struct ImportedFiles {
 
 ImportedFiles readFiles(
     const std::vector<std::string>& files, const ImportOptions& options, ImportNotes& notes) {
+    for (const std::string& file : files)
+        if (std::error_code error;
+            std::filesystem::file_size(file, error) > ChunkReader::maxBytes && !error)
+            throw ImportError(ImportIssue::FileTooLarge, {file});
     ImportedFiles imported;
     for (std::size_t i = 0; i < files.size(); ++i) {
         protectInput(files[i], InputKind::Data);

@@ -82,6 +82,7 @@ constexpr ImportPattern importPatterns[]{
     {ImportIssue::Truncated, "%1 is empty or truncated. Was it written and copied completely?"},
     {ImportIssue::BrokenJson, "%1 is damaged: invalid JSON at byte %2."},
     {ImportIssue::Oversized, "%1 is damaged: a value is too long or nested too deeply."},
+    {ImportIssue::FileTooLarge, "%1 exceeds the limit of 2 GiB, unpacked. Record a shorter run."},
     {ImportIssue::TooManyEvents, "%1 has too many measurements. Record a shorter run."},
     {ImportIssue::OtherBenchmark,
         "%1 contains results of %2. Only allreduce times can be imported: run all_reduce_perf or "

@@ -50,6 +50,7 @@ enum class ImportIssue : std::uint8_t {
     Truncated,
     BrokenJson,
     Oversized,
+    FileTooLarge,
     TooManyEvents,
     OtherBenchmark,
     NoRows,

@@ -29,7 +29,10 @@ public:
 
 private:
     [[noreturn]] void fail(const std::string& why) const {
-        throw Error("The formula \"" + std::string(m_text) + "\" is invalid: " + why + '.');
+        constexpr std::size_t maxQuoted = 200;
+        const std::string quoted
+            = std::string(m_text.substr(0, maxQuoted)) + (m_text.size() > maxQuoted ? "..." : "");
+        throw Error("The formula \"" + quoted + "\" is invalid: " + why + '.');
     }
     char next() {
         m_at

@@ -31,10 +31,17 @@ int lineOfName(const LessonBlock& block, const std::string& name) {
 }
 
 std::optional<Json> parsed(const LessonBlock& block, LessonFaults& faults) {
+    if (const std::size_t offset = findExcessNesting(block.text, maxScenarioDepth);
+        offset != std::string::npos) {
+        faults.add(block.line + lineAt(block.text, offset),
+            "The JSON is nested deeper than " + std::to_string(maxScenarioDepth)
+                + " levels, which is the limit.");
+        return std::nullopt;
+    }
     try {
         Json runs = parsedJson<Json>(block.text);
         std::vector<Fault> repeated;
-        parseStrictly(block.text, repeated); // also refuses what is nested too deeply
+        parseStrictly(block.text, repeated);
         for (const Fault& fault : repeated)
             faults.add(
                 lineOfName(block, fault.path), '"' + fault.path + "\" " + fault.sentence + '.');
@@ -136,6 +143,11 @@ void readRuns(const LessonBlock& typed, Act act, Lesson& lesson, LessonFaults& f
     const std::optional<Json> runs = parsed(block, faults);
     if (!runs)
         return;
+    constexpr std::size_t maxRuns = 200;
+    if (lesson.runs.size() + runs->size() - runs->count("draw") > maxRuns) {
+        faults.add(block.line, "A lesson can have at most " + std::to_string(maxRuns) + " runs.");
+        return;
+    }
     for (const auto& [name, fields] : runs->items()) {
         const int line = lineOfName(block, name);
         if (!fields.is_object()) {

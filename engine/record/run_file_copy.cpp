@@ -45,6 +45,7 @@ RunFileCopy::RunFileCopy(const std::string& source) {
     if (!m_folder.isValid())
         failCopy(source,
             "no temporary folder could be created: " + m_folder.errorString().toStdString());
+    m_cleanup.emplace(m_folder.path().toStdString());
     std::error_code error;
     m_source = std::filesystem::canonical(source, error);
     if (error)

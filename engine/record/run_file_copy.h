@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/temporary_path.h"
+
 #include <QTemporaryDir>
 
 #include <chrono>
+#include <optional>
 #include <string>
 
 namespace ringside {
@@ -23,6 +26,7 @@ public:
 private:
     void copyFiles() const;
 
+    std::optional<TemporaryPath> m_cleanup; ///< outlives the folder
     QTemporaryDir m_folder;
     std::string m_source, m_path, m_logVersion;
     std::chrono::steady_clock::time_point m_nextRefresh;

@@ -58,13 +58,12 @@ public:
     }
 
 private:
-    static constexpr std::size_t deepestNesting = 32;
     static constexpr int mostRepeated = 20; ///< more would not be read
 
     bool open() {
         m_names.emplace_back();
-        if (m_names.size() > deepestNesting)
-            refuse("The scenario is nested deeper than " + std::to_string(deepestNesting)
+        if (m_names.size() > maxScenarioDepth)
+            refuse("The scenario is nested deeper than " + std::to_string(maxScenarioDepth)
                 + " levels, which is the limit.");
         return true;
     }
@@ -85,8 +84,29 @@ std::string textOf(const Json& value, int indent) {
 
 } // namespace
 
+std::size_t findExcessNesting(std::string_view text, std::size_t maxDepth) {
+    std::size_t depth = 0;
+    bool inString = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        if (c == '"')
+            inString = !inString;
+        else if (inString)
+            i += c == '\\' ? 1 : 0;
+        else if ((c == '[' || c == '{') && ++depth > maxDepth)
+            return i;
+        else if ((c == ']' || c == '}') && depth > 0)
+            --depth;
+    }
+    return std::string_view::npos;
+}
+
 template <class Json>
 Json parsedJson(std::string_view text) {
+    constexpr int syntaxError = 101;
+    if (const std::size_t offset = findExcessNesting(text, maxJsonDepth); offset != text.npos)
+        throw Json::parse_error::create(syntaxError, offset + 1,
+            "nested deeper than " + std::to_string(maxJsonDepth) + " levels", nullptr);
     return Json::parse(text);
 }
 template json parsedJson(std::string_view text);
@@ -94,6 +114,8 @@ template nlohmann::ordered_json parsedJson(std::string_view text);
 
 template <class Json>
 Json parsedJsonIfAny(std::string_view text) {
+    if (findExcessNesting(text, maxJsonDepth) != text.npos)
+        return Json(Json::value_t::discarded);
     return Json::parse(text, nullptr, false);
 }
 template json parsedJsonIfAny(std::string_view text);

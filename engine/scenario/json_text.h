@@ -12,11 +12,20 @@
 
 namespace ringside {
 
+/// Scenarios, sweeps, hand-ins and the runs of a lesson are nested no deeper.
+inline constexpr std::size_t maxScenarioDepth = 32;
+/// No JSON is nested deeper, because copying, comparing and printing a value recurse. It leaves
+/// room for a scenario inside another document.
+inline constexpr std::size_t maxJsonDepth = 64;
+
+/// The offset of the first bracket that opens a level beyond `maxDepth`, or npos. Does not recurse.
+std::size_t findExcessNesting(std::string_view text, std::size_t maxDepth);
+
 /// `Json` is nlohmann::json, or nlohmann::ordered_json, which keeps the order of members. Throws
-/// nlohmann::json::parse_error with the place.
+/// nlohmann::json::parse_error with the place, also beyond maxJsonDepth.
 template <class Json = nlohmann::json>
 Json parsedJson(std::string_view text);
-/// Its result `is_discarded()` where the text is no JSON.
+/// Its result `is_discarded()` where the text is no JSON or exceeds maxJsonDepth.
 template <class Json = nlohmann::json>
 Json parsedJsonIfAny(std::string_view text);
 

@@ -10,10 +10,12 @@ import random
 import re
 import shlex
 import shutil
+import signal
 import sqlite3
 import struct
 import subprocess
 import tempfile
+import time
 import unittest
 from pathlib import Path
 from typing import Any
@@ -22,6 +24,16 @@ CLI = Path(os.environ["RINGSIDE_CLI"])
 SHORT = "--set training.epochs=2"
 SWEEP = f"sweep t.csv {SHORT} --simulate --train --out s"
 Tensors = dict[str, tuple[float, ...]]
+
+
+def folder_contents() -> dict[Path, bytes]:
+    return {path: path.read_bytes() for path in Path().rglob("*") if path.is_file()}
+
+
+def restore_signals() -> None:
+    """A background job inherits ignored signals."""
+    for number in (signal.SIGINT, signal.SIGHUP):
+        signal.signal(number, signal.SIG_DFL)
 
 
 def write_table(path: str = "t.csv", seed: int = 1) -> None:
@@ -198,6 +210,74 @@ class ExportTest(unittest.TestCase):
         for _ in range(2):
             self.call("export r.ringside --what epochs --to epochs.csv")
         self.call("sweep s/sweep.json --resume --repeat 3 --out s")
+
+    def test_no_output_replaces_a_run_or_a_sweep(self) -> None:
+        self.record()
+        self.call(f"{SWEEP} --repeat 2")
+        Path("osu.log").write_text("# OSU MPI Allreduce Latency Test v7.4\n# Size Avg Latency(us)\n8 20.0\n4096 30.0\n")
+        self.call("export r.ringside --what scenario --to base.json")
+        for name in ("renamed.json", "renamed.csv", "film-0002.png", "renamed.html"):
+            shutil.copy("r.ringside", name)
+        os.symlink("s/sweep.json", "link.json")
+        Path("class").mkdir()
+        Path("class/ada.py").write_text("raise SystemExit\n")
+        os.symlink("class/ada.py", "ada.csv")
+        before = folder_contents()
+        imports = ("r.ringside", "new.ringside", "NEW.RINGSIDE", "r.ringside-wal", "renamed.json", "renamed.json-shm",
+                   "s/sweep.json", "s/notes.txt", "base.json", "t.csv", "osu.log")
+        cases = [(f"import osu.log --workers 4 --base base.json --to {name}", 2) for name in imports]
+        cases += [("export r.ringside --what scenario --to renamed.json", 2),
+                  ("export r.ringside --what scenario --to s/sweep.json", 3),
+                  ("export r.ringside --what scenario --to link.json", 3),
+                  ("export r.ringside --what scenario --to none/../s/sweep.json", 3),
+                  ("export r.ringside --what scenario --to s/data-checksums.json", 3),
+                  ("export r.ringside --what epochs --to s/sweep-means.csv", 3),
+                  ("calibrate first-run --out r.ringside", 3), ("calibrate base.json --out t.csv", 3),
+                  ("simulate first-run --record r.ringside-wal", 3), ("simulate first-run --record s/notes.txt", 3),
+                  ("assignment grade ring-allreduce class --run-code --to ada.csv", 3),
+                  ("assignment grade ring-allreduce class --run-code --to renamed.csv", 3),
+                  ("export r.ringside --what animation --to film.png", 3), ("lesson page solo --to renamed.html", 3),
+                  ("report r.ringside --to report.ringside", 3)]
+        for command, code in cases:
+            self.assertRegex(self.call(command, code).stderr, "Writing .* would .*; choose another name", command)
+            self.assertEqual(folder_contents(), before, command)
+
+    def test_other_files_are_replaced(self) -> None:
+        self.record()
+        with contextlib.closing(sqlite3.connect("other.json")) as database:
+            database.execute("CREATE TABLE other (x)")
+        Path("sweep.json").write_text("{}")
+        for name in ("other.json", "sweep.json"):
+            self.call(f"export r.ringside --what scenario --to {name}")
+            self.assertIn("cluster", json.loads(Path(name).read_text()))
+
+    def test_signals_leave_no_temporary_file(self) -> None:
+        self.call("simulate first-run --set workers=8 --set epochs=30 --record long.ringside")
+        Path("out.json").write_text("old")
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            with subprocess.Popen([CLI, "export", "long.ringside", "--what", "trace", "--to", "out.json"],
+                                  stderr=subprocess.PIPE, text=True, preexec_fn=restore_signals) as process:
+                while process.poll() is None and not list(Path().glob("*.part")):
+                    time.sleep(0.002)
+                process.send_signal(number)
+                self.assertIn("Interrupted", process.communicate(timeout=60)[1])
+            self.assertEqual(process.returncode, -number)
+            self.assertEqual(list(Path().glob("out.json*")), [Path("out.json")])
+            self.assertEqual(Path("out.json").read_text(), "old")
+
+    def test_limits_of_the_readers(self) -> None:
+        deep = "[" * 100_000 + "]" * 100_000
+        lesson = (Path(__file__).parents[2] / "resources/lessons/one-server.md").read_text()
+        Path("deep.md").write_text(lesson.replace('"from"', f'"notes": {deep}, "from"', 1))
+        self.assertRegex(self.call("lesson check deep.md", 2).stderr, r"deep.md:\d+: .*deeper than 32 levels")
+        runs = "".join(f'"r{i}": {{"from": "first-run"}}, ' for i in range(201))
+        Path("many.md").write_text(lesson.replace("json runs\n{", "json runs\n{" + runs, 1))
+        self.assertIn("at most 200 runs", self.call("lesson check many.md", 2).stderr)
+        Path("deep.json").write_text(f'{{"notes": {deep}, "ringside_sweep": 1}}')
+        self.assertIn("deeper than 32 levels", self.call("sweep deep.json --out s", 2).stderr)
+        with open("huge.log", "wb") as file:
+            file.truncate((2 << 30) + 1)
+        self.assertIn("limit of 2 GiB", self.call("import huge.log", 3).stderr)
 
     def test_no_folder_names(self) -> None:
         here = Path.cwd()

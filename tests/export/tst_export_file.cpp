@@ -47,6 +47,8 @@ private slots:
     void followsLinks();
     void replacesLinksThatNobodyNamed();
     void readsRegularFilesOnly();
+    void writesOnlyNewRunFilesAsRingside();
+    void signalRemovesTemporaryFolders();
 
 private:
     std::string path(const char* name) const {
@@ -150,5 +152,37 @@ void ExportFileTest::readsRegularFilesOnly() {
     QVERIFY_THROWS_EXCEPTION(FileError, fileText(path("pipe"), 10)); // at once
 }
 
+void ExportFileTest::writesOnlyNewRunFilesAsRingside() {
+    const std::string path = m_folder->filePath("a.ringside").toStdString();
+    QVERIFY(failureToWrite(path, "{}").find("reserved for run files") != std::string::npos);
+    QVERIFY(QDir(m_folder->path()).isEmpty());
+    std::string run(100, '\0');
+    run.replace(0, 15, "SQLite format 3").replace(68, 4, "Ring");
+    QCOMPARE(failureToWrite(path, run), std::string());
+    QVERIFY(failureToWrite(path, run + "more").find("overwrite a run file") != std::string::npos);
+    QCOMPARE(fileText(path, 1000), run);
+}
+
+void ExportFileTest::signalRemovesTemporaryFolders() {
+    const QDir folder(m_folder->path());
+    QVERIFY(folder.mkpath("temporary/inner") && folder.mkpath("kept"));
+    writeFile(folder.filePath("temporary/inner/a").toStdString(), "a");
+    writeFile(folder.filePath("kept/b").toStdString(), "b");
+    QVERIFY(QFile::link(folder.filePath("kept"), folder.filePath("temporary/link")));
+    const pid_t child = fork();
+    if (child == 0) {
+        cleanUpOnTermination("");
+        { const TemporaryPath released(folder.filePath("kept").toStdString()); }
+        const TemporaryPath temporary(folder.filePath("temporary").toStdString());
+        std::raise(SIGTERM);
+        _exit(0);
+    }
+    int status = 0;
+    QCOMPARE(waitpid(child, &status, 0), child);
+    QVERIFY(WIFSIGNALED(status) && WTERMSIG(status) == SIGTERM);
+    QVERIFY(!folder.exists("temporary") && folder.exists("kept/b"));
+}
+
 QTEST_GUILESS_MAIN(ExportFileTest)
+#include "engine/base/temporary_path.h"
 #include "tst_export_file.moc"

@@ -23,6 +23,15 @@ bool refused(const std::string& text) {
 class ScenarioGarbage : public QObject {
     Q_OBJECT
 private slots:
+    void everyJsonReaderLimitsNesting() {
+        const auto nested
+            = [](std::size_t depth) { return std::string(depth, '[') + std::string(depth, ']'); };
+        QVERIFY(parsedJson(nested(64)).is_array());
+        QVERIFY(parsedJsonIfAny(nested(65)).is_discarded());
+        QVERIFY_THROWS_EXCEPTION(nlohmann::json::parse_error, parsedJson(nested(100'000)));
+        QVERIFY(parsedJsonIfAny("\"\\\"" + nested(100) + '"').is_string());
+        QVERIFY(parsedJsonIfAny(R"(["\\",)" + nested(100) + ']').is_discarded());
+    }
     void brackets() {
         QVERIFY(refused(std::string(200000, '[')));
         QVERIFY(refused(std::string(200000, '[') + std::string(200000, ']')));
@@ -113,4 +122,5 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(ScenarioGarbage)
+#include "engine/scenario/json_text.h"
 #include "tst_scenario_garbage.moc"

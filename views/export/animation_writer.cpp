@@ -125,10 +125,14 @@ bool encode(const StageAnimation& animation, qsizetype stride, QProcess& process
         process, [&] { return progress(animation.frames()); }, fault);
 }
 
+QString conflictOf(const QString& path) {
+    return QString::fromStdString(outputConflict(path.toStdString()));
+}
+
 /// In the place of what is there. Empty when it is done.
 QString moveTo(const QString& path, const QString& beside) {
-    if (const std::string conflict = inputConflict(path.toStdString()); !conflict.empty())
-        return QString::fromStdString(conflict);
+    if (QString conflict = conflictOf(path); !conflict.isEmpty())
+        return conflict;
     if (std::rename(beside.toLocal8Bit().constData(), path.toLocal8Bit().constData()) == 0)
         return {};
     return AnimationWriterText::tr("%1 could not be written: %2.")
@@ -182,7 +186,6 @@ EncoderResult encodeGif(const StageAnimation& animation, const QString& partial,
     if (result.complete)
         result = runEncoder(animation, 1,
             gifArguments(animation.style(), palette) << ffmpegUrl(partial), path, progress);
-    QFile::remove(palette);
     if (result.complete && !addGifComment(partial, animation.source().toUtf8()))
         return {false, AnimationWriterText::tr("ffmpeg failed.")};
     return result;
@@ -194,14 +197,18 @@ QString writeFilm(const StageAnimation& animation, const QString& path, const QS
         return AnimationWriterText::tr(
             "Exporting .%1 requires ffmpeg. Install it, or use .png to write one image per frame.")
             .arg(ending);
-    const QString beside = path + QStringLiteral(".part");
+    if (QString conflict = conflictOf(path); !conflict.isEmpty())
+        return conflict;
+    const QTemporaryDir folder(path + QStringLiteral(".part-XXXXXX"));
+    if (!folder.isValid())
+        return AnimationWriterText::tr("%1 could not be written: %2.")
+            .arg(path, folder.errorString());
+    const QString beside = folder.filePath(QStringLiteral("video"));
     const EncoderResult result = ending == u"gif"
         ? encodeGif(animation, beside, path, progress)
         : runEncoder(
             animation, 1, mp4Arguments(animation.source()) << ffmpegUrl(beside), path, progress);
-    const QString error = result.complete ? moveTo(path, beside) : result.error;
-    QFile::remove(beside);
-    return error;
+    return result.complete ? moveTo(path, beside) : result.error;
 }
 
 /// Empty when it is there; Qt's own files say "Unknown error" of a full disk.
@@ -224,6 +231,9 @@ QString writePictures(
             .arg(path, beside.errorString());
     const auto name
         = [](qsizetype i) { return QStringLiteral("-%1.png").arg(i + 1, 4, 10, QLatin1Char('0')); };
+    for (qsizetype i = 0; i < animation.frames(); ++i)
+        if (QString conflict = conflictOf(stem + name(i)); !conflict.isEmpty())
+            return conflict;
     for (qsizetype i = 0; i < animation.frames(); ++i) {
         QImage frame = animation.frame(i);
         frame.setText(QStringLiteral("Source"), animation.source());

@@ -220,7 +220,7 @@ void DataExportForm::write(const QString& path) {
     arguments << QFileInfo(m_runFile).absoluteFilePath() << "--to" << path;
     box().write(path, [cli = m_cli, arguments, path](const WritingBox::GoesOn& keepGoing) {
         // The command does not know which other files are open here.
-        if (const std::string conflict = inputConflict(path.toStdString()); !conflict.empty())
+        if (const std::string conflict = outputConflict(path.toStdString()); !conflict.empty())
             return QString::fromStdString(conflict);
         return runExportCommand(cli, arguments, keepGoing);
     });

@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "engine/base/input_guard.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/scenario_json.h"
@@ -42,6 +43,7 @@ void ReportFolder::requireFreePlace() const {
     if (place.exists() && !(place.isDir() && QDir(place.filePath()).isEmpty()))
         throw FileError(m_request.folder
             + " already exists. A report needs a new folder; choose another name.");
+    requireSafeOutput(m_request.folder);
 }
 
 void ReportFolder::requireGoing() const {
