@@ -81,13 +81,13 @@ PredictedRows predictedRows(const Scenario& scenario, const std::vector<Architec
 }
 
 std::string omissionLines(const std::vector<OmittedRow>& omitted) {
-    struct Group {
+    struct Omission {
         Fault reason;
         std::vector<std::string> kinds, counts;
     };
-    std::vector<Group> groups;
+    std::vector<Omission> groups;
     for (const OmittedRow& row : omitted) {
-        auto group = std::ranges::find(groups, row.reason, &Group::reason);
+        auto group = std::ranges::find(groups, row.reason, &Omission::reason);
         if (group == groups.end())
             group = groups.insert(groups.end(), {row.reason, {}, {}});
         addOnce(group->kinds, std::string(architecture(row.kind).id));
@@ -100,7 +100,7 @@ std::string omissionLines(const std::vector<OmittedRow>& omitted) {
         return text;
     };
     std::string text;
-    for (const Group& group : groups)
+    for (const Omission& group : groups)
         text += "Omitted: " + joined(group.kinds) + " (workers: " + joined(group.counts) + ").\n  "
             + group.reason.path + ": " + sentence(group.reason.sentence) + '\n';
     return text;

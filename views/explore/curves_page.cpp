@@ -39,7 +39,7 @@ CurvesPage::CurvesPage(const std::function<ChartPanel*()>& createChart)
     cells->setColumnStretch(0, 1);
 }
 
-void CurvesPage::selectDefaults(const Scenario& scenario, const Measurements& measurements) {
+void CurvesPage::selectDefaults(const Scenario& scenario) {
     m_hovered.reset();
     m_pinned.reset();
     const std::vector<ArchitectureKind> kinds = relevantArchitectures(scenario);

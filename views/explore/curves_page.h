@@ -18,7 +18,7 @@ public:
     explicit CurvesPage(const std::function<ChartPanel*()>& createChart);
 
     /// Selects the scenario's architecture and two others.
-    void selectDefaults(const Scenario& scenario, const Measurements& measurements);
+    void selectDefaults(const Scenario& scenario);
     void addArchitecture(ArchitectureKind kind);
     void setTheme(const Theme& theme);
     void showSummary(

@@ -134,7 +134,7 @@ void ExploreWindow::connectParts() {
     connect(m_controls, &ExploreControls::architectureChosen, m_curvesPage,
         &CurvesPage::addArchitecture);
     connect(m_controls, &ExploreControls::networksCompared, this, [this](const QString& other) {
-        m_curvesPage->selectDefaults(scenario(), m_measurements);
+        m_curvesPage->selectDefaults(scenario());
         scalingPage().setOtherNetwork(networkNamed(other.toStdString()));
         shows(Page::Scaling) ? takeSetup() : emit scalingWanted();
     });
@@ -222,7 +222,7 @@ const Scenario& ExploreWindow::scenario() const {
 
 void ExploreWindow::setScenario(const Scenario& scenario) {
     m_before.reset();
-    m_curvesPage->selectDefaults(scenario, m_measurements);
+    m_curvesPage->selectDefaults(scenario);
     m_hasScenario = true;
     m_initial = scenario;
     m_controls->begin({scenario,
