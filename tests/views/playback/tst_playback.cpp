@@ -377,7 +377,10 @@ private slots:
             QCOMPARE(slice.round.begin, s(2.0 * double(step)));
             QCOMPARE(slice.round.end, s(2.0 * double(step + 1)));
             for (const MessageEvent& message : slice.messages)
-                QVERIFY(message.start <= slice.round.end && message.delivered >= slice.round.begin);
+                QVERIFY(message.step == step
+                    || (message.start <= slice.round.end
+                        && message.delivered >= slice.round.begin));
+            QCOMPARE(std::ranges::count(slice.messages, step, &MessageEvent::step), 1);
         }
         QCOMPARE(store.slice(0).messages.size(), std::size_t(2)); // of steps 0 and 1
         LensPlayer player;
