@@ -351,7 +351,7 @@ void Waits::equalWorkersAreNoStragglers() {
 
 void Waits::serverWaitsForAStragglerOnlyBeyondTheMedian() {
     Scenario scenario = smallScenario(ArchitectureKind::Ps, 3);
-    scenario.cluster.stragglers = {{.worker = 1, .delayS = 0.5}};
+    scenario.cluster.stragglers = {{.worker = 2, .delayS = 0.5}};
     scenario.training.steps = 400; // long enough that rows are forgotten on the way
     const TraceList trace = simulated(scenario);
     WaitCauses causes(scenario);

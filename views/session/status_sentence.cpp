@@ -23,6 +23,8 @@ namespace {
 
 /// Below this share of the time lateness is not worth a sentence.
 constexpr double worthSaying = 0.02;
+/// Workers whose mean compute times differ by at most this factor are equally fast.
+constexpr double sameSpeed = 1.001;
 
 struct Shares {
     double compute = 0, communication = 0, total = 0; ///< seconds, summed over the workers
@@ -72,6 +74,16 @@ double meanStragglerWait(const RunTotals& totals) {
     return sumOf(totals.stragglerSeconds) / double(totals.stragglerSeconds.size());
 }
 
+/// Seconds that the other workers waited for this one, in total. A single straggler also causes
+/// their waits for workers that it has delayed.
+double waitedForStraggler(const RunTotals& totals, std::size_t worker) {
+    const auto isSlow = [](double factor) { return factor > sameSpeed; };
+    if (!isSlow(totals.slowdowns[worker]) || std::ranges::count_if(totals.slowdowns, isSlow) > 1)
+        return totals.stragglerSeconds[worker];
+    return sumOf(totals.stragglerSeconds)
+        - totals.waits[worker][std::size_t(WaitCause::Straggler)].seconds();
+}
+
 } // namespace
 
 /// Whom a round waits for, where not for everybody.
@@ -80,7 +92,7 @@ QString StatusSentence::waitingFor(const ArchitectureSettings& settings) {
     if (isEager(kind) && settings.barrierEachRound)
         return tr("all workers synchronize at a barrier in every step.");
     if (triggerOf(kind) == Trigger::Drawn)
-        return tr("each round waits for one random worker, which may be the straggler.");
+        return tr("each round waits for one random worker, however slow it is.");
     if (triggerOf(kind) == Trigger::Quorum)
         return tr("each round waits for a quorum of workers.");
     if (triggerOf(kind) != Trigger::First)
@@ -111,7 +123,6 @@ QString StatusSentence::ofWaiting(const RunStore& store, const RunTotals& totals
 /// round by the same small margin.
 QString StatusSentence::lateButNotSlow(const RunStore& store, const RunTotals& totals) {
     constexpr Step minRounds = 10;
-    constexpr double sameSpeed = 1.001;
     if (!totals.eager || totals.eager->rounds() < minRounds)
         return {};
     const int workers = store.scenario().cluster.workers;
@@ -206,7 +217,7 @@ QString StatusSentence::lateness(const RunStore& store, const RunTotals& totals)
 
 QString StatusSentence::ofStraggler(
     const RunTotals& totals, std::size_t worker, double shareOfWaits) {
-    const double waited = totals.stragglerSeconds[worker] / double(totals.places.size() - 1);
+    const double waited = waitedForStraggler(totals, worker) / double(totals.places.size() - 1);
     const QString time = durationText(waited), share = shareText(waited / totals.elapsed.seconds());
     const std::int64_t last = totals.places[worker].back();
     if (2 * last < totals.arrivalRounds)

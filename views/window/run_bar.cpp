@@ -104,7 +104,9 @@ void RunBar::showProgress(const Session& session) {
     const bool finished = store.end() && store.end()->outcome == Outcome::Finished;
     const double share = finished ? 1 : index.progress();
     const auto epochs = Step(std::ceil(index.expectedEpochs()));
-    const auto epoch = std::min<Step>(index.epochOf(store.rounds().back().step) + 1, epochs);
+    const Step completed = store.epochs().empty() ? 0 : store.epochs().back().epoch + 1;
+    const Step epoch
+        = std::min(std::max(index.epochOf(store.rounds().back().step) + 1, completed), epochs);
     m_epoch->setText(isTimingStudy(store.scenario())
             ? unitText(double(store.rounds().size()), Unit::Steps)
             : tr("epoch %1 of %2").arg(epoch).arg(epochs));

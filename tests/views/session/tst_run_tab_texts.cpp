@@ -138,7 +138,7 @@ QString defectOf(const QString& text, bool straggler) {
     static const QRegularExpression invalid(R"((^|[\s(])[-−]\d|\b(nan|inf)\b|%L?\d)");
     static const QRegularExpression blame(R"(straggler|slow ×|slowest)");
     static const QRegularExpression harmless(
-        "No stragglers|Not a straggler|may be the straggler|slowest (worker's|link)");
+        "No stragglers|Not a straggler|as counted by the slowest worker");
     for (const QRegularExpressionMatch& match : share.globalMatch(text))
         if (match.captured(1).toDouble() > 100)
             return "share above 100 %";
@@ -210,7 +210,7 @@ void verifyEpochs(const RunTab& tab) {
     QCOMPARE(progress->value(), progress->maximum());
     const EpochIndex index = tab.store.epochIndex();
     QCOMPARE(index.progress(), 1.0);
-    QVERIFY(index.epochsAfter(std::ssize(tab.store.rounds())) > runEpochs - 0.05);
+    QVERIFY(index.epochsAfter(std::ssize(tab.store.rounds())) > runEpochs - 1.0 / stepsInEpoch);
     const std::vector<std::size_t> starts = epochStarts(tab.store.rounds(), tab.store.epochs());
     QCOMPARE(std::ssize(starts), runEpochs);
     for (Step epoch = 0; epoch < runEpochs; ++epoch) {
@@ -243,9 +243,8 @@ private slots:
         QVERIFY(tab.show(shortScenario(ArchitectureKind(kind), straggler)));
         const Figure chart = waitingFigure(tab.store, tab.charts.totals().get());
         const QString status = tab.status.sentence();
-        qInfo().noquote() << status;
         const QString expected = expectedStatus(tab.store, chart, straggler);
-        QVERIFY2(status.contains(expected), qPrintable(expected));
+        QVERIFY2(status.contains(expected), qPrintable(status + " lacks " + expected));
         verifyChart(tab, chart, straggler);
         verifyEpochs(tab);
 
