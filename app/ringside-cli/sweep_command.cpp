@@ -275,6 +275,8 @@ void calibrateNativeRuns(const std::vector<SweepPoint>& points) {
         for (const SweepPoint& point : points)
             if (point.repeat == 1 && !point.simulate)
                 hostCalibrationOf(point.scenario);
+    } catch (const RunStopped&) {
+        throw;
     } catch (const Error& error) {
         say(std::string("warning: calibration failed, so some runs will have no prediction: ")
             + error.what());
@@ -318,6 +320,8 @@ int sweep(const SweepArguments& arguments) {
     try {
         runAll(arguments, plan, points, table, dataCheck, interruption);
     } catch (const RunStopped&) {
+        for (const SweepPoint& point : points)
+            removeRunFile(partOf(arguments, point));
         sayProgress("Interrupted");
         return exitCode::interrupted;
     } catch (const FileError&) {

@@ -66,7 +66,7 @@ std::string errorAnswer(const QString& text) {
 
 std::string Playground::answer(const std::string& request) {
     try {
-        return dispatch(Json::parse(request));
+        return dispatch(parsedJson<Json>(request));
     } catch (const ScenarioError& error) {
         QStringList lines;
         for (const Fault& fault : error.faults())

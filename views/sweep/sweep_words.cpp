@@ -176,7 +176,8 @@ QString sweepFieldName(const std::string& path) {
 
 QString nameInSentence(const QString& name) {
     const bool english = SweepText::tr("Epoch time") == QStringLiteral("Epoch time");
-    return english ? name.toLower() : name;
+    const bool isAcronym = name.size() > 1 && name[1].isUpper();
+    return english && !isAcronym ? name.left(1).toLower() + name.mid(1) : name;
 }
 
 QString sweepFieldTitle(const std::string& path) {
