@@ -11,11 +11,10 @@
 #include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
 #include "engine/scenario/synonyms.h"
+#include "engine/scenario/unused_settings.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cmath>
@@ -244,15 +243,8 @@ bool isChosenByLayout(const std::string& path, const Scenario& scenario) {
 }
 
 std::vector<std::string> droppedSettings(const Scenario& scenario, Scenario row) {
-    const Scenario defaults;
-    std::vector<std::string> paths;
-    for (const Setting& field : settings()) {
-        if (!field.acts(scenario) || field.value(scenario) == field.value(defaults)
-            || isChosenByLayout(field.path, scenario))
-            continue;
-        if (!field.acts(row) || field.value(row) != field.value(scenario))
-            paths.push_back(field.path);
-    }
+    std::vector<std::string> paths = lostSettings(scenario, row);
+    std::erase_if(paths, [&](const std::string& path) { return isChosenByLayout(path, scenario); });
     row.cluster.emulate = true; // as in simulateLayout()
     if (row.cluster.allreduceTable && !usesAllreduceTable(row))
         paths.emplace_back("cluster.allreduce_table");

@@ -89,6 +89,15 @@ std::string caveat(const std::string& path, const Scenario& scenario) {
 
 } // namespace
 
+std::vector<std::string> lostSettings(const Scenario& original, const Scenario& variant) {
+    std::vector<std::string> paths;
+    for (const Setting& field : settings())
+        if (field.acts(original) && !hasDefaultValue(field, original)
+            && (!field.acts(variant) || field.value(variant) != field.value(original)))
+            paths.push_back(field.path);
+    return paths;
+}
+
 UnusedSettings::UnusedSettings(const std::vector<std::string>& assignments) {
     for (const std::string& assignment : assignments) {
         const std::string path = canonicalFieldPath(assignment.substr(0, assignment.find('=')));

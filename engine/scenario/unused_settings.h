@@ -18,6 +18,10 @@ struct ScenarioUse {
     std::vector<ArchitectureKind> architectures; ///< evaluated instead of the scenario's own
 };
 
+/// Paths of the non-default fields that act in `original`, but have another value or no effect in
+/// `variant`.
+std::vector<std::string> lostSettings(const Scenario& original, const Scenario& variant);
+
 /// Finds the fields that the user has set and that affect none of a command's scenarios.
 class UnusedSettings {
 public:
