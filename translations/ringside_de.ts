@@ -2,19 +2,110 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
+    <name>Adaptation</name>
+    <message>
+        <source>A hierarchical allreduce needs racks with slower links between them.</source>
+        <translation>Ein hierarchisches Allreduce braucht Racks mit langsameren Links dazwischen.</translation>
+    </message>
+    <message>
+        <source>A quorum of all workers would wait for every straggler.</source>
+        <translation>Ein Quorum aller Worker würde auf jeden Straggler warten.</translation>
+    </message>
+    <message>
+        <source>A timing study needs this many steps to reach its steady state.</source>
+        <translation>Eine Zeitstudie braucht so viele Schritte, um den eingeschwungenen Zustand zu erreichen.</translation>
+    </message>
+    <message>
+        <source>An epoch counts rounds, so it processes fewer samples than a synchronous epoch if workers are late.</source>
+        <translation>Eine Epoche zählt Runden und verarbeitet daher weniger Samples als eine synchrone Epoche, wenn Worker sich verspäten.</translation>
+    </message>
+    <message>
+        <source>An epoch processes as many samples as in a synchronous run.</source>
+        <translation>Eine Epoche verarbeitet so viele Samples wie in einem synchronen Lauf.</translation>
+    </message>
+    <message>
+        <source>Each worker has its own steps, so a straggler finishes alone and sets the epoch time.</source>
+        <translation>Jeder Worker hat eigene Schritte, daher rechnet ein Straggler am Ende allein und bestimmt die Epochenzeit.</translation>
+    </message>
+    <message>
+        <source>One layer holds most of the weights, so sharding saves little memory.</source>
+        <translation>Eine Schicht enthält die meisten Gewichte, daher spart Sharding wenig Speicher.</translation>
+    </message>
+    <message>
+        <source>Pipeline stages need equal numbers of equally long layers.</source>
+        <translation>Pipeline-Stufen brauchen gleich viele Schichten mit gleicher Rechenzeit.</translation>
+    </message>
+    <message>
+        <source>Sharding saves memory only if no layer holds most of the weights.</source>
+        <translation>Sharding spart nur Speicher, wenn keine Schicht die meisten Gewichte enthält.</translation>
+    </message>
+    <message>
+        <source>Tensor parallelism splits pairs of layers, and needs several to show its communication.</source>
+        <translation>Tensor-Parallelität teilt Schichtpaare auf und braucht mehrere, damit ihre Kommunikation sichtbar wird.</translation>
+    </message>
+    <message>
+        <source>The batch size changed but its compute time did not, so a sample costs less or more.</source>
+        <translation>Die Batchgröße hat sich geändert, ihre Rechenzeit nicht; ein Sample kostet daher weniger oder mehr.</translation>
+    </message>
+    <message>
+        <source>The compute time is proportional to the batch size.</source>
+        <translation>Die Rechenzeit ist proportional zur Batchgröße.</translation>
+    </message>
+    <message>
+        <source>The global batch differs from that of the original scenario, which changes the training.</source>
+        <translation>Der globale Batch weicht vom ursprünglichen Szenario ab, was das Training verändert.</translation>
+    </message>
+    <message>
+        <source>The setting must fit the number of workers.</source>
+        <translation>Die Einstellung muss zur Zahl der Worker passen.</translation>
+    </message>
+    <message>
+        <source>The split must fit the workers, the layers and the batch.</source>
+        <translation>Die Aufteilung muss zu Workern, Schichten und Batch passen.</translation>
+    </message>
+    <message>
+        <source>The stages have different numbers of layers, so the longest one sets the pace.</source>
+        <translation>Die Stufen haben unterschiedlich viele Schichten, daher bestimmt die längste das Tempo.</translation>
+    </message>
+    <message>
+        <source>The workers share the samples, so that none is left to finish alone.</source>
+        <translation>Die Worker teilen sich die Samples, damit keiner am Ende allein rechnet.</translation>
+    </message>
+    <message>
+        <source>These steps are too few for the steady state, so the epoch time is inexact.</source>
+        <translation>Diese Schritte reichen nicht für den eingeschwungenen Zustand, daher ist die Epochenzeit ungenau.</translation>
+    </message>
+    <message>
+        <source>These workers cannot split the model, so each holds all of it.</source>
+        <translation>Diese Worker können das Modell nicht aufteilen, daher hält jeder das ganze Modell.</translation>
+    </message>
+    <message>
+        <source>This architecture does not support racks or multi-GPU nodes, so each worker gets its own link to the network between them.</source>
+        <translation>Diese Architektur unterstützt weder Racks noch Knoten mit mehreren GPUs, daher erhält jeder Worker einen eigenen Link zum Netzwerk dazwischen.</translation>
+    </message>
+    <message>
+        <source>This architecture does not support the setting.</source>
+        <translation>Diese Architektur unterstützt die Einstellung nicht.</translation>
+    </message>
+    <message>
+        <source>This keeps the global batch.</source>
+        <translation>So bleibt der globale Batch gleich.</translation>
+    </message>
+    <message>
+        <source>Without at least two racks of two workers, a hierarchical allreduce is a plain ring.</source>
+        <translation>Ohne mindestens zwei Racks mit je zwei Workern ist ein hierarchisches Allreduce ein einfacher Ring.</translation>
+    </message>
+    <message>
+        <source>An asynchronous server applies each gradient alone, where the others apply the mean. This gives a gradient the same weight in both.</source>
+        <translation>Ein asynchroner Server wendet jeden Gradienten einzeln an, die anderen den Mittelwert. So hat ein Gradient in beiden Fällen dasselbe Gewicht.</translation>
+    </message>
+    <message>
+        <source>The deeper model would not train with the previous value.</source>
+        <translation>Mit dem bisherigen Wert würde das tiefere Modell nicht lernen.</translation>
+    </message>
+</context>
+<context>
     <name>AdjustedSetup</name>
-    <message>
-        <source>This architecture does not support multi-GPU nodes, so each GPU gets its own network link.</source>
-        <translation>Diese Architektur unterstützt keine Knoten mit mehreren GPUs; jede GPU erhält daher einen eigenen Link.</translation>
-    </message>
-    <message>
-        <source>%1 workers do not fill whole nodes of %2 GPUs, so %3 are used.</source>
-        <translation>%1 Worker füllen keine ganzen Knoten mit %2 GPUs; verwendet werden daher %3.</translation>
-    </message>
-    <message>
-        <source>The number of racks is %1 instead of %2, to suit the architecture and the workers.</source>
-        <translation>Die Zahl der Racks ist %1 statt %2, passend zu Architektur und Workern.</translation>
-    </message>
     <message>
         <source>The measured allreduce times have no effect: they apply only to uncompressed ring allreduces.</source>
         <translation>Die gemessenen Allreduce-Zeiten haben keine Wirkung: Sie gelten nur für ein Ring-Allreduce ohne Kompression.</translation>
@@ -42,10 +133,6 @@
     <message>
         <source>Pipeline and tensor parallelism need the model&apos;s layers, not just a gradient size. Ring allreduce is shown instead.</source>
         <translation>Pipeline- und Tensor-Parallelität brauchen die Schichten des Modells, nicht nur eine Gradientengröße. Stattdessen wird Ring-Allreduce gezeigt.</translation>
-    </message>
-    <message>
-        <source>Gradient accumulation is off, because the model is split.</source>
-        <translation>Die Gradientenakkumulation ist aus, weil das Modell aufgeteilt ist.</translation>
     </message>
     <message>
         <source>Layout (data × pipeline × tensor): %1 × %2 × %3. Micro-batches: %4. Global batch: %5.</source>
@@ -343,6 +430,76 @@
     <message>
         <source>result ✓</source>
         <translation>Ergebnis ✓</translation>
+    </message>
+</context>
+<context>
+    <name>ArchitectureOptions</name>
+    <message>
+        <source>no overlap</source>
+        <translation>keine Überlappung</translation>
+    </message>
+    <message>
+        <source>overlap within a step</source>
+        <translation>Überlappung im Schritt</translation>
+    </message>
+    <message>
+        <source>overlap across steps</source>
+        <translation>Überlappung über Schritte</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rack(s)</source>
+        <translation>
+            <numerusform>%n Rack</numerusform>
+            <numerusform>%n Racks</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>late gradients add up</source>
+        <translation>verspätete addieren</translation>
+    </message>
+    <message>
+        <source>keep the newest late one</source>
+        <translation>neuesten behalten</translation>
+    </message>
+    <message>
+        <source>drop late gradients</source>
+        <translation>verspätete verwerfen</translation>
+    </message>
+    <message>
+        <source>quorum of %1</source>
+        <translation>Quorum von %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s)</source>
+        <translation>
+            <numerusform>%n Replikat</numerusform>
+            <numerusform>%n Replikate</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n server(s)</source>
+        <translation>
+            <numerusform>%n Server</numerusform>
+            <numerusform>%n Server</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>ZeRO stage %1</source>
+        <translation>ZeRO-Stufe %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>period of %n step(s)</source>
+        <translation>
+            <numerusform>Periode von %n Schritt</numerusform>
+            <numerusform>Periode von %n Schritten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n micro-batch(es)</source>
+        <translation>
+            <numerusform>%n Mikro-Batch</numerusform>
+            <numerusform>%n Mikro-Batches</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -707,10 +864,6 @@
         <translation>Bildet den Mikrobenchmark aus arXiv 1908.04207 (Abbildungen 8 und 9) nach: Worker i wird um i Zeiteinheiten verzögert, mit Barriere nach jeder Runde. Bei P Workern hat synchrones Allreduce die 3P/(P+1)-fache mittlere Latenz des Mehrheits-Allreduce, hier 2,67. Im Mittel sind zu Rundenbeginn 4,5 Worker bereit.</translation>
     </message>
     <message>
-        <source>Reproduces the experiment of arXiv 1909.02061 as far as it is documented. Model, batch size, learning rate and plain SGD are as published; bandwidth and compute time are chosen so that one server saturates at five workers.</source>
-        <translation>Das Experiment aus arXiv 1909.02061, soweit dokumentiert. Modell, Batchgröße, Lernrate und einfaches SGD sind wie publiziert; Bandbreite und Rechenzeit sind so gewählt, dass ein Server bei fünf Workern ausgelastet ist.</translation>
-    </message>
-    <message>
         <source>Workers train locally for 25 steps (one epoch). An outer optimizer then applies their mean weight change. This sends 25 times less data than ring allreduce. Accuracy is 81.5 % (five seeds), the same as ring allreduce with momentum. To simply average the weights instead, clear &quot;Outer learning rate&quot;. See arXiv 2311.08105.</source>
         <translation>Die Worker trainieren 25 Schritte (eine Epoche) lokal. Dann wendet ein äußerer Optimierer ihre mittlere Gewichtsänderung an. Das sendet 25-mal weniger Daten als Ring-Allreduce. Die Genauigkeit ist 81,5 % (fünf Seeds), wie bei Ring-Allreduce mit Momentum. Um die Gewichte nur zu mitteln, leeren Sie „Äußere Lernrate“. Siehe arXiv 2311.08105.</translation>
     </message>
@@ -881,6 +1034,18 @@
     <message>
         <source>tensor</source>
         <translation>Tensor</translation>
+    </message>
+    <message>
+        <source>The experiment of arXiv 1909.02061: one, two and four parameter servers (PS), peer to peer (P2P) and a ring, with 1 to 7 workers. The paper&apos;s bandwidth and compute time are unknown. With these, one server spends as long communicating as computing at five workers.</source>
+        <translation>Das Experiment aus arXiv 1909.02061: ein, zwei und vier Parameter-Server (PS), Peer-to-Peer (P2P) und ein Ring mit 1 bis 7 Workern. Bandbreite und Rechenzeit des Artikels sind unbekannt. Mit diesen Werten dauert die Kommunikation bei einem Server und fünf Workern so lange wie das Rechnen.</translation>
+    </message>
+    <message>
+        <source>The hyperplane regression of arXiv 1908.04207: in each step, one random worker of eight is delayed. As in the paper, every run has 768 steps, so eager-SGD processes fewer samples. The hyperplane has 256 dimensions instead of 8,192.</source>
+        <translation>Die Hyperebenen-Regression aus arXiv 1908.04207: In jedem Schritt wird ein zufälliger von acht Workern verzögert. Wie im Artikel hat jeder Lauf 768 Schritte, daher verarbeitet Eager-SGD weniger Samples. Die Hyperebene hat 256 statt 8.192 Dimensionen.</translation>
+    </message>
+    <message>
+        <source>The model, batch size and plain SGD of arXiv 1909.02061. Its bandwidth and compute time are unknown; with these, one server spends as long communicating as computing at five workers. The learning rate is 1, because the published 0.0014 reaches only 16 % accuracy in two epochs; it does not affect the times.</source>
+        <translation>Modell, Batchgröße und einfaches SGD aus arXiv 1909.02061. Bandbreite und Rechenzeit des Artikels sind unbekannt; mit diesen Werten dauert die Kommunikation bei einem Server und fünf Workern so lange wie das Rechnen. Die Lernrate ist 1, weil die publizierte 0,0014 in zwei Epochen nur 16 % Genauigkeit erreicht; auf die Zeiten wirkt sie nicht.</translation>
     </message>
 </context>
 <context>
@@ -1510,6 +1675,14 @@
     <message>
         <source>Python code</source>
         <translation>Python-Code</translation>
+    </message>
+    <message>
+        <source>Global batch</source>
+        <translation>Globaler Batch</translation>
+    </message>
+    <message>
+        <source>The runs have different global batches, so they make different numbers of updates per epoch. This alone changes loss and accuracy.</source>
+        <translation>Die Läufe haben verschiedene globale Batches und damit verschieden viele Updates pro Epoche. Schon das verändert Loss und Genauigkeit.</translation>
     </message>
 </context>
 <context>
@@ -2960,10 +3133,6 @@
         <translation>Die Samples, aus denen ein Replikat einen Gradienten berechnet. Die Batchgröße gilt pro Replikat.</translation>
     </message>
     <message>
-        <source>Time in which a node is blocked and not sending. The timeline marks the cause with a letter: straggler (S), link (L), server queue (H), barrier (B) or pipeline bubble (P).</source>
-        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Die Zeitleiste markiert die Ursache mit einem Buchstaben: Straggler (S), Link (L), Server-Queue (H), Barriere (B) oder Pipeline-Blase (P).</translation>
-    </message>
-    <message>
         <source>Time in which a pipeline stage is idle, mainly while the pipeline fills and drains.</source>
         <translation>Zeit, in der eine Pipeline-Stufe untätig ist, vor allem während sich die Pipeline füllt und leert.</translation>
     </message>
@@ -2986,6 +3155,18 @@
     <message>
         <source>tensor rank</source>
         <translation>Tensor-Rang</translation>
+    </message>
+    <message>
+        <source>As a cause of waiting: time spent waiting for a worker that computes at normal speed. A server waits like this in every step; only the time beyond the median compute time counts as straggler.</source>
+        <translation>Als Warteursache: Wartezeit auf einen Worker, der mit normaler Geschwindigkeit rechnet. Ein Server wartet so in jedem Schritt; nur die Zeit über dem Median der Rechenzeiten zählt als Straggler.</translation>
+    </message>
+    <message>
+        <source>Time in which a node is blocked and not sending. The timeline marks the cause with a letter: straggler (S), link (L), server queue (H), barrier (B), pipeline bubble (P) or gradient computation (G). A wait counts as straggler only if compute times can differ.</source>
+        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Die Zeitleiste markiert die Ursache mit einem Buchstaben: Straggler (S), Link (L), Server-Queue (H), Barriere (B), Pipeline-Blase (P) oder Gradientenberechnung (G). Als Straggler zählt eine Wartezeit nur, wenn sich die Rechenzeiten unterscheiden können.</translation>
+    </message>
+    <message>
+        <source>gradient computation</source>
+        <translation>Gradientenberechnung</translation>
     </message>
 </context>
 <context>
@@ -3201,6 +3382,10 @@
     <message>
         <source>architecture.bucket_bytes can merge the recorded buckets, but cannot split them.</source>
         <translation>architecture.bucket_bytes kann die aufgezeichneten Buckets zusammenfassen, aber nicht teilen.</translation>
+    </message>
+    <message>
+        <source>%1 exceeds the limit of 2 GiB, unpacked. Record a shorter run.</source>
+        <translation>%1 überschreitet entpackt die Grenze von 2 GiB. Zeichnen Sie einen kürzeren Lauf auf.</translation>
     </message>
 </context>
 <context>
@@ -4154,6 +4339,10 @@
         <source>largest worker of the run</source>
         <translation>größter Worker des Laufs</translation>
     </message>
+    <message>
+        <source>unsharded</source>
+        <translation>ohne Sharding</translation>
+    </message>
 </context>
 <context>
     <name>ModelCurve</name>
@@ -4422,10 +4611,6 @@
     <message>
         <source>%1 with Ringside %2 on %3 cores</source>
         <translation>%1 mit Ringside %2 auf %3 Kernen</translation>
-    </message>
-    <message>
-        <source>Rack %1</source>
-        <translation>Rack %1</translation>
     </message>
     <message>
         <source>Timing</source>
@@ -6845,6 +7030,60 @@
     </message>
 </context>
 <context>
+    <name>SetupSummary</name>
+    <message>
+        <source>%1-%2-…-%3 (%4 layers)</source>
+        <translation>%1-%2-…-%3 (%4 Schichten)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) of %1 GPUs</source>
+        <translation>
+            <numerusform>%n Knoten mit %1 GPUs</numerusform>
+            <numerusform>%n Knoten mit je %1 GPUs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 racks, %2 between them</source>
+        <translation>%1 Racks, %2 dazwischen</translation>
+    </message>
+    <message>
+        <source>%1 per batch of %2</source>
+        <translation>%1 pro Batch von %2</translation>
+    </message>
+    <message>
+        <source>measured compute times</source>
+        <translation>gemessene Rechenzeiten</translation>
+    </message>
+    <message>
+        <source>varying compute times</source>
+        <translation>schwankende Rechenzeiten</translation>
+    </message>
+    <message>
+        <source>Model %1</source>
+        <translation>Modell %1</translation>
+    </message>
+    <message>
+        <source>global batch %1</source>
+        <translation>globaler Batch %1</translation>
+    </message>
+    <message>
+        <source>timing only</source>
+        <translation>nur Zeiten</translation>
+    </message>
+    <message>
+        <source>Python code</source>
+        <translation>Python-Code</translation>
+    </message>
+    <message>
+        <source>Compute time</source>
+        <translation>Rechenzeit</translation>
+    </message>
+    <message>
+        <source>Adjusted: %1. %2</source>
+        <translation>Angepasst: %1. %2</translation>
+    </message>
+</context>
+<context>
     <name>ShortSimulation</name>
     <message>
         <source>workers from %1 to %2</source>
@@ -6869,21 +7108,6 @@
     <message>
         <source>This changes the step time.</source>
         <translation>Das ändert die Schrittzeit.</translation>
-    </message>
-</context>
-<context>
-    <name>SplitChoices</name>
-    <message>
-        <source>A timing study has no layers to split, so this is the default scenario with the model %1 (%2).</source>
-        <translation>Eine Zeitstudie hat keine Schichten zum Aufteilen. Dies ist daher das Standardszenario mit dem Modell %1 (%2).</translation>
-    </message>
-    <message>
-        <source>The model had too few layers to split. It is now %1 (%2).</source>
-        <translation>Das Modell hatte zu wenige Schichten zum Aufteilen. Es ist jetzt %1 (%2).</translation>
-    </message>
-    <message>
-        <source>The split was adjusted to fit: %1, batch %2.</source>
-        <translation>Die Aufteilung wurde angepasst: %1, Batch %2.</translation>
     </message>
 </context>
 <context>
@@ -6955,10 +7179,6 @@
     <message>
         <source>%1 to %2</source>
         <translation>%1 an %2</translation>
-    </message>
-    <message>
-        <source>%1, %2 workers.</source>
-        <translation>%1, %2 Worker.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -7840,10 +8060,6 @@
         <translation>partielles Allreduce</translation>
     </message>
     <message>
-        <source>as counted by the slowest worker; %1 computing, %2 messages in transit</source>
-        <translation>Schritt des langsamsten Workers; %1 rechnen, %2 Nachrichten unterwegs</translation>
-    </message>
-    <message>
         <source>%1 through %2; allreduce: %3 complete</source>
         <translation>%1 durch %2; Allreduce: %3 fertig</translation>
     </message>
@@ -8137,6 +8353,54 @@
         <source>Deadlock: %1.</source>
         <translation>Deadlock: %1.</translation>
     </message>
+    <message>
+        <source>not slow: %1 behind</source>
+        <translation>nicht langsam: %1 später</translation>
+    </message>
+    <message>
+        <source>Not a straggler: this worker computes at least as fast as %2, but started %1 later because the previous result reached it later</source>
+        <translation>Kein Straggler: Dieser Worker rechnet mindestens so schnell wie %2, begann aber %1 später, weil ihn das vorige Ergebnis später erreichte</translation>
+    </message>
+    <message>
+        <source>phase 1 of 3: reduce-scatter within each node</source>
+        <translation>Phase 1 von 3: Reduce-Scatter in jedem Knoten</translation>
+    </message>
+    <message>
+        <source>phase 2 of 3: allreduce of each chunk across nodes</source>
+        <translation>Phase 2 von 3: Allreduce jedes Chunks zwischen den Knoten</translation>
+    </message>
+    <message>
+        <source>phase 3 of 3: allgather within each node</source>
+        <translation>Phase 3 von 3: Allgather in jedem Knoten</translation>
+    </message>
+    <message>
+        <source>as counted by the slowest worker; %1 computing, messages in transit: %2</source>
+        <translation>Schritt des langsamsten Workers; rechnend: %1, Nachrichten unterwegs: %2</translation>
+    </message>
+    <message>
+        <source>%1 in node</source>
+        <translation>im Knoten %1</translation>
+    </message>
+    <message>
+        <source>%1 workers share a node&apos;s link: %2 each</source>
+        <translation>%1 Worker pro Knoten-Link: je %2</translation>
+    </message>
+    <message>
+        <source>one link per node</source>
+        <translation>ein Link pro Knoten</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Knoten %1</translation>
+    </message>
+    <message>
+        <source>2 across nodes</source>
+        <translation>2 zwischen den Knoten</translation>
+    </message>
+    <message>
+        <source>between nodes</source>
+        <translation>zwischen Knoten</translation>
+    </message>
 </context>
 <context>
     <name>StatusSentence</name>
@@ -8169,20 +8433,8 @@
         <translation>Warten auf den ersten Schritt.</translation>
     </message>
     <message>
-        <source>No stragglers.</source>
-        <translation>Keine Straggler.</translation>
-    </message>
-    <message>
         <source>Single worker: all time is spent computing.</source>
         <translation>Nur ein Worker: Die gesamte Zeit ist Rechenzeit.</translation>
-    </message>
-    <message>
-        <source>The network is the bottleneck: communication takes %1 of every step.</source>
-        <translation>Das Netz ist der Engpass: Kommunikation braucht %1 jedes Schritts.</translation>
-    </message>
-    <message>
-        <source>No stragglers: communication takes %1 of every step.</source>
-        <translation>Keine Straggler: Kommunikation braucht %1 jedes Schritts.</translation>
     </message>
     <message>
         <source>ran at %1× real time</source>
@@ -8191,18 +8443,6 @@
     <message>
         <source>running at %1× real time</source>
         <translation>läuft mit %1× Echtzeit</translation>
-    </message>
-    <message>
-        <source>each round waits for one random worker, which may be the straggler.</source>
-        <translation>Jede Runde wartet auf einen zufälligen Worker, der auch der Straggler sein kann.</translation>
-    </message>
-    <message>
-        <source>Worker %1 causes %2 of the waiting, though it came last in only %3 of %4 steps. The others waited %5 for it (%6 of elapsed time).</source>
-        <translation>Worker %1 verursacht %2 der Wartezeit, war aber nur in %3 von %4 Schritten Letzter. Die anderen warteten %5 auf ihn (%6 der Laufzeit).</translation>
-    </message>
-    <message>
-        <source>Worker %1 arrived last in %2 of %3 steps; the others waited %4 for it (%5 of elapsed time).</source>
-        <translation>Worker %1 war in %2 von %3 Schritten Letzter; die anderen warteten %4 auf ihn (%5 der Laufzeit).</translation>
     </message>
     <message>
         <source>No stragglers and little network overhead: computation takes %1 of elapsed time.</source>
@@ -8221,10 +8461,6 @@
         <translation>In %2 Training wartete jeder Worker insgesamt bis zu %1.</translation>
     </message>
     <message>
-        <source>Every step waits for the slowest worker. This has cost %1 (%2 of elapsed time). Worker %4 causes the largest share (%3).</source>
-        <translation>Jeder Schritt wartet auf den langsamsten Worker; das kostete bisher %1 (%2 der Laufzeit). Worker %4 verursacht das meiste Warten (%3).</translation>
-    </message>
-    <message>
         <source>the first worker to finish its gradient starts the allreduce.</source>
         <translation>der erste Worker mit fertigem Gradienten startet das Allreduce.</translation>
     </message>
@@ -8237,8 +8473,60 @@
         <translation>Die Worker rechnen %1 der Zeit; der Rest entfällt auf Allreduces.</translation>
     </message>
     <message>
-        <source>Worker %1 computes %2× as long as the median.</source>
-        <translation>Worker %1 rechnet %2× so lange wie der Median.</translation>
+        <source>each round waits for one random worker, however slow it is.</source>
+        <translation>jede Runde wartet auf einen zufälligen Worker, wie langsam er auch ist.</translation>
+    </message>
+    <message>
+        <source>Downtime is not counted.</source>
+        <translation>Ausfallzeit zählt nicht mit.</translation>
+    </message>
+    <message>
+        <source>%1 is late but not slow: it gets each result just after the initiator.</source>
+        <translation>%1 ist verspätet, aber nicht langsam: Er erhält jedes Ergebnis knapp nach dem Initiator.</translation>
+    </message>
+    <message>
+        <source>%1 workers are late but not slow: they get each result just after the initiator.</source>
+        <translation>%1 Worker sind verspätet, aber nicht langsam: Sie erhalten jedes Ergebnis knapp nach dem Initiator.</translation>
+    </message>
+    <message>
+        <source>Adding up the wait times.</source>
+        <translation>Die Wartezeiten werden summiert.</translation>
+    </message>
+    <message>
+        <source>Workers compute %1 of the time. Worker %2 is a straggler (%3), and the others wait for it.</source>
+        <translation>Die Worker rechnen %1 der Zeit. Worker %2 ist ein Straggler (%3), und die anderen warten auf ihn.</translation>
+    </message>
+    <message>
+        <source>The split is uneven: worker %1 computes %2× as long as the median.</source>
+        <translation>Die Aufteilung ist ungleich: Worker %1 rechnet %2× so lange wie der Median.</translation>
+    </message>
+    <message>
+        <source>Every step waits for the slowest worker. This has cost each worker %1 on average (%2 of elapsed time).</source>
+        <translation>Jeder Schritt wartet auf den langsamsten Worker. Das hat jeden Worker im Mittel %1 gekostet (%2 der Laufzeit).</translation>
+    </message>
+    <message>
+        <source>Worker %1 causes the largest share (%2).</source>
+        <translation>Worker %1 verursacht den größten Anteil (%2).</translation>
+    </message>
+    <message>
+        <source>Worker %1 causes %2 of the waiting for stragglers, though it came last in only %3 of %4 steps. The others waited %5 each for it (%6 of elapsed time).</source>
+        <translation>Worker %1 verursacht %2 der Wartezeit auf Straggler, obwohl er nur in %3 von %4 Schritten Letzter war. Die anderen warteten je %5 auf ihn (%6 der Laufzeit).</translation>
+    </message>
+    <message>
+        <source>Worker %1 arrived last in %2 of %3 steps; the others waited %4 each for it (%5 of elapsed time).</source>
+        <translation>Worker %1 war in %2 von %3 Schritten Letzter; die anderen warteten je %4 auf ihn (%5 der Laufzeit).</translation>
+    </message>
+    <message>
+        <source>The network is the bottleneck: communication takes %1 of elapsed time.</source>
+        <translation>Das Netzwerk ist der Engpass: Die Kommunikation braucht %1 der Laufzeit.</translation>
+    </message>
+    <message>
+        <source>Stragglers cause little waiting: communication takes %1 of elapsed time.</source>
+        <translation>Straggler verursachen wenig Wartezeit: Die Kommunikation braucht %1 der Laufzeit.</translation>
+    </message>
+    <message>
+        <source>No stragglers: communication takes %1 of elapsed time.</source>
+        <translation>Keine Straggler: Die Kommunikation braucht %1 der Laufzeit.</translation>
     </message>
 </context>
 <context>
@@ -8528,6 +8816,10 @@
         <source>%1: %2 more per epoch.</source>
         <translation>%1: %2 mehr pro Epoche.</translation>
     </message>
+    <message>
+        <source>The architectures have different global batches (%1 and %2).</source>
+        <translation>Die Architekturen haben verschiedene globale Batches (%1 und %2).</translation>
+    </message>
 </context>
 <context>
     <name>StudyConditions</name>
@@ -8538,6 +8830,17 @@
     <message>
         <source>The runs processed different numbers of samples (%1 to %2).</source>
         <translation>Die Läufe verarbeiteten unterschiedlich viele Samples (%1 bis %2).</translation>
+    </message>
+    <message>
+        <source>Skipped: %1. %2.</source>
+        <translation>Übersprungen: %1. %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more configuration(s) skipped.</source>
+        <translation>
+            <numerusform>%n weitere Konfiguration übersprungen.</numerusform>
+            <numerusform>%n weitere Konfigurationen übersprungen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8568,6 +8871,14 @@
     <message>
         <source>%1 vs. %2</source>
         <translation>%1 gegen %2</translation>
+    </message>
+    <message>
+        <source>%1, published</source>
+        <translation>%1, publiziert</translation>
+    </message>
+    <message>
+        <source>A speed-up needs a sweep over architectures.</source>
+        <translation>Ein Speed-up braucht einen Sweep über Architekturen.</translation>
     </message>
 </context>
 <context>
@@ -8628,6 +8939,22 @@
     <message>
         <source>Points: means of %1 seeds.</source>
         <translation>Punkte: Mittel über %1 Seeds.</translation>
+    </message>
+    <message>
+        <source>equations of arXiv 1909.02061</source>
+        <translation>Gleichungen aus arXiv 1909.02061</translation>
+    </message>
+    <message>
+        <source>reported in arXiv 1908.04207</source>
+        <translation>laut arXiv 1908.04207</translation>
+    </message>
+    <message>
+        <source>Dotted lines: %1.</source>
+        <translation>Gepunktete Linien: %1.</translation>
+    </message>
+    <message>
+        <source>corrected equations</source>
+        <translation>korrigierte Gleichungen</translation>
     </message>
 </context>
 <context>
@@ -8781,6 +9108,22 @@
     <message>
         <source>layer sizes %1</source>
         <translation>Schichtgrößen %1</translation>
+    </message>
+    <message>
+        <source>Speed-up</source>
+        <translation>Speed-up</translation>
+    </message>
+    <message>
+        <source>Servers, peer to peer or ring? (arXiv 1909.02061)</source>
+        <translation>Server, Peer-to-Peer oder Ring? (arXiv 1909.02061)</translation>
+    </message>
+    <message>
+        <source>How much faster is eager-SGD? (arXiv 1908.04207)</source>
+        <translation>Wie viel schneller ist Eager-SGD? (arXiv 1908.04207)</translation>
+    </message>
+    <message>
+        <source>Straggler delay</source>
+        <translation>Verzögerung des Stragglers</translation>
     </message>
 </context>
 <context>
@@ -8951,6 +9294,58 @@
     <message>
         <source>Classes (%L1): %2</source>
         <translation>Klassen (%L1): %2</translation>
+    </message>
+    <message>
+        <source>In column %1, %2 was read as %3. If this is wrong, choose the decimal mark above.</source>
+        <translation>In Spalte %1 wurde %2 als %3 gelesen. Falls das falsch ist, oben das Dezimalzeichen wählen.</translation>
+    </message>
+    <message>
+        <source>In column %1, text such as %2 in line %3 counts as missing (cells: %4). To read the column as categories, check Categorical.</source>
+        <translation>In Spalte %1 gilt Text wie %2 in Zeile %3 als fehlend (Zellen: %4). Um die Spalte als Kategorien zu lesen, „Kategorial“ ankreuzen.</translation>
+    </message>
+    <message>
+        <source>In column %1, %2 was read as %3. To keep both, check Categorical.</source>
+        <translation>In Spalte %1 wurde %2 als %3 gelesen. Um beide zu behalten, „Kategorial“ ankreuzen.</translation>
+    </message>
+    <message>
+        <source>Dropped column %1, which looks like a row number or ID. To use it, check its box.</source>
+        <translation>Spalte %1 wurde verworfen, da sie wie eine Zeilennummer oder ID aussieht. Zum Verwenden ankreuzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 is an input, but may be a row number or ID. To leave it out, clear its box.</source>
+        <translation>Spalte %1 ist eine Eingabe, könnte aber eine Zeilennummer oder ID sein. Zum Weglassen das Häkchen entfernen.</translation>
+    </message>
+    <message>
+        <source>Dropped column %1, which has too many distinct text values, such as %2. Convert dates and values with units to plain numbers; to one-hot encode it, check its box.</source>
+        <translation>Spalte %1 wurde verworfen, da sie zu viele verschiedene Textwerte hat, etwa %2. Datumsangaben und Werte mit Einheiten in Zahlen umwandeln; für One-Hot-Kodierung die Spalte ankreuzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 was chosen as the label, but it could also be column %2. Choose under Label.</source>
+        <translation>Spalte %1 wurde als Label gewählt, aber Spalte %2 käme auch infrage. Unter „Label“ wählen.</translation>
+    </message>
+    <message>
+        <source>Input column %1 matches the label one to one, which inflates the accuracy. To leave it out, clear its box.</source>
+        <translation>Eingabespalte %1 entspricht eins zu eins dem Label, was die Genauigkeit überhöht. Zum Weglassen das Häkchen entfernen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has one column, but an input and a label are needed. Check the separator.</source>
+        <translation>Zeile %1 hat eine Spalte, nötig sind aber eine Eingabe und ein Label. Das Trennzeichen prüfen.</translation>
+    </message>
+    <message>
+        <source>Many lines have the wrong number of fields. Line %1: expected %3, found %2. Check the quotes and the separator.</source>
+        <translation>Viele Zeilen haben die falsche Anzahl Felder. Zeile %1: %3 erwartet, %2 gefunden. Anführungszeichen und Trennzeichen prüfen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Check the separator and the boxes of the columns.</source>
+        <translation>Keine Spalte bleibt als Eingabe. Das Trennzeichen und die Häkchen der Spalten prüfen.</translation>
+    </message>
+    <message>
+        <source>The label, column %1, has only one value. Choose another column under Label, such as %2.</source>
+        <translation>Das Label, Spalte %1, hat nur einen Wert. Unter „Label“ eine andere Spalte wählen, etwa %2.</translation>
+    </message>
+    <message>
+        <source>The label, column %1, has too many different values for classification. Choose another column under Label, or Regression under Task.</source>
+        <translation>Das Label, Spalte %1, hat zu viele verschiedene Werte für eine Klassifikation. Unter „Label“ eine andere Spalte oder unter „Aufgabe“ Regression wählen.</translation>
     </message>
 </context>
 <context>
@@ -9464,10 +9859,6 @@
         <translation>Ein Schritt hat m Mikro-Batches, jeder Worker v virtuelle Stufen. Pro Mikro-Batch braucht eine Stufe vorwärts t_F und rückwärts t_B = t_I + t_W für Eingabe- und Gewichtsgradient.</translation>
     </message>
     <message>
-        <source>For messages between racks, B and alpha are the inter-rack bandwidth per worker and the inter-rack latency.</source>
-        <translation>Für Nachrichten zwischen Racks sind B und alpha die Bandbreite pro Worker und die Latenz zwischen den Racks.</translation>
-    </message>
-    <message>
         <source>The 1F1B formula does not cover different latencies between the stages.</source>
         <translation>Die 1F1B-Formel berücksichtigt keine unterschiedlichen Latenzen zwischen den Stufen.</translation>
     </message>
@@ -9566,6 +9957,18 @@
     <message>
         <source>We know of no equation for this architecture in arXiv 1909.02061.</source>
         <translation>Wir kennen in arXiv 1909.02061 keine Gleichung für diese Architektur.</translation>
+    </message>
+    <message>
+        <source>, for each of the k accumulated batches</source>
+        <translation>, für jeden der k akkumulierten Batches</translation>
+    </message>
+    <message>
+        <source>For messages between racks, B and alpha are the inter-rack bandwidth per worker and the inter-rack latency. A shared uplink is divided among the workers that cross it together.</source>
+        <translation>Für Nachrichten zwischen Racks sind B und alpha die Bandbreite pro Worker und die Latenz zwischen den Racks. Einen gemeinsamen Uplink teilen sich die Worker, die ihn gleichzeitig nutzen.</translation>
+    </message>
+    <message>
+        <source>The formula ignores the time and traffic of model synchronization.</source>
+        <translation>Die Formel ignoriert Zeit und Datenverkehr der Modellsynchronisierung.</translation>
     </message>
 </context>
 <context>
@@ -9711,10 +10114,6 @@ Beginn bei %2, Dauer %3</translation>
         <translation>Der Buchstabe im schraffierten Kasten zeigt die Ursache der Wartezeit:</translation>
     </message>
     <message>
-        <source>another worker was still computing</source>
-        <translation>ein anderer Worker rechnete noch</translation>
-    </message>
-    <message>
         <source>a message was in transit</source>
         <translation>eine Nachricht war unterwegs</translation>
     </message>
@@ -9789,6 +10188,26 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>another pipeline stage was still computing</source>
         <translation>eine andere Pipeline-Stufe rechnete noch</translation>
+    </message>
+    <message>
+        <source>%1 for %2, which started computing later because %3 served it later.</source>
+        <translation>%1 auf %2, der später zu rechnen begann, weil %3 ihn später bediente.</translation>
+    </message>
+    <message>
+        <source>%1 for %2, which started computing later because its data arrived later.</source>
+        <translation>%1 auf %2, der später zu rechnen begann, weil seine Daten später ankamen.</translation>
+    </message>
+    <message>
+        <source>%1 for %2, which was computing at normal speed.</source>
+        <translation>%1 auf %2, der mit normaler Geschwindigkeit rechnete.</translation>
+    </message>
+    <message>
+        <source>a slower worker was still computing</source>
+        <translation>ein langsamerer Worker rechnete noch</translation>
+    </message>
+    <message>
+        <source>a worker was computing at normal speed</source>
+        <translation>ein Worker rechnete mit normaler Geschwindigkeit</translation>
     </message>
 </context>
 <context>
@@ -9952,6 +10371,22 @@ Kein einzelner Worker war Letzter.</translation>
         <source>When the model is split, the schedule sets the order in which workers finish.</source>
         <translation>Bei einem aufgeteilten Modell bestimmt der Schedule, in welcher Reihenfolge die Worker fertig werden.</translation>
     </message>
+    <message>
+        <source>p: compressed gradient size; w: workers</source>
+        <translation>p: Größe des komprimierten Gradienten; w: Worker</translation>
+    </message>
+    <message>
+        <source>k: accumulated batches</source>
+        <translation>k: akkumulierte Batches</translation>
+    </message>
+    <message>
+        <source>the formula omits model synchronization</source>
+        <translation>die Formel lässt die Modellsynchronisierung aus</translation>
+    </message>
+    <message>
+        <source>the formula omits faults</source>
+        <translation>die Formel lässt Störungen aus</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -10027,6 +10462,10 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>pipeline bubble</source>
         <translation>Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>gradient computation</source>
+        <translation>Gradientenberechnung</translation>
     </message>
 </context>
 <context>
@@ -12086,6 +12525,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Idle</source>
         <translation>Leerlauf</translation>
     </message>
+    <message>
+        <source>Ignored by all layouts: %1.</source>
+        <translation>Von allen Layouts ignoriert: %1.</translation>
+    </message>
+    <message>
+        <source>Ignored by layouts that split the model: %1.</source>
+        <translation>Von Layouts ignoriert, die das Modell aufteilen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::Lecture</name>
@@ -14064,10 +14511,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Res&amp;ume training</source>
         <translation>Training f&amp;ortsetzen</translation>
     </message>
-    <message>
-        <source>Reduced simulation</source>
-        <translation>Verkleinerte Simulation</translation>
-    </message>
 </context>
 <context>
     <name>ringside::RunNavigator</name>
@@ -14370,10 +14813,6 @@ bei %2</translation>
         <translation>Dieser Lauf ist unvollständig: Ringside wurde während des Laufs beendet.</translation>
     </message>
     <message>
-        <source>A run is in progress. Stop it first, then open the file.</source>
-        <translation>Ein Lauf ist aktiv. Stoppen Sie ihn, bevor Sie die Datei öffnen.</translation>
-    </message>
-    <message>
         <source>no run is in progress</source>
         <translation>kein Lauf ist aktiv</translation>
     </message>
@@ -14488,8 +14927,44 @@ bei %2</translation>
         <translation>Alle Einstellungen des Szenarios zeigen oder durchsuchen (Strg+F)</translation>
     </message>
     <message>
-        <source>Applies to the current run immediately.</source>
-        <translation>Wirkt sofort auf den Lauf.</translation>
+        <source>too few samples</source>
+        <translation>zu wenige Samples</translation>
+    </message>
+    <message>
+        <source>not possible</source>
+        <translation>nicht möglich</translation>
+    </message>
+    <message>
+        <source>no equal racks</source>
+        <translation>keine gleichen Racks</translation>
+    </message>
+    <message>
+        <source>model not split</source>
+        <translation>Modell nicht aufgeteilt</translation>
+    </message>
+    <message>
+        <source>unequal stages</source>
+        <translation>ungleiche Stufen</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>no options</source>
+        <translation>keine Optionen</translation>
+    </message>
+    <message>
+        <source>Option of the architecture</source>
+        <translation>Option der Architektur</translation>
+    </message>
+    <message>
+        <source>Return to the scenario as it was loaded</source>
+        <translation>Zum Szenario zurückkehren, wie es geladen wurde</translation>
+    </message>
+    <message>
+        <source>Return to the default scenario</source>
+        <translation>Zum Standardszenario zurückkehren</translation>
     </message>
 </context>
 <context>
@@ -14497,6 +14972,18 @@ bei %2</translation>
     <message>
         <source>Cannot save your settings and the current scenario. Check whether the disk is full.</source>
         <translation>Einstellungen und Szenario können nicht gespeichert werden. Prüfen Sie, ob der Datenträger voll ist.</translation>
+    </message>
+    <message>
+        <source>Architecture: from %1 to %2</source>
+        <translation>Architektur: von %1 zu %2</translation>
+    </message>
+    <message>
+        <source>Open a file</source>
+        <translation>Datei öffnen</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Zurücksetzen</translation>
     </message>
 </context>
 <context>

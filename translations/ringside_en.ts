@@ -2,6 +2,44 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>ArchitectureOptions</name>
+    <message numerus="yes">
+        <source>%n rack(s)</source>
+        <translation>
+            <numerusform>%n rack</numerusform>
+            <numerusform>%n racks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s)</source>
+        <translation>
+            <numerusform>%n replica</numerusform>
+            <numerusform>%n replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n server(s)</source>
+        <translation>
+            <numerusform>%n server</numerusform>
+            <numerusform>%n servers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>period of %n step(s)</source>
+        <translation>
+            <numerusform>period of %n step</numerusform>
+            <numerusform>period of %n steps</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n micro-batch(es)</source>
+        <translation>
+            <numerusform>%n micro-batch</numerusform>
+            <numerusform>%n micro-batches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ContributionText</name>
     <message numerus="yes">
         <source>%n gradient(s) overwritten</source>
@@ -84,6 +122,16 @@
     </message>
 </context>
 <context>
+    <name>SetupSummary</name>
+    <message numerus="yes">
+        <source>%n node(s) of %1 GPUs</source>
+        <translation>
+            <numerusform>%n node of %1 GPUs</numerusform>
+            <numerusform>%n nodes of %1 GPUs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>StageText</name>
     <message numerus="yes">
         <source>sum of %n fresh gradient(s)</source>
@@ -97,6 +145,16 @@
         <translation>
             <numerusform>sum of %n fresh gradient and %1 stale</numerusform>
             <numerusform>sum of %n fresh gradients and %1 stale</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>StudyConditions</name>
+    <message numerus="yes">
+        <source>%n more configuration(s) skipped.</source>
+        <translation>
+            <numerusform>%n more configuration skipped.</numerusform>
+            <numerusform>%n more configurations skipped.</numerusform>
         </translation>
     </message>
 </context>

@@ -36,8 +36,9 @@ std::vector<std::string> joinedCells(
 }
 
 std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
-    TextTable table(joinedCells(axisPaths(plan),
-                        {"epoch (s)", "model", "published", "samples/s", "model", "published"}),
+    TextTable table(
+        joinedCells(axisPaths(plan),
+            {"epoch (s)", "corrected", "published", "samples/s", "corrected", "published"}),
         plan.axes.size());
     const SweepModel model = sweepModel(plan);
     for (const SweepMean& mean : means) {
@@ -55,7 +56,7 @@ std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& m
                         fixedText(point.publishedSamplesPerSecond, 0)}));
     }
     return table.text()
-        + "model: the corrected equation, or the simulator where that does not apply.\n"
+        + "corrected: the corrected equation.\n"
           "published: the equation of arXiv 1909.02061, as quoted in reviews or adapted.\n";
 }
 

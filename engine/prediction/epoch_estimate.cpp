@@ -84,9 +84,9 @@ std::string_view estimateSourceId(EstimateSource source) {
 
 EpochEstimate formulaEstimate(const ModelInput& input, const theory::ComputeDraws* draws) {
     const Scenario& scenario = input.scenario;
-    theory::Constants constants = theory::constantsOf(scenario, input.samples, input.computeSeconds,
-        draws ? *draws : theory::computeDraws(scenario, input.computeSeconds));
-    constants.stepsPerEpoch = stepsPerEpoch(scenario, input.samples); // even if the run is shorter
+    const theory::Constants constants
+        = theory::constantsOf(scenario, input.samples, input.computeSeconds,
+            draws ? *draws : theory::computeDraws(scenario, input.computeSeconds));
     EpochEstimate estimate;
     estimate.formula = theory::predict(scenario.architecture.kind, constants);
     estimate.formulaLimit = theory::formulaLimit(scenario, constants);
@@ -133,7 +133,8 @@ EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<boo
     estimate.source = EstimateSource::Simulation;
     estimate.epoch = {.computeSeconds = seconds * simulated.computeFraction,
         .communicationSeconds = seconds * simulated.sendFraction,
-        .waitSeconds = seconds * (1 - simulated.computeFraction - simulated.sendFraction),
+        .waitSeconds
+        = seconds * std::max(0.0, 1 - simulated.computeFraction - simulated.sendFraction),
         .epochSeconds = seconds};
     estimate.samplesPerSecond = simulated.samplesPerSecond;
     addPerStepValues(estimate, input);

@@ -184,6 +184,18 @@ void countEpochsInSamples(AdaptationDraft& draft) {
             AdaptationReason::StepsPerWorker);
 }
 
+/// Linear scaling divides an asynchronous server's learning rate by the workers, which matches the
+/// unscaled rate of a mean gradient.
+void keepUpdateSize(AdaptationDraft& draft) {
+    const bool isAsynchronous = updatesOnArrival(draft.kind());
+    if (isAsynchronous == updatesOnArrival(draft.original().architecture.kind)
+        || isTimingStudy(draft.scenario()))
+        return;
+    draft.set("training.learning_rate_scaling", draft.scenario().training.learningRateScaling,
+        isAsynchronous ? LearningRateScaling::Linear : LearningRateScaling::None,
+        AdaptationReason::UpdateSize);
+}
+
 void reachSteadyState(AdaptationDraft& draft) {
     Scenario& scenario = draft.scenario();
     draft.noteIf(!draft.set("training.steps", scenario.training.steps,
@@ -210,6 +222,8 @@ Adaptation adaptWith(const Scenario& original, ArchitectureKind kind, Adaptation
     if (scope == AdaptationScope::Full
         || (scope == AdaptationScope::Comparison && familyOf(kind) != familyOf(own)))
         countEpochsInSamples(draft);
+    if (scope != AdaptationScope::Options)
+        keepUpdateSize(draft);
     if (scope == AdaptationScope::Full)
         reachSteadyState(draft);
     Adaptation result = draft.take();

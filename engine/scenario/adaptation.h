@@ -25,11 +25,13 @@ enum class AdaptationReason : std::uint8_t {
     EqualStages,
     LayerPairs,
     EqualUnits,
+    DeepModel,
     Split,
     GlobalBatch,
     ComputeTime,
     EqualSamples,
     SampleBudget,
+    UpdateSize,
     Quorum,
     SteadyState,
     // Only in notes.

@@ -29,6 +29,22 @@ int closestDivisor(int number, int wanted, int limit) {
     return best;
 }
 
+/// Deep sigmoid networks lose their gradient. The limits on the learning rate were found by
+/// training the built-in scenarios; the hyperplane's is lower because its targets are not
+/// normalized.
+void keepTrainable(AdaptationDraft& draft) {
+    constexpr auto reason = AdaptationReason::DeepModel;
+    Scenario& scenario = draft.scenario();
+    ModelSettings& model = scenario.model;
+    if (model.activation == Activation::Sigmoid)
+        draft.set("model.activation", model.activation, Activation::Relu, reason);
+    if (model.init == Initialisation::Normal)
+        draft.set("model.init", model.init, Initialisation::He, reason);
+    const double limit = scenario.data.source == DataSource::Hyperplane ? 0.002 : 0.1;
+    double& rate = scenario.training.learningRate;
+    draft.set("training.learning_rate", rate, std::min(rate, limit), reason);
+}
+
 /// Lists with one entry per layer describe the previous model.
 void replaceModel(AdaptationDraft& draft, int depth, AdaptationReason reason) {
     Scenario& scenario = draft.scenario();
@@ -38,6 +54,8 @@ void replaceModel(AdaptationDraft& draft, int depth, AdaptationReason reason) {
     draft.set("architecture.units", a.units, {}, reason);
     draft.set("architecture.stage_layers", a.stageLayers, std::nullopt, reason);
     draft.set("architecture.layer_times", a.layerTimes, {.equal = a.layerTimes.equal}, reason);
+    if (depth > depthOf(draft.original()))
+        keepTrainable(draft);
 }
 
 bool hasDominantLayer(const Scenario& scenario) {

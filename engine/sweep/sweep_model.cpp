@@ -6,6 +6,7 @@
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/topology.h"
+#include "engine/sweep/paper_sweeps.h"
 
 #include <algorithm>
 #include <cmath>
@@ -43,7 +44,8 @@ bool isOnCurve(const Scenario& scenario, int workers, const std::set<int>& grid)
             || topologyOf(scenario.architecture.kind) != Topology::Hypercube);
 }
 
-ModelCurve curveOf(const Scenario& scenario, const std::set<int>& grid) {
+/// With `onlyFormulas`, the formulas also stand where the simulator would be more exact.
+ModelCurve curveOf(const Scenario& scenario, const std::set<int>& grid, bool onlyFormulas) {
     ModelCurve curve;
     const auto host = scenario.cluster.emulate ? std::nullopt : cachedHostProfile(scenario);
     if (!host && kindOfProcesses(scenario) == RunKind::Measured)
@@ -55,9 +57,10 @@ ModelCurve curveOf(const Scenario& scenario, const std::set<int>& grid) {
             continue;
         const ModelInput input
             = modelInput(host ? emulatedEquivalent(*variant, *host) : *variant, samples, 0);
-        const EpochEstimate estimate
-            = grid.contains(workers) ? estimateEpoch(input) : formulaEstimate(input);
-        if (estimate.source == EstimateSource::Approximation)
+        const EpochEstimate estimate = grid.contains(workers) && !onlyFormulas
+            ? estimateEpoch(input)
+            : formulaEstimate(input);
+        if (estimate.source == EstimateSource::Approximation && !onlyFormulas)
             continue;
         const auto& printed = estimate.formula.printed;
         const double published = printed ? printed->epochSeconds * estimate.wholeFactor : 0;
@@ -89,7 +92,7 @@ SweepModel sweepModel(const SweepPlan& plan) {
             break;
         const std::vector<std::string> key = modelKey(plan, point.values);
         if (!model.contains(key))
-            model[key] = curveOf(point.scenario, grid);
+            model[key] = curveOf(point.scenario, grid, showsPublishedEquations(plan));
     }
     return model;
 }

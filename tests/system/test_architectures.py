@@ -47,6 +47,13 @@ class Adapting(Case):
                 if kind in ("ps-async", "eager-solo"):
                     self.assertLess(run["mean_epoch_s"], 0.8 * ring["mean_epoch_s"])
 
+    def test_adapted_scenarios_still_learn(self):
+        for kind in ("ps-async", "sharded"):
+            run = self.json(f"simulate server-bottleneck --architecture {kind} --train")
+            self.assertGreater(run["evaluations"][-1]["test_accuracy"], 0.65, kind)
+        losses = [row["test_loss"] for row in self.json("simulate hyperplane --architecture pipeline --train")["evaluations"]]
+        self.assertLess(losses[-1], losses[0] / 4)
+
     def test_adjustments_go_to_standard_error_and_set_wins(self):
         done = self.cli("scenario show first-run --architecture pipeline")
         self.assertIn("adjusted training.batch: 25", done.stderr)

@@ -147,7 +147,8 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
                 ? StageText::tr("Error feedback adds what was not sent to the next gradient.")
                 : StageText::tr("Without error feedback, what was not sent is discarded.")};
     }
-    const bool even = topologyOf(info.kind) != Topology::Hypercube
+    const bool even = (topologyOf(info.kind) != Topology::Hypercube
+                          && !(isEager(info.kind) && constants.doubling))
         || std::has_single_bit(static_cast<unsigned>(scenario.cluster.workers));
     return {even ? StageText::tr("each worker sends") : StageText::tr("the busiest worker sends"),
         number(sent), perStep(sent), outerWords(scenario.architecture)};

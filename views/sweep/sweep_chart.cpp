@@ -140,10 +140,14 @@ public:
         const bool alone
             = !model.points.isEmpty() || !line.named || (m_scale && m_scale->isNamed());
         dots.line = alone ? Qt::NoPen : styles[place % styles.size()];
+        if (dots.line == Qt::DotLine && m_results.plan.base.name == eagerPaperSweep)
+            dots.line = Qt::DashDotLine; // dots stand for published values
+        FigureSeries published = publishedOf(line);
+        published.strength = model.strength = dots.strength = strengthOf(figure, line);
+        if (!published.points.isEmpty())
+            figure.series.push_back(std::move(published));
         if (!model.points.isEmpty() && line.named)
             figure.series.push_back(model);
-        if (FigureSeries published = publishedOf(line); !published.points.isEmpty())
-            figure.series.push_back(std::move(published));
         figure.series.push_back(std::move(dots));
     }
 
@@ -152,6 +156,16 @@ public:
     }
 
 private:
+    /// Where the dashes tell published from corrected, lines of one architecture differ in shade.
+    double strengthOf(const Figure& figure, const SweepLine& line) const {
+        if (!showsPublishedEquations(m_results.plan))
+            return 1;
+        const auto earlier = std::ranges::count_if(figure.series, [&](const FigureSeries& series) {
+            return series.marker != Marker::None && series.architecture == line.kind;
+        });
+        return std::max(0.4, 1 - 0.3 * double(earlier));
+    }
+
     void addPoint(FigureSeries& dots, const SweepMean& mean) const {
         const auto y = mean.estimates.find(m_result), x = mean.estimates.find(m_against);
         if (y == mean.estimates.end() || (!m_scale && x == mean.estimates.end()))

@@ -56,6 +56,8 @@ QString runsText(const SweepResults& results) {
 
 /// Curves that no formula covers come from the simulator.
 QString modelSourceText(const SweepResults& results) {
+    if (showsPublishedEquations(results.plan))
+        return SweepLegendText::tr("corrected equations");
     const auto simulated
         = std::ranges::count_if(*results.model | std::views::values, &ModelCurve::simulated);
     return simulated == 0                         ? SweepLegendText::tr("predicted")
