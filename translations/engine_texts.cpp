@@ -3,6 +3,7 @@
 // itself knows nothing of translations. Run by the target update-translations.
 #include "engine/catalog/catalog.h"
 #include "engine/import/import_note.h"
+#include "engine/scenario/adaptation.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/scenario_json.h"
@@ -10,7 +11,6 @@
 #include "engine/scenario/workloads.h"
 #include "engine/sweep/sweep_plan.h"
 #include "engine/table/table_note.h"
-#include "engine/scenario/adaptation.h"
 
 #include <nlohmann/json.hpp>
 

@@ -103,6 +103,10 @@
         <source>The deeper model would not train with the previous value.</source>
         <translation>Mit dem bisherigen Wert würde das tiefere Modell nicht lernen.</translation>
     </message>
+    <message>
+        <source>About twice as many micro-batches as stages keep the bubble small.</source>
+        <translation>Etwa doppelt so viele Mikro-Batches wie Stufen halten die Blase klein.</translation>
+    </message>
 </context>
 <context>
     <name>AdjustedSetup</name>
@@ -364,6 +368,10 @@
     <message>
         <source>A step needs %1 samples, but there are only %2. Use a smaller batch size.</source>
         <translation>Ein Schritt braucht %1 Samples, es gibt aber nur %2. Eine kleinere Batchgröße hilft.</translation>
+    </message>
+    <message>
+        <source>on all links</source>
+        <translation>auf allen Links</translation>
     </message>
 </context>
 <context>
@@ -832,10 +840,6 @@
         <translation>Jeder Schritt verwendet die ersten sechs von acht Gradienten und verwirft die der zwei Backup-Worker. Streuen die Rechenzeiten stark, dauert das Training 17,8 s statt 25,2 s im Ring, bei gleicher Genauigkeit (fünf Seeds). Ein dauerhafter Straggler würde nie beitragen. arXiv 1604.00981.</translation>
     </message>
     <message>
-        <source>Eight equal layers are sharded across eight workers. Each worker allgathers a layer when needed and then frees it (ZeRO-3, FSDP). Peak memory per worker is 0.61 × model size, against 3 × on a ring (weights, gradient, momentum). Workers send 1.44 times as much data, yet a step is 11 % faster because communication overlaps computation. With &quot;Overlap&quot; off, peak memory falls to 0.49 × model size. arXiv 1910.02054.</source>
-        <translation>Acht gleiche Schichten sind auf acht Worker verteilt. Jeder holt eine Schicht bei Bedarf per Allgather und gibt sie wieder frei (ZeRO-3, FSDP). Er braucht höchstens 0,61 × Modellgröße an Speicher, im Ring 3 × (Gewichte, Gradient, Momentum). Er sendet 1,44-mal so viel, doch dank Überlappung ist ein Schritt 11 % schneller. Ohne „Überlappung“ sinkt der Speicher auf 0,49 × Modellgröße. arXiv 1910.02054.</translation>
-    </message>
-    <message>
         <source>Eight workers in two racks exchange 872 kB gradients at 1 Gbit/s within a rack and over one 100 Mbit/s uplink. On a flat ring every chunk crosses the uplink, and an allreduce takes 122 ms. Hierarchical allreduce reduces within each rack first and takes 81 ms. Select the ring to compare. The gain is largest with one uplink per worker (turn off &quot;Shared uplink&quot;): 29 ms.</source>
         <translation>Acht Worker in zwei Racks tauschen Gradienten von 872 kB aus, mit 1 Gbit/s im Rack und einem Uplink von 100 Mbit/s. Im flachen Ring quert jeder Chunk den Uplink; ein Allreduce dauert 122 ms. Hierarchisches Allreduce reduziert zuerst im Rack und braucht 81 ms. Wählen Sie zum Vergleich den Ring. Am größten ist der Gewinn mit einem Uplink pro Worker („Gemeinsamer Uplink“ aus): 29 ms.</translation>
     </message>
@@ -1046,6 +1050,10 @@
     <message>
         <source>The model, batch size and plain SGD of arXiv 1909.02061. Its bandwidth and compute time are unknown; with these, one server spends as long communicating as computing at five workers. The learning rate is 1, because the published 0.0014 reaches only 16 % accuracy in two epochs; it does not affect the times.</source>
         <translation>Modell, Batchgröße und einfaches SGD aus arXiv 1909.02061. Bandbreite und Rechenzeit des Artikels sind unbekannt; mit diesen Werten dauert die Kommunikation bei einem Server und fünf Workern so lange wie das Rechnen. Die Lernrate ist 1, weil die publizierte 0,0014 in zwei Epochen nur 16 % Genauigkeit erreicht; auf die Zeiten wirkt sie nicht.</translation>
+    </message>
+    <message>
+        <source>Eight equal layers are sharded across eight workers. Each worker allgathers a layer when needed and then frees it (ZeRO-3, FSDP). Peak memory per worker is 0.61 × model size, against 3 × on a ring (weights, gradient, momentum). Workers send 1.44 times as much data, but overlap it with computation: a step is 11 % faster than on a ring without overlap, and 9 % slower than on a ring with it. With &quot;Overlap&quot; off, peak memory falls to 0.49 × model size. arXiv 1910.02054.</source>
+        <translation>Acht gleiche Schichten sind auf acht Worker verteilt. Jeder holt eine Schicht bei Bedarf per Allgather und gibt sie wieder frei (ZeRO-3, FSDP). Er braucht höchstens 0,61 × Modellgröße an Speicher, im Ring 3 × (Gewichte, Gradient, Momentum). Er sendet 1,44-mal so viel, aber während er rechnet: Ein Schritt ist 11 % schneller als im Ring ohne Überlappung und 9 % langsamer als im Ring mit ihr. Ohne „Überlappung“ sinkt der Speicher auf 0,49 × Modellgröße. arXiv 1910.02054.</translation>
     </message>
 </context>
 <context>
@@ -1593,10 +1601,6 @@
         <translation>Die Läufe nutzen verschiedene Datensätze; Loss und Genauigkeit sind nicht vergleichbar.</translation>
     </message>
     <message>
-        <source>The runs use different models, so compute time and traffic differ too.</source>
-        <translation>Ihre Modelle sind verschieden, also auch Rechenzeiten und Bytes.</translation>
-    </message>
-    <message>
         <source>The runs were measured on different machines or Ringside versions.</source>
         <translation>Sie wurden auf verschiedenen Rechnern oder mit verschiedenen Programmversionen gemessen.</translation>
     </message>
@@ -1683,6 +1687,10 @@
     <message>
         <source>The runs have different global batches, so they make different numbers of updates per epoch. This alone changes loss and accuracy.</source>
         <translation>Die Läufe haben verschiedene globale Batches und damit verschieden viele Updates pro Epoche. Schon das verändert Loss und Genauigkeit.</translation>
+    </message>
+    <message>
+        <source>The runs use different models, which affects their traffic and accuracy.</source>
+        <translation>Die Läufe nutzen verschiedene Modelle, was Datenverkehr und Genauigkeit beeinflusst.</translation>
     </message>
 </context>
 <context>
@@ -7082,6 +7090,42 @@
         <source>Adjusted: %1. %2</source>
         <translation>Angepasst: %1. %2</translation>
     </message>
+    <message>
+        <source>no two equal racks</source>
+        <translation>keine zwei gleichen Racks</translation>
+    </message>
+    <message>
+        <source>model not split</source>
+        <translation>Modell nicht aufgeteilt</translation>
+    </message>
+    <message>
+        <source>unequal stages</source>
+        <translation>ungleiche Stufen</translation>
+    </message>
+    <message>
+        <source>one dominant layer</source>
+        <translation>eine dominante Schicht</translation>
+    </message>
+    <message>
+        <source>global batch changed</source>
+        <translation>globaler Batch geändert</translation>
+    </message>
+    <message>
+        <source>compute time not scaled</source>
+        <translation>Rechenzeit nicht skaliert</translation>
+    </message>
+    <message>
+        <source>epochs count rounds</source>
+        <translation>Epochen zählen Runden</translation>
+    </message>
+    <message>
+        <source>steps per worker</source>
+        <translation>Schritte pro Worker</translation>
+    </message>
+    <message>
+        <source>too few steps</source>
+        <translation>zu wenige Schritte</translation>
+    </message>
 </context>
 <context>
     <name>ShortSimulation</name>
@@ -7535,10 +7579,6 @@
         <source>%1 on %2</source>
         <comment>a node, its machine</comment>
         <translation>%1 auf %2</translation>
-    </message>
-    <message>
-        <source>a worker holds at most</source>
-        <translation>ein Worker hält höchstens</translation>
     </message>
     <message>
         <source>late: %1 was first</source>
@@ -8401,6 +8441,10 @@
         <source>between nodes</source>
         <translation>zwischen Knoten</translation>
     </message>
+    <message>
+        <source>peak, without activations</source>
+        <translation>Spitze, ohne Aktivierungen</translation>
+    </message>
 </context>
 <context>
     <name>StatusSentence</name>
@@ -8509,14 +8553,6 @@
         <translation>Worker %1 verursacht den größten Anteil (%2).</translation>
     </message>
     <message>
-        <source>Worker %1 causes %2 of the waiting for stragglers, though it came last in only %3 of %4 steps. The others waited %5 each for it (%6 of elapsed time).</source>
-        <translation>Worker %1 verursacht %2 der Wartezeit auf Straggler, obwohl er nur in %3 von %4 Schritten Letzter war. Die anderen warteten je %5 auf ihn (%6 der Laufzeit).</translation>
-    </message>
-    <message>
-        <source>Worker %1 arrived last in %2 of %3 steps; the others waited %4 each for it (%5 of elapsed time).</source>
-        <translation>Worker %1 war in %2 von %3 Schritten Letzter; die anderen warteten je %4 auf ihn (%5 der Laufzeit).</translation>
-    </message>
-    <message>
         <source>The network is the bottleneck: communication takes %1 of elapsed time.</source>
         <translation>Das Netzwerk ist der Engpass: Die Kommunikation braucht %1 der Laufzeit.</translation>
     </message>
@@ -8527,6 +8563,14 @@
     <message>
         <source>No stragglers: communication takes %1 of elapsed time.</source>
         <translation>Keine Straggler: Die Kommunikation braucht %1 der Laufzeit.</translation>
+    </message>
+    <message>
+        <source>Worker %1 causes %2 of the waiting for stragglers, though it came last in only %3 of %4 steps. The others waited %5 for it on average (%6 of elapsed time).</source>
+        <translation>Worker %1 verursacht %2 der Wartezeit auf Straggler, obwohl er nur in %3 von %4 Schritten Letzter war. Die anderen warteten im Mittel %5 auf ihn (%6 der Laufzeit).</translation>
+    </message>
+    <message>
+        <source>Worker %1 arrived last in %2 of %3 steps; the others waited %4 for it on average (%5 of elapsed time).</source>
+        <translation>Worker %1 war in %2 von %3 Schritten Letzter; die anderen warteten im Mittel %4 auf ihn (%5 der Laufzeit).</translation>
     </message>
 </context>
 <context>
@@ -14933,18 +14977,6 @@ bei %2</translation>
     <message>
         <source>not possible</source>
         <translation>nicht möglich</translation>
-    </message>
-    <message>
-        <source>no equal racks</source>
-        <translation>keine gleichen Racks</translation>
-    </message>
-    <message>
-        <source>model not split</source>
-        <translation>Modell nicht aufgeteilt</translation>
-    </message>
-    <message>
-        <source>unequal stages</source>
-        <translation>ungleiche Stufen</translation>
     </message>
     <message>
         <source>Reset</source>

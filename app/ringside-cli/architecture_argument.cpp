@@ -92,7 +92,7 @@ std::optional<ArchitectureKind> ArchitectureArgument::kind() const {
 }
 
 Scenario ArchitectureArgument::appliedTo(
-    const Scenario& scenario, const std::vector<std::string>& assignments) const {
+    const Scenario& scenario, const std::vector<std::string>& assignments, PathSet kept) const {
     const std::optional<ArchitectureKind> chosen = kind();
     Scenario own = withAssignments(scenario, assignments);
     if (!chosen)
@@ -101,7 +101,10 @@ Scenario ArchitectureArgument::appliedTo(
         throw ScenarioError(
             "--architecture", "contradicts --set architecture.kind; use one of the two");
     own.architecture.kind = scenario.architecture.kind;
-    const Adaptation adaptation = adapt(own, *chosen, {.required = assignedPaths(assignments)});
+    kept.merge(assignedPaths(assignments));
+    const Adaptation adaptation = adapt(own, *chosen, {.required = kept, .base = &scenario});
+    if (!adaptation.errors.empty())
+        throw ScenarioError(adaptation.errors);
     const Scenario adapted = checkedScenario(adaptation.scenario);
     printAdaptation(own, adaptation);
     return adapted;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/adaptation.h"
 
 #include <optional>
 #include <string>
@@ -23,8 +23,10 @@ public:
     std::optional<ArchitectureKind> kind() const;
 
     /// Applies the assignments to a scenario whose fields may contradict each other. With the
-    /// option, it then adapts the scenario and prints the adjustments. Throws ScenarioError.
-    Scenario appliedTo(const Scenario& scenario, const std::vector<std::string>& assignments) const;
+    /// option, it then adapts the scenario and prints the adjustments, which spare the assigned
+    /// fields and those in `kept`. Throws ScenarioError.
+    Scenario appliedTo(const Scenario& scenario, const std::vector<std::string>& assignments,
+        PathSet kept = {}) const;
 
 private:
     std::string m_kind;

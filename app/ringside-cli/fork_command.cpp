@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/architecture_argument.h"
 #include "app/ringside-cli/command_runs.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
@@ -15,6 +16,7 @@ namespace {
 
 struct ForkArguments {
     ForkRequest request;
+    ArchitectureArgument architecture;
     RunOptions options;
     bool simulate = false;
 };
@@ -39,9 +41,14 @@ int fork(const ForkArguments& arguments) {
     computeAsMachines(arguments.options);
     if (!arguments.options.record.empty())
         requireFreePlace(arguments.options.record); // the weights may take minutes
+    ForkRequest request = arguments.request;
+    if (arguments.architecture.kind())
+        request.applySettings = [&](const Scenario& parent) {
+            return arguments.architecture.appliedTo(parent, request.settings, {"model"});
+        };
     Interruption interruption; // before the first thread
     try {
-        Fork fork = prepareFork(arguments.request, [&] { return !interruption.arrived(); });
+        Fork fork = prepareFork(request, [&] { return !interruption.arrived(); });
         UnusedSettings unused(arguments.request.settings);
         unused.addScenario(fork.scenario);
         printWarnings(unused.warnings());
@@ -77,6 +84,7 @@ void addForkCommand(CLI::App& program, Chosen& chosen) {
         "cannot change the model, data or seed",
         "PATH=VALUE")
         ->allow_extra_args(false);
+    arguments.architecture.addTo(command);
     addValue(command, "--steps", arguments.request.steps,
         "Number of steps to train (default: until the end of the original scenario)", "N");
     command.add_flag(

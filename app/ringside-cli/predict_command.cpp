@@ -212,6 +212,10 @@ std::string globalBatchLine(const std::vector<PredictedRow>& rows) {
                     + std::to_string(other.globalBatch) + " for "
                     + std::string(architecture(other.architecture).id)
                     + ". --architecture KIND keeps the global batch.\n";
+    const auto isSplit = [](const PredictedRow& row) { return splitsModel(row.architecture); };
+    if (rows.size() > 1 && std::ranges::all_of(rows, isSplit))
+        return "More workers split the same model further, so the global batch stays "
+            + std::to_string(rows.front().globalBatch) + ".\n";
     return {};
 }
 

@@ -83,6 +83,10 @@ std::string skippedLines(const SweepPlan& plan, const std::vector<SkippedPoint>&
     for (const SkippedPoint& point : skipped)
         text += "Skipped " + settingsText(plan, point.values) + ". " + point.reason.path + ": "
             + sentence(point.reason.sentence) + '\n';
+    if (!skipped.empty()
+        && std::ranges::count(plan.axes, "architecture.kind", &SweepAxis::path) > 0)
+        text += "All points share one scenario. --architecture KIND adapts it to one of the "
+                "architectures.\n";
     return text;
 }
 

@@ -22,7 +22,7 @@ constexpr std::array<std::string_view, 10> cautionIds{"different-kinds", "differ
 constexpr std::array<std::string_view, 10> cautionTexts{
     "One run was timed on real hardware, but the other was emulated or simulated.",
     "The runs use different datasets, so their losses and accuracies are not comparable.",
-    "The runs train different models, so their compute times and traffic also differ.",
+    "The runs train different models, which affects their traffic and accuracy.",
     "The runs were measured on different machines or Ringside versions.",
     "One run is in progress or was interrupted, so its results are partial.",
     "One run was stopped or failed before it finished.",

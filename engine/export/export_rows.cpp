@@ -114,7 +114,7 @@ void feed(WaitCauses& causes, const RunBatch& batch) {
 void writeWait(ExportTable& table, const WaitInterval& wait, int workers) {
     const bool explained = wait.cause != WaitCause::Unexplained;
     table.row({name(wait.node, workers), wait.begin, wait.end, wait.end - wait.begin,
-        explained ? Cell(word(waitCauseLetters, wait.cause)) : Cell(), name(wait.culprit, workers),
+        explained ? Cell(word(waitCauseLetters, wait.cause)) : Cell(), name(wait.blamed(), workers),
         name(wait.linkPeer, workers)});
 }
 

@@ -220,7 +220,10 @@ Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGo
     for (PlannedChange& change : parent.changes) // what has changed is so from the beginning
         change.clusterS = std::max(0.0, change.clusterS - source.at.seconds());
     Fork fork;
-    fork.scenario = request.settings.empty() ? parent : withSettings(parent, request.settings);
+    if (request.applySettings)
+        fork.scenario = request.applySettings(parent);
+    else
+        fork.scenario = request.settings.empty() ? parent : withSettings(parent, request.settings);
     requireSameTraining(parent, fork.scenario);
     // Refused before anything is computed, and again for the round whose weights there are.
     TrainingStart asked;

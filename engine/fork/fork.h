@@ -16,6 +16,8 @@ struct ForkRequest {
     Step round = 0; ///< rounds of it that are done; 0: from its beginning
     std::vector<std::string> settings; ///< "cluster.stragglers=[]", as --set takes them
     std::optional<Step> steps; ///< how many to train; none: until the parent's scenario ends
+    /// If set, it applies the settings to the parent's scenario, and may adjust other fields.
+    std::function<Scenario(const Scenario&)> applySettings;
 };
 
 /// A fork that can run: `scenario` with `start` in CoordinatorOptions or SimulateOptions.

@@ -203,10 +203,26 @@ void reachSteadyState(AdaptationDraft& draft) {
         AdaptationReason::TooFewSteps);
 }
 
-Adaptation adaptWith(const Scenario& original, ArchitectureKind kind, AdaptationScope scope,
-    bool showsPurpose, const PathSet& fixed) {
+/// A model without layers cannot be split in any way, so errors about a particular split mislead.
+std::vector<Fault> errorsOf(const Scenario& scenario) {
+    const std::vector<Fault> errors = validate(scenario);
+    const auto cause = std::ranges::find(errors, "cluster.gradient_bytes", &Fault::path);
+    return splitsModel(scenario.architecture.kind) && cause != errors.end() ? std::vector{*cause}
+                                                                            : errors;
+}
+
+Adaptation adaptWith(const Scenario& requested, ArchitectureKind kind,
+    const AdaptationOptions& options, bool showsPurpose, const PathSet& fixed) {
+    const AdaptationScope scope = options.scope;
+    Scenario original = requested;
+    if (options.base && kind != requested.architecture.kind) {
+        original.training.batch = options.base->training.batch;
+        original.cluster.compute = options.base->cluster.compute;
+    }
     AdaptationDraft draft(original, kind, fixed);
     Scenario& scenario = draft.scenario();
+    scenario.training.batch = requested.training.batch;
+    scenario.cluster.compute = requested.cluster.compute;
     const ArchitectureKind own = original.architecture.kind;
     if (kind != own)
         draft.set("python", scenario.python, std::nullopt, AdaptationReason::Unsupported);
@@ -229,7 +245,7 @@ Adaptation adaptWith(const Scenario& original, ArchitectureKind kind, Adaptation
     Adaptation result = draft.take();
     result.batchFactor
         = static_cast<double>(result.scenario.training.batch) / original.training.batch;
-    result.errors = validate(result.scenario);
+    result.errors = errorsOf(result.scenario);
     return result;
 }
 
@@ -250,7 +266,7 @@ Adaptation adapt(
         && (kind != scenario.architecture.kind || fixed.contains("cluster.workers")
             || !validate(scenario).empty());
     const auto attempt = [&](const PathSet& paths) {
-        return adaptWith(scenario, kind, options.scope, showsPurpose, paths);
+        return adaptWith(scenario, kind, options, showsPurpose, paths);
     };
     Adaptation wanted = attempt(fixed);
     if (wanted.errors.empty() || fixed == options.required)

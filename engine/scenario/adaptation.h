@@ -27,6 +27,7 @@ enum class AdaptationReason : std::uint8_t {
     EqualUnits,
     DeepModel,
     Split,
+    Microbatches,
     GlobalBatch,
     ComputeTime,
     EqualSamples,
@@ -61,7 +62,11 @@ using PathSet = std::set<std::string, std::less<>>;
 struct AdaptationOptions {
     AdaptationScope scope = AdaptationScope::Full;
     PathSet required; ///< never adjusted
-    PathSet preferred; ///< adjusted only if the scenario would otherwise be invalid
+    /// Adjusted only if the scenario would otherwise be invalid; earlier ones take precedence.
+    std::vector<std::string> preferred;
+    /// The scenario before the user's values, if their batch size and compute time are meant for
+    /// the new architecture. Its global batch and time per sample are then the ones to keep.
+    const Scenario* base = nullptr;
 };
 
 struct Adaptation {

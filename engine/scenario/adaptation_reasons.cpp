@@ -17,6 +17,7 @@ const char* reasonText(AdaptationReason reason) {
         "Sharding saves memory only if no layer holds most of the weights.",
         "The deeper model would not train with the previous value.",
         "The split must fit the workers, the layers and the batch.",
+        "About twice as many micro-batches as stages keep the bubble small.",
         "This keeps the global batch.",
         "The compute time is proportional to the batch size.",
         "An epoch processes as many samples as in a synchronous run.",

@@ -20,11 +20,13 @@ int depthOf(const Scenario& scenario) {
     return static_cast<int>(scenario.model.layers.size()) - 1;
 }
 
-/// The divisor of `number` up to `limit` that is closest to `wanted`; the larger wins a tie.
+/// The divisor of `number` up to `limit` that is closest to `wanted` by ratio; the larger wins a
+/// tie.
 int closestDivisor(int number, int wanted, int limit) {
+    const auto distance = [&](double value) { return std::max(value / wanted, wanted / value); };
     int best = 1;
     for (int divisor = 2; divisor <= std::min(number, limit); ++divisor)
-        if (number % divisor == 0 && std::abs(divisor - wanted) <= std::abs(best - wanted))
+        if (number % divisor == 0 && distance(divisor) <= distance(best))
             best = divisor;
     return best;
 }
@@ -145,6 +147,22 @@ int batchFor(AdaptationDraft& draft, bool splitsBatch) {
     return multiple * static_cast<int>(std::clamp(std::round(batch / multiple), 1.0, maxBatch));
 }
 
+void scaleComputeTime(AdaptationDraft& draft) {
+    constexpr double picoseconds = 1e12; // rounding to the clock's unit makes scaling reversible
+    Scenario& scenario = draft.scenario();
+    const Scenario& original = draft.original();
+    if (scenario.training.batch == original.training.batch
+        || scenario.cluster.compute.kind == ComputeKind::PerSample)
+        return;
+    ComputeSettings compute
+        = (draft.isFixed("cluster.compute") ? original : scenario).cluster.compute;
+    multiplyTimes(compute, static_cast<double>(scenario.training.batch) / original.training.batch);
+    compute.seconds = std::round(compute.seconds * picoseconds) / picoseconds;
+    draft.noteIf(!draft.set("cluster.compute", scenario.cluster.compute, compute,
+                     AdaptationReason::ComputeTime),
+        AdaptationReason::UnscaledCompute);
+}
+
 void keepGlobalBatch(AdaptationDraft& draft, bool splitsBatch) {
     Scenario& scenario = draft.scenario();
     TrainingSettings& training = scenario.training;
@@ -158,12 +176,7 @@ void keepGlobalBatch(AdaptationDraft& draft, bool splitsBatch) {
         AdaptationReason::GlobalBatch);
     draft.noteIf(
         globalBatch(scenario) != globalBatch(original), AdaptationReason::OtherGlobalBatch);
-    ComputeSettings compute = scenario.cluster.compute;
-    if (compute.kind != ComputeKind::PerSample)
-        multiplyTimes(compute, static_cast<double>(training.batch) / original.training.batch);
-    draft.noteIf(!draft.set("cluster.compute", scenario.cluster.compute, compute,
-                     AdaptationReason::ComputeTime),
-        AdaptationReason::UnscaledCompute);
+    scaleComputeTime(draft);
     if (training.learningRateScaling == LearningRateScaling::Linear
         && replicaCount(original) != replicaCount(scenario) && !updatesOnArrival(draft.kind())
         && !updatesOnArrival(original.architecture.kind))
@@ -183,7 +196,7 @@ void chooseMicrobatches(AdaptationDraft& draft) {
         return;
     draft.set("architecture.microbatches", scenario.architecture.microbatches,
         unit * closestDivisor(scenario.training.batch / unit, 2 * grid.stages / unit, maxCount),
-        AdaptationReason::Split);
+        AdaptationReason::Microbatches);
 }
 
 void adaptToSplit(AdaptationDraft& draft) {
@@ -208,7 +221,10 @@ void adaptToSplit(AdaptationDraft& draft) {
 std::vector<int> deepLayers(const Scenario& scenario, int layers) {
     constexpr int unit = 64, maxWidth = 256;
     const int inputs = scenario.model.layers.front();
-    const int width = std::clamp((inputs / 3 + unit / 2) / unit * unit, unit, maxWidth);
+    const std::vector<int>& own = scenario.model.layers;
+    const int narrowest = own.size() > 3 ? *std::min_element(own.begin() + 1, own.end() - 1) : 0;
+    const int width
+        = std::clamp(std::max(narrowest, (inputs / 3 + unit / 2) / unit * unit), unit, maxWidth);
     std::vector<int> widths(static_cast<std::size_t>(layers) + 1, width);
     widths.front() = inputs;
     widths.back() = scenario.model.layers.back();

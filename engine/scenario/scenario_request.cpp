@@ -55,7 +55,7 @@ ScenarioRequest ScenarioRequest::exactly(const Scenario& scenario) {
 
 Adaptation ScenarioRequest::adapted() const {
     AdaptationOptions options{.required = m_latest, .preferred = m_edited};
-    options.preferred.insert(m_kept.begin(), m_kept.end());
+    options.preferred.insert(options.preferred.end(), m_kept.begin(), m_kept.end());
     return adapt(m_scenario, m_architecture, options);
 }
 
@@ -85,7 +85,8 @@ ScenarioRequest ScenarioRequest::withEdit(const Scenario& shown, const Scenario&
         request.m_kept.erase(path);
     }
     paths.erase("python");
-    request.m_edited.insert(paths.begin(), paths.end());
+    std::erase_if(request.m_edited, [&](const std::string& path) { return paths.contains(path); });
+    request.m_edited.insert(request.m_edited.begin(), paths.begin(), paths.end());
     request.m_latest = std::move(paths);
     request.forgetRedundantEdits();
     return request;
@@ -99,7 +100,7 @@ void ScenarioRequest::forgetRedundantEdits() {
         if (differing.contains(path))
             continue;
         ScenarioRequest without = *this;
-        without.m_edited.erase(path);
+        std::erase(without.m_edited, path);
         without.m_latest.erase(path);
         if (std::ranges::count(without.adapted().adjustments, path, &Adjustment::path) == 0)
             *this = std::move(without);

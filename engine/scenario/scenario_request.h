@@ -44,7 +44,7 @@ private:
     Scenario m_origin, m_scenario;
     ArchitectureKind m_architecture;
     PathSet m_kept; ///< values of the origin that must keep their meaning
-    PathSet m_edited;
+    std::vector<std::string> m_edited; ///< newest first
     PathSet m_latest; ///< of the last edit under this architecture
 };
 

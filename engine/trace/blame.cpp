@@ -12,7 +12,7 @@ void BlameMatrix::add(const WaitInterval& wait) {
 }
 
 Blame& BlameMatrix::entryOf(const WaitInterval& wait) {
-    const Rank culprit = wait.waitedFor();
+    const Rank culprit = wait.blamed();
     const auto waiter = static_cast<std::size_t>(wait.node);
     if (waiter >= m_latest.size())
         m_latest.resize(waiter + 1, 0);

@@ -11,7 +11,7 @@ namespace ringside {
 /// One entry of the blame matrix: how long one node waited for another one, for one cause.
 struct Blame {
     Rank waiter = noRank;
-    Rank culprit = noRank; ///< never the waiter; noRank: nobody is known (barrier, unexplained)
+    Rank culprit = noRank; ///< noRank: its own link or queue, a barrier, or unexplained
     WaitCause cause = WaitCause::Unexplained;
     Time waited;
 };

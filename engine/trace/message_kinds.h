@@ -30,7 +30,7 @@ enum class MessageKind : std::uint8_t {
     Across, ///< hierarchical: part of a rack's sum on its way around the racks; part = 2 x racks x
             ///< chunk + as of Chunk
     Gathered, ///< sharded: a share of a unit's weights on its way around the ring; part = (pass x
-              ///< units + unit) x workers + share, pass 0 forward, 1 backward
+              ///< units + unit) x workers + share, pass = 2 x batch, + 1 if backward
     Forward, ///< activations for the next pipeline stage; for these three see part_numbers.h
     Backward, ///< their gradient, for the previous stage
     TensorChunk, ///< a chunk of partial activations or input gradients in a tensor allreduce

@@ -41,6 +41,8 @@ struct WaitInterval {
     /// the culprit of a Link wait and the linkPeer of a Hub wait.
     bool lateStart = false;
 
+    /// The culprit, or noRank for a wait on the node's own link or queue.
+    Rank blamed() const { return culprit != node ? culprit : noRank; }
     /// The other node that this one waited for, or noRank. A wait on the node's own link or queue
     /// is a wait for the peer at the other end.
     Rank waitedFor() const {

@@ -122,7 +122,8 @@ private slots:
         const Scenario overlapping = example("first-run", {"overlap=true"});
         const PathSet overlap{"architecture.overlap"};
         QVERIFY(!adapt(overlapping, Kind::Tree, {.required = overlap}).errors.empty());
-        QVERIFY(adapt(overlapping, Kind::Tree, {.preferred = overlap}).errors.empty());
+        QVERIFY(
+            adapt(overlapping, Kind::Tree, {.preferred = {"architecture.overlap"}}).errors.empty());
     }
 
     void comparisonsKeepTheModelAndTheCluster() {

@@ -139,8 +139,8 @@ private slots:
             != std::string::npos);
         QVERIFY(faultOf([] { sweepAxis("a=1,,2"); }).find("empty value") != std::string::npos);
         SweepPlan plan = smallPlan();
-        plan.axes = {sweepAxis("cluster.workers=2,999")};
-        QVERIFY(faultOf([&] { sweepPoints(plan); }).find("at cluster.workers=999")
+        plan.axes = {sweepAxis("cluster.workers=2,9999")};
+        QVERIFY(faultOf([&] { sweepPoints(plan); }).find("at cluster.workers=9999")
             != std::string::npos);
         plan.axes = {sweepAxis("seed=1,2"), sweepAxis("seed=3")};
         QVERIFY(faultOf([&] { sweepPoints(plan); }).find("varied twice") != std::string::npos);

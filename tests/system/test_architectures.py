@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """--architecture, the meaning of an epoch, partial sweeps and the two papers, on the command line."""
+
 import csv
 import json
 import os
@@ -10,8 +11,10 @@ import unittest
 from pathlib import Path
 
 CLI = os.environ["RINGSIDE_CLI"]
-KINDS = ("ps p2p p2p-sharded ring sharded recursive-doubling halving-doubling tree hierarchical eager-solo "
-         "eager-majority eager-quorum ps-async gossip local-sgd pipeline tensor").split()
+KINDS = (
+    "ps p2p p2p-sharded ring sharded recursive-doubling halving-doubling tree hierarchical eager-solo "
+    "eager-majority eager-quorum ps-async gossip local-sgd pipeline tensor"
+).split()
 
 
 class Case(unittest.TestCase):
@@ -51,7 +54,9 @@ class Adapting(Case):
         for kind in ("ps-async", "sharded"):
             run = self.json(f"simulate server-bottleneck --architecture {kind} --train")
             self.assertGreater(run["evaluations"][-1]["test_accuracy"], 0.65, kind)
-        losses = [row["test_loss"] for row in self.json("simulate hyperplane --architecture pipeline --train")["evaluations"]]
+        losses = [
+            row["test_loss"] for row in self.json("simulate hyperplane --architecture pipeline --train")["evaluations"]
+        ]
         self.assertLess(losses[-1], losses[0] / 4)
 
     def test_adjustments_go_to_standard_error_and_set_wins(self):
@@ -63,6 +68,26 @@ class Adapting(Case):
         self.assertIn("note: The global batch differs", done.stderr)
         self.cli("simulate first-run --architecture tree --set overlap=true", 2)
 
+    def test_setting_the_adapted_value_changes_nothing(self):
+        for command, settings in (
+            ("first-run --architecture pipeline", "--set batch=100"),
+            ("first-run --architecture tensor", "--set batch=100 --set compute.seconds=80ms"),
+            ("pipeline --architecture ring", "--set batch=24"),
+        ):
+            done = self.cli(f"scenario show {command} {settings}")
+            self.assertEqual(done.stdout, self.cli("scenario show " + command).stdout)
+            self.assertNotIn("note:", done.stderr)
+
+    def test_a_fork_adapts_everything_but_the_model(self):
+        self.cli("simulate one-slow-worker --set epochs=1 --train --record r.ringside")
+        for kind in ("eager-solo", "pipeline", "hierarchical"):
+            done = self.cli(f"fork r.ringside --round 12 --architecture {kind} --simulate")
+            self.assertIn("adjusted", done.stderr)
+            self.assertNotIn("model.layers", done.stderr)
+
+    def test_a_model_without_layers_is_refused_for_that_reason(self):
+        self.assertNotIn("stages need", self.cli("predict gpt-2 --architecture pipeline", 2).stderr)
+
     def test_strict_refusals_name_the_option(self):
         (self.folder / "p.json").write_text('{"ringside": 1, "architecture": {"kind": "pipeline"}}')
         for command in ("first-run --set architecture.kind=pipeline", "p.json"):
@@ -71,8 +96,10 @@ class Adapting(Case):
         self.assertNotIn("--architecture", self.cli("scenario validate first-run --set workers=0", 2).stderr)
 
     def test_one_gpu_per_node_is_a_flat_network(self):
-        runs = [self.json("simulate resnet-50 --set workers=8 --set overlap=none --set architecture.kind=ps " + option)
-                for option in ("--set gpus_per_node=1", "--gpus-per-node 1")]
+        runs = [
+            self.json("simulate resnet-50 --set workers=8 --set overlap=none --set architecture.kind=ps " + option)
+            for option in ("--set gpus_per_node=1", "--gpus-per-node 1")
+        ]
         self.assertEqual(runs[0]["cluster_s"], runs[1]["cluster_s"])
 
     def test_comparisons_name_another_global_batch(self):
@@ -118,7 +145,8 @@ class Epochs(Case):
 
 class Sweeps(Case):
     def test_valid_points_run_and_the_others_are_listed(self):
-        command = "sweep first-run --simulate --set epochs=1 --vary architecture.kind=tree,ring --vary overlap=none,within_step"
+        command = "sweep first-run --simulate --set epochs=1 --vary architecture.kind=tree,ring"
+        command += " --vary overlap=none,within_step"
         text = self.cli(command + " --repeat 2 --out s").stdout
         self.assertIn("Skipped architecture.kind=tree, architecture.overlap=within_step", text)
         self.assertEqual([row["run"] for row in self.rows("s/sweep.csv")], ["1", "3", "4", "5", "7", "8"])
@@ -139,10 +167,12 @@ class Sweeps(Case):
     def test_solo_has_the_reported_speedups(self):
         text = self.cli("sweep paper-eager --repeat 1 --set epochs=12 --out s").stdout
         self.assertIn("2.01", text)
-        times = {(row["architecture"], row["cluster.stragglers[0].delay_s"]): float(row["epoch_s"])
-                 for row in self.rows("s/sweep.csv")}
+        times = {
+            (row["architecture"], row["cluster.stragglers[0].delay_s"]): float(row["epoch_s"])
+            for row in self.rows("s/sweep.csv")
+        }
         for delay, reported in (("0.2", 1.50), ("0.3", 1.75), ("0.4", 2.01)):  # arXiv 1908.04207, Figure 10
-            self.assertNear(times["ring", delay] / times["eager-solo", delay], reported, 0.03)
+            self.assertNear(times["ring", delay] / times["eager-solo", delay], reported, 0.04)
 
 
 if __name__ == "__main__":

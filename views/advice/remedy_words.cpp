@@ -104,9 +104,13 @@ QString remedyDetail(const Advised& row) {
     case Remedy::Servers:
         return AdviceText::tr("%1 servers, one shard each").arg(scenario.architecture.servers);
     case Remedy::Bandwidth:
-        return rateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
+        return rackCount(scenario.cluster) > 1
+            ? AdviceText::tr("on all links")
+            : rateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
     case Remedy::Latency:
-        return durationText(headlineSpeed(scenario.cluster).latencyS);
+        return rackCount(scenario.cluster) > 1
+            ? AdviceText::tr("on all links")
+            : durationText(headlineSpeed(scenario.cluster).latencyS);
     case Remedy::SteadyLinks:
         return AdviceText::tr("no jitter or packet loss");
     case Remedy::Processors:

@@ -63,7 +63,7 @@ void RunTally::add(const RunBatch& batch) {
 void RunTally::settle(bool all) {
     m_causes.settle(all, [this](const WaitInterval& wait) {
         m_totals.waits[std::size_t(wait.node)] += wait;
-        const Rank culprit = wait.waitedFor();
+        const Rank culprit = wait.blamed();
         if (culprit == noRank)
             return;
         const double seconds = (wait.end - wait.begin).seconds();

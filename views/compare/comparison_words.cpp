@@ -236,7 +236,7 @@ QString cautionWords(ComparisonCaution caution) {
             "The runs use different data sets, so loss and accuracy are not comparable.");
     case ComparisonCaution::DifferentModels:
         return ComparisonText::tr(
-            "The runs use different models, so compute time and traffic differ too.");
+            "The runs use different models, which affects their traffic and accuracy.");
     case ComparisonCaution::DifferentHosts:
         return ComparisonText::tr(
             "The runs were measured on different machines or Ringside versions.");

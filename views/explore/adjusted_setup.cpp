@@ -88,7 +88,8 @@ AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathS
     }
     if (isTimingStudy(requested.scenario)) // its nodes have a control of their own
         edited.insert("cluster.racks");
-    Adaptation adaptation = adapt(requested.scenario, kind, {.preferred = std::move(edited)});
+    Adaptation adaptation
+        = adapt(requested.scenario, kind, {.preferred = {edited.begin(), edited.end()}});
     // Predictions do not depend on the length of a run.
     std::erase(adaptation.notes, AdaptationReason::TooFewSteps);
     std::erase_if(adaptation.adjustments,

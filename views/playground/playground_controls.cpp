@@ -165,7 +165,7 @@ ScenarioRequest withControl(
     const ScenarioRequest& request, const std::string& id, std::size_t index) {
     // The network belongs to the user's scenario, whose links an architecture may have replaced.
     const Scenario shown = id == "network" ? request.scenario() : request.adapted().scenario;
-    const std::vector<Control> controls = controlsOf(shown);
+    const std::vector<Control> controls = controlsOf(request.adapted().scenario);
     const auto control = std::ranges::find(controls, id, &Control::id);
     if (control == controls.end() || index >= control->choices.size())
         throw Error("Unknown option of the control " + id + '.');

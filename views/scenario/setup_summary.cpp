@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/scenario_json.h"
 #include "engine/scenario/split_validation.h"
 #include "views/moment/split_text.h"
 #include "views/scenario/architecture_options.h"
@@ -51,8 +52,12 @@ QString rackText(const ClusterSettings& cluster) {
                             .arg(rateText(cluster.betweenRacks.bandwidthBitsPerS));
 }
 
+/// Empty for the compute time and batch size of the default scenario.
 QString computeText(const Scenario& scenario) {
+    static const Scenario usual = scenarioFromJson(builtInScenarios().front().text);
     const ComputeSettings& compute = scenario.cluster.compute;
+    if (compute == usual.cluster.compute && scenario.training.batch == usual.training.batch)
+        return {};
     const double seconds = compute.kind == ComputeKind::Fixed ? compute.seconds
         : compute.kind == ComputeKind::PerSample ? compute.seconds * scenario.training.batch
                                                  : 0;
@@ -120,7 +125,11 @@ QStringList adjustmentTexts(const Adaptation& adaptation) {
     std::map<AdaptationReason, QStringList> names;
     for (const Adjustment& adjustment : adaptation.adjustments) {
         const ScenarioField* field = scenarioField(QString::fromStdString(adjustment.path));
-        names[adjustment.reason] << (field    ? field->labelText()
+        const bool hasValue
+            = field && field->setting.value && field->setting.type != SettingType::List;
+        names[adjustment.reason] << (hasValue ? QStringLiteral("%1 (%2)").arg(
+                                         field->labelText(), field->valueText(adaptation.scenario))
+                : field                       ? field->labelText()
                 : adjustment.path == "python" ? SetupSummaryText::tr("Python code")
                                               : SetupSummaryText::tr("Compute time"));
     }
@@ -129,6 +138,31 @@ QStringList adjustmentTexts(const Adaptation& adaptation) {
         texts << SetupSummaryText::tr("Adjusted: %1. %2")
                      .arg(fields.join(QStringLiteral(", ")), translatedReason(reason));
     return texts;
+}
+
+QString briefNoteText(AdaptationReason note) {
+    switch (note) {
+    case AdaptationReason::OneLevel:
+        return SetupSummaryText::tr("no two equal racks");
+    case AdaptationReason::NotSplit:
+        return SetupSummaryText::tr("model not split");
+    case AdaptationReason::UnequalStages:
+        return SetupSummaryText::tr("unequal stages");
+    case AdaptationReason::UnequalUnits:
+        return SetupSummaryText::tr("one dominant layer");
+    case AdaptationReason::OtherGlobalBatch:
+        return SetupSummaryText::tr("global batch changed");
+    case AdaptationReason::UnscaledCompute:
+        return SetupSummaryText::tr("compute time not scaled");
+    case AdaptationReason::EpochInRounds:
+        return SetupSummaryText::tr("epochs count rounds");
+    case AdaptationReason::StepsPerWorker:
+        return SetupSummaryText::tr("steps per worker");
+    case AdaptationReason::TooFewSteps:
+        return SetupSummaryText::tr("too few steps");
+    default:
+        return translatedReason(note);
+    }
 }
 
 QStringList adaptationNoteTexts(const Adaptation& adaptation) {

@@ -15,5 +15,7 @@ QStringList setupFacts(const Scenario& scenario);
 QStringList adjustmentTexts(const Adaptation& adaptation);
 /// The purposes that the result does not serve.
 QStringList adaptationNoteTexts(const Adaptation& adaptation);
+/// A note in a few words.
+QString briefNoteText(AdaptationReason note);
 
 } // namespace ringside

@@ -111,7 +111,8 @@ QString StatusSentence::ofWaiting(const RunStore& store, const RunTotals& totals
         longest = std::max(longest, std::accumulate(waits.begin(), waits.end(), Time{}) - down);
         allDowntime += down;
     }
-    QStringList sentences{capital(waitingFor(scenario.architecture)), lateButNotSlow(store, totals),
+    const QString late = lateButNotSlow(store, totals);
+    QStringList sentences{late.isEmpty() ? capital(waitingFor(scenario.architecture)) : late,
         tr("No worker waited more than %1 in total during %2 of training.")
             .arg(durationText(longest.seconds()), durationText(totals.elapsed.seconds())),
         allDowntime > Time{} ? tr("Downtime is not counted.") : QString()};
@@ -222,14 +223,15 @@ QString StatusSentence::ofStraggler(
     const std::int64_t last = totals.places[worker].back();
     if (2 * last < totals.arrivalRounds)
         return tr("Worker %1 causes %2 of the waiting for stragglers, though it came last in only "
-                  "%3 of %4 steps. The others waited %5 each for it (%6 of elapsed time).")
+                  "%3 of %4 steps. The others waited %5 for it on average (%6 of elapsed time).")
             .arg(worker)
             .arg(shareText(shareOfWaits))
             .arg(last)
             .arg(totals.arrivalRounds)
             .arg(time, share);
-    return tr("Worker %1 arrived last in %2 of %3 steps; the others waited %4 each for it (%5 of "
-              "elapsed time).")
+    return tr(
+        "Worker %1 arrived last in %2 of %3 steps; the others waited %4 for it on average (%5 of "
+        "elapsed time).")
         .arg(worker)
         .arg(last)
         .arg(totals.arrivalRounds)

@@ -19,7 +19,6 @@
 #include <QPushButton>
 #include <QStandardItemModel>
 
-#include <QTextDocument>
 #include <algorithm>
 #include <set>
 
@@ -27,7 +26,7 @@ namespace ringside {
 
 namespace {
 
-constexpr int architectureDigits = 24, controlGap = 5;
+constexpr int architectureDigits = 31, controlGap = 5;
 
 /// Measured allreduce times replace the network.
 std::vector<Choice> selectableNetworks(const Scenario& scenario) {
@@ -57,21 +56,21 @@ Scenario withWorkerCount(Scenario scenario, int workers, const Scenario& own) {
 
 /// A few words for a list entry that cannot be chosen; empty if it can.
 QString briefObstacle(const Adaptation& adaptation) {
-    const auto has
-        = [&](AdaptationReason note) { return std::ranges::count(adaptation.notes, note) > 0; };
     if (!adaptation.errors.empty())
         return adaptation.errors.front().path == "training.batch" ? SetupBar::tr("too few samples")
                                                                   : SetupBar::tr("not possible");
-    if (has(AdaptationReason::OneLevel))
-        return SetupBar::tr("no equal racks");
-    if (has(AdaptationReason::NotSplit))
-        return SetupBar::tr("model not split");
-    return has(AdaptationReason::UnequalStages) ? SetupBar::tr("unequal stages") : QString();
+    for (const AdaptationReason note : adaptation.notes)
+        if (note == AdaptationReason::OneLevel || note == AdaptationReason::NotSplit
+            || note == AdaptationReason::UnequalStages)
+            return briefNoteText(note);
+    return {};
 }
 
 void setEntryEnabled(QComboBox* list, int index, bool enabled, const QString& toolTip) {
     static_cast<QStandardItemModel*>(list->model())->item(index)->setEnabled(enabled);
     list->setItemData(index, toolTip, Qt::ToolTipRole);
+    // The style sheet gives disabled entries the normal text colour. This grey suits both themes.
+    list->setItemData(index, enabled ? QVariant() : QColor(Qt::darkGray), Qt::ForegroundRole);
 }
 
 } // namespace
@@ -212,12 +211,13 @@ void SetupBar::showOptions() {
 void SetupBar::showSummary() {
     const QStringList notes = adaptationNoteTexts(m_adaptation), facts = setupFacts(m_scenario);
     const QString separator = QStringLiteral(" · ");
-    m_summary->setText(notes.isEmpty()
-            ? facts.join(separator)
-            : QStringLiteral("⚠ %1 %2").arg(notes.join(u' '), facts.join(separator)));
+    QStringList warnings;
+    for (const AdaptationReason note : m_adaptation.notes)
+        warnings << QStringLiteral("⚠ %1").arg(briefNoteText(note));
+    m_summary->setText((warnings + facts).join(separator));
     const QString details
         = (notes + QStringList{facts.join(separator)} + adjustmentTexts(m_adaptation)).join(u'\n');
-    m_summary->setToolTip(Qt::convertFromPlainText(details, Qt::WhiteSpaceNormal));
+    m_summary->setToolTip(details);
     const std::string defaultName(builtInScenarios().front().name);
     const bool isChanged = m_request.isChanged(),
                isDefault = m_request.origin().name == defaultName;

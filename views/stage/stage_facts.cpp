@@ -130,7 +130,7 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
         const double ring = mostHeld(scenario, ArchitectureKind::Ring);
         const QString uneven
             = scenario.architecture.zeroStage > 1 ? largestLayerWords(constants) : QString();
-        return {StageText::tr("a worker holds at most"), number(held),
+        return {StageText::tr("peak, without activations"), number(held),
             StageText::tr("%1 × model size (unsharded: %2×)")
                 .arg(factor(held))
                 .arg(std::lround(ring)),
@@ -147,9 +147,11 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
                 ? StageText::tr("Error feedback adds what was not sent to the next gradient.")
                 : StageText::tr("Without error feedback, what was not sent is discarded.")};
     }
-    const bool even = (topologyOf(info.kind) != Topology::Hypercube
-                          && !(isEager(info.kind) && constants.doubling))
-        || std::has_single_bit(static_cast<unsigned>(scenario.cluster.workers));
+    const bool doubles = topologyOf(info.kind) == Topology::Hypercube
+        || (isEager(info.kind) && constants.doubling);
+    const bool even = doubles
+        ? std::has_single_bit(static_cast<unsigned>(scenario.cluster.workers))
+        : topologyOf(info.kind) != Topology::Trees || scenario.cluster.workers <= 2;
     return {even ? StageText::tr("each worker sends") : StageText::tr("the busiest worker sends"),
         number(sent), perStep(sent), outerWords(scenario.architecture)};
 }

@@ -89,6 +89,7 @@ QFrame#warning QLabel { color: @amberWords; font-weight: 600; }
 QFrame#prediction { background: @softAccent; border: 1px solid @midAccent; border-radius: 6px; }
 QPushButton { background: @panel; border: 1px solid @border; border-radius: 6px; padding: 6px 14px; }
 QWidget#topBar QPushButton { padding: 6px 10px; }
+QWidget#topBar QPushButton#compact { padding: 1px 10px; }
 QPushButton:hover { background: @hover; }
 QPushButton:pressed { background: @track; }
 QPushButton:disabled { color: @faint; }

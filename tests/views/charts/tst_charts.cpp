@@ -173,10 +173,10 @@ private slots:
         const double longer = late->epochSeconds - even->epochSeconds;
         QVERIFY2(longer > 0.8 * 50 * 0.02 && longer < 50 * 0.02 + 1e-6,
             qPrintable(QString::number(longer)));
-        // Solo waits for nobody: with or without the late worker an epoch takes as long.
+        // Solo waits for nobody: the others only make up for the late worker's samples.
         const auto solo = forecast(scenario, ArchitectureKind::EagerSolo, 4, 0.02);
         QVERIFY(solo->waitSeconds < 1e-6);
-        QVERIFY(solo->epochSeconds < even->epochSeconds * 1.05);
+        QVERIFY(solo->epochSeconds < even->epochSeconds * 4 / 3.5);
         QElapsedTimer clock;
         clock.start();
         Measurements none;
@@ -278,7 +278,9 @@ private slots:
         measurements.add(measured(scenario, ArchitectureKind::Ring, 2, 2.0));
         measurements.add(measured(scenario, ArchitectureKind::EagerMajority, 2, 1.0));
         std::vector<Marker> markers;
-        for (const FigureSeries& series : epochTimeFigure(scenario, measurements).series)
+        for (const FigureSeries& series :
+            epochTimeFigure(scenario, measurements, measuredArchitectures(scenario, measurements))
+                .series)
             if (series.marker != Marker::None) {
                 QVERIFY(std::ranges::find(markers, series.marker) == markers.end());
                 markers.push_back(series.marker);

@@ -181,8 +181,9 @@ QString expectedStatus(const RunStore& store, const Figure& chart, bool straggle
         return "Workers compute " + shareText(compute / (compute + blocked))
             + (straggler ? " of the time. Worker 3 is a straggler (slow × 2)" : " of the time");
     if (straggler)
-        return QString("Worker 3 arrived last in %1 of %1 steps; the others waited %2 each for it "
-                       "(%3 of elapsed time).")
+        return QString(
+            "Worker 3 arrived last in %1 of %1 steps; the others waited %2 for it on average "
+            "(%3 of elapsed time).")
             .arg(QString::number(store.rounds().size()), durationText(forStraggler / (workers - 1)),
                 shareText(forStraggler / (workers - 1) / elapsed));
     const double share = blocked / (compute + blocked);

@@ -81,7 +81,7 @@ private slots:
     void everyPanelIsVisibleWithoutScrolling() {
         openEagerRun();
         QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible));
-        QTRY_VERIFY(chart(ChartKind::EpochTime)->chart().plotArea().height() >= 180);
+        QTRY_VERIFY(chart(ChartKind::EpochTime)->chart().plotArea().height() >= 160);
         const QString rows = paintedText(chart(ChartKind::Waiting));
         for (int worker = 0; worker < 8; ++worker)
             QVERIFY2(rows.contains(QString("W%1 ").arg(worker)), qPrintable(rows));

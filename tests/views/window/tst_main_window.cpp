@@ -66,6 +66,7 @@ class TestMainWindow : public QObject {
 
 private slots:
     void initTestCase() { QApplication::setQuitOnLastWindowClosed(false); }
+    void init() { QFile::remove(m_folder.filePath("test.ini")); }
 
     void everyFocusableWidgetHasAName() {
         auto window = makeWindow();

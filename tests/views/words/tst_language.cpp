@@ -182,7 +182,8 @@ private slots:
     void aTextWithoutTranslationStays() {
         for (const Architecture& kind : catalog()) {
             QCOMPARE(architectureName(kind.kind), utf8(kind.name));
-            QCOMPARE(architectureNameInSentence(kind.kind), utf8(kind.name).toLower());
+            QCOMPARE(architectureNameInSentence(kind.kind).mid(1), utf8(kind.name).mid(1));
+            QVERIFY(architectureNameInSentence(kind.kind).front().isLower());
             QCOMPARE(architectureShortName(kind.kind), utf8(kind.shortName));
             QCOMPARE(architectureSummary(kind.kind), utf8(kind.summary));
         }
