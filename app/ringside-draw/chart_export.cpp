@@ -61,6 +61,7 @@ void readRun(const std::string& path, RunStore& store, std::optional<RunTally>* 
 }
 
 void readRuns(const std::vector<std::string>& files, Runs& runs) {
+    runs.measurements.markAsSelection();
     for (std::size_t i = 0; i < files.size(); ++i) {
         RunStore& store = i == 0 ? runs.store : runs.others.emplace_back();
         readRun(files[i], store, i == 0 ? &runs.tally : nullptr);

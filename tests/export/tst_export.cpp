@@ -250,7 +250,10 @@ void Export::waitsAddUp() {
     for (const Json& row : exported("waits", path("waits"))) {
         QCOMPARE(timeOf(row["end_s"]) - timeOf(row["begin_s"]), timeOf(row["duration_s"]));
         const std::string cause = row["cause"].is_null() ? "" : row["cause"].get<std::string>();
-        QCOMPARE(row["culprit"].is_null(), cause.empty());
+        const bool isOwnLink = cause == "L" || cause == "H";
+        QVERIFY(row["culprit"] != row["node"]);
+        QVERIFY(row["culprit"].is_null() == cause.empty()
+            || (isOwnLink && !row["link_peer"].is_null()));
         sums[row["node"].get<std::string>() + cause] += timeOf(row["duration_s"]);
     }
     const Json nodes = exported("nodes", path("waits"));

@@ -79,11 +79,20 @@ class Adapting(Case):
             self.assertNotIn("note:", done.stderr)
 
     def test_a_fork_adapts_everything_but_the_model(self):
-        self.cli("simulate one-slow-worker --set epochs=1 --train --record r.ringside")
+        self.cli("simulate one-slow-worker --set epochs=2 --train --record r.ringside")
         for kind in ("eager-solo", "pipeline", "hierarchical"):
-            done = self.cli(f"fork r.ringside --round 12 --architecture {kind} --simulate")
+            done = self.cli(f"fork r.ringside --round 33 --architecture {kind} --simulate")
             self.assertIn("adjusted", done.stderr)
             self.assertNotIn("model.layers", done.stderr)
+
+    def test_a_chart_combines_runs_with_either_definition_of_an_epoch(self):
+        run = "run one-slow-worker --set epochs=1 --set batch=200 --record"
+        self.cli(f"{run} ring.ringside")
+        for name, option in (("rounds", "--set architecture.kind="), ("samples", "--architecture ")):
+            self.cli(f"{run} {name}.ringside {option}eager-solo")
+            done = self.cli(f"export ring.ringside {name}.ringside --what chart:epoch-time --to {name}.csv")
+            self.assertNotIn("not in the chart", done.stderr)
+            self.assertTrue(any("solo" in row["series"] for row in self.rows(f"{name}.csv")))
 
     def test_a_model_without_layers_is_refused_for_that_reason(self):
         self.assertNotIn("stages need", self.cli("predict gpt-2 --architecture pipeline", 2).stderr)

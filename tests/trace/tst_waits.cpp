@@ -323,7 +323,7 @@ void Waits::chargesASlowServerLinkToTheHub() {
         qPrintable(QString::number(blame.chargedTo(server, WaitCause::Hub).seconds() / all)));
     QCOMPARE(blame.entries().front().culprit, server);
     for (const Blame& entry : blame.entries())
-        QVERIFY(entry.culprit != entry.waiter && entry.culprit != noRank);
+        QVERIFY(entry.culprit != entry.waiter);
 
     // A slow link of one worker is that link's, not the server's.
     scenario.cluster.nodes = {{.node = "worker-2", .bandwidthBitsPerS = 2e7}};

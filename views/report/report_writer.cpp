@@ -82,6 +82,7 @@ void ReportFolder::readRuns() {
             m_measurements.add(*measurement);
         }
     }
+    m_measurements.markAsSelection();
 }
 
 void ReportFolder::save(const ReportPage& page, const QString& folder) const {

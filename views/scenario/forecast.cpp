@@ -21,15 +21,17 @@ std::optional<double> computeSecondsOf(const Scenario& scenario, const Measureme
 }
 
 Modelled modelled(const Scenario& scenario, const Measurements& measurements) {
+    const AdaptationScope scope = measurements.scopeFor(scenario);
     if (scenario.cluster.emulate)
-        return {scenario, computeSecondsOf(scenario, measurements)};
+        return {scenario, computeSecondsOf(scenario, measurements), nullptr, std::nullopt, scope};
     const Measurement* const room = measurements.newestInRoom(scenario);
     if (!room) {
         const std::optional<HostProfile> host = measurements.hostProfile(scenario);
-        return {scenario, host ? std::optional(host->gradientAlone) : std::nullopt, nullptr, host};
+        return {scenario, host ? std::optional(host->gradientAlone) : std::nullopt, nullptr, host,
+            scope};
     }
     return {withNetworkAsMeasured(scenario, room->linkLatencyS, room->linkBandwidthBitsPerS),
-        room->calibratedSeconds, room};
+        room->calibratedSeconds, room, std::nullopt, scope};
 }
 
 ComputeDraws computeDraws(const Scenario& scenario, int workers, double computeSeconds) {
@@ -44,7 +46,7 @@ std::optional<Forecast> forecast(
 std::optional<Forecast> forecast(
     const Modelled& model, ArchitectureKind kind, int workers, const ComputeDraws* draws) {
     const std::optional<Scenario> variant
-        = scalingVariant(model.scenario, kind, workers, AdaptationScope::Comparison);
+        = scalingVariant(model.scenario, kind, workers, model.scope);
     const std::int64_t samples = assumedSampleCount(model.scenario);
     if (!model.computeSeconds || !variant || stepsPerEpoch(*variant, samples) < 1)
         return std::nullopt;

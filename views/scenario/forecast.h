@@ -5,6 +5,7 @@
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/scenario.h"
 
+#include "engine/scenario/adaptation.h"
 #include "views/scenario/source_text.h"
 #include <optional>
 #include <vector>
@@ -43,6 +44,7 @@ struct Modelled {
     std::optional<double> computeSeconds; ///< t_c; nullopt = only a run can tell
     const Measurement* room = nullptr; ///< the run whose machines tried the network between them
     std::optional<HostProfile> host; ///< without emulation on this host
+    AdaptationScope scope = AdaptationScope::Comparison; ///< for other architectures
 };
 /// Without emulation: the machines of the latest run if it had several, else this host.
 Modelled modelled(const Scenario& scenario, const Measurements& measurements);

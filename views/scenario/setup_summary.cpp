@@ -76,9 +76,9 @@ bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOpt
         "cluster.between_racks.bandwidth", "cluster.between_racks.latency", "cluster.compute",
         "cluster.stragglers", "cluster.nodes", "cluster.allreduce", "training.batch",
         "training.epoch", "training.steps", "training.learning_rate", "training.evaluate",
-        "architecture.kind", "architecture.quota", "architecture.units", "architecture.bucket",
-        "architecture.piece", "architecture.layer_times", "architecture.data_parallel",
-        "architecture.tensor_parallel"};
+        "architecture.kind", "architecture.on_death", "architecture.quota", "architecture.units",
+        "architecture.bucket", "architecture.piece", "architecture.layer_times",
+        "architecture.data_parallel", "architecture.tensor_parallel"};
     return (path.starts_with("data.") && path != "data.deal")
         || std::ranges::count(options, path, &ArchitectureOption::path) > 0
         || std::ranges::any_of(

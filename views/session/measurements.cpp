@@ -25,6 +25,11 @@ std::string identityOf(const Measurement& run) {
         + std::to_string(run.epochSeconds) + run.setupKey;
 }
 
+std::string variantKey(const Scenario& scenario, const Measurement& run, AdaptationScope scope) {
+    return setupKey(
+        scalingVariant(scenario, run.architecture, run.workers, scope).value_or(scenario));
+}
+
 } // namespace
 
 MeasuredPoint pointOf(int workers, const std::vector<double>& epochSeconds) {
@@ -129,16 +134,29 @@ void Measurements::reloadHostProfiles() {
     emit changed();
 }
 
+AdaptationScope Measurements::scopeFor(const Scenario& scenario) const {
+    if (scenario == m_keyed && (!m_isSelection || m_keyedRuns == m_all.size()))
+        return m_scope;
+    m_keys.clear();
+    m_keyed = scenario;
+    m_keyedRuns = m_all.size();
+    const auto matches = [&](AdaptationScope scope) {
+        return std::ranges::count_if(m_all, [&](const Measurement& run) {
+            return run.setupKey == variantKey(scenario, run, scope);
+        });
+    };
+    m_scope
+        = m_isSelection && matches(AdaptationScope::Options) > matches(AdaptationScope::Comparison)
+        ? AdaptationScope::Options
+        : AdaptationScope::Comparison;
+    return m_scope;
+}
+
 bool Measurements::belongsTo(const Scenario& scenario, const Measurement& run) const {
-    if (scenario != m_keyed) {
-        m_keys.clear();
-        m_keyed = scenario;
-    }
+    const AdaptationScope scope = scopeFor(scenario);
     const auto [key, isNew] = m_keys.try_emplace({run.architecture, run.workers});
     if (isNew)
-        key->second = setupKey(
-            scalingVariant(scenario, run.architecture, run.workers, AdaptationScope::Comparison)
-                .value_or(scenario));
+        key->second = variantKey(scenario, run, scope);
     return run.setupKey == key->second;
 }
 

@@ -4,6 +4,7 @@
 #include "engine/base/chance.h"
 #include "engine/library/library_entry.h"
 #include "engine/prediction/host_profile.h"
+#include "engine/scenario/adaptation.h"
 
 #include <QObject>
 
@@ -47,6 +48,13 @@ public:
     void add(const Measurement& measurement);
     const std::vector<Measurement>& all() const { return m_all; }
 
+    /// Marks these runs as chosen by the user, as for an export, rather than taken from the
+    /// library.
+    void markAsSelection() { m_isSelection = true; }
+    /// How a chart adapts `scenario` to other architectures: for equal work per epoch, unless more
+    /// runs of a selection share the scenario's own batch size and definition of an epoch.
+    AdaptationScope scopeFor(const Scenario& scenario) const;
+
     /// The runs of one architecture in the set-up of `scenario` that have a complete epoch.
     std::vector<const Measurement*> runs(const Scenario& scenario, ArchitectureKind kind) const;
     /// Their dots, by workers.
@@ -88,6 +96,9 @@ private:
 
     std::vector<Measurement> m_all; ///< by startedAt
     std::unordered_set<std::string> m_known; ///< what tells runs apart
+    bool m_isSelection = false;
+    mutable AdaptationScope m_scope = AdaptationScope::Comparison; ///< of m_keys
+    mutable std::size_t m_keyedRuns = 0; ///< the number of runs when m_scope was chosen
     mutable Scenario m_keyed; ///< what m_keys were made of
     mutable std::map<std::pair<ArchitectureKind, int>, std::string> m_keys;
     std::vector<Measurement> m_simulated;

@@ -26,7 +26,7 @@ namespace ringside {
 
 namespace {
 
-constexpr int architectureDigits = 31, controlGap = 5;
+constexpr int architectureDigits = 24, controlGap = 5;
 
 /// Measured allreduce times replace the network.
 std::vector<Choice> selectableNetworks(const Scenario& scenario) {

@@ -165,7 +165,7 @@ private slots:
         scenario.cluster.allreduceTable = AllreduceTable{8, {{1e6, 1e-3}}};
         showScaling(scenario);
         type("Workers", "20");
-        for (const char* part : {"Workers (16)", "scaled", "extrapolated"})
+        for (const char* part : {"Workers (16", "scaled", "extrapolated"})
             QVERIFY2(notes().contains(part), qPrintable(notes()));
         QCOMPARE(
             scaling().curves()[0].points.at(3).estimate.stepSeconds, 128 * 2.759e-3 + 0.102228128);

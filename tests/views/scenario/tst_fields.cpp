@@ -59,8 +59,9 @@ private slots:
 
     void theSummaryNamesWhatDiffersFromTheDefault() {
         const Scenario first = scenarioFromJson(builtInScenarios().front().text);
-        QCOMPARE(setupFacts(first),
-            (QStringList{"Model 196-64-10", "global batch 100", "20 ms per batch of 25"}));
+        QCOMPARE(setupFacts(first), (QStringList{"Model 196-64-10", "global batch 100"}));
+        QVERIFY(setupFacts(adapt(first, ArchitectureKind::Pipeline).scenario)
+                    .contains("80 ms per batch of 100"));
         QVERIFY(setupFacts(adapt(first, ArchitectureKind::Hierarchical).scenario)
                     .contains("2 racks, 10 Mbit/s between them"));
         QVERIFY(setupFacts(withSetting(first, "optimizer=adam")).last().startsWith("Optimizer: "));
