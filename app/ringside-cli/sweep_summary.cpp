@@ -6,6 +6,8 @@
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_model.h"
 
+#include <algorithm>
+
 namespace ringside {
 
 namespace {

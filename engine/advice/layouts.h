@@ -34,7 +34,7 @@ struct Layout {
     double peakBytes = 0; ///< of the fullest worker, activations included
     bool simulated = true; ///< else too large for that, and estimated by formula
     /// Paths of the settings that have an effect in the scenario but not in this layout.
-    std::vector<std::string> droppedSettings{};
+    std::vector<std::string> droppedSettings;
 
     bool isPossible() const { return status <= LayoutStatus::OverLimit; }
 };

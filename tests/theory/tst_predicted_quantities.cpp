@@ -34,7 +34,8 @@ Scenario timingStudy(ArchitectureKind kind, int workers) {
 }
 
 theory::Constants constantsFor(const Scenario& scenario) {
-    return theory::constantsOf(scenario, *scenario.data.samples, scenario.cluster.compute.seconds);
+    return theory::constantsOf(
+        scenario, scenario.data.samples.value_or(0), scenario.cluster.compute.seconds);
 }
 
 theory::Prediction predicted(const Scenario& scenario) {

@@ -111,6 +111,7 @@ std::vector<double> ComputeHistory::factorsAt(Time moment) const {
 
 std::vector<double> ComputeHistory::meanFactors() const {
     std::vector<double> means;
+    means.reserve(m_workers.size());
     for (const Worker& worker : m_workers)
         means.push_back(worker.totalDuration.seconds() / worker.load
             / double(std::max<std::int64_t>(1, worker.finished)));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground.h"
 
+#include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/page/page_colors.h"
 #include "views/playground/playground_controls.h"

@@ -116,9 +116,11 @@ QStringList setupFacts(const Scenario& scenario) {
         facts << SetupSummaryText::tr("timing only");
     else if (scenario.data.source != DataSource::FashionMini)
         facts << dataText(scenario);
-    facts << otherSettingTexts(scenario);
-    facts.removeAll(QString());
-    return facts;
+    QStringList shown;
+    for (const QString& fact : facts)
+        if (!fact.isEmpty())
+            shown << fact;
+    return shown + otherSettingTexts(scenario);
 }
 
 QStringList adjustmentTexts(const Adaptation& adaptation) {

@@ -138,6 +138,10 @@ public:
         push_back(text);
         return *this;
     }
+    friend QStringList operator+(QStringList first, const QStringList& second) {
+        first.insert(first.end(), second.begin(), second.end());
+        return first;
+    }
     bool isEmpty() const { return empty(); }
     qsizetype size() const { return qsizetype(vector::size()); }
     const QString& first() const { return front(); }

@@ -44,7 +44,7 @@ private slots:
         const Json interleaved = edit(pipeline, "schedule", 2);
         const Json chosen = edit(interleaved, "microbatches", 1);
         QCOMPARE(scenarioFromLink(chosen["link"]).architecture.microbatches, 20);
-        QCOMPARE(edit(pipeline, "architecture", int(ArchitectureKind::Ring))["link"], "first-run");
+        QVERIFY(edit(pipeline, "architecture", int(ArchitectureKind::Ring))["link"] == "first-run");
     }
 
     void anySequenceOfChoicesIsValidAndSurvivesTheLink() {

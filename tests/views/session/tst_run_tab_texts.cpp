@@ -165,7 +165,7 @@ double barSeconds(const Figure& chart, Rank node, const QString& cause = {}) {
 QString expectedStatus(const RunStore& store, const Figure& chart, bool straggler) {
     const int workers = store.scenario().cluster.workers;
     const ArchitectureKind kind = store.scenario().architecture.kind;
-    const double elapsed = store.end()->cluster.seconds();
+    const double elapsed = store.end().value_or(EndRow{}).cluster.seconds();
     double longest = 0, forStraggler = 0, compute = 0, blocked = 0;
     for (Rank worker = 0; worker < workers; ++worker) {
         const NodeAccount& account = store.accounts()[std::size_t(worker)];
@@ -196,7 +196,7 @@ void verifyChart(const RunTab& tab, const Figure& chart, bool straggler) {
     for (const NodeAccount& account : tab.store.accounts()) {
         const auto rank = std::size_t(account.node);
         QVERIFY(std::abs(barSeconds(chart, account.node) - account.wait.seconds()) < 1e-9);
-        QVERIFY(account.wait <= tab.store.end()->cluster);
+        QVERIFY(account.wait <= tab.store.end().value_or(EndRow{}).cluster);
         QVERIFY(chart.bars.endTexts[account.node].contains(
             durationText(barSeconds(chart, account.node))));
         QVERIFY(straggler || totals.waits[rank][std::size_t(WaitCause::Straggler)] == Time{});
@@ -275,7 +275,7 @@ private slots:
         RunTab tab;
         QVERIFY(tab.show(scenario));
         verifyEpochs(tab);
-        QVERIFY(tab.store.epochIndex().firstStep(2) < 2 * stepsInEpoch);
+        QVERIFY(tab.store.epochIndex().firstStep(2) < Step{2} * stepsInEpoch);
     }
 
     void progressCountsTheGradientsOfAllWorkers() {
