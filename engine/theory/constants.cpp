@@ -97,6 +97,18 @@ void addPartition(Constants& constants, Scenario scenario) {
         constants.partition = std::make_shared<const ModelPartition>(scenario);
 }
 
+/// Each server's shard is compressed on its own, with its own scale and rounding.
+double compressedGradientBytes(const Scenario& scenario, double modelBytes) {
+    if (serverCount(scenario) < 2)
+        return compressedBytes(scenario.architecture, modelBytes);
+    const ShardMap shards(scenario);
+    double bytes = 0;
+    for (int server = 0; server < shards.servers(); ++server)
+        if (const Parcel& shard = shards.whole(server); !shard.empty())
+            bytes += compressedBytes(scenario.architecture, static_cast<double>(shard.size.value));
+    return bytes;
+}
+
 } // namespace
 
 Constants constantsOf(const Scenario& scenario, std::int64_t samples, double computeSeconds) {
@@ -113,7 +125,7 @@ Constants constantsOf(
     constants.servers = scenario.architecture.servers;
     constants.modelBytes = gradientBytes(scenario);
     if (scenario.architecture.compression != Compression::None)
-        constants.compressedBytes = compressedBytes(scenario.architecture, constants.modelBytes);
+        constants.compressedBytes = compressedGradientBytes(scenario, constants.modelBytes);
     constants.bandwidth = cluster.bandwidthBitsPerS / 8;
     constants.latency = cluster.latencyS;
     constants.racks = cluster.workers / rackSize(scenario);

@@ -128,6 +128,12 @@ class Epochs(Case):
         self.assertEqual(times, sorted(times, reverse=True))
         self.assertNear(times[0], 600 * (0.0698 + 2 * 872232 / 125e6 + 2e-4), 1e-6)
 
+    def test_each_server_gets_its_own_compressed_shard(self):
+        for compression in ("sign", "int8", "top-k"):
+            scenario = f"spiral --architecture ps --set servers=3 --set steps=2 --set compression={compression}"
+            sent = self.json("simulate " + scenario)["nodes"][0]["bytes_sent"] / 2
+            self.assertNear(self.json("predict " + scenario)["rows"][0]["bytes_per_step_worker"], sent, 1e-9)
+
     def test_the_mean_epoch_agrees_with_the_throughput(self):
         run = self.json("simulate one-slow-worker --set architecture.kind=ps-async --set steps=50")
         self.assertNear(run["whole_epoch_s"] * run["samples_per_s"], 5000, 1e-6)
