@@ -158,6 +158,9 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     fillChoices(m_network, selectableNetworks(scenario), linked, networkText(linked));
     fillChoices(
         m_stragglers, stragglerChoices(request.scenario()), scenario, stragglerText(scenario));
+    for (QComboBox* list :
+        {static_cast<QComboBox*>(m_architecture), m_workers, m_network, m_stragglers})
+        list->setToolTip(QStringLiteral("%1: %2").arg(list->accessibleName(), list->currentText()));
     showOptions();
     showSummary();
 }

@@ -76,14 +76,12 @@ MainWindow::~MainWindow() {
 }
 
 void MainWindow::arrange() {
-    constexpr int runBarDigits = 42;
     auto* topBar = new QWidget;
     topBar->setObjectName(QStringLiteral("topBar"));
     auto* row = new QHBoxLayout(topBar);
     row->setContentsMargins(8, 2, 10, 3);
     row->addWidget(m_setupBar);
     m_runBar->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its text moves nothing
-    m_runBar->setMinimumWidth(runBarDigits * fontMetrics().horizontalAdvance(QLatin1Char('0')));
     m_setupBar->addToFirstRow(m_runBar);
     tabs().setBars(topBar, m_runPage->footer());
     tabs().setPage(Tab::Run, m_runPage);

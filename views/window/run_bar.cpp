@@ -15,6 +15,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 
+#include <QEvent>
 #include <algorithm>
 #include <cmath>
 
@@ -27,6 +28,12 @@ constexpr int barSteps = 1000;
 constexpr double guessShare = 0.02;
 
 } // namespace
+
+/// Enough for the longest translation, so that the texts move no other control.
+static int widthFor(const QFontMetrics& metrics) {
+    constexpr int digits = 48;
+    return digits * metrics.horizontalAdvance(QLatin1Char('0'));
+}
 
 RunBar::RunBar(QWidget* parent)
     : QWidget(parent)
@@ -64,6 +71,13 @@ RunBar::RunBar(QWidget* parent)
     connect(m_run, &QPushButton::clicked, this, &RunBar::runPressed);
     connect(m_stop, &QPushButton::clicked, this, &RunBar::stopPressed);
     connect(m_finish, &QPushButton::clicked, this, &RunBar::finishPressed);
+    setMinimumWidth(widthFor(fontMetrics()));
+}
+
+void RunBar::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::FontChange)
+        setMinimumWidth(widthFor(fontMetrics()));
+    QWidget::changeEvent(event);
 }
 
 void RunBar::showSession(const Session& session, bool runnable) {

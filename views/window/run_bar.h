@@ -28,6 +28,9 @@ signals:
     void stopPressed();
     void finishPressed();
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
     void showProgress(const Session& session);
     static QString clusterTime(const Session& session, double share);
