@@ -34,6 +34,11 @@ double contrast(const QColor& a, const QColor& b) {
     return (std::max(first, second) + 0.05) / (std::min(first, second) + 0.05);
 }
 
+QColor textOn(const QColor& fill) {
+    const QColor white(Qt::white), black(0x11151A);
+    return contrast(white, fill) >= contrast(black, fill) ? white : black;
+}
+
 Theme Theme::light() {
     Theme theme;
     theme.window = QColor(0xF4F6F8);
@@ -43,8 +48,12 @@ Theme Theme::light() {
     theme.secondary = QColor(0x5B6470);
     theme.track = QColor(0xE7ECF1);
     theme.ink = QColor(0x33475B);
-    theme.culprit = QColor(0xD55E00);
+    theme.culprit = QColor(0xC8400A);
     theme.grid = QColor(0xEDF0F3);
+    theme.computing = QColor(0x263544);
+    theme.sending = QColor(0x1F78C4);
+    theme.waiting = QColor(0xFFC933);
+    theme.inactive = QColor(0xF1F3F5);
     return theme;
 }
 
@@ -60,6 +69,10 @@ Theme Theme::darkTheme() {
     theme.ink = QColor(0x9FB3C8);
     theme.culprit = QColor(0xF0823F);
     theme.grid = QColor(0x262D36);
+    theme.computing = QColor(0x45576B);
+    theme.sending = QColor(0x3F9BE8);
+    theme.waiting = QColor(0xFFD452);
+    theme.inactive = QColor(0x232932);
     return theme;
 }
 
@@ -73,6 +86,21 @@ QColor Theme::hue(ArchitectureKind kind) const {
     // A saturated blue at the minimum contrast looks dull on the bluish dark panel.
     const bool blue = colour.blueF() - colour.redF() > 0.5F && colour.greenF() > colour.redF();
     return legible(colour, dark && blue ? 4.2 : 3.0);
+}
+
+QColor Theme::fill(NodeState state) const {
+    switch (state) {
+    case NodeState::Compute:
+    case NodeState::Update:
+        return computing;
+    case NodeState::Send:
+        return sending;
+    case NodeState::Wait:
+        return waiting;
+    case NodeState::Finished:
+        break;
+    }
+    return inactive;
 }
 
 QColor Theme::soft(const QColor& colour, double amount) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "engine/trace/events.h"
 
 #include <QColor>
 
@@ -9,8 +10,8 @@
 
 namespace ringside {
 
-/// Every colour of the window. Hue means architecture and only that (Okabe-Ito set); states differ
-/// by lightness and pattern; vermilion is kept for what is lost, skipped or the culprit.
+/// Every colour of the window. Three colours of different lightness mean computing, sending and
+/// waiting. Vermilion marks stragglers and losses. Architectures have a hue only as chart series.
 struct Theme {
     bool dark = false;
     QColor window; ///< ground between panels
@@ -19,15 +20,21 @@ struct Theme {
     QColor text;
     QColor secondary; ///< secondary text, contrast >= 4.5 : 1 on panel
     QColor track; ///< unfilled part of arcs, bars and sliders
-    QColor ink; ///< compute: the dark slate of cards and arcs
+    QColor ink; ///< neutral shapes and lines
     QColor culprit; ///< vermilion
     QColor grid; ///< chart grid lines
+    QColor computing; ///< also applying an update
+    QColor sending; ///< also receiving
+    QColor waiting;
+    QColor inactive; ///< a node that is dead, frozen, finished or not yet started
     std::map<ArchitectureKind, QColor> ownHues; ///< chosen by the user instead of the set's
 
     static Theme light();
     static Theme darkTheme();
     /// The architecture's hue; on light grounds pale hues come as their darker twin.
     QColor hue(ArchitectureKind) const;
+    /// The fill of a state, the same in every view.
+    QColor fill(NodeState) const;
     /// `colour` mixed into the panel's: 0 = panel, 1 = colour. For soft fills.
     QColor soft(const QColor& colour, double amount) const;
     /// The nearest twin of `colour` (darker on light grounds, lighter on dark ones) whose contrast
@@ -37,5 +44,7 @@ struct Theme {
 
 /// Contrast of two opaque colours, 1 to 21 (WCAG 2.1, relative luminance).
 double contrast(const QColor&, const QColor&);
+/// White or near black, whichever has more contrast with `fill`.
+QColor textOn(const QColor& fill);
 
 } // namespace ringside
