@@ -21,11 +21,12 @@ shared_files(views/contributions contribution_rows)
 shared_files(views/figure axis_ranges)
 shared_files(views/lesson answer_columns compared_runs prepared_lesson)
 shared_files(views/lessonpage lesson_chart lesson_phrases lesson_tries lesson_words played_runs)
-shared_files(views/page page_choice page_colors page_data page_diagrams page_rounds page_run page_text)
+shared_files(views/page page_choice page_colors page_data page_diagrams page_rounds page_run page_symbols
+  page_text)
 shared_files(views/scenario architecture_options choices editor_words field_editors policies_field scenario_field
   setup_summary source_text)
 shared_files(views/session run_store)
-shared_files(views/stage grid_layout rack_grid rack_layout stage_captions stage_facts stage_layout tree_layout)
-shared_files(views/theme theme)
-shared_files(views/timeline timeline_words)
+shared_files(views/stage grid_layout inset_layout rack_grid rack_layout stage_captions stage_facts stage_key
+  stage_layout star_layout tree_layout)
+shared_files(views/theme symbols theme)
 shared_files(views/words catalog_words fault_text number_text)

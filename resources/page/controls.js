@@ -20,9 +20,7 @@ function drawKey() {
   const key = $('taken-key');
   colour = lead.colours;
   key.textContent = '';
-  for (const [what, age, word] of [['O', 0, say['in-time']], ['L', 1, say.late], ['O', 1, say.both], ['N', 0, say.nothing]])
-    key.append(legendEntry(word, pen => paintCell(pen, 8, 7, 16, what, age), 16));
-  if (lead.rounds.some(({ row }) => lead.words[row[11]].includes('D'))) key.append(legendEntry(say.dead, pen => paintCell(pen, 8, 7, 16, 'D', 0), 16));
+  key.append(...symbols.contributions.slice(1).map(keyElement));
 }
 function layOut() {
   if (!stages[0].picture.clientWidth) return;

@@ -9,35 +9,35 @@
  */
 
 const diagramIds = ['schedule', 'memory-over-time'];
-const PALE = 0, DARK = 2, STRIPED = 3;
 /** @type {{steps: DiagramStep[], cursors: ((time: number) => void)[]} | null} */
 let drawnSteps = null;
 
 /**
- * @param {SvgPen} pen
- * @param {number[]} rect x, y, width, height
- * @param {number} shade
+ * The fill and the text colour of a shade. A schedule uses the colours of the states.
+ * @param {string} id of the diagram
+ * @param {number} shade pale, medium, dark or striped
+ * @returns {string[]}
  */
-function paintShade(pen, [x, y, w, h], shade) {
-  if (shade === STRIPED) paintState(pen, x, y, w, h, SEND, 0.7);
-  else pen.fill(box(x, y, w, h), shade === DARK ? ink('ink') : soft('hue', shade === PALE ? 0.25 : 0.6));
+function shadeColours(id, shade) {
+  if (id !== 'schedule') return [[soft('hue', 0.25), soft('hue', 0.6), ink('ink'), ink('hue')][shade], ink('text')];
+  return [['pale-slice', 'slice'], ['secondary', 'panel'], ['computing', 'on-computing'], ['sending', 'on-sending']][shade].map(ink);
 }
-
-/** @param {string} name */
-const ink = name => /** @type {Record<string, string>} */ (colour)[name];
 
 /**
  * @param {SvgPen} pen
+ * @param {string} id
  * @param {Diagram} diagram
  * @param {DiagramLane} lane
  * @param {number[]} rect of the whole step
  */
-function paintDiagramLane(pen, diagram, lane, [left, top, width, height]) {
+function paintDiagramLane(pen, id, diagram, lane, [left, top, width, height]) {
   pen.text(lane.name, 0, top + height / 2, 11, ink('text'), true);
+  if (id === 'schedule') pen.fill(box(left, top, width, height), ink('waiting'));
   for (const [key, begin, end, low, high, microbatch, underlined] of lane.boxes) {
     const x = left + begin / 4000 * width, full = (end - begin) / 4000 * width, shade = diagram.keys[key][0];
-    const w = microbatch ? full - Math.min(1, full / 4) : full, text = shade === DARK ? ink('panel') : ink('text');
-    paintShade(pen, [x, top + height * (1 - high / 100), w, height * (high - low) / 100], shade);
+    const w = microbatch ? full - Math.min(1, full / 4) : full, [shaded, text] = shadeColours(id, shade);
+    if (w < full) pen.fill(box(x, top, full, height), ink('panel'));
+    pen.fill(box(x, top + height * (1 - high / 100), w, height * (high - low) / 100), shaded);
     const size = [11, 9, 8].find(one => microbatch && widthOf(String(microbatch), one, false) <= w && one <= height);
     if (size) pen.text(String(microbatch), x + w / 2, top + height / 2 - underlined, size, text, false, 'center');
     if (underlined) pen.fill(box(x + 0.15 * w, top + height - 2.5, 0.7 * w, 1.2), text);
@@ -71,14 +71,15 @@ function putDiagrams(id, steps) {
     colour = Reflect.get(run, 'colours');
     pen.text(fitted(diagram.heading, 12, true, width - laneLeft), laneLeft, top + 10, 12, ink('text'), true);
     diagram.lanes.forEach((lane, i) => {
-      paintDiagramLane(pen, diagram, lane, [laneLeft, first + i * pitch, step.length * perSecond, pitch - 2]);
+      paintDiagramLane(pen, id, diagram, lane, [laneLeft, first + i * pitch, step.length * perSecond, pitch - 2]);
       pen.text(lane.note, width, first + (i + 0.5) * pitch, 11, ink('secondary'), false, 'end');
     });
     top = first + diagram.lanes.length * pitch;
     for (const [shade, name] of diagram.keys.filter(key => !named.has(key[1]))) {
       named.add(name);
-      legend.append(legendEntry(name, (/** @type {SvgPen} */ key) => paintShade(key, [0, 2, 16, 10], shade), 16));
+      legend.append(legendEntry(name, (/** @type {SvgPen} */ key) => key.fill(box(0, 2, 16, 10), shadeColours(id, shade)[0]), 16));
     }
+    if (id === 'schedule' && !named.has(id) && named.add(id)) legend.append(keyElement(symbols.activities[2].entry));
     if (diagram.remark && !named.has(diagram.remark)) legend.append(legendEntry(diagram.remark, () => named.add(diagram.remark), 0));
     const cursor = pen.stroke(line(laneLeft, first - 2, laneLeft, top), ink('text'), 1.5);
     return time => cursor.setAttribute('transform', `translate(${f(clamp(time - step.begin, 0, step.length) * perSecond)} 0)`);

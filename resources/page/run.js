@@ -10,10 +10,10 @@ const decimal = number => String(number).replace('.', page.text.decimal);
 const counted = number => String(number).replace(/\B(?=(\d{3})+$)/g, page.text.thousands);
 const sumOf = list => list.reduce((sum, one) => sum + one, 0);
 const WAIT = 0, COMPUTE = 1, SEND = 2, UPDATE = 3, FINISHED = 4;
-const CIRCLE = 0, SQUARE = 1, TRIANGLE = 2; // shapes of messages
-const CONTROL = 4, FULL = 16; // flags of a message: no payload, the sum of all
-const RECEIVES = 1, CULPRIT = 2, DEAD = 4; // flags of a card
-const same = (a, b) => Math.abs(a - b) < 1e-12;
+const TRIANGLE = 2; // the mark of a control message
+const CONTROL = 4, COMPRESSED = 16; // flags of a message
+const COMMUNICATES = 1, CULPRIT = 2; // flags of a card
+const DEAD = 5; // an activity
 
 /** Index of the last element of an ascending list whose `time` is not after t, or -1. */
 function lastBefore(list, t, time) {
@@ -36,10 +36,10 @@ class Run {
     this.place = page.lesson ? 0 : place; // among those side by side
     this.hue = page.hues[place];
     this.length *= this.unit;
-    this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[13], diagrams: row[14] }));
+    this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[12], diagrams: row[13] }));
     this.marks = data.marks.map(([number, time, words]) => ({ number, at: time * this.unit, words }));
     this.learning = data.learning.filter(point => point[1] !== null).map(([time, value]) => [time * this.unit, value]);
-    this.handsIn = this.rounds.some(({ row }) => this.words[row[11]]); // eager workers do
+    this.handsIn = this.rounds.some(({ row }) => this.words[row[10]]); // eager workers do
     this.unpacked = new Map();
   }
 
@@ -53,17 +53,17 @@ class Run {
   }
 
   unpack({ row, number, begin, length }, index) {
-    const [, , , gaps, m, s, [lookTimes, lookNodes, looks], heads, cuts, updates, late, , phases] = row;
-    const times = running(gaps).map(time => time * this.unit), starts = running(m[5]);
-    const round = { run: this, index, number, begin, length, phases, schedule: row[15],
-      late: late && { at: late[0] * this.unit, words: late[1] },
+    const [, , , gaps, m, s, [lookTimes, lookNodes, looks], heads, cuts, updates, , phases] = row;
+    const times = running(gaps).map(time => time * this.unit), starts = running(m[6]);
+    const round = { run: this, index, number, begin, length, phases, schedule: row[14], stackHeight: m[9],
+      servers: this.names.map((_, node) => node >= this.workers),
       updates: updates.map(i => times[i]),
-      messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, full: m[2][i] & FULL, label: this.words[m[3][i]],
-        bytes: m[4][i], start: times[starts[i]], end: times[starts[i] + m[6][i]], first: times[starts[i] + m[7][i]] })),
+      messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, compressed: m[2][i] & COMPRESSED, label: this.words[m[3][i]],
+        bytes: m[4][i], slices: m[5][i], start: times[starts[i]], end: times[starts[i] + m[7][i]], first: times[starts[i] + m[8][i]] })),
       states: this.names.map(() => []), looks: this.names.map(() => []),
-      heads: heads.map(([i, word]) => ({ at: times[i], text: this.words[word] })),
+      heads: heads.map(([i, [text, hop, phase, since]]) => ({ at: times[i], text: this.words[text], hop: this.words[hop], phase: this.words[phase], since: times[since] })),
       cuts: cuts.map(([i, links]) => ({ at: times[i], links })) };
-    s[0].forEach((node, i) => round.states[node].push({ at: times[s[1][i]], state: s[2][i] }));
+    s[0].forEach((node, i) => round.states[node].push({ at: times[s[1][i]], state: s[2][i] & 7, left: s[2][i] > 7 }));
     running(lookTimes).forEach((i, k) => round.looks[lookNodes[k]].push({ at: times[i], look: this.looks[looks[k]] }));
     round.largest = Math.max(1, ...round.messages.map(message => message.bytes));
     const lengths = round.messages.map(message => message.end - message.start).sort((a, b) => a - b);
@@ -76,18 +76,18 @@ class Run {
     const states = round.states[node], index = Math.max(0, lastBefore(states, t, at));
     const { state } = states[index] || { state: WAIT }, next = states[index + 1];
     const cell = inForce(round.looks[node], t);
-    const [action, detail, tag, role, buffer, parts, damage, flags] = cell ? cell.look : [0, 0, 0, 0, 0, 0, 0, 0];
-    let done = flags & DEAD ? 0 : 1;
-    if (state === COMPUTE && done) done = next ? clamp((t - states[index].at) / (next.at - states[index].at), 0, 1) : null;
-    const text = word => this.words[word], work = text(parts), holds = work[0] === 'm';
-    const stored = work[0] === 'a' ? work.slice(1).split(' ').map(Number) : null;
-    if (stored) { // a pipeline stage: the arc shows the progress of one pass
-      const following = round.looks[node][round.looks[node].indexOf(cell) + 1];
-      done = state === COMPUTE && following && !(flags & DEAD) ? clamp((t - cell.at) / (following.at - cell.at), 0, 1) : 0;
+    const values = cell ? cell.look : Array(14).fill(0), [activity, flags, contribution, staleness] = values.slice(10);
+    const [action, detail, tag, role, buffer, drawn, damage, note, badge, footer] = values.slice(0, 10).map(word => this.words[word]);
+    const [diagram, ...numbers] = drawn.split(' ').map((field, i) => i ? +field : field);
+    let done = state !== COMPUTE ? 1 : next ? clamp((t - states[index].at) / (next.at - states[index].at), 0, 1) : 0;
+    if (diagram === 'a') { // a pipeline stage shows the progress of one pass
+      const cells = round.looks[node], other = one => this.words[one.look[5]] !== drawn, own = cells.indexOf(cell);
+      const end = cells.slice(own).find(other), before = cells.slice(0, own).map(other).lastIndexOf(true);
+      done = clamp((t - cells[before + 1].at) / ((end ? end.at : round.length) - cells[before + 1].at), 0, 1) || 0;
     }
-    return { node, state: flags & DEAD ? FINISHED : state, done, flags, action: text(action), tag: text(tag), role: text(role), buffer: text(buffer), damage: text(damage),
-      detail: text(detail).replace('#', Math.floor((done || 0) * 100 + 1e-6)), stored, parts: holds || stored ? [] : work.split('').map(digit => digit / 4),
-      held: holds ? work.slice(1).split(' ').map(amount => amount / 1000) : null };
+    const percent = text => text.replace('#', Math.floor(done * 100 + 1e-6));
+    return { name: this.names[node], server: node >= this.workers, activity, flags, contribution, staleness, done, action, detail: percent(detail),
+      tag, role, buffer, damage, note: percent(note), badge, footer, diagram, numbers };
   }
 
   /** Index of the kept round that goes on at a time, or is the last one before it. */
@@ -99,67 +99,19 @@ class Run {
   }
 }
 
-/** Seconds on screen to time in a round: slow while messages travel, short where nothing does. */
-class Clock {
-  constructor({ length, messages, states, updates, typical, schedule }) {
-    const inside = t => t > 0 && t < length;
-    const cuts = new Set([0, length, ...updates.filter(inside)]);
-    for (const message of messages) for (const t of [message.start, message.end]) if (inside(t)) cuts.add(t);
-    for (const node of states) for (const state of node) if (inside(state.at)) cuts.add(state.at);
-    const times = [...cuts].sort((a, b) => a - b), place = new Map(times.map((t, i) => [t, i]));
-    const stretches = times.slice(1).map((to, i) => ({ from: times[i], to, shortest: 0 }));
-    for (const message of messages) {
-      const long = message.end - message.start, last = message.end >= length ? stretches.length : place.get(message.end);
-      for (let i = message.start <= 0 ? 0 : place.get(message.start); long > 0 && i < last; ++i)
-        stretches[i].shortest = Math.min(stretches[i].shortest || long, long);
-    }
-    const moving = sumOf(stretches.map(one => one.shortest ? one.to - one.from : 0));
-    // The passes of a split model all play at one speed, and take `schedule` seconds.
-    const inSequence = sumOf(stretches.map(one => one.shortest ? (one.to - one.from) / one.shortest : 0));
-    const perMessage = schedule ? Math.min(0.35, 30 / Math.max(inSequence, 1)) : 0.35;
-    const base = schedule ? Math.max(length / schedule, 1e-12) : moving ? Math.max(moving / 7, typical / 2.5) : Math.max(length / 4, 1e-12);
-    const folded = (x, steep) => schedule || x <= 0.3 ? x : 0.3 + steep * 0.4 * Math.log1p((x - 0.3) / 0.4);
-    const still = steep => sumOf(stretches.map(one => one.shortest ? 0 : folded((one.to - one.from) / base, steep)));
-    const least = still(0), most = still(1), steep = most > least ? clamp((3 - least) / (most - least), 0.05, 1) : 1;
-    this.pieces = [];
-    this.duration = 0;
-    const add = (from, to, seconds, fold) => {
-      this.pieces.push({ from, to, screen: this.duration, seconds, fold });
-      this.duration += seconds;
-    };
-    for (const { from, to, shortest } of stretches) {
-      const plain = (to - from) / base;
-      if (shortest) add(from, to, (to - from) / Math.min(base, shortest / perMessage), false);
-      else add(from, to, folded(plain, steep), folded(plain, steep) < 0.67 * plain);
-      if (to < length && updates.includes(to)) add(to, to, 0.4, false);
-    }
-    add(length, length, 0.4, false);
-    const ends = messages.flatMap(message => [clamp(message.start, 0, length), clamp(message.end, 0, length)]);
-    // What happens at nearly the same time is one stop for who goes by message.
-    this.instants = [...new Set([0, length, ...ends])].sort((a, b) => a - b)
-      .filter((t, i, all) => i === 0 || i + 1 === all.length || all[i + 1] - t > typical / 200);
-  }
-  pieceAt(screen) { return this.pieces[Math.max(0, lastBefore(this.pieces, screen, piece => piece.screen))]; }
-  at(screen) {
-    const piece = this.pieceAt(screen);
-    return piece.seconds ? piece.from + clamp((screen - piece.screen) / piece.seconds, 0, 1) * (piece.to - piece.from) : piece.to;
-  }
-  screenAt(t) {
-    const piece = this.pieces.find(one => one.to >= t) || this.pieces[this.pieces.length - 1];
-    return piece.screen + (piece.to > piece.from ? clamp((t - piece.from) / (piece.to - piece.from), 0, 1) * piece.seconds : 0);
-  }
-}
-
 /** A round and what others do meanwhile, as the clock wants it. */
 function together(round) {
-  const all = { length: round.length, messages: [...round.messages], states: [...round.states], updates: round.updates, typical: round.typical, schedule: round.schedule };
+  const all = { length: round.length, messages: [...round.messages], states: [...round.states], servers: [...round.servers], updates: round.updates, typical: round.typical, schedule: round.schedule };
   for (const run of runs) {
     if (run === round.run) continue;
     for (let i = run.indexAt(round.begin); i < run.rounds.length && run.rounds[i].begin < round.begin + round.length; ++i) {
       const other = run.roundAt(i), shift = other.begin - round.begin;
       for (const { start, end } of other.messages)
         if (end + shift > 0 && start + shift < round.length) all.messages.push({ start: start + shift, end: end + shift });
-      for (const states of other.states) all.states.push(states.map(state => ({ at: state.at + shift })));
+      // A step of another run says nothing about the time outside it.
+      const ended = { at: shift + other.length, state: FINISHED }, within = rows => rows.filter(row => row.at < other.length);
+      for (const rows of other.states) all.states.push([...within(rows).map(row => ({ ...row, at: Math.max(0, row.at) + shift })), ended]);
+      all.servers.push(...other.servers);
     }
   }
   return all;

@@ -36,17 +36,16 @@ class Stage {
     this.picture.style.height = `${f(this.layout.height * this.width / this.layout.width)}px`;
     // Room for two lines only where a heading needs them, so that nothing jumps while it plays.
     this.head.classList.toggle('long', [0, 1, 2].some(i => this.run.rounds[i]
-      && this.run.roundAt(i).heads.some(head => widthOf(say.round + head.text, 14, true) > this.width - 24)));
+      && this.run.roundAt(i).heads.some(head => widthOf(`${say.round}: ${head.text}`, 14, true) > this.width - 24)));
     this.drawLegend();
   }
   drawLegend() {
     colour = this.run.colours;
     this.legend.textContent = '';
-    for (const [state, word] of [[COMPUTE, say.compute], [SEND, say.send], [UPDATE, say.update], [WAIT, say.wait]])
-      this.legend.append(legendEntry(word, pen => paintState(pen, 1, 1, 22, 12, state), 24));
-    if (this.run.rounds.some(round => round.stragglers.length)) this.legend.append(legendEntry(say.slow, pen => paintRowName(pen, 'W', 7, true), 18));
-    for (const [sign, label, word] of this.run.gridKey)
-      if (sign < 2 || sign > 3 || this.layout.cards[0][1] < 2) this.legend.append(legendEntry(word, pen => paintKeySign(pen, sign, label), 16));
+    const { run } = this, occurs = activity => run.looks.some(look => look[10] === activity);
+    const transient = [DEAD, 4, 3].filter(occurs).map(activity => symbols.activities[activity].entry);
+    if (run.rounds.some(({ row }) => row[8].length)) transient.push(symbols.cut);
+    this.legend.append(...[...this.layout.key, ...transient].map(keyElement));
     const [who, number] = this.run.traffic;
     if (this.layout.inMiddle || !number) return;
     const traffic = document.createElement('b');
@@ -64,7 +63,7 @@ class Stage {
   }
   title(round, t, over) {
     const head = inForce(round.heads, t), name = runs.length > 1 ? this.run.short + ': ' : '';
-    return name + (over ? fill(say.over, duration(this.run.length)) : fill(say.round, counted(round.number + 1)) + (head ? head.text : ''));
+    return name + (over ? fill(say.over, duration(this.run.length)) : fill(say.round, counted(round.number + 1)) + (head ? ': ' + head.text : ''));
   }
   /** A sharp picture for paper. */
   print() {
@@ -79,7 +78,7 @@ class Stage {
     const nodes = run.names.map((name, node) => {
       const look = run.nodeAt(round, node, t);
       const tag = look.detail.endsWith(look.tag) ? '' : look.tag;
-      return `${name}: ${[look.action, look.detail, tag, look.role, look.buffer, look.stored && fill(say.stored, look.stored.length - 1), look.damage].filter(Boolean).join(', ')}.`;
+      return `${name}: ${[look.action, look.detail, tag, look.role, look.buffer, look.diagram === 'a' && fill(say.stored, look.numbers.length - 3), look.damage].filter(Boolean).join(', ')}.`;
     });
     const cut = inForce(round.cuts, t), links = cut && cut.at <= t ? cut.links.map(([a, b]) => fill(say.cut, run.names[a], run.names[b])) : [];
     const moving = run.names.length > 12 ? [] : marksAt(round, t, this.layout).marks
@@ -87,20 +86,11 @@ class Stage {
     return [this.title(round, t, over) + '.', ...(over ? [] : [...nodes, ...links, ...moving])];
   }
 }
-/** A sign of the key of a split model, 14 px high: square, circle, slot, dashed slot or dashed line. */
-function paintKeySign(pen, sign, label) {
-  if (sign === 4) pen.stroke(line(0, 7, 16, 7), colour.hue, 1.6, '4 2');
-  else if (sign >= 2) paintSlot(pen, 1, 1, 13, 12, sign === 3 ? 2 : 0, label, 1);
-  else {
-    pen.stroke(sign ? disc(7.5, 7, 6.2) : box(1.5, 1, 12, 12, 2), colour.hue, 1.5);
-    pen.text(label, 7.5, 7, 9, colour.text, true, 'center');
-  }
-}
-function legendEntry(word, paint, width) {
-  const entry = document.createElement('span'), pen = new SvgPen(width, 14);
+function legendEntry(word, paint, width, height = 14) {
+  const entry = document.createElement('span'), pen = new SvgPen(width, height);
   paint(pen);
   pen.root.setAttribute('width', width);
-  pen.root.setAttribute('height', 14);
+  pen.root.setAttribute('height', height);
   entry.append(pen.root, word);
   return entry;
 }

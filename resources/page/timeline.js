@@ -16,9 +16,9 @@ function ticksOf(low, high, count) {
 const laneLeft = 34;
 /** Room over the lanes for names of rounds and, in a row of their own, changes. */
 const laneTop = run => run.marks.length ? 36 : 18;
-const laneHeight = () => clamp(130 / sumOf(runs.map(run => run.names.length)), 5, 18);
+const laneHeight = () => clamp(130 / sumOf(runs.map(run => run.names.length)), 5, 24);
 const lanesHeight = () => sumOf(runs.map(run => laneTop(run) + run.names.length * laneHeight()));
-const timelineHeight = () => lanesHeight() + 34;
+const timelineHeight = () => lanesHeight() + 22;
 
 /** First and last of the rounds that follow each other here, as many as are easy to read side by side. */
 function neighbours(index, width) {
@@ -44,12 +44,12 @@ function paintTimeline(pen, index, width) {
     paintLanes(pen, run, view, top + laneTop(run));
     top += laneTop(run) + run.names.length * laneHeight();
   }
-  pen.stroke(line(laneLeft, top + 16, width - 1, top + 16), colour.border);
+  pen.stroke(line(laneLeft, top + 4, width - 1, top + 4), colour.border);
   const [unit, word] = view.end < 1 ? [1e3, ' ms'] : [1, ' s'];
   for (const tick of ticksOf(view.begin * unit, view.end * unit, (width - laneLeft) / 90)) {
     const x = view.x(tick / unit);
-    pen.stroke(line(x, top + 16, x, top + 19), colour.border);
-    pen.text(decimal(tick) + word, Math.min(x, width - 24), top + 27, 11, colour.secondary, false, 'center');
+    pen.stroke(line(x, top + 4, x, top + 7), colour.border);
+    pen.text(decimal(tick) + word, Math.min(x, width - 24), top + 15, 11, colour.secondary, false, 'center');
   }
   return view;
 }
@@ -75,7 +75,7 @@ function paintRowName(pen, name, y, straggler) {
 }
 
 function paintLanes(pen, run, view, top) {
-  const lane = laneHeight(), high = top - laneTop(run), bottom = top + run.names.length * lane, every = Math.ceil(11 / lane), notes = { free: 0 };
+  const lane = laneHeight(), high = top - laneTop(run), bottom = top + run.names.length * lane, every = Math.ceil(11 / lane);
   const shown = run.rounds.slice(run.indexAt(view.begin), run.indexAt(view.end - run.unit * 2) + 1);
   run.names.forEach((name, node) => {
     const slow = isStraggler(shown, node);
@@ -89,7 +89,6 @@ function paintLanes(pen, run, view, top) {
     const room = right - Math.max(left, laneLeft) - 8, name = fill(say.round, counted(round.number + 1));
     if (widthOf(name, 11, false) <= room) pen.text(name, Math.max(left, laneLeft) + 5, high + 9, 11, colour.secondary);
     round.states.forEach((states, node) => paintLane(pen, round, states, view, top + node * lane + lane * 0.1, lane * 0.8));
-    if (round.late && runs.length === 1) paintLate(pen, round, view, bottom, notes);
   }
   paintChanges(pen, run, view, top, bottom);
 }
@@ -98,18 +97,9 @@ function paintLane(pen, round, states, view, y, height) {
   states.forEach((state, k) => {
     const from = Math.max(0, state.at, view.begin - round.begin);
     const to = Math.min(round.length, k + 1 < states.length ? states[k + 1].at : round.length, view.end - round.begin);
-    if (to > from) paintState(pen, view.x(round.begin + from), y, (to - from) * view.scale, height, state.state);
+    const width = (to - from) * view.scale;
+    if (to > from) paintState(pen, view.x(round.begin + from), y, width >= 6 ? width - 1 : width, height, state.state);
   });
-}
-
-/** Who kept the others waiting; `free`: where the next words may begin. */
-function paintLate(pen, round, view, bottom, notes) {
-  const x = view.x(round.begin + round.late.at), long = widthOf(round.late.words, 11, false) + 8;
-  const before = x + long > view.width, from = before ? x - long : x;
-  pen.fill(box(x - 1.5, bottom + 3, 3, 9), colour.culprit);
-  if (from <= notes.free) return;
-  pen.text(round.late.words, x + (before ? -5 : 6), bottom + 8, 11, colour['culprit-ink'], false, before ? 'end' : 'start');
-  notes.free = from + long;
 }
 
 /** Faults and other changes: a dashed line, and its words where they have room. */
@@ -129,7 +119,7 @@ function paintChanges(pen, run, view, top, bottom) {
 
 // ---- contributions of eager runs ------------------------------------------------------------------
 
-const cellSize = 18;
+const cellSize = 20;
 const takenHeight = () => lead.workers * cellSize + 20;
 /** Rounds that the matrix shows: the one on screen in the middle, where there are more than have room. */
 function columnsAt(index, width) {
@@ -137,11 +127,7 @@ function columnsAt(index, width) {
   return { first: clamp(index - (count >> 1), 0, lead.rounds.length - count), count };
 }
 function paintCell(pen, x, y, size, what, age) {
-  const r = size / 2 - 2;
-  pen.fill(disc(x, y, r), what === 'O' ? colour.hue : what === 'D' ? colour.track : colour.panel);
-  if (what === 'L') pen.fill(`M${f(x)} ${f(y - r)}A${f(r)} ${f(r)} 0 0 0 ${f(x)} ${f(y + r)}z`, colour.hue);
-  pen.stroke(disc(x, y, r), what === 'N' || what === 'D' ? soft('secondary', 0.7) : colour.hue, 1.2);
-  if (age > 0) pen.text(String(age), what === 'L' ? x + r * 0.48 : x, y, size * 0.5, what === 'L' ? colour.text : colour.panel, true, 'center');
+  if (what !== 'D') paintContribution(pen, ' OLN'.indexOf(what), age, [x, y, size - 2]);
 }
 function paintTaken(pen, index, width) {
   const { first, count } = columnsAt(index, width);
@@ -149,7 +135,7 @@ function paintTaken(pen, index, width) {
   const shown = lead.rounds.slice(first, first + count);
   for (let node = 0; node < lead.workers; ++node) paintRowName(pen, lead.names[node], (node + 0.5) * cellSize, isStraggler(shown, node));
   for (let i = 0; i < count; ++i) {
-    const { row, number } = lead.rounds[first + i], cells = lead.words[row[11]], x = laneLeft + (i + 0.5) * cellSize;
+    const { row, number } = lead.rounds[first + i], cells = lead.words[row[10]], x = laneLeft + (i + 0.5) * cellSize;
     if (first + i === index) pen.fill(box(x - cellSize / 2, 0, cellSize, lead.workers * cellSize, 4), colour.track);
     for (let node = 0; node < cells.length / 2; ++node)
       paintCell(pen, x, (node + 0.5) * cellSize, cellSize, cells[2 * node], parseInt(cells[2 * node + 1], 36));

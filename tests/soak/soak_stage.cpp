@@ -35,9 +35,7 @@ void draw(const std::string& file, const QString& stem, const QSize& size, const
     const RoundSlice slice = roundFromFile(reader, scenario, middle);
     const SliceIndex index(slice, scenario);
     const LensClock clock(slice);
-    std::vector<QString> labels;
-    for (const MessageEvent& message : slice.messages)
-        labels.push_back(messageLabel(message, index));
+
     const StagePainter stage(scenario, theme, QApplication::font(), QRectF(QPointF(), size));
     for (int i = 0; i < moments; ++i) {
         QImage image(size, QImage::Format_RGB32);
@@ -45,7 +43,7 @@ void draw(const std::string& file, const QString& stem, const QSize& size, const
         QPainter painter(&image);
         stage.paintGround(painter);
         const Time t = clock.at(clock.duration() * (i + 0.6) / moments);
-        stage.paintMoment(painter, frameOf(run, slice, index, t), labels, {});
+        stage.paintMoment(painter, frameOf(run, slice, index, t), {});
         painter.end();
         if (!image.save(QStringLiteral("%1-%2.png").arg(stem).arg(i)))
             std::fprintf(stderr, "%s cannot be written\n", qPrintable(stem));

@@ -201,7 +201,7 @@ void AdvicePanel::refresh() {
         m_rows[i]->setVisible(false);
     m_epoch->setText(
         m_advice.epochSeconds > 0 ? durationText(m_advice.epochSeconds) : QStringLiteral("–"));
-    m_parts->setForecast(m_forecast, m_advice.setup.scenario.architecture.kind, m_theme);
+    m_parts->setForecast(m_forecast, m_theme);
     const Verdict verdict = verdictOf(m_advice);
     m_question->setText(verdict.question);
     m_answer->setText(!rows.empty() && hasSampleEpochs(m_advice.setup.scenario)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/epoch_parts.h"
 
-#include "views/theme/patterns.h"
 #include "views/words/number_text.h"
 
 #include <QPainter>
@@ -10,10 +9,8 @@
 
 namespace ringside {
 
-void EpochParts::setForecast(
-    const std::optional<Forecast>& forecast, ArchitectureKind kind, const Theme& theme) {
+void EpochParts::setForecast(const std::optional<Forecast>& forecast, const Theme& theme) {
     m_forecast = forecast;
-    m_kind = kind;
     m_theme = theme;
     update();
 }
@@ -51,7 +48,7 @@ void EpochParts::paintEvent(QPaintEvent*) {
         if (part.seconds < leastShare * m_forecast->epochSeconds)
             continue;
         const QRectF box(left, partTop, part.seconds * scale, partHeight);
-        paintState(painter, box, part.state, m_theme, m_theme.hue(m_kind));
+        painter.fillRect(box, m_theme.fill(part.state));
         left = box.right();
         const double wide = labelWidth(part);
         const double at

@@ -14,8 +14,7 @@ class EpochParts : public QWidget {
     Q_OBJECT
 public:
     using QWidget::QWidget;
-    void setForecast(
-        const std::optional<Forecast>& forecast, ArchitectureKind kind, const Theme& theme);
+    void setForecast(const std::optional<Forecast>& forecast, const Theme& theme);
     QSize sizeHint() const override { return {420, 23 + 3 * fontInfo().pixelSize()}; }
     QSize minimumSizeHint() const override { return {220, 23 + 3 * fontInfo().pixelSize()}; }
 
@@ -24,7 +23,6 @@ protected:
 
 private:
     std::optional<Forecast> m_forecast;
-    ArchitectureKind m_kind = ArchitectureKind::Ring;
     Theme m_theme = Theme::light();
 };
 

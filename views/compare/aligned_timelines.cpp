@@ -79,9 +79,7 @@ void AlignedTimelines::paint(
 void AlignedTimelines::paintRun(QPainter& painter, const QRectF& area, const AlignedRounds& rounds,
     const Theme& theme, bool screen) const {
     const TimelineLayout layout = layoutTimeline(area, rounds.lanes.nodes());
-    const QColor hue = theme.hue(rounds.architecture);
-    const TimelinePainter lanes(
-        layout, theme, hue, font(), screen ? devicePixelRatioF() : 1.0, screen);
+    const TimelinePainter lanes(layout, theme, font(), screen);
     QFont bold = font();
     bold.setPixelSize(13);
     bold.setWeight(QFont::DemiBold);

@@ -2,7 +2,7 @@
 // How cells look, close by and from afar, and what stands beside and under them.
 #include "views/contributions/contribution_painter.h"
 #include "views/contributions/contribution_words.h"
-#include "views/theme/patterns.h"
+#include "views/theme/symbol_painter.h"
 
 #include <QFontMetricsF>
 #include <QPainterPath>
@@ -14,7 +14,6 @@ namespace ringside {
 
 namespace {
 
-constexpr double leastDigit = 11; ///< pixels of a circle with a digit in it
 constexpr double barWidth = 28;
 
 } // namespace
@@ -49,54 +48,21 @@ void ContributionPainter::paintAbsences(QPainter& painter) const {
 
 void ContributionPainter::paintCircle(
     QPainter& painter, const QRectF& place, const ContributionCell& cell) const {
-    using What = ContributionCell::What;
-    const QColor edge = cell.what == What::Nothing ? m_theme.secondary : m_theme.legible(m_hue, 3);
-    painter.setPen(QPen(edge, 1.2));
-    painter.setBrush(cell.what == What::OnTime ? m_hue : m_theme.panel);
-    painter.drawEllipse(place);
-    if (cell.what == What::Late) {
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(m_hue);
-        painter.drawPie(place.adjusted(0.6, 0.6, -0.6, -0.6), 90 * 16, 180 * 16);
+    painter.setFont(m_font);
+    paintSymbol(painter, contributionSymbol(cell.symbol(), cell.age), place.center(),
+        place.height(), m_theme);
+    if (cell.overwritten > 0) {
+        const double side = 0.45 * place.width();
+        const QPointF corner = place.topRight() + QPointF(1, -1);
+        painter.setPen(QPen(m_theme.panel, 1));
+        painter.setBrush(m_theme.culprit);
+        painter.drawPolygon(
+            QPolygonF{corner, corner - QPointF(side, 0), corner + QPointF(0, side)});
     }
-    if (cell.age > 0 && (place.width() >= leastDigit || m_window.width >= place.width() + 6))
-        paintAge(painter, place, cell);
-    if (cell.overwritten > 0)
-        paintCross(painter,
-            cell.what == What::Nothing
-                ? place.adjusted(2, 2, -2, -2)
-                : QRectF(place.right() - place.width() * 0.35, place.top() - 1,
-                    place.width() * 0.45, place.width() * 0.45));
     if (cell.lost) {
         painter.setPen(QPen(m_theme.culprit, 2));
         painter.drawLine(place.bottomLeft() + QPointF(1, 1), place.bottomRight() + QPointF(-1, 1));
     }
-}
-
-/// In the empty half of a late cell; in the middle of one that is in time with an older gradient.
-void ContributionPainter::paintAge(
-    QPainter& painter, const QRectF& place, const ContributionCell& cell) const {
-    const bool late = cell.what == ContributionCell::What::Late;
-    const QString digits = cell.age > 99 ? QStringLiteral("+") : QString::number(cell.age);
-    if (place.width() < leastDigit) { // too small to hold a digit, which stands beside it
-        painter.setFont(sized(digits.size() > 1 ? 7 : 9, true));
-        painter.setPen(m_theme.text);
-        return painter.drawText(place.translated(place.width() + 1, 0),
-            Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, digits);
-    }
-    const double size = place.width() * (digits.size() > 1 ? 0.46 : 0.62);
-    painter.setFont(sized(std::min(size, 12.0), true));
-    painter.setPen(late ? m_theme.text : m_onHue);
-    QRectF room = place;
-    if (late)
-        room.setLeft(place.center().x() - (digits.size() > 1 ? 2 : 0));
-    painter.drawText(room.adjusted(-3, -3, 3, 3), Qt::AlignCenter, digits);
-}
-
-void ContributionPainter::paintCross(QPainter& painter, const QRectF& place) const {
-    painter.setPen(QPen(m_theme.culprit, std::clamp(place.width() / 5, 1.5, 2.5)));
-    painter.drawLine(place.topLeft(), place.bottomRight());
-    painter.drawLine(place.topRight(), place.bottomLeft());
 }
 
 void ContributionPainter::paintShares(QPainter& painter) const {
@@ -131,7 +97,8 @@ void ContributionPainter::paintShare(
     const double full = onTime * height, half = late * height / 2;
     const double gap = box.width() >= 4 ? 1 : 0;
     const QRectF column = box.adjusted(0, 0, -gap, 0);
-    painter.fillRect(QRectF(column.left(), column.bottom() - full, column.width(), full), m_hue);
+    painter.fillRect(
+        QRectF(column.left(), column.bottom() - full, column.width(), full), m_theme.text);
     painter.fillRect(
         QRectF(column.left(), column.bottom() - full - half, column.width(), half), m_late);
     if (overwritten && box.height() >= 4)
@@ -195,7 +162,7 @@ void ContributionPainter::paintLedger(QPainter& painter) const {
         return;
     }
     painter.setPen(QPen(wrong ? m_theme.culprit : m_theme.border, wrong ? 2 : 1));
-    painter.setBrush(m_theme.soft(wrong ? m_theme.culprit : m_hue, 0.08));
+    painter.setBrush(m_theme.soft(wrong ? m_theme.culprit : m_theme.secondary, 0.08));
     painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
     QRectF room = box.adjusted(10, 0, -10, 0);
     painter.setFont(sized(12, true));

@@ -3,8 +3,8 @@
 
 #include "views/contributions/contribution_words.h"
 #include "views/moment/stage_words.h"
-#include "views/theme/patterns.h"
 #include "views/theme/straggler_mark.h"
+#include "views/theme/symbol_painter.h"
 
 #include <QFontMetricsF>
 #include <QPainterPath>
@@ -23,14 +23,12 @@ constexpr double tickGap = 60;
 
 ContributionPainter::ContributionPainter(const ContributionLayout& layout,
     const ContributionWindow& window, const ContributionRows& rows, const Theme& theme,
-    const QColor& hue, const QFont& font)
+    const QFont& font)
     : m_layout(layout)
     , m_window(window)
     , m_rows(rows)
     , m_theme(theme)
-    , m_hue(hue)
-    , m_onHue(contrast(theme.text, hue) >= contrast(theme.panel, hue) ? theme.text : theme.panel)
-    , m_late(theme.soft(hue, 0.55))
+    , m_late(colorOf(Ink::Stale, theme))
     , m_font(font) {
     const auto [first, last] = roundsOnScreen();
     m_stragglers = rows.stragglers(first, last);
@@ -123,13 +121,9 @@ bool ContributionPainter::paintLegend(QPainter* painter, bool brief) const {
     const auto addCell = [&](const ContributionCell& cell, const QString& text) {
         add(text, 14, [&](const QRectF& rect) { paintCircle(*painter, rect, cell); });
     };
-    addCell({.what = What::OnTime},
-        brief ? ContributionText::tr("on time") : ContributionText::tr("on time (fresh)"));
-    addCell({.what = What::Late, .age = 1},
-        brief ? ContributionText::tr("rounds late")
-              : ContributionText::tr("late (number = staleness)"));
-    addCell({.what = What::Nothing}, ContributionText::tr("no gradient"));
-    addCell({.what = What::OnTime, .age = 1}, ContributionText::tr("both"));
+    addCell({.what = What::OnTime}, contributionWord(Contribution::Fresh));
+    addCell({.what = What::Late, .age = 1}, contributionWord(Contribution::Stale));
+    addCell({.what = What::Nothing}, contributionWord(Contribution::Skipped));
     if (m_rows.hasOverwritten())
         addCell({.overwritten = 1}, ContributionText::tr("overwritten"));
     if (m_rows.hasLost())
@@ -137,7 +131,7 @@ bool ContributionPainter::paintLegend(QPainter* painter, bool brief) const {
     if (m_rows.hasFull())
         add(brief ? ContributionText::tr("full round")
                   : ContributionText::tr("full round: waits for all"),
-            14, [&](const QRectF& rect) { painter->fillRect(rect, m_theme.soft(m_hue, 0.25)); });
+            14, [&](const QRectF& rect) { painter->fillRect(rect, m_theme.track); });
     if (!m_rows.absences().empty())
         add(brief ? ContributionText::tr("dead") : ContributionText::tr("dead until restarted"), 30,
             [&](const QRectF& rect) { paintAbsence(*painter, rect, true, m_theme); });
@@ -204,7 +198,7 @@ void ContributionPainter::paintQuorums(QPainter& painter) const {
     const auto [first, last] = roundsOnScreen();
     const double step = std::max(m_window.width, 1.0), gap = step >= 6 ? 3 : step >= 3 ? 1 : 0;
     const double perWorker = m_layout.quorum.height() / std::max(m_rows.workers(), 1);
-    const QPen outline(m_theme.legible(m_hue, 3), 1);
+    const QPen outline(m_theme.secondary, 1);
     painter.setRenderHint(QPainter::Antialiasing, step >= 4);
     for (Step round = first; round < last;) {
         const double left = m_window.xOf(m_layout, double(round));
@@ -217,7 +211,7 @@ void ContributionPainter::paintQuorums(QPainter& painter) const {
         const QRectF bar(left + gap / 2, m_layout.quorum.bottom() - height, step - gap, height);
         const bool few = 2 * mean < m_rows.workers();
         painter.setPen(step >= 4 ? outline : QPen(Qt::NoPen));
-        painter.setBrush(few ? (step >= 4 ? m_theme.panel : m_late) : m_hue);
+        painter.setBrush(few ? (step >= 4 ? m_theme.panel : m_late) : m_theme.secondary);
         painter.drawRect(step >= 4 ? bar.adjusted(0.5, 0.5, -0.5, -0.5) : bar);
         round = next;
     }

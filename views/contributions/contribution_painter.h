@@ -26,7 +26,7 @@ struct ContributionPlace {
 class ContributionPainter {
 public:
     ContributionPainter(const ContributionLayout& layout, const ContributionWindow& window,
-        const ContributionRows& rows, const Theme& theme, const QColor& hue, const QFont& font);
+        const ContributionRows& rows, const Theme& theme, const QFont& font);
 
     void paintGround(QPainter& painter) const;
     /// Title at the left; right of it the facts, which replace the key if they are long. `right` =
@@ -65,9 +65,7 @@ private:
     void paintAxis(QPainter& painter, std::optional<Step> current) const;
     void paintCircles(QPainter& painter) const;
     void paintCircle(QPainter& painter, const QRectF& place, const ContributionCell& cell) const;
-    void paintAge(QPainter& painter, const QRectF& place, const ContributionCell& cell) const;
     void paintThread(QPainter& painter, const QPointF& from, const QPointF& end, double high) const;
-    void paintCross(QPainter& painter, const QRectF& place) const;
     void paintShares(QPainter& painter) const;
     void paintAbsences(QPainter& painter) const;
     void paintShare(QPainter& painter, Rank worker, const QRectF& box, Step from, Step to) const;
@@ -76,8 +74,6 @@ private:
     const ContributionWindow& m_window;
     const ContributionRows& m_rows;
     const Theme& m_theme;
-    QColor m_hue;
-    QColor m_onHue; ///< words on the hue
     QColor m_late; ///< fill of a late share
     QFont m_font;
     std::vector<Slowdown> m_stragglers;

@@ -4,6 +4,7 @@
 #include "engine/record/record.h"
 #include "engine/trace/drift.h"
 #include "views/moment/compute_history.h"
+#include "views/theme/symbols.h"
 
 #include <map>
 #include <optional>
@@ -25,6 +26,11 @@ struct ContributionCell {
     std::int32_t age = 0; ///< in rounds, of its oldest gradient
     std::int32_t gradients = 0;
     std::int32_t overwritten = 0; ///< gradients dropped since the round before
+    Contribution symbol() const {
+        return what == What::OnTime ? Contribution::Fresh
+            : what == What::Late    ? Contribution::Stale
+                                    : Contribution::Skipped;
+    }
     bool operator==(const ContributionCell&) const = default;
 };
 

@@ -289,11 +289,10 @@ void ContributionView::describe() {
 void ContributionView::paint(QPainter& painter, const QRectF& area) const {
     const ContributionLayout layout
         = layoutContributions(area, m_rows.workers(), m_rows.streakLimit() > 0);
-    const QColor hue = m_theme.hue(m_navigator->store().scenario().architecture.kind);
     ContributionWindow window = m_window;
     if (const auto round = lensRound(); round && m_follows && area != m_layout.area)
         window.first = std::max(0.0, std::ceil(double(*round + 1) - window.visible(layout)));
-    const ContributionPainter paints(layout, window, m_rows, m_theme, hue, font());
+    const ContributionPainter paints(layout, window, m_rows, m_theme, font());
     painter.setRenderHint(QPainter::Antialiasing);
     paints.paintGround(painter);
     const QString nothing = nothingToShow(m_rows, m_navigator->isShown());
@@ -317,7 +316,7 @@ void ContributionView::paintEvent(QPaintEvent*) {
     paint(painter, m_layout.area);
     if (hasFocus()) {
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(m_theme.hue(m_navigator->store().scenario().architecture.kind), 1.5));
+        painter.setPen(QPen(m_theme.text, 1.5));
         painter.drawRoundedRect(m_layout.area.adjusted(1, 1, -1, -1), 6, 6);
     }
 }

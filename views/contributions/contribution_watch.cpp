@@ -17,7 +17,7 @@ void ContributionPainter::paintFullRounds(QPainter& painter) const {
             painter.fillRect(
                 QRectF(m_window.xOf(m_layout, double(round)), m_layout.quorum.top(),
                     std::max(m_window.width, 1.0), below.bottom() - m_layout.quorum.top()),
-                m_theme.soft(m_hue, 0.25));
+                m_theme.track);
 }
 
 /// A line over the bars; where it moves is what one looks for.

@@ -44,13 +44,10 @@ void StageAnimation::addRound(RoundSlice slice) {
     for (qsizetype i = 0; i < frames; ++i) {
         const double screen = double(i) / m_style.framesPerSecond;
         player.seek(duration > 0 ? screen / duration : 0);
-        m_moments.push_back({m_rounds.size(), player.moment(), player.badge(),
-            player.clock().foldAt(screen).has_value()});
+        m_moments.push_back({m_rounds.size(), player.moment(), player.badge()});
     }
-    Round round{std::move(slice), {}, {}};
+    Round round{std::move(slice), {}};
     round.index = SliceIndex(round.slice, m_scenario);
-    for (const MessageEvent& message : round.slice.messages)
-        round.labels.push_back(messageLabel(message, round.index));
     m_rounds.push_back(std::move(round));
 }
 
@@ -81,7 +78,6 @@ StageFrame StageAnimation::content(qsizetype number) const {
 
 QImage StageAnimation::frame(qsizetype number) const {
     const Moment& moment = m_moments[std::size_t(number)];
-    const Round& round = m_rounds[moment.round];
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
     QImage image(m_style.pixels, QImage::Format_RGB888);
     image.fill(theme.panel);
@@ -99,12 +95,10 @@ QImage StageAnimation::frame(qsizetype number) const {
     painter.drawText(
         QRectF(16, 0, area.width() - 16, titleHeight), Qt::AlignLeft | Qt::AlignBottom, title());
     StagePainter stage(m_scenario, theme, m_font, area.adjusted(0, titleHeight, 0, 0));
-    stage.hideTitle();
     StageCaption caption;
     caption.badge = moment.badge;
-    caption.folded = moment.folded;
     stage.paintGround(painter);
-    stage.paintMoment(painter, content(number), round.labels, caption);
+    stage.paintMoment(painter, content(number), caption);
     return image;
 }
 

@@ -50,12 +50,10 @@ private:
         std::size_t round;
         Time at;
         QString badge;
-        bool folded;
     };
     struct Round {
         RoundSlice slice;
         SliceIndex index;
-        std::vector<QString> labels; ///< of its messages
     };
     void addRound(RoundSlice slice);
 

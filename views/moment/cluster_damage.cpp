@@ -111,11 +111,12 @@ void showDead(NodeFrame& node, Time since) {
     node.state = NodeState::Finished;
     node.action = StageText::tr("dead");
     node.detail = StageText::tr("since t = %1").arg(durationText(since.seconds()));
-    node.culprit = node.receiving = node.ringed = false;
+    node.note = node.action;
+    node.culprit = node.communicating = false;
     node.tag.clear();
     node.progress = 0;
     node.parts.clear();
-    node.waitingToSend = 0;
+    node.stacks.clear();
     node.shares = {};
 }
 
@@ -125,11 +126,14 @@ void showDamage(StageFrame& frame, const ClusterDamage& damage) {
     for (NodeFrame& node : frame.nodes) {
         const double factor = damage.factorOf(node.rank);
         node.dead = false;
+        node.frozen = damage.frozen.contains(node.rank);
         if (const auto dead = damage.killed.find(node.rank); dead != damage.killed.end())
             showDead(node, dead->second);
+        if (node.frozen)
+            node.note = StageText::tr("frozen");
         node.damage = damage.killed.contains(node.rank) ? StageText::tr("killed")
             : damage.frozen.contains(node.rank)         ? StageText::tr("frozen")
-            : factor != 1 ? StageText::tr("slow × %1").arg(QLocale().toString(factor, 'g', 3))
+            : factor != 1 ? StageText::tr("%1× slower").arg(QLocale().toString(factor, 'g', 3))
             : damage.back.contains(node.rank) ? StageText::tr("rejoined")
                                               : QString();
     }

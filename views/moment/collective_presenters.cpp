@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
+#include <map>
 
 namespace ringside {
 
@@ -51,6 +53,7 @@ QString meshPhase(StageFrame& frame, const RoundSlice& slice) {
         return StageText::tr("computing");
     if (gradients.delivered == gradients.total)
         return StageText::tr("complete");
+    frame.sentence = StageText::tr("each worker sends its whole gradient to every other");
     frame.step = StageText::tr("%1 of %2 gradients").arg(gradients.delivered).arg(gradients.total);
     return StageText::tr("exchange, %1 of %2 gradients received")
         .arg(gradients.delivered)
@@ -59,6 +62,12 @@ QString meshPhase(StageFrame& frame, const RoundSlice& slice) {
 
 class PeerToPeerPresenter : public Presenter {
 public:
+    bool hasStacks() const override { return true; }
+    std::vector<int> stacks(
+        const NodeFrame& node, const RoundSlice&, const SliceIndex&, Time) const override {
+        return stackOfWholeGradients(node);
+    }
+    int slicesIn(std::size_t, const RoundSlice&, const SliceIndex&) const override { return 1; }
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
         (index.compressed ? gatheredParts : meshParts)(node, slice, index, t);
@@ -87,6 +96,7 @@ QString sharedPhase(StageFrame& frame, const RoundSlice& slice) {
     if (shares.started == 0)
         return StageText::tr("computing");
     if (sums.started == 0) {
+        frame.sentence = StageText::tr("each worker collects and sums one chunk");
         frame.step = StageText::tr("%1 of %2 chunks").arg(shares.delivered).arg(shares.total);
         return StageText::tr("reduce-scatter, %1 of %2 chunks received")
             .arg(shares.delivered)
@@ -94,12 +104,27 @@ QString sharedPhase(StageFrame& frame, const RoundSlice& slice) {
     }
     if (sums.delivered == sums.total && shares.delivered == shares.total)
         return StageText::tr("complete");
+    frame.sentence = StageText::tr("each worker sends its complete sum to all others");
     frame.step = StageText::tr("%1 of %2 sums").arg(sums.delivered).arg(sums.total);
     return StageText::tr("allgather, %1 of %2 sums received").arg(sums.delivered).arg(sums.total);
 }
 
 class ShardedPeerPresenter : public Presenter {
 public:
+    bool hasStacks() const override { return true; }
+    /// Another worker's chunk has only the own gradient until its sum has arrived.
+    std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
+        Time t) const override {
+        std::vector<int> counts = Presenter::stacks(node, slice, index, t);
+        for (std::size_t i = 0; i < counts.size(); ++i)
+            if (Rank(i) != node.rank && node.parts[i] < 1)
+                counts[i] = hasGradient(node.rank, index, t) ? 1 : 0;
+        return counts;
+    }
+    int slicesIn(
+        std::size_t message, const RoundSlice& slice, const SliceIndex& index) const override {
+        return slice.messages[message].kind == MessageKind::Reduced ? index.workers : 1;
+    }
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
         sharedParts(node, slice, index, t);
@@ -135,12 +160,77 @@ QString cubePhase(StageFrame& frame, const RoundSlice& slice) {
         return StageText::tr("computing");
     if (!moving && now == last)
         return StageText::tr("complete");
-    return frame.step
-        = StageText::tr("exchange %1 of %2").arg(now - first + 1).arg(last - first + 1);
+    frame.step = StageText::tr("exchange %1 of %2").arg(now - first + 1).arg(last - first + 1);
+    frame.sentence = StageText::tr("partners swap their sums (%1)").arg(frame.step);
+    return frame.step;
 }
+
+/// The sums of recursive doubling and of halving-doubling. Exchange 0 folds the ranks above the
+/// largest power of two into the cube, and the last exchange returns the result to them.
+class CubeSums {
+public:
+    explicit CubeSums(const SliceIndex& index)
+        : m_workers(index.workers)
+        , m_power(int(std::bit_floor(unsigned(index.workers))))
+        , m_levels(std::countr_zero(unsigned(m_power)))
+        , m_halves(index.kind == ArchitectureKind::HalvingDoubling) { }
+
+    int chunks() const { return m_halves ? m_power : 1; }
+
+    /// The gradients in what a worker sends in an exchange.
+    int sent(Rank sender, int exchange) const {
+        return exchange == 0 ? 1 : exchange > m_levels ? m_workers : summed(sender, exchange - 1);
+    }
+
+    /// Updates a worker's stacks with what it receives in an exchange.
+    void receive(std::vector<int>& stacks, Rank rank, int exchange) const {
+        int first = 0, size = chunks();
+        if (m_halves && rank < m_power && exchange > 0) {
+            size = exchange <= m_levels ? m_power >> exchange
+                                        : std::min(m_power / 2, 1 << (exchange - m_levels - 1));
+            first = (exchange <= m_levels ? rank : rank ^ size) / size * size;
+        }
+        std::fill_n(
+            stacks.begin() + first, size, exchange > m_levels ? m_workers : summed(rank, exchange));
+    }
+
+private:
+    int summed(Rank rank, int levels) const {
+        const int mask = m_halves ? (m_power >> levels) - 1 : (m_power - 1) >> levels << levels;
+        int count = 0;
+        for (Rank other = 0; other < m_workers; ++other)
+            count += (other & mask) == (rank & mask);
+        return count;
+    }
+
+    int m_workers, m_power, m_levels;
+    bool m_halves;
+};
 
 class HypercubePresenter : public Presenter {
 public:
+    bool hasStacks() const override { return true; }
+    std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
+        Time t) const override {
+        if (index.buckets > 1)
+            return {};
+        const CubeSums cube(index);
+        std::vector<int> counts(std::size_t(cube.chunks()), hasGradient(node.rank, index, t));
+        std::map<int, Time> deliveries; // a worker takes its messages in the order of exchanges
+        for (const std::size_t i : index.incoming[std::size_t(node.rank)])
+            deliveries[partOf(slice.messages[i])] = slice.messages[i].delivered;
+        for (const auto& [exchange, delivered] : deliveries) {
+            if (delivered > t || counts.front() == 0)
+                break;
+            cube.receive(counts, node.rank, exchange);
+        }
+        return counts;
+    }
+    int slicesIn(
+        std::size_t message, const RoundSlice& slice, const SliceIndex& index) const override {
+        const MessageEvent& sent = slice.messages[message];
+        return index.buckets > 1 ? 0 : CubeSums(index).sent(sent.from, partOf(sent));
+    }
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
         exchangeParts(node, slice, index, t);
@@ -212,7 +302,24 @@ public:
             ? subtreeSize(treeOf(message), message.from, index.workers, index.racks)
             : index.workers;
     }
-    bool marksCompleteSums() const override { return true; }
+    bool hasStacks() const override { return true; }
+    /// A child's subtree counts once all its pieces have arrived.
+    std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
+        Time t) const override {
+        std::map<std::pair<int, Rank>, int> subtrees;
+        for (const std::size_t i : index.incoming[std::size_t(node.rank)])
+            if (const MessageEvent& piece = slice.messages[i]; piece.kind == MessageKind::Upward) {
+                int& size = subtrees.try_emplace({treeOf(piece), piece.from}, index.summed[i])
+                                .first->second;
+                size = piece.delivered > t ? 0 : size;
+            }
+        std::vector<int> counts(2, hasGradient(node.rank, index, t));
+        for (const auto& [child, size] : subtrees)
+            counts[std::size_t(child.first)] += size;
+        for (std::size_t tree = 0; tree < counts.size(); ++tree)
+            counts[tree] = node.parts[tree] >= 1 ? index.workers : counts[tree];
+        return counts;
+    }
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
         return QString::fromUtf8("Σ%1").arg(gradientsIn(message, 0, index));
     }

@@ -36,7 +36,7 @@ std::vector<double> relativeToMedian(std::vector<double> values) {
 } // namespace
 
 QString slowdownText(double factor) {
-    return StageText::tr("slow × %1").arg(QLocale().toString(std::round(factor * 10) / 10));
+    return StageText::tr("%1× slower").arg(QLocale().toString(std::round(factor * 10) / 10));
 }
 
 ComputeHistory::ComputeHistory(int workers)

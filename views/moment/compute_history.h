@@ -21,7 +21,7 @@ struct Slowdown {
     double factor = 1;
 };
 
-/// The label of a straggler in every view: "slow × 2".
+/// The label of a straggler in every view: "2× slower".
 QString slowdownText(double factor);
 
 /// The recorded compute time per gradient of every worker. All views identify stragglers from it,

@@ -24,6 +24,7 @@ QString eagerPhase(StageFrame& frame, const RoundSlice& slice) {
 /// tellEagerRound() adds what depends on earlier rounds.
 class EagerPresenter : public Presenter {
 public:
+    bool waitsForAll(const SliceIndex&) const override { return false; }
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
         if (message.kind != MessageKind::Partial || !index.sumsGoRound || handsOverResult(message))
             return Presenter::label(message, index);
@@ -37,17 +38,9 @@ public:
     }
 };
 
-/// Own weights first, then those of each neighbour that have come.
-void gossipParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
-    node.parts.assign(1, 1.0);
-    for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)])
-        if (slice.messages[i].step == slice.round.step)
-            node.parts.push_back(
-                elapsedFraction(slice.messages[i].firstBit, slice.messages[i].delivered, t));
-}
-
 QString gossipPhase(StageFrame& frame, const RoundSlice& slice) {
     const MessageCount weights = countMessages(slice, MessageKind::Mix, frame.at, slice.round.step);
+    frame.sentence = StageText::tr("each worker averages with its two neighbours only");
     if (weights.started == 0)
         return StageText::tr("computing");
     if (weights.delivered == weights.total)
@@ -61,9 +54,10 @@ QString gossipPhase(StageFrame& frame, const RoundSlice& slice) {
 class GossipPresenter : public Presenter {
 public:
     void fillCard(
-        NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
-        gossipParts(node, slice, index, t);
+        NodeFrame& node, const RoundSlice& slice, const SliceIndex&, Time t) const override {
+        node.track = stepsAhead(node, slice, t);
     }
+    bool waitsForAll(const SliceIndex&) const override { return false; }
     QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
         return gossipPhase(frame, slice);
     }

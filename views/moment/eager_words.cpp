@@ -39,7 +39,8 @@ public:
         for (NodeFrame& node : m_frame.nodes)
             if (!node.server)
                 tell(node);
-        m_frame.headline = QStringLiteral("%1: %2").arg(roundText(m_round), heading());
+        m_frame.sentence = heading();
+        m_frame.headline = QStringLiteral("%1: %2").arg(roundText(m_round), m_frame.sentence);
     }
 
 private:
@@ -64,9 +65,17 @@ private:
         const SendBuffers::Held held = m_buffers.at(node.rank, m_frame.at);
         node.buffer = node.dead ? QString() : pill(node, held);
         node.role = node.dead ? QString() : role(node.rank);
-        node.ringed = node.ringed
-            || (begun() && node.rank == m_slice.round.lastWorker && !everybodyTaken());
+        setContribution(node);
         describe(node, held);
+    }
+
+    void setContribution(NodeFrame& node) const {
+        const SendBuffers::Taken* in = taken(node.rank);
+        node.staleness = in && !in->ages.empty() ? in->ages.front() : 0;
+        node.contribution = !in ? Contribution::Pending
+            : in->ages.empty()  ? Contribution::Skipped
+            : in->fresh         ? Contribution::Fresh
+                                : Contribution::Stale;
     }
 
     QString role(Rank rank) const {
@@ -113,7 +122,8 @@ private:
     }
     void waiting(NodeFrame& node) const {
         node.action = StageText::tr("ready");
-        node.receiving = false;
+        node.note = m_drawn != noRank && !isFull() ? StageText::tr("for %1").arg(name(m_drawn))
+                                                   : QString();
         node.detail = isFull()  ? StageText::tr("waits for all")
             : m_drawn != noRank ? StageText::tr("waits for %1").arg(name(m_drawn))
                                 : StageText::tr("waits");

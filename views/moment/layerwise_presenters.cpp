@@ -70,7 +70,10 @@ public:
         return message.kind == MessageKind::Gathered ? index.workers
                                                      : Presenter::gradientsIn(message, hop, index);
     }
-    bool marksCompleteSums() const override { return true; }
+    int slicesIn(
+        std::size_t message, const RoundSlice& slice, const SliceIndex& index) const override {
+        return slice.messages[message].kind == MessageKind::Gathered ? 0 : index.summed[message];
+    }
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
         return QStringLiteral("s%1").arg(message.part % std::max(1, index.workers));
     }

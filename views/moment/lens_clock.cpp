@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/moment/lens_clock.h"
+#include "views/moment/stage_frame.h"
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -12,9 +14,11 @@ namespace {
 
 /// A stretch between two visible changes.
 struct Stretch {
+    enum class Kind : std::uint8_t { Communicating, AllComputing, Waiting };
     Time from, to;
     double shortest = 0; ///< seconds of the shortest message on its way; 0 = nothing moves
-    FoldContent content = FoldContent::Compute;
+    Kind kind = Kind::Communicating;
+    double seconds = 0; ///< on screen
     double length() const { return (to - from).seconds(); }
 };
 
@@ -42,18 +46,29 @@ std::vector<Time> visibleChanges(const RoundSlice& slice) {
     return times;
 }
 
-/// Marks which of the stretches contain an interval of `state`.
-void markContent(const RoundSlice& slice, std::vector<Stretch>& stretches, NodeState wanted,
-    FoldContent content) {
-    for (const auto& node : slice.states)
-        for (std::size_t i = 0; i < node.size(); ++i) {
-            if (node[i].state != wanted)
-                continue;
-            const Time until = i + 1 < node.size() ? node[i + 1].at : slice.round.end;
-            for (Stretch& stretch : stretches)
-                if (stretch.from >= node[i].at && stretch.to <= until)
-                    stretch.content = content;
+/// Sets each stretch's kind from the states that are in force in it.
+void classify(const RoundSlice& slice, std::vector<Stretch>& stretches) {
+    std::set<Rank> servers; // they wait whenever the workers compute
+    for (const MessageEvent& message : slice.messages)
+        if (message.kind == MessageKind::Push)
+            servers.insert(message.to);
+    for (Stretch& stretch : stretches) {
+        bool computes = false, waits = false, sends = false;
+        for (std::size_t node = 0; node < slice.states.size(); ++node) {
+            const StateEvent* row = stateAt(slice.states[node], stretch.from);
+            if (!row || (row == &slice.states[node].back() && row->step < slice.round.step))
+                continue; // not yet started, or left in an earlier step
+            computes
+                = computes || row->state == NodeState::Compute || row->state == NodeState::Update;
+            waits = waits || (row->state == NodeState::Wait && !servers.contains(Rank(node)));
+            sends = sends || row->state == NodeState::Send;
         }
+        const bool moves = stretch.shortest > 0;
+        if (waits && (computes || !moves))
+            stretch.kind = Stretch::Kind::Waiting;
+        else if (computes && !sends && !moves)
+            stretch.kind = Stretch::Kind::AllComputing;
+    }
 }
 
 std::vector<Stretch> cut(const RoundSlice& slice) {
@@ -74,11 +89,9 @@ std::vector<Stretch> cut(const RoundSlice& slice) {
             for (const double seconds : found->second)
                 if (const auto one = moving.find(seconds); one != moving.end())
                     moving.erase(one);
-        stretches.push_back(
-            {times[i], times[i + 1], moving.empty() ? 0 : *moving.begin(), FoldContent::Latency});
+        stretches.push_back({times[i], times[i + 1], moving.empty() ? 0 : *moving.begin()});
     }
-    markContent(slice, stretches, NodeState::Update, FoldContent::Update);
-    markContent(slice, stretches, NodeState::Compute, FoldContent::Compute);
+    classify(slice, stretches);
     return stretches;
 }
 
@@ -93,47 +106,11 @@ double medianSeconds(const RoundSlice& slice) {
     return *middle;
 }
 
-/// One speed for all stretches in which something moves, so that equal lengths look equal: the
-/// moving part takes 70 % of the round's aim, but a message no more than a quarter of it.
-double baseSpeed(
-    const RoundSlice& slice, const std::vector<Stretch>& stretches, const LensSettings& settings) {
-    double moving = 0, all = 0;
-    for (const Stretch& stretch : stretches) {
-        all += stretch.length();
-        if (stretch.shortest > 0)
-            moving += stretch.length();
-    }
-    if (moving <= 0)
-        return std::max(all / (0.4 * settings.roundSeconds), 1e-12);
-    return std::max(moving / (0.7 * settings.roundSeconds),
-        medianSeconds(slice) / (0.25 * settings.roundSeconds));
-}
-
-/// Seconds on screen of a gap that would take x at the base speed: as it is when short, then ever
-/// slower growth (`steepness` > 0). Strictly increasing, so a longer gap stays longer.
-double folded(double x, double steepness) {
-    constexpr double asItIs = 0.3, scale = 0.4;
-    return x <= asItIs ? x : asItIs + steepness * scale * std::log1p((x - asItIs) / scale);
-}
-
-/// The steepness with which all gaps together keep to 30 % of the aim, if there is one.
-double foldSteepness(
-    const std::vector<Stretch>& stretches, double base, const LensSettings& settings) {
-    double least = 0, most = 0;
+double totalOf(const std::vector<Stretch>& stretches, Stretch::Kind kind, auto value) {
+    double sum = 0;
     for (const Stretch& stretch : stretches)
-        if (!(stretch.shortest > 0)) {
-            least += folded(stretch.length() / base, 0);
-            most += folded(stretch.length() / base, 1);
-        }
-    if (most <= least)
-        return 1;
-    return std::clamp((0.3 * settings.roundSeconds - least) / (most - least), 0.05, 1.0);
-}
-
-double movingSpeed(const Stretch& stretch, double base, const LensSettings& settings) {
-    const double wanted = std::min(base, stretch.shortest / settings.messageSeconds);
-    return std::clamp(
-        wanted * settings.factor, settings.slowest, std::max(settings.slowest, settings.fastest));
+        sum += stretch.kind == kind ? std::invoke(value, stretch) : 0;
+    return sum;
 }
 
 /// Shortens the time per message where hundreds follow each other, as in tensor allreduces.
@@ -142,6 +119,62 @@ double secondsPerMessage(const std::vector<Stretch>& stretches, const LensSettin
     for (const Stretch& stretch : stretches)
         inSequence += stretch.shortest > 0 ? stretch.length() / stretch.shortest : 0;
     return std::min(settings.messageSeconds, 3 * settings.roundSeconds / std::max(inSequence, 1.0));
+}
+
+/// Seconds on screen at `speed`, or more where a message would pass too quickly.
+double secondsAt(const Stretch& stretch, double speed, double perMessage) {
+    const double limit = stretch.shortest > 0 ? stretch.shortest / perMessage : speed;
+    return stretch.length() / std::max(std::min(speed, limit), 1e-15);
+}
+
+/// Gives the waiting stretches `budget` seconds, or more if their messages need it.
+void fitWaits(std::vector<Stretch>& stretches, double budget, double perMessage) {
+    using enum Stretch::Kind;
+    double slow = totalOf(stretches, Waiting, &Stretch::length) / budget, fast = 8 * slow;
+    for (int i = 0; i < 20; ++i) {
+        const double speed = (slow + fast) / 2;
+        const auto seconds = [&](const Stretch& one) { return secondsAt(one, speed, perMessage); };
+        (totalOf(stretches, Waiting, seconds) > budget ? slow : fast) = speed;
+    }
+    for (Stretch& stretch : stretches)
+        if (stretch.kind == Waiting)
+            stretch.seconds = secondsAt(stretch, fast, perMessage);
+}
+
+/// Sets the seconds on screen of a round that is not a schedule, and returns the speed of its
+/// communication. `holds` are the seconds for which the clock stands still.
+double pace(const RoundSlice& slice, std::vector<Stretch>& stretches, const LensSettings& settings,
+    double holds) {
+    using enum Stretch::Kind;
+    constexpr double maxWaitShare = 0.8; // a frozen worker can stall a round for any time
+    const double computing = totalOf(stretches, AllComputing, &Stretch::length),
+                 communicating = totalOf(stretches, Communicating, &Stretch::length),
+                 waiting = totalOf(stretches, Waiting, &Stretch::length);
+    const double share = std::min(maxWaitShare, waiting / (computing + communicating + waiting));
+    const double rest = (1 - share) * settings.roundSeconds;
+    const double speed = std::max(
+        communicating / (0.7 * rest), medianSeconds(slice) / (0.25 * settings.roundSeconds));
+    const double computeSpeed = std::max(speed, computing / (0.3 * rest));
+    const double perMessage = secondsPerMessage(stretches, settings);
+    double others = holds;
+    for (Stretch& stretch : stretches)
+        if (stretch.kind != Waiting) {
+            stretch.seconds = secondsAt(
+                stretch, stretch.kind == AllComputing ? computeSpeed : speed, perMessage);
+            others += stretch.seconds;
+        }
+    if (waiting > 0)
+        fitWaits(stretches, std::max(others, 0.2 * rest) * share / (1 - share), perMessage);
+    return speed > 0 ? speed : computeSpeed;
+}
+
+/// Applies the user's speed and limits.
+double adjustedSeconds(const Stretch& stretch, const LensSettings& settings) {
+    const double seconds = stretch.seconds / settings.factor;
+    return stretch.shortest > 0 ? stretch.length()
+            / std::clamp(stretch.length() / seconds, settings.slowest,
+                std::max(settings.slowest, settings.fastest))
+                                : seconds;
 }
 
 } // namespace
@@ -176,27 +209,25 @@ std::vector<Time> updateTimes(const RoundSlice& slice) {
 LensClock::LensClock(const RoundSlice& slice, const LensSettings& settings)
     : m_begin(slice.round.begin)
     , m_end(std::max(slice.round.end, slice.round.begin)) {
-    const std::vector<Stretch> stretches = cut(slice);
+    std::vector<Stretch> stretches = cut(slice);
+    const std::vector<Time> updates = updateTimes(slice);
     const double schedule
         = scheduleSeconds(slice) * settings.roundSeconds / LensSettings().roundSeconds;
-    const double base = schedule > 0 ? std::max((m_end - m_begin).seconds() / schedule, 1e-12)
-                                     : baseSpeed(slice, stretches, settings);
-    LensSettings pace = settings;
-    if (schedule > 0)
-        pace.messageSeconds = secondsPerMessage(stretches, settings);
-    const double steepness = foldSteepness(stretches, base, settings);
-    const std::vector<Time> updates = updateTimes(slice);
+    double speed = 0;
+    if (schedule > 0) {
+        speed = (m_end - m_begin).seconds() / schedule;
+        const double perMessage = secondsPerMessage(stretches, settings);
+        for (Stretch& stretch : stretches)
+            stretch.seconds = secondsAt(stretch, speed, perMessage);
+    } else if (!stretches.empty()) {
+        speed = pace(slice, stretches, settings, settings.holdSeconds * double(updates.size() + 1));
+    }
     for (const Stretch& stretch : stretches) {
-        if (stretch.shortest > 0) {
-            append(stretch.from, stretch.to, stretch.length() / movingSpeed(stretch, base, pace));
-        } else {
-            const double plain = stretch.length() / base;
-            const double seconds = schedule > 0 ? plain : folded(plain, steepness);
-            append(stretch.from, stretch.to, seconds / settings.factor);
-            if (seconds < 0.67 * plain)
-                m_folds.push_back({stretch.from, stretch.to, m_pieces.back().screenFrom,
-                    m_pieces.back().screenTo, stretch.content});
-        }
+        append(stretch.from, stretch.to, adjustedSeconds(stretch, settings));
+        if (stretch.kind == Stretch::Kind::AllComputing
+            && stretch.seconds * speed < 0.67 * stretch.length())
+            m_folds.push_back(
+                {stretch.from, stretch.to, m_pieces.back().screenFrom, m_pieces.back().screenTo});
         if (std::binary_search(updates.begin(), updates.end(), stretch.to) && stretch.to < m_end)
             append(stretch.to, stretch.to, settings.holdSeconds);
     }

@@ -18,20 +18,17 @@ struct LensSettings {
     double fastest = 1e9; ///< user's ceiling for the same
 };
 
-enum class FoldContent : std::uint8_t { Compute, Update, Latency };
-
-/// A stretch of the round in which nothing moves, shown shorter than its length.
+/// A stretch of the round in which every worker computes, shown shorter than its length.
 struct Fold {
     Time begin, end; ///< cluster time: true length = end - begin
     double screenBegin = 0, screenEnd = 0;
-    FoldContent content = FoldContent::Compute;
 };
 
 /// Maps seconds on screen to cluster time for one recorded round, piecewise linearly.
-///  * While a message travels: one base speed for the round, slowed where a shorter message asks
-///  for
-///    its messageSeconds (the slowest request wins), within [slowest, fastest].
-///  * While nothing travels: non-linear; a longer gap stays longer, the order is kept.
+///  * Communication plays at one speed, slowed where a shorter message needs its messageSeconds,
+///    within [slowest, fastest].
+///  * Stretches in which every worker computes are shortened.
+///  * Waiting for another node has the same share of the screen time as of the round.
 ///  * The passes of a split model are never shortened: see scheduleSeconds().
 ///  * At an update and at the end of the round the clock holds.
 /// at() never decreases; at(screenAt(t)) == t for every t of the round.

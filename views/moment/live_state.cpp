@@ -49,22 +49,6 @@ bool computesLongest(const std::vector<LiveState::Node>& nodes, int workers, Ran
     return nodes[static_cast<std::size_t>(worker)].shares[compute] > 1.05 * others;
 }
 
-QString stateWord(NodeState state) {
-    switch (state) {
-    case NodeState::Compute:
-        return StageText::tr("computing");
-    case NodeState::Send:
-        return StageText::tr("sending");
-    case NodeState::Update:
-        return StageText::tr("updating");
-    case NodeState::Finished:
-        return StageText::tr("finished");
-    case NodeState::Wait:
-        break;
-    }
-    return StageText::tr("waiting");
-}
-
 NodeFrame nodeOf(Rank rank, const LiveState& live, const Scenario& scenario) {
     const LiveState::Node& from = live.nodes[static_cast<std::size_t>(rank)];
     NodeFrame node;
@@ -74,8 +58,9 @@ NodeFrame nodeOf(Rank rank, const LiveState& live, const Scenario& scenario) {
     const auto largest = std::max_element(from.shares.begin(), from.shares.end());
     node.state = static_cast<NodeState>(largest - from.shares.begin());
     node.progress = node.server ? std::nullopt : std::optional(from.shares[1]);
-    node.action = stateWord(node.state);
+    node.action = activityWord(node.activity());
     node.detail = StageText::tr("%1 % of time").arg(std::lround(*largest * 100));
+    node.note = StageText::tr("%1 %").arg(std::lround(*largest * 100));
     node.culprit = live.slow == rank;
     if (node.culprit)
         node.tag = StageText::tr("slow");

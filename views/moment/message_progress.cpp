@@ -78,6 +78,49 @@ void gatheredParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& i
     }
 }
 
+std::vector<int> stackOfWholeGradients(const NodeFrame& node) {
+    return {int(std::ranges::count_if(node.parts, [](double part) { return part >= 1; }))};
+}
+
+bool hasGradient(Rank worker, const SliceIndex& index, Time t) {
+    const std::optional<Time>& end = index.computeEnd[std::size_t(worker)];
+    return end && t >= *end;
+}
+
+/// The step whose gradient the worker is computing, or computed last.
+static Step ownStep(const NodeFrame& node, const RoundSlice& slice, Time t) {
+    std::optional<Step> last;
+    for (const StateEvent& state : slice.states[std::size_t(node.rank)])
+        if (state.state == NodeState::Compute) {
+            if (state.at > t)
+                return last.value_or(std::max<Step>(0, state.step - 1));
+            last = state.step;
+        }
+    const StateEvent* state = stateAt(slice.states[std::size_t(node.rank)], t);
+    return last.value_or(state ? std::max<Step>(0, state->step) : slice.round.step);
+}
+
+StepTrack stepsAhead(const NodeFrame& node, const RoundSlice& slice, Time t) {
+    constexpr std::int64_t minCells = 5, maxCells = 12;
+    Step fastest = slice.round.step;
+    for (const std::vector<StateEvent>& states : slice.states)
+        for (const StateEvent& state : states)
+            if (state.state == NodeState::Compute)
+                fastest = std::max(fastest, state.step);
+    // Where workers are too far apart for a cell per step, the track starts with the run.
+    const bool near = fastest - slice.round.step + 2 <= maxCells;
+    const Step first = near ? std::max<Step>(0, slice.round.step - 1) : 0;
+    const Step step = ownStep(node, slice, t);
+    const std::int64_t cells = std::max<std::int64_t>(minCells, fastest - first + 1);
+    return {step, cells,
+        std::clamp<std::int64_t>(step - first + (node.state != NodeState::Compute), 0, cells)};
+}
+
+StepTrack stepsInPeriod(const NodeFrame& node, const RoundSlice& slice, int period, Time t) {
+    const Step step = ownStep(node, slice, t);
+    return {step, period, step % period + (node.state != NodeState::Compute)};
+}
+
 QString nodeNames(const std::set<Rank>& ranks, int workers) {
     if (ranks.size() > 2)
         return StageText::tr("%1 workers").arg(ranks.size());

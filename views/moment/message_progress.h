@@ -21,6 +21,15 @@ void partsBySender(NodeFrame&, const RoundSlice&, const SliceIndex&, MessageKind
 /// With compression, one part per worker: how much of its gradient has arrived.
 void gatheredParts(NodeFrame&, const RoundSlice&, const SliceIndex&, Time);
 
+/// One stack for a card whose parts are whole gradients: those that have arrived completely.
+std::vector<int> stackOfWholeGradients(const NodeFrame&);
+/// Whether the worker's gradient of this step is ready.
+bool hasGradient(Rank, const SliceIndex&, Time);
+/// A worker's steps beside those of the slowest and the fastest worker in the slice.
+StepTrack stepsAhead(const NodeFrame&, const RoundSlice&, Time);
+/// A worker's local steps since the last average.
+StepTrack stepsInPeriod(const NodeFrame&, const RoundSlice&, int period, Time);
+
 /// "W1, W2", or "5 workers".
 QString nodeNames(const std::set<Rank>&, int workers);
 /// "to W1, W2".

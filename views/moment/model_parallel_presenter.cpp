@@ -90,26 +90,6 @@ int peakStored(const RoundSlice& slice) {
     return peak;
 }
 
-/// One part per allreduce of the step, in order: how much of it has arrived.
-void allreduceParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
-    const ParallelGrid& grid = partitionOf(index).grid();
-    std::vector<int> hops;
-    int previous = -2;
-    for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
-        const MessageEvent& message = slice.messages[i];
-        const bool tensor = message.kind == MessageKind::TensorChunk;
-        const int allreduce = tensor ? message.part / (2 * grid.tensorRanks) : -1;
-        if (std::exchange(previous, allreduce) != allreduce) {
-            node.parts.push_back(0);
-            hops.push_back(0);
-        }
-        node.parts.back() += elapsedFraction(message.firstBit, message.delivered, t);
-        ++hops.back();
-    }
-    for (std::size_t i = 0; i < hops.size(); ++i)
-        node.parts[i] /= hops[i];
-}
-
 /// The layers that a worker in this pass is computing, or whose result it is allreducing.
 LayerRange activeLayers(const NodeFrame& node, const MemoryEvent& pass, const RoundSlice& slice,
     const SliceIndex& index, Time t) {
@@ -133,11 +113,22 @@ LayerRange activeLayers(const NodeFrame& node, const MemoryEvent& pass, const Ro
     return {first, first + 2};
 }
 
+LayerSlices slicesOf(
+    const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
+    const ParallelGrid& grid = partitionOf(index).grid();
+    const MemoryEvent* pass = PassCursor(node.rank, slice, t).current();
+    const LayerRange active
+        = pass && startsPass(*pass) ? activeLayers(node, *pass, slice, index, t) : LayerRange();
+    return {partitionOf(index).layers(), grid.tensorRanks, grid.positionOf(node.rank).tensorRank,
+        active.first, active.end};
+}
+
 void describePass(NodeFrame& node, const MemoryEvent& pass, const RoundSlice& slice,
     const SliceIndex& index, Time t) {
     const ParallelGrid& grid = partitionOf(index).grid();
     const bool summing = grid.tensorRanks > 1 && node.state != NodeState::Compute;
     node.action = summing ? StageText::tr("tensor allreduce") : workText(pass.work);
+    node.note = summing ? StageText::tr("allreduce") : node.action;
     if (grid.virtualStages > 1 && !summing)
         node.action += u' ' + layerRangeText({partitionOf(index).layersOf(pass.unit)}, true);
     if (pass.step > slice.round.step)
@@ -180,6 +171,7 @@ void describeGap(NodeFrame& node, const MemoryEvent& next, const RoundSlice& sli
             return;
         }
     node.action = StageText::tr("pipeline bubble");
+    node.note = StageText::tr("bubble");
     node.detail = StageText::tr("waits for %1").arg(label);
 }
 
@@ -240,6 +232,10 @@ public:
     int ringSize(const RoundSlice&, const Scenario& scenario) const override {
         return replicaCount(scenario);
     }
+    int stackHeight(const SliceIndex& index) const override { return index.members; }
+    bool waitsForAll(const SliceIndex& index) const override {
+        return partitionOf(index).grid().stages == 1 && partitionOf(index).grid().replicas == 1;
+    }
     int gradientsIn(const MessageEvent& message, int hop, const SliceIndex& index) const override {
         return isRingPart(message) ? std::min(hop + 1, index.members) : 0;
     }
@@ -257,22 +253,26 @@ public:
 
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
-        if (partitionOf(index).grid().stages == 1)
-            return allreduceParts(node, slice, index, t);
+        if (partitionOf(index).grid().stages == 1) {
+            node.slices = slicesOf(node, slice, index, t);
+            return;
+        }
         const PassCursor cursor(node.rank, slice, t);
         node.activations = {storedAfter(cursor.past), peakStored(slice),
             cursor.past.empty() ? 0 : cursor.past.back().activations.value};
         const MemoryEvent* pass = cursor.current();
-        if (!pass || !startsPass(*pass))
+        if (!pass || !startsPass(*pass)) {
             node.progress = 0;
-        else if (!cursor.future.empty())
+            return;
+        }
+        node.pass = {pass->microbatch, pass->work == UnitWork::Forward};
+        if (!cursor.future.empty())
             node.progress = elapsedFraction(pass->at, cursor.future.front().at, t);
     }
 
     void describeNode(NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice,
         const SliceIndex& index, Time t) const override {
         const PassCursor cursor(node.rank, slice, t);
-        node.receiving = node.state == NodeState::Wait && !traffic.arriving.empty();
         if (const MemoryEvent* row = cursor.current(); row && startsPass(*row)) {
             describePass(node, *row, slice, index, t);
         } else if (row) {
@@ -291,6 +291,7 @@ public:
             const bool bubble = partitionOf(index).grid().stages > 1 && t < slice.round.end;
             node.action = bubble ? StageText::tr("pipeline bubble") : StageText::tr("step done");
             node.detail = bubble ? StageText::tr("step done") : StageText::tr("ready");
+            node.note = bubble ? StageText::tr("bubble") : QString();
         }
     }
 

@@ -27,7 +27,6 @@ QString compressedText(const MessageEvent& message, const SliceIndex& index) {
 
 void receiving(
     NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice, const SliceIndex& index) {
-    node.receiving = true;
     const MessageEvent& message = slice.messages[traffic.arriving.front()];
     if (traffic.arriving.size() == 1) {
         node.action = StageText::tr("receiving %1").arg(messageLabel(message, index));
@@ -111,6 +110,15 @@ void Presenter::fillCard(
         part = part > 1 - 1e-9 ? 1 : part;
 }
 
+std::vector<int> Presenter::stacks(
+    const NodeFrame& node, const RoundSlice&, const SliceIndex&, Time) const {
+    std::vector<int> counts;
+    counts.reserve(node.parts.size());
+    for (const double part : node.parts)
+        counts.push_back(int(part * node.stackHeight + 1e-6));
+    return counts;
+}
+
 void Presenter::describeNode(NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice,
     const SliceIndex& index, Time t) const {
     const StateEvent* state = stateAt(slice.states[static_cast<std::size_t>(node.rank)], t);
@@ -119,7 +127,7 @@ void Presenter::describeNode(NodeFrame& node, const NodeTraffic& traffic, const 
         node.action = StageText::tr("finishing");
         node.detail = StageText::tr("previous step");
     } else if (describeLayer(node, slice, index, t)) {
-        node.receiving = node.state == NodeState::Wait && !traffic.arriving.empty();
+        return;
     } else if (state && node.state == NodeState::Compute) {
         describeCompute(node, *state, slice);
     } else if (node.state == NodeState::Update) {

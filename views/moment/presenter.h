@@ -29,8 +29,19 @@ public:
     /// How many workers' gradients are summed in a message; 0 if it is not a sum. `hop` counts the
     /// sender's earlier messages in the same collective.
     virtual int gradientsIn(const MessageEvent&, int hop, const SliceIndex&) const;
-    /// Whether complete sums are drawn differently from partial ones.
-    virtual bool marksCompleteSums() const { return false; }
+    /// Whether cards show their chunks as stacks, with one slice per summed gradient.
+    virtual bool hasStacks() const { return false; }
+    /// The slices of a complete sum.
+    virtual int stackHeight(const SliceIndex& index) const { return index.contributors(); }
+    /// The slices in each of a card's stacks, after fillCard(). By default, one stack per part.
+    virtual std::vector<int> stacks(
+        const NodeFrame&, const RoundSlice&, const SliceIndex&, Time) const;
+    /// The slices in a message's stack; 0 if it is not drawn as one.
+    virtual int slicesIn(std::size_t message, const RoundSlice&, const SliceIndex& index) const {
+        return index.summed[message];
+    }
+    /// Whether a waiting worker needs every worker that is still computing.
+    virtual bool waitsForAll(const SliceIndex&) const { return true; }
     /// The text in a message's mark.
     virtual QString label(const MessageEvent&, const SliceIndex&) const;
 

@@ -39,6 +39,7 @@ QString callText(const CallEvent& call, int workers) {
 class PythonPresenter : public Presenter {
 public:
     int gradientsIn(const MessageEvent&, int, const SliceIndex&) const override { return 0; }
+    bool waitsForAll(const SliceIndex&) const override { return false; }
 
     QString label(const MessageEvent& message, const SliceIndex&) const override {
         if (message.kind == MessageKind::PythonCollective)
@@ -68,7 +69,7 @@ public:
         Presenter::describeNode(node, traffic, slice, index, t);
         if (const CallEvent* call = callAt(slice, node.rank, t);
             call && call->kind != CallKind::Return) {
-            node.action = callText(*call, index.workers);
+            node.action = node.call = callText(*call, index.workers);
             node.detail = lineText(*call);
         }
     }
@@ -108,7 +109,7 @@ StageFrame stoppedCodeFrame(const Scenario& scenario, const LatestCalls& calls) 
         node.progress = 0;
         const CallEvent* call = calls.of(rank);
         node.state = call && call->waits ? NodeState::Wait : NodeState::Finished;
-        node.action = call ? callText(*call, workers) : StageText::tr("stopped");
+        node.action = node.call = call ? callText(*call, workers) : StageText::tr("stopped");
         node.detail = call ? lineText(*call) : QString();
         if (call && call->kind == CallKind::Error && frame.headline.isEmpty())
             frame.headline = StageText::tr("Python error in %1").arg(roundText(call->step));
@@ -124,7 +125,7 @@ StageFrame stoppedCodeFrame(const Scenario& scenario, const LatestCalls& calls) 
     if (const Rank last = chain.back().peer; last != chain.front().node) {
         NodeFrame& node = frame.nodes[static_cast<std::size_t>(last)];
         node.state = NodeState::Finished;
-        node.action = StageText::tr("returned");
+        node.action = node.call = StageText::tr("returned");
         node.detail.clear();
     }
     frame.headline = StageText::tr("Deadlock in %1: %2. Each arrow means \"waits for\".")

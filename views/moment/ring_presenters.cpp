@@ -60,6 +60,13 @@ QString ringPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
     frame.step = StageText::tr("ring hop %1 of %2").arg(step + 1).arg(index.ringSteps());
     const QString phase
         = step < index.members - 1 ? StageText::tr("reduce-scatter") : StageText::tr("allgather");
+    frame.hop = StageText::tr("hop %1 of %2").arg(step + 1).arg(index.ringSteps());
+    frame.hopPhase = buckets == 1
+        ? phase
+        : StageText::tr("bucket %1 of %2, %3").arg(bucket + 1).arg(buckets).arg(phase);
+    frame.sentence = step < index.members - 1
+        ? StageText::tr("each worker adds to a chunk and passes it on")
+        : StageText::tr("the complete sums go round the ring");
     const QString words
         = StageText::tr("%1, hop %2 of %3").arg(phase).arg(step + 1).arg(index.ringSteps());
     return buckets == 1
@@ -81,12 +88,19 @@ QString roundTripPhase(StageFrame& frame, const RoundSlice& slice, const SliceIn
             ++sent[static_cast<std::size_t>(message.from)];
     const QString words
         = StageText::tr("hop %1 of %2").arg(std::ranges::max(sent)).arg(index.workers - 1);
-    frame.step = words;
+    frame.step = frame.hop = words;
+    frame.hopPhase = StageText::tr("allgather");
     return StageText::tr("allgather of all workers' gradients, %1").arg(words);
 }
 
 class RingPresenter : public Presenter {
 public:
+    bool hasStacks() const override { return true; }
+    std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
+        Time t) const override {
+        return index.compressed ? stackOfWholeGradients(node)
+                                : Presenter::stacks(node, slice, index, t);
+    }
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
         (index.compressed ? gatheredParts : ringParts)(node, slice, index, t);
@@ -101,11 +115,21 @@ QString localPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&
     if (countMessages(slice, MessageKind::Average, frame.at).total == 0)
         return StageText::tr("local step, no communication");
     const QString phase = ringPhase(frame, slice, index);
+    if (!frame.step.isEmpty())
+        frame.sentence = StageText::tr("the workers average their weights");
     return frame.step.isEmpty() ? phase : StageText::tr("averaging weights, %1").arg(phase);
 }
 
 class LocalSgdPresenter : public RingPresenter {
 public:
+    /// The track gives way to the stacks once the last worker has joined the average.
+    void fillCard(
+        NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
+        RingPresenter::fillCard(node, slice, index, t);
+        if (slice.messages.empty() || t < slice.round.lastArrival
+            || node.state == NodeState::Compute)
+            node.track = stepsInPeriod(node, slice, index.period, t);
+    }
     QString phase(
         StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) const override {
         return localPhase(frame, slice, index);
@@ -222,6 +246,7 @@ std::optional<PhaseBar> rackPhaseBar(const RoundSlice& slice, const SliceIndex& 
 
 class HierarchicalPresenter : public Presenter {
 public:
+    bool hasStacks() const override { return true; }
     int ringSize(const RoundSlice&, const Scenario& scenario) const override {
         return rackSize(scenario);
     }

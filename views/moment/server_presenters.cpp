@@ -50,6 +50,7 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice) {
     if (pushes.started == 0)
         return StageText::tr("computing");
     if (pushes.delivered < pushes.total) {
+        frame.sentence = StageText::tr("all gradients must pass through the server's link");
         frame.step = StageText::tr("%1 of %2 pushes").arg(pushes.delivered).arg(pushes.total);
         return StageText::tr("push, %1 of %2 gradients at the servers")
             .arg(pushes.delivered)
@@ -57,8 +58,10 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice) {
     }
     const bool updating = std::any_of(frame.nodes.begin(), frame.nodes.end(),
         [](const NodeFrame& node) { return node.server && node.state == NodeState::Update; });
-    if (updating)
+    if (updating) {
+        frame.sentence = StageText::tr("the server updates the weights");
         return frame.step = StageText::tr("update");
+    }
     MessageCount weights;
     for (const MessageEvent& message : slice.messages)
         if (message.kind == MessageKind::Weights && message.start >= slice.round.lastArrival) {
@@ -67,6 +70,7 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice) {
         }
     if (weights.delivered == weights.total)
         return StageText::tr("complete");
+    frame.sentence = StageText::tr("the server sends the new weights to each worker");
     frame.step = StageText::tr("%1 of %2 pulls").arg(weights.delivered).arg(weights.total);
     return StageText::tr("pull, %1 of %2 weight messages delivered")
         .arg(weights.delivered)
@@ -86,13 +90,15 @@ void describeServer(
     NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice, const SliceIndex& index) {
     const auto in = static_cast<int>(
         std::count_if(node.parts.begin(), node.parts.end(), [](double part) { return part >= 1; }));
-    node.detail = StageText::tr("got %1 of %2").arg(in).arg(index.workers);
+    const bool sums = !updatesOnArrival(index.kind);
+    if (sums)
+        node.detail = StageText::tr("got %1 of %2").arg(in).arg(index.workers);
+    else
+        node.parts.clear();
     if (node.state == NodeState::Update) {
         node.action = StageText::tr("updating");
-        node.detail = updatesOnArrival(index.kind) ? StageText::tr("one gradient")
-                                                   : StageText::tr("with the mean");
+        node.detail = sums ? StageText::tr("with the mean") : StageText::tr("one gradient");
     } else if (!node.queue.empty()) {
-        node.receiving = true;
         node.action = node.queue.size() == 1
             ? StageText::tr("receiving %1")
                   .arg(messageLabel(slice.messages[node.queue.front()], index))
@@ -105,12 +111,25 @@ void describeServer(
         node.action = StageText::tr("finished");
         node.detail.clear();
     } else {
-        node.action = in == index.workers ? StageText::tr("step done") : StageText::tr("waiting");
+        node.action
+            = sums && in == index.workers ? StageText::tr("step done") : StageText::tr("waiting");
     }
 }
 
 class ServerPresenter : public Presenter {
 public:
+    bool hasStacks() const override { return true; }
+    /// A worker has its own gradient until the server has all of it.
+    std::vector<int> stacks(
+        const NodeFrame& node, const RoundSlice&, const SliceIndex& index, Time t) const override {
+        if (node.server)
+            return stackOfWholeGradients(node);
+        const bool pushed = std::ranges::all_of(node.parts, [](double part) { return part > 0; });
+        return {hasGradient(node.rank, index, t) && !pushed ? 1 : 0};
+    }
+    int slicesIn(std::size_t message, const RoundSlice& slice, const SliceIndex&) const override {
+        return slice.messages[message].kind == MessageKind::Push ? 1 : 0;
+    }
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
         return message.kind == MessageKind::Push ? QStringLiteral("g%1").arg(message.from)
                                                  : Presenter::label(message, index);
@@ -135,6 +154,7 @@ protected:
         const SliceIndex& index, Time t) const override {
         if (!traffic.leaving.empty()) {
             // The last bit has left; the server's network card is busy with others.
+            node.note = StageText::tr("in queue");
             node.detail = StageText::tr("%1 arriving")
                               .arg(label(slice.messages[traffic.leaving.back()], index));
             return;
@@ -155,6 +175,7 @@ QString freePhase(StageFrame& frame, const RoundSlice& slice) {
             return message.start <= frame.at && frame.at < message.delivered;
         });
     frame.step = StageText::tr("%1 in transit").arg(moving);
+    frame.sentence = StageText::tr("each worker steps at its own pace");
     return StageText::tr("as counted by the slowest worker; %1 computing, messages in transit: %2")
         .arg(computing)
         .arg(moving);
@@ -162,6 +183,14 @@ QString freePhase(StageFrame& frame, const RoundSlice& slice) {
 
 class AsyncServerPresenter : public ServerPresenter {
 public:
+    bool hasStacks() const override { return false; }
+    bool waitsForAll(const SliceIndex&) const override { return false; }
+    void fillCard(
+        NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
+        ServerPresenter::fillCard(node, slice, index, t);
+        if (!node.server)
+            node.track = stepsAhead(node, slice, t);
+    }
     QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
         return freePhase(frame, slice);
     }

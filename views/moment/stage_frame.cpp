@@ -2,9 +2,9 @@
 #include "views/moment/stage_frame.h"
 
 #include "engine/scenario/topology.h"
-#include "views/moment/lens_clock.h"
 #include "views/moment/message_progress.h"
 #include "views/moment/stage_words.h"
+#include "views/words/catalog_words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -48,15 +48,14 @@ void fillCulprit(NodeFrame& node, const RoundSlice& slice, const SliceIndex& ind
         node.tag = t < slice.round.lastArrival ? StageText::tr("slow") : StageText::tr("last");
 }
 
-void fillRing(NodeFrame& node, const RoundSlice& slice, const std::vector<Time>& updates, Time t) {
-    if (!node.server)
-        node.ringed = t == slice.round.end;
-    else
-        node.ringed = std::binary_search(updates.begin(), updates.end(), t);
+bool isCommunicating(const NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice) {
+    const bool sends = std::ranges::any_of(
+        traffic.leaving, [&](std::size_t i) { return !info(slice.messages[i].kind).control; });
+    return node.state != NodeState::Send
+        && (!traffic.arriving.empty() || (sends && node.state == NodeState::Compute));
 }
 
-NodeFrame nodeAt(Rank rank, const RoundSlice& slice, const SliceIndex& index,
-    const std::vector<Time>& updates, Time t) {
+NodeFrame nodeAt(Rank rank, const RoundSlice& slice, const SliceIndex& index, Time t) {
     NodeFrame node;
     node.rank = rank;
     node.server = rank >= index.workers;
@@ -65,22 +64,52 @@ NodeFrame nodeAt(Rank rank, const RoundSlice& slice, const SliceIndex& index,
     fillProgress(node, slice, index, t);
     index.presenter->fillCard(node, slice, index, t);
     fillCulprit(node, slice, index, t);
-    fillRing(node, slice, updates, t);
-    for (const std::size_t i : index.outgoing[static_cast<std::size_t>(rank)])
-        if (slice.messages[i].queued <= t && t < slice.messages[i].start)
-            ++node.waitingToSend;
-    index.presenter->describeNode(node, trafficOf(node, slice, index, t), slice, index, t);
+    if (index.presenter->hasStacks()) {
+        node.stackHeight = index.presenter->stackHeight(index);
+        node.stacks = index.presenter->stacks(node, slice, index, t);
+    }
+    const NodeTraffic traffic = trafficOf(node, slice, index, t);
+    node.communicating = isCommunicating(node, traffic, slice);
+    index.presenter->describeNode(node, traffic, slice, index, t);
     return node;
 }
 
-/// Full while a message is on the link, fading over a message's length after it.
+/// Names the workers that are still computing as the cause of every wait, also of one for a
+/// neighbour that is itself waiting.
+void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
+    std::set<Rank> computing, waiting;
+    Time since = frame.at;
+    for (Rank rank = 0; rank < std::min(index.workers, int(slice.states.size())); ++rank) {
+        const std::vector<StateEvent>& states = slice.states[std::size_t(rank)];
+        const StateEvent* state = stateAt(states, frame.at);
+        if (!state || (state == &states.back() && state->step < slice.round.step))
+            continue; // it left the run in an earlier step
+        if (state->state == NodeState::Compute && state->step <= slice.round.step)
+            computing.insert(rank);
+        if (state->state == NodeState::Wait) {
+            waiting.insert(rank);
+            since = std::min(since, state->at);
+        }
+    }
+    if (computing.empty() || waiting.empty())
+        return;
+    const QString cause = nodeNames(computing, index.workers);
+    for (NodeFrame& node : frame.nodes)
+        if (node.state == NodeState::Wait)
+            node.note = StageText::tr("for %1").arg(cause);
+    frame.sentence
+        = (waiting.size() == 1 ? StageText::tr("%1 waits for %2") : StageText::tr("%1 wait for %2"))
+              .arg(nodeNames(waiting, index.workers), cause);
+    frame.waitingSince = since;
+}
+
+/// Full while a message is on the link, fading quickly after it.
 double heatOf(const MessageEvent& message, const SliceIndex& index, Time t) {
     if (t < message.start || info(message.kind).control || index.largestBytes <= 0)
         return 0;
-    const double size = std::sqrt(message.bytes.value / index.largestBytes);
     const double since = std::max(0.0, (t - message.delivered).seconds());
-    const double fade = index.typicalSeconds > 0 ? since / (0.7 * index.typicalSeconds) : 0;
-    return size * std::exp(-fade);
+    const double fade = index.typicalSeconds > 0 ? since / (0.1 * index.typicalSeconds) : 0;
+    return std::exp(-fade);
 }
 
 void fillMessages(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index, Time t) {
@@ -94,16 +123,48 @@ void fillMessages(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
         if (t < message.start || t >= message.delivered)
             continue;
         const double size = index.largestBytes > 0 ? message.bytes.value / index.largestBytes : 1;
-        frame.messages.push_back({i, link, elapsedFraction(message.start, message.delivered, t),
-            size, info(message.kind).mark,
-            index.compressed && info(message.kind).mark == Mark::Circle,
-            messageLabel(message, index), tree, index.isFinished(i)});
+        frame.messages.push_back({.index = i,
+            .link = link,
+            .position = elapsedFraction(message.start, message.delivered, t),
+            .size = size,
+            .mark = info(message.kind).mark,
+            .compressed = index.isCompressed(message),
+            .label = messageLabel(message, index),
+            .tree = tree,
+            .slices = index.presenter->slicesIn(i, slice, index),
+            .stackHeight = index.presenter->stackHeight(index),
+            .share = index.shareOf(message),
+            .unqueued = index.unqueuedShare(message),
+            .delivered = message.delivered});
     }
     for (const auto& [lane, warmth] : heat)
         frame.links.push_back({lane.first, lane.second, warmth, {}});
 }
 
 } // namespace
+
+Activity NodeFrame::activity() const {
+    if (dead || frozen || idle)
+        return dead ? Activity::Dead : frozen ? Activity::Frozen : Activity::Idle;
+    switch (state) {
+    case NodeState::Compute:
+    case NodeState::Update:
+        return Activity::Computing;
+    case NodeState::Send:
+        return Activity::Sending;
+    case NodeState::Wait:
+        return Activity::Waiting;
+    case NodeState::Finished:
+        break;
+    }
+    return Activity::Finished;
+}
+
+QString titleOf(const StageFrame& frame) {
+    return capital(frame.sentence.isEmpty()
+            ? frame.headline
+            : QStringLiteral("%1: %2").arg(roundText(frame.number), frame.sentence));
+}
 
 const StateEvent* stateAt(const std::vector<StateEvent>& states, Time t) {
     const auto after = std::upper_bound(states.begin(), states.end(), t,
@@ -118,11 +179,17 @@ std::optional<PhaseBar> phasesAt(const RoundSlice& slice, const SliceIndex& inde
 StageFrame cardsAt(const RoundSlice& slice, const SliceIndex& index, Time t) {
     StageFrame frame;
     frame.at = std::clamp(t, slice.round.begin, std::max(slice.round.begin, slice.round.end));
-    const std::vector<Time> updates = updateTimes(slice);
+    frame.number = slice.round.step;
     for (Rank rank = 0; rank < index.nodes(); ++rank)
-        frame.nodes.push_back(nodeAt(rank, slice, index, updates, frame.at));
+        frame.nodes.push_back(nodeAt(rank, slice, index, frame.at));
     const QString phase = index.presenter->phase(frame, slice, index);
     frame.headline = QStringLiteral("%1, %2").arg(roundText(slice.round.step), phase);
+    if (frame.sentence.isEmpty())
+        frame.sentence = phase != StageText::tr("computing") ? phase
+            : index.workers == 1 ? StageText::tr("the worker computes its gradient")
+                                 : StageText::tr("the workers compute their gradients");
+    if (index.presenter->waitsForAll(index))
+        blameComputingWorkers(frame, slice, index);
     frame.phases = phasesAt(slice, index, frame.at);
     return frame;
 }

@@ -74,6 +74,8 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     , sumsGoRound(isEager(kind) && scenario.architecture.collective == Collective::Ring)
     , unitsAreLayers(scenario.architecture.units.listed.empty())
     , units(stepsOverlap(scenario.architecture) ? static_cast<int>(unitsOf(scenario).size()) : 0)
+    , secondsPerByte(scenario.cluster.emulate ? 8 / scenario.cluster.bandwidthBitsPerS : 0)
+    , period(std::max(1, scenario.architecture.period))
     , workers(scenario.cluster.workers)
     , servers(serverCount(scenario))
     , racks(workers / rackSize(scenario))
@@ -112,8 +114,15 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     culprit = culpritOf(*this, slice.round);
 }
 
-bool SliceIndex::isFinished(std::size_t message) const {
-    return (presenter->marksCompleteSums() || racks > 1) && summed[message] == workers;
+double SliceIndex::shareOf(const MessageEvent& message) const {
+    return gradientBytes > 0 ? std::min(1.0, message.bytes.value / gradientBytes) : 1;
+}
+
+double SliceIndex::unqueuedShare(const MessageEvent& message) const {
+    const double alone
+        = (message.firstBit - message.start).seconds() + message.bytes.value * secondsPerByte;
+    const double actual = (message.delivered - message.start).seconds();
+    return secondsPerByte > 0 && actual > alone ? std::max(alone / actual, 1e-3) : 1;
 }
 
 } // namespace ringside

@@ -47,6 +47,8 @@ struct SliceIndex {
     bool sumsGoRound = false; ///< of an eager kind: its rounds use the ring
     bool unitsAreLayers = true; ///< of a sharded model, and of steps that overlap
     int units = 0; ///< of steps that overlap, which send each by itself; else 0
+    double secondsPerByte = 0; ///< on an emulated link; 0 on a real one
+    int period = 1; ///< local steps between two averages
     int workers = 0;
     int servers = 0;
     int racks = 1;
@@ -80,8 +82,13 @@ struct SliceIndex {
         const int parts = topologyOf(kind) == Topology::Ring ? 2 * workers : 1;
         return units > 0 ? std::clamp(message.part / parts, 0, units - 1) : 0;
     }
-    /// Whether a message carries the sum of all, where the stage tells it from the others.
-    bool isFinished(std::size_t message) const;
+    bool isCompressed(const MessageEvent& message) const {
+        return compressed && info(message.kind).mark == Mark::Circle;
+    }
+    /// A message's size as a part of the whole gradient, at most 1.
+    double shareOf(const MessageEvent&) const;
+    /// The part of a message's time in transit that it would need on an idle link.
+    double unqueuedShare(const MessageEvent&) const;
     /// Whose gradients a finished sum holds.
     int contributors() const { return racks > 1 ? workers : members; }
     int ringSteps() const { return 2 * (members - 1); }

@@ -43,6 +43,19 @@ QString eagerRoundText(Step round) {
     return StageText::tr("round %L1").arg(round + 1);
 }
 
+QString activityWord(Activity activity) {
+    const std::array<QString, activityCount> words{StageText::tr("computing"),
+        StageText::tr("sending"), StageText::tr("waiting"), StageText::tr("finished"),
+        StageText::tr("frozen"), StageText::tr("dead"), StageText::tr("ready")};
+    return words[std::size_t(activity)];
+}
+
+QString contributionWord(Contribution contribution) {
+    const std::array<QString, contributionCount> words{StageText::tr("not yet"),
+        StageText::tr("fresh"), StageText::tr("1 round stale"), StageText::tr("skipped")};
+    return words[std::size_t(contribution)];
+}
+
 QString messageLabel(const MessageEvent& message, const SliceIndex& index) {
     return index.presenter->label(message, index);
 }

@@ -42,6 +42,11 @@ QString eagerRoundText(Step);
 /// ("w1"), of how many gradients a sum is ("Σ3").
 QString messageLabel(const MessageEvent&, const SliceIndex&);
 
+/// "computing", "sending", "waiting", and so on: the same in every key.
+QString activityWord(Activity);
+/// "fresh", "1 round stale", "skipped".
+QString contributionWord(Contribution);
+
 /// What a wait was for, in one word, the same in every view: "straggler" ... "unexplained".
 QString causeWord(WaitCause);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_colors.h"
 
-#include "views/theme/theme.h"
+#include "views/theme/symbols.h"
 
 namespace ringside {
 
@@ -13,10 +13,12 @@ std::string colours(const Theme& theme, const std::vector<ArchitectureKind>& hue
     const auto add = [&](const std::string& name, const QColor& colour) {
         text += " --" + name + ": " + colour.name().toStdString() + ';';
     };
-    const std::pair<const char*, QColor> shared[]{{"window", theme.window}, {"panel", theme.panel},
-        {"border", theme.border}, {"text", theme.text}, {"secondary", theme.secondary},
-        {"track", theme.track}, {"ink", theme.ink}, {"culprit", theme.culprit},
-        {"culprit-ink", theme.legible(theme.culprit, 4.5)}, {"grid", theme.grid}};
+    const std::pair<const char*, QColor> shared[]{{"window", theme.window},
+        {"border", theme.border}, {"track", theme.track}, {"ink", theme.ink},
+        {"culprit", theme.culprit}, {"culprit-ink", theme.legible(theme.culprit, 4.5)},
+        {"grid", theme.grid}};
+    for (std::size_t ink = 0; ink < inkNames.size(); ++ink)
+        add(std::string(inkNames[ink]), colorOf(Ink(ink), theme));
     for (const auto& [name, colour] : shared)
         add(name, colour);
     for (std::size_t i = 0; i < hues.size(); ++i)

@@ -11,7 +11,9 @@
 #include "views/moment/stage_words.h"
 #include "views/page/page_choice.h"
 #include "views/page/page_packing.h"
+#include "views/page/page_symbols.h"
 #include "views/scenario/source_text.h"
+#include "views/stage/inset_layout.h"
 #include "views/stage/stage_captions.h"
 #include "views/stage/stage_facts.h"
 #include "views/stage/stage_layout.h"
@@ -50,6 +52,12 @@ Json secondsData(std::vector<std::array<double, 5>> rows) {
     return rows;
 }
 
+Json lineData(const QLineF& line, const QPointF& origin) {
+    const QLineF moved = line.translated(-origin);
+    return Json::array(
+        {tenth(moved.x1()), tenth(moved.y1()), tenth(moved.x2()), tenth(moved.y2())});
+}
+
 Json racksData(const StageLayout& layout, const QPointF& origin) {
     Json racks = Json::array();
     for (const RackPlace& rack : layout.racks)
@@ -81,20 +89,37 @@ Json gridData(const StageLayout& layout, const QPointF& origin) {
     for (const GridPlaces::Group& group : layout.grid.groups)
         groups.push_back(
             Json::array({boxOf(group.box, origin), group.name.toStdString(), tenth(group.indent)}));
-    for (const QLineF& connector : layout.grid.connectors) {
-        const QLineF line = connector.translated(-origin);
-        connectors.push_back(
-            Json::array({tenth(line.x1()), tenth(line.y1()), tenth(line.x2()), tenth(line.y2())}));
-    }
+    for (const QLineF& connector : layout.grid.connectors)
+        connectors.push_back(lineData(connector, origin));
     return {{"titles", titles}, {"groups", groups}, {"connectors", connectors}};
 }
 
-Json gridKeyData(const Scenario& scenario) {
-    Json entries = Json::array();
-    for (const GridKeyEntry& entry : gridKey(scenario))
-        entries.push_back(
-            Json::array({int(entry.sign), entry.label.toStdString(), entry.text.toStdString()}));
-    return entries;
+/// The tray of eager-SGD, or the two memory bars of a sharded model.
+Json insetData(const StageLayout& layout, const Scenario& scenario, const QPointF& origin) {
+    if (layout.inset.isEmpty())
+        return nullptr;
+    Json inset{{"box", boxOf(layout.inset, origin)}};
+    if (const MemoryComparison memory = memoryComparison(scenario); memory.unsharded > 0) {
+        const auto bars = layoutMemoryBars(layout.inset, layout.frameScale);
+        inset["heading"] = memoryHeading().toStdString();
+        inset["bars"] = Json::array({boxOf(bars[0], origin), boxOf(bars[1], origin)});
+        inset["texts"]
+            = Json::array({memory.unshardedText.toStdString(), memory.peakText.toStdString()});
+        return inset;
+    }
+    const TrayLayout tray = layoutTray(layout.inset, layout.workers, layout.frameScale);
+    inset["heading"] = trayHeading().toStdString();
+    inset["size"] = tenth(tray.size);
+    inset["named"] = tray.named;
+    for (const QPointF& centre : tray.centres)
+        inset["centres"].push_back(
+            Json::array({tenth(centre.x() - origin.x()), tenth(centre.y() - origin.y())}));
+    return inset;
+}
+
+Json metricsData(const CardMetrics& card) {
+    return Json::array({card.padding, card.nameLine, card.titleLine, card.diagramTop, card.name,
+        card.note, card.title, card.icon, card.band});
 }
 
 /// Places of everything on the stage, counted from its body's corner.
@@ -102,10 +127,14 @@ Json layoutData(const PageRun& run, const QSizeF& size) {
     const Scenario& scenario = run.scenario();
     const StageLayout layout = layoutStage(scenario, QRectF(QPointF(), size));
     const QPointF origin = layout.body.topLeft();
-    Json cards = Json::array(), links = Json::array();
+    QRectF all = layout.body;
+    all |= layout.inset;
+    Json cards = Json::array(), links = Json::array(), trunks = Json::array();
     for (const CardPlace& card : layout.cards)
         cards.push_back(Json::array({boxOf(card.rect, origin), int(card.style),
-            std::round(card.scale * 100) / 100, boxOf(card.queue, origin)}));
+            std::round(card.scale * 100) / 100, metricsData(cardMetrics(card))}));
+    for (const QLineF& trunk : layout.trunks)
+        trunks.push_back(lineData(trunk, origin));
     for (const Link& link : run.links)
         for (const int tree : {0, 1}) {
             const QLineF path = layout.path(link, tree).translated(-origin);
@@ -114,13 +143,15 @@ Json layoutData(const PageRun& run, const QSizeF& size) {
                 links.push_back(Json::array({link.from, link.to, tenth(path.x1()), tenth(path.y1()),
                     tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link))}));
         }
-    return {{"w", layout.body.width()}, {"h", layout.body.height()}, {"cards", cards},
-        {"links", links}, {"middle", boxOf(layout.middle, origin)}, {"markScale", layout.markScale},
+    return {{"w", all.width()}, {"h", all.height()}, {"cards", cards}, {"links", links},
+        {"middle", boxOf(layout.middle, origin)}, {"markScale", layout.markScale},
         {"frameScale", layout.frameScale}, {"ring", layout.topology == Topology::Ring},
         {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
         {"racks", racksData(layout, origin)}, {"trees", treesData(layout, origin)},
         {"disc", tenth(layout.discRadius)}, {"phases", boxOf(layout.phases, origin)},
-        {"grid", gridData(layout, origin)}};
+        {"grid", gridData(layout, origin)}, {"trunks", trunks},
+        {"inset", insetData(layout, scenario, origin)}, {"labels", layout.labelsMessages},
+        {"key", keyData(stageKey(scenario, layout.cards.front().style))}};
 }
 
 template <typename Texts>
@@ -273,15 +304,6 @@ Json nodeNames(const PageRun& run) {
     return names;
 }
 
-/// What the cards' bars mean, where the model is sharded.
-Json memoryKey(const Scenario& scenario) {
-    Json rows = Json::array();
-    for (const MemoryRow& row : memoryRows(scenario))
-        rows.push_back(
-            Json::array({int(row.look), row.words.toStdString(), row.number.toStdString()}));
-    return rows;
-}
-
 Json factsOf(const PageRun& run, const PageRounds& rounds) {
     const RackWords links = rackWords(run.scenario());
     const TrafficSentence traffic = trafficSentence(run.scenario());
@@ -294,12 +316,14 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
         {"workers", run.workers()}, {"names", nodeNames(run)}, {"layouts", layouts},
         {"traffic",
             {traffic.before.toStdString(), traffic.number.toStdString(),
-                traffic.after.toStdString()}},
+                trafficCaption(traffic).toStdString()}},
         {"links", textsData(std::array{links.inside, links.between, links.note})},
         {"rackName", rackNamePattern(run.scenario()).toStdString()},
         {"phases", textsData(phaseWords(run.scenario()))}, {"headings", textsData(treeHeadings())},
         {"flatRing", {links.flatRing, durationText(links.flatRing).toStdString()}},
-        {"memory", memoryKey(run.scenario())}, {"gridKey", gridKeyData(run.scenario())},
+        {"unsharded", memoryComparison(run.scenario()).unsharded},
+        {"gradientBytes", gradientBytes(run.scenario())},
+        {"secondsPerByte", SliceIndex({}, run.scenario()).secondsPerByte},
         {"words", rounds.words()}, {"looks", rounds.looks()}, {"unit", rounds.unit()},
         {"count", run.store.rounds().back().step + 1}, {"ends", epochEnds(run)},
         {"marks", changeData(run, rounds)}, {"length", rounds.units(run.length())},
@@ -340,8 +364,8 @@ void PageContent::add(const std::string& run, std::size_t hue) {
 }
 
 std::string PageContent::json(const std::string& more) const {
-    return "{\"text\":" + m_text + ",\"hues\":[" + m_hues + "],\"runs\":[" + m_runs + ']' + more
-        + '}';
+    return "{\"text\":" + m_text + ",\"symbols\":" + jsonText(sharedSymbols()) + ",\"hues\":["
+        + m_hues + "],\"runs\":[" + m_runs + ']' + more + '}';
 }
 
 } // namespace ringside

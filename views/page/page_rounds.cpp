@@ -3,15 +3,17 @@
 
 #include "engine/scenario/json_text.h"
 #include "views/moment/lens_clock.h"
+#include "views/moment/presenter.h"
 #include "views/moment/stage_words.h"
 #include "views/page/page_diagrams.h"
-#include "views/timeline/timeline_words.h"
+#include "views/stage/stage_captions.h"
 #include "views/words/number_text.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 namespace ringside {
 
@@ -71,26 +73,46 @@ Json gaps(const Numbers& numbers) {
     return result;
 }
 
-/// A digit a part: quarters that are done. Of a sharded model "m" and what the worker holds, in
-/// thousandths of W: own, here, coming, gradient, most. Of a pipeline stage "a", the number of
-/// slots, and for each stored micro-batch its index x 3 + its use.
-QString partsText(const NodeFrame& node) {
-    QString text;
-    if (const auto& held = node.holding) {
-        QStringList amounts;
-        for (const double amount :
-            {held->own, held->weights - held->coming, held->coming, held->gradient, held->most})
-            amounts << QString::number(std::lround(1000 * amount));
-        return QLatin1Char('m') + amounts.join(QLatin1Char(' '));
-    }
+/// What a card shows below its name, as a letter and numbers; see DIAGRAMS in card_diagrams.js.
+/// Fractions are in thousandths.
+QString diagramText(const NodeFrame& node) {
+    QStringList fields;
+    const auto add = [&](const char* letter, std::initializer_list<std::int64_t> numbers) {
+        if (*letter)
+            fields << QString::fromUtf8(letter);
+        for (const std::int64_t number : numbers)
+            fields << QString::number(number);
+    };
+    const auto milli = [](double value) { return std::llround(1000 * value); };
+    if (node.dead)
+        return {};
     if (const auto& stored = node.activations) {
-        text = QStringLiteral("a%1").arg(stored->capacity);
+        add("a",
+            {stored->capacity, node.pass ? node.pass->microbatch + 1 : 0,
+                node.pass && node.pass->forward});
         for (const ActivationSlot& slot : stored->microbatches)
-            text += QStringLiteral(" %1").arg(3 * slot.microbatch + int(slot.use));
+            add("", {3 * slot.microbatch + int(slot.use)});
+    } else if (!node.call.isEmpty()) {
+        add("c", {});
+    } else if (const auto& own = node.slices) {
+        add("l", {own->layers, own->ranks, own->rank, own->firstActive, own->endActive});
+    } else if (const auto& held = node.holding) {
+        add("m", {milli(held->own), milli(held->all() - held->coming), milli(held->most)});
+    } else if (const auto& track = node.track) {
+        add("t", {track->step + 1, track->cells, track->done});
+    } else if (node.state == NodeState::Compute) {
+        add("p", {});
+    } else if (const auto& rest = node.leftOver) {
+        add("r", {milli(rest->gradient), milli(rest->rest), rest->lost});
+    } else if (!node.stacks.empty()) {
+        add("s", {node.stackHeight});
+        for (const int slices : node.stacks)
+            add("", {slices});
+    } else if (!node.parts.empty()) {
+        const double sum = std::reduce(node.parts.begin(), node.parts.end());
+        add("b", {50 * std::llround(20 * sum / double(node.parts.size()))});
     }
-    for (const double part : node.parts)
-        text += QChar(u'0' + int(std::floor(part * 4 + 1e-9)));
-    return text;
+    return fields.join(u' ');
 }
 
 /// A percentage grows while the page plays, so the player fills it in.
@@ -105,17 +127,6 @@ std::string cellText(const ContributionRows& rows, Rank worker, Step round) {
     const char what = rows.isDead(worker, round) ? 'D' : "NOL"[std::size_t(cell.what)];
     const char age = "0123456789abcdefghijklmnopqrstuvwxyz"[std::clamp(cell.age, 0, 35)];
     return {what, age};
-}
-
-/// Cards and heading as the window's stage tells them: with what was broken on purpose, and an
-/// eager round's words.
-StageFrame toldCards(
-    const PageRun& run, const RoundSlice& slice, const SliceIndex& index, Time moment) {
-    StageFrame frame = run.annotator.annotated(cardsAt(slice, index, moment), slice);
-    for (NodeFrame& node : frame.nodes)
-        if (node.leftOver)
-            node.buffer = leftOverWords(node);
-    return frame;
 }
 
 } // namespace
@@ -163,17 +174,17 @@ std::string PageRounds::encode(std::size_t index) {
     for (const Time update : updateTimes(round.slice))
         updates.push_back(round.at(update));
     row.insert(row.end(),
-        {updates, lastArrival(round), m_words.of(contributions(round.slice.round.step)),
-            phases(round), stragglers(round), pageDiagrams(m_run.scenario(), round.slice)});
+        {updates, m_words.of(contributions(round.slice.round.step)), phases(round),
+            stragglers(round), pageDiagrams(m_run.scenario(), round.slice)});
     if (const double seconds = scheduleSeconds(round.slice); seconds > 0)
         row.push_back(seconds);
     return jsonText(row);
 }
 
-/// From, to, mark (+ 4: control, 8: in the second tree, 16: the sum of all), label, bytes; start,
-/// and from there to the end and to the first bit's arrival.
+/// From, to, mark (+ 4: control, 8: in the second tree, 16: compressed), label, bytes, slices;
+/// start, and from there to the end and to the first bit's arrival; the height of a stack.
 Json PageRounds::messages(const Round& round) {
-    std::array<Json, 5> columns;
+    std::array<Json, 6> columns;
     columns.fill(Json::array());
     std::vector<int> starts;
     Json ends = Json::array(), firstBits = Json::array();
@@ -181,9 +192,10 @@ Json PageRounds::messages(const Round& round) {
         const MessageEvent& message = round.slice.messages[i];
         const MessageKindInfo& kind = info(message.kind);
         const int mark = int(kind.mark) + 4 * int(kind.control) + 8 * treeOf(message)
-            + 16 * int(round.index.isFinished(i));
+            + 16 * int(round.index.isCompressed(message));
         const std::int64_t row[]{message.from, message.to, mark,
-            word(messageLabel(message, round.index)), std::llround(message.bytes.value)};
+            word(messageLabel(message, round.index)), std::llround(message.bytes.value),
+            round.index.presenter->slicesIn(i, round.slice, round.index)};
         for (std::size_t column = 0; column < columns.size(); ++column)
             columns[column].push_back(row[column]);
         starts.push_back(round.at(message.start));
@@ -191,38 +203,45 @@ Json PageRounds::messages(const Round& round) {
         firstBits.push_back(round.at(message.firstBit) - starts.back());
     }
     Json result(columns);
-    result.insert(result.end(), {gaps(starts), ends, firstBits});
+    result.insert(result.end(),
+        {gaps(starts), ends, firstBits, round.index.presenter->stackHeight(round.index)});
     return result;
 }
 
-/// Node, time, state.
+/// Node, time, state (+ 8: the node left the run in an earlier step).
 Json PageRounds::states(const Round& round) const {
     Json nodes = Json::array(), times = Json::array(), states = Json::array();
     for (std::size_t node = 0; node < round.slice.states.size(); ++node)
         for (const StateEvent& state : round.slice.states[node]) {
+            const bool left
+                = &state == &round.slice.states[node].back() && state.step < round.slice.round.step;
             nodes.push_back(node);
             times.push_back(round.at(state.at));
-            states.push_back(int(state.state));
+            states.push_back(int(state.state) + 8 * int(left));
         }
     return Json::array({nodes, times, states});
 }
 
 PageRounds::Look PageRounds::lookOf(const NodeFrame& node) {
-    return {word(node.action),
-        word(node.state == NodeState::Compute ? withoutPercentage(node.detail) : node.detail),
-        word(node.tag), word(node.role), word(node.buffer), word(partsText(node)),
-        word(node.damage), int(node.receiving) + 2 * int(node.culprit) + 4 * int(node.dead)};
+    const auto text = [&](const QString& words) {
+        return word(node.state == NodeState::Compute ? withoutPercentage(words) : words);
+    };
+    return {word(node.action), text(node.detail), word(node.tag), word(node.role),
+        word(node.leftOver ? leftOverWords(node) : node.buffer), word(diagramText(node)),
+        word(node.damage), text(node.shownNote()), word(badgeText(node)), word(footerText(node)),
+        int(node.activity()), int(node.communicating) + 2 * int(node.culprit),
+        node.contribution ? int(*node.contribution) + 1 : 0, node.staleness};
 }
 
 void PageRounds::addFrames(const Round& round, Json& row) {
     std::vector<int> lookTimes;
     Json nodes = Json::array(), looks = Json::array(), heads = Json::array(), cuts = Json::array();
     std::vector<int> shown(std::size_t(round.index.nodes()), -1);
-    QString head;
+    Json head;
     std::vector<Link> cut;
     for (int i = round.at(round.slice.round.begin); i <= round.at(round.slice.round.end); ++i) {
-        const StageFrame frame
-            = toldCards(m_run, round.slice, round.index, round.times[std::size_t(i)]);
+        const StageFrame frame = m_run.annotator.annotated(
+            cardsAt(round.slice, round.index, round.times[std::size_t(i)]), round.slice);
         for (const NodeFrame& node : frame.nodes)
             if (const int look = m_looks.of(lookOf(node));
                 std::exchange(shown[std::size_t(node.rank)], look) != look) {
@@ -230,9 +249,10 @@ void PageRounds::addFrames(const Round& round, Json& row) {
                 nodes.push_back(node.rank);
                 looks.push_back(look);
             }
-        if (std::exchange(head, frame.headline) != frame.headline)
-            heads.push_back(
-                Json::array({i, word(head.mid(roundText(round.slice.round.step).size()))}));
+        const Json now = Json::array({word(frame.sentence), word(frame.hop), word(frame.hopPhase),
+            frame.waitingSince ? round.at(*frame.waitingSince) : -1});
+        if (std::exchange(head, now) != now)
+            heads.push_back(Json::array({i, now}));
         if (std::exchange(cut, frame.cuts) != frame.cuts) {
             Json pairs = Json::array();
             for (const Link& link : cut)
@@ -241,21 +261,6 @@ void PageRounds::addFrames(const Round& round, Json& row) {
         }
     }
     row.insert(row.end(), {Json::array({gaps(lookTimes), nodes, looks}), heads, cuts});
-}
-
-/// Who kept the others waiting, when it came, and the timeline's words for it; 0 = nobody.
-Json PageRounds::lastArrival(const Round& round) const {
-    std::vector<Arrival> arrivals;
-    for (Rank worker = 0; worker < round.index.workers; ++worker)
-        if (const auto& end = round.index.computeEnd[std::size_t(worker)])
-            arrivals.push_back({worker, *end});
-    std::sort(arrivals.begin(), arrivals.end(),
-        [](const Arrival& a, const Arrival& b) { return a.at < b.at; });
-    if (splitsModel(round.index.kind) || std::ssize(arrivals) < round.index.workers
-        || !lastStandsOut(arrivals, round.slice.round.begin))
-        return 0;
-    return Json::array({units(arrivals.back().at - round.slice.round.begin),
-        arrivalNote(arrivals, round.index.workers).toStdString()});
 }
 
 /// Of a hierarchical exchange: when it begins, the seconds of its phases, how long all take.

@@ -32,9 +32,10 @@ private:
 /// looks of cards that come again are named by number.
 class PageRounds {
 public:
-    /// A card at a moment: numbers of action, detail, tag, role, buffer, parts and damage among the
-    /// words; flags: 1 receives, 2 culprit, 4 dead.
-    using Look = std::array<int, 8>;
+    /// A card at a moment: numbers of action, detail, tag, role, buffer, diagram, damage, note,
+    /// badge and footer among the words; its activity; flags: 1 communicates, 2 culprit; its
+    /// contribution + 1, or 0; that contribution's staleness.
+    using Look = std::array<int, 14>;
 
     /// `run` must outlive it. Throws FileError.
     explicit PageRounds(const PageRun& run);
@@ -55,7 +56,6 @@ private:
     nlohmann::json states(const Round&) const;
     /// Looks of cards, headings and cut links, wherever they change.
     void addFrames(const Round&, nlohmann::json& row);
-    nlohmann::json lastArrival(const Round&) const;
     nlohmann::json phases(const Round&) const;
     nlohmann::json stragglers(const Round&) const;
     std::string contributions(Step) const;

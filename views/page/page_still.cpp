@@ -26,12 +26,38 @@ std::string point(const QPointF& place) {
     return digits(place.x()) + ' ' + digits(place.y());
 }
 
+std::string stillColor(Ink ink) {
+    return colorOf(ink, Theme::light()).name().toStdString();
+}
+
+/// The part of the loop that has passed at a moment.
+double loopShare(const LensClock& clock, Time t) {
+    return 0.97 * clock.screenAt(t) / std::max(clock.duration(), 1e-9);
+}
+
+/// Changes the fill of its element with a node's state. `ink` selects a card's or its text's.
+std::string stateFills(
+    const std::vector<StateEvent>& states, const LensClock& clock, Ink ActivityStyle::*ink) {
+    constexpr std::size_t maxChanges = 40;
+    std::string values, times;
+    for (std::size_t i = 0; i < std::min(states.size(), maxChanges); ++i) {
+        const char* const separator = i == 0 ? "" : ";";
+        values += separator
+            + stillColor(activityStyle(NodeFrame{.state = states[i].state}.activity()).*ink);
+        times += separator + digits(i == 0 ? 0 : loopShare(clock, states[i].at));
+    }
+    return "<animate attributeName=\"fill\" calcMode=\"discrete\" values=\"" + values
+        + "\" keyTimes=\"" + times + "\" dur=\"" + digits(clock.duration())
+        + "s\" repeatCount=\"indefinite\"/>";
+}
+
 /// A mark that waits, goes its way and vanishes, once in each loop.
 std::string moving(
     const QLineF& path, const QString& label, double from, double to, const std::string& loop) {
     const std::string times = "\" keyTimes=\"0;" + digits(from) + ';' + digits(to) + ";1\" dur=\""
         + loop + "s\" repeatCount=\"indefinite\"/>";
-    return "<g opacity=\"0\"><circle r=\"11\"/><text y=\"4\">" + escaped(label)
+    return "<g opacity=\"0\"><circle r=\"11\" fill=\"" + stillColor(Ink::Sending)
+        + "\"/><text y=\"4\" fill=\"" + stillColor(Ink::OnSending) + "\">" + escaped(label)
         + "</text><animate attributeName=\"opacity\" calcMode=\"discrete\" values=\"0;1;0;0" + times
         + "<animateMotion calcMode=\"linear\" path=\"M" + point(path.p1()) + 'L' + point(path.p2())
         + "\" keyPoints=\"0;0;1;1" + times + "</g>";
@@ -40,8 +66,7 @@ std::string moving(
 std::string messagesMarkup(
     const RoundSlice& slice, const SliceIndex& index, const StageLayout& layout) {
     const LensClock clock(slice);
-    const auto share
-        = [&](Time t) { return 0.97 * clock.screenAt(t) / std::max(clock.duration(), 1e-9); };
+    const auto share = [&](Time t) { return loopShare(clock, t); };
     std::string markup;
     std::size_t shown = 0;
     for (const MessageEvent& message : slice.messages)
@@ -54,14 +79,17 @@ std::string messagesMarkup(
     return markup;
 }
 
-std::string cardsMarkup(const StageLayout& layout) {
+std::string cardsMarkup(const RoundSlice& slice, const StageLayout& layout) {
+    const LensClock clock(slice);
     std::string markup;
-    for (std::size_t node = 0; node < layout.cards.size(); ++node) {
+    for (std::size_t node = 0; node < std::min(layout.cards.size(), slice.states.size()); ++node) {
         const QRectF& box = layout.cards[node].rect;
         markup += "<rect rx=\"8\" x=\"" + digits(box.x()) + "\" y=\"" + digits(box.y())
-            + "\" width=\"" + digits(box.width()) + "\" height=\"" + digits(box.height())
-            + "\"/><text x=\"" + digits(box.center().x()) + "\" y=\"" + digits(box.center().y() + 4)
-            + "\">" + escaped(shortName(Rank(node), layout.workers)) + "</text>";
+            + "\" width=\"" + digits(box.width()) + "\" height=\"" + digits(box.height()) + "\">"
+            + stateFills(slice.states[node], clock, &ActivityStyle::fill) + "</rect><text x=\""
+            + digits(box.center().x()) + "\" y=\"" + digits(box.center().y() + 4) + "\">"
+            + escaped(shortName(Rank(node), layout.workers))
+            + stateFills(slice.states[node], clock, &ActivityStyle::text) + "</text>";
     }
     return markup;
 }
@@ -77,12 +105,15 @@ std::string roundMarkup(const PageRun& run, Step round) {
     std::string links;
     for (const Link& link : run.links)
         links += 'M' + point(layout.path(link).p1()) + 'L' + point(layout.path(link).p2());
+    for (const QLineF& trunk : layout.trunks)
+        links += 'M' + point(trunk.p1()) + 'L' + point(trunk.p2());
     for (const QLineF& connector : layout.grid.connectors)
         links += 'M' + point(connector.p1()) + 'L' + point(connector.p2());
     const QRectF& body = layout.body;
     return "<svg role=\"img\" aria-label=\"" + escaped(architectureName(run.scenario()))
         + "\" viewBox=\"" + point(body.topLeft()) + ' ' + point({body.width(), body.height()})
-        + "\"><path d=\"" + links + "\"/>" + messages + cardsMarkup(layout) + "</svg>";
+        + "\" text-anchor=\"middle\"><path stroke=\"" + stillColor(Ink::Link) + "\" d=\"" + links
+        + "\"/>" + messages + cardsMarkup(slice, layout) + "</svg>";
 }
 
 } // namespace

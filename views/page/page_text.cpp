@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_text.h"
 
-#include "views/contributions/contribution_words.h"
 #include "views/moment/stage_words.h"
+#include "views/stage/stage_captions.h"
 
 #include <QLocale>
 
@@ -87,13 +87,9 @@ PagePhrases pagePhrases() {
     for (const Phrase& phrase : playerWords)
         phrases[phrase.name] = PageText::tr(phrase.text);
     // Labels that the GUI shows too use its translations.
-    phrases.insert({{"compute", StageText::tr("compute")}, {"send", StageText::tr("send, receive")},
-        {"update", StageText::tr("update")}, {"wait", StageText::tr("wait")},
-        {"slow", StageText::tr("slow")}, {"traffic", StageText::tr("%1 %2 per step")},
-        {"in-time", ContributionText::tr("on time (fresh)")},
-        {"late", ContributionText::tr("late (number = staleness)")},
-        {"both", ContributionText::tr("fresh and stale")},
-        {"nothing", ContributionText::tr("no gradient")}, {"dead", ContributionText::tr("dead")}});
+    phrases.insert({{"traffic", StageText::tr("%1 %2 per step")}, {"waited", waitedCaption()},
+        {"gradient", StageText::tr("gradient")}, {"residual", StageText::tr("residual")},
+        {"dropped", StageText::tr("dropped")}});
     phrases["decimal"] = QLocale().decimalPoint();
     phrases["thousands"] = QStringLiteral("%L1").arg(1000).mid(1).chopped(3); // what separates them
     return phrases;

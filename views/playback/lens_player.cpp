@@ -17,19 +17,6 @@ constexpr double stillSeconds = 1.2;
 /// After a stall of the host the picture goes on where it was instead of leaping.
 constexpr double longestTick = 0.2;
 
-QString foldText(const Fold& fold) {
-    const QString length = durationText((fold.end - fold.begin).seconds());
-    switch (fold.content) {
-    case FoldContent::Compute:
-        return LensPlayer::tr("%1 of compute, sped up").arg(length);
-    case FoldContent::Update:
-        return LensPlayer::tr("%1 of update, sped up").arg(length);
-    case FoldContent::Latency:
-        break;
-    }
-    return LensPlayer::tr("%1 of waiting, sped up").arg(length);
-}
-
 } // namespace
 
 LensPlayer::LensPlayer(QObject* parent)
@@ -134,7 +121,7 @@ QString LensPlayer::badge() const {
     if (m_reduced)
         return tr("frame %1 of %2").arg(still() + 1).arg(m_clock.stills().size());
     if (const auto fold = m_clock.foldAt(m_screen))
-        return foldText(*fold);
+        return tr("%1 of compute, sped up").arg(durationText((fold->end - fold->begin).seconds()));
     const double speed = m_clock.speedAt(m_screen);
     if (speed <= 0)
         return m_clock.at(m_screen) >= m_clock.end() ? tr("step complete") : tr("update complete");

@@ -7,8 +7,8 @@ namespace ringside {
 
 namespace {
 
-/// Room around the card for its pills and its ring.
-constexpr double cardMargin = 14;
+/// Room around the card for its outlines.
+constexpr double cardMargin = 12;
 
 /// The node in steps that the eye cannot tell apart, so that what is drawn stays a function of the
 /// moment alone, whatever was drawn before.
@@ -20,20 +20,10 @@ NodeFrame rounded(NodeFrame node) {
     return node;
 }
 
-bool sameLook(const NodeFrame& a, const NodeFrame& b) {
-    return a.rank == b.rank && a.server == b.server && a.state == b.state
-        && a.receiving == b.receiving && a.progress == b.progress && a.action == b.action
-        && a.detail == b.detail && a.tag == b.tag && a.role == b.role && a.damage == b.damage
-        && a.machine == b.machine && a.buffer == b.buffer && a.culprit == b.culprit
-        && a.waitingToSend == b.waitingToSend && a.leftOver == b.leftOver && a.holding == b.holding
-        && a.activations == b.activations && a.ringed == b.ringed && a.shares == b.shares
-        && a.parts == b.parts;
-}
-
 QPixmap draw(const StageStyle& style, const CardPlace& place, const NodeFrame& node, int workers,
     bool highlighted, const QPointF& corner, double ratio) {
-    const QSizeF size
-        = place.rect.size() + QSizeF(2 * cardMargin + 1, 2 * cardMargin + 1) * place.scale;
+    const QSizeF size = place.rect.size()
+        + QSizeF(2 * cardMargin + 1, 2 * cardMargin + 1) * std::max(1.0, place.scale);
     QPixmap pixmap((size * ratio).toSize());
     pixmap.setDevicePixelRatio(ratio);
     pixmap.fill(Qt::transparent);
@@ -54,10 +44,9 @@ void CardPictures::paint(QPainter& painter, const StageStyle& style, const CardP
         m_pictures.resize(slot + 1);
     Picture& picture = m_pictures[slot];
     // Whole pixels, or the copy would be blurred.
-    const double room = cardMargin * place.scale;
+    const double room = cardMargin * std::max(1.0, place.scale);
     const QPointF corner(std::floor(place.rect.left() - room), std::floor(place.rect.top() - room));
-    if (picture.pixmap.isNull() || picture.highlighted != highlighted
-        || !sameLook(picture.node, node)) {
+    if (picture.pixmap.isNull() || picture.highlighted != highlighted || picture.node != node) {
         picture.node = node;
         picture.highlighted = highlighted;
         picture.pixmap = draw(style, place, node, workers, highlighted, corner,

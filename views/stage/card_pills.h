@@ -5,12 +5,9 @@
 
 namespace ringside {
 
-/// A small label on a card's edge, ending at `right`.
-void paintPill(QPainter&, const StageStyle&, const QPointF& right, const QString& words,
-    const QColor& ground, const QColor& ink);
-/// The label of an injected fault. It is dark, unlike that of a straggler.
-void paintDamage(QPainter&, const StageStyle&, const QPointF& left, bool centred, const NodeFrame&);
-/// All labels on a card's edges: straggler, role, machine, fault, pending gradients and messages.
-void paintPills(QPainter&, const StageStyle&, const QRectF& card, const NodeFrame&);
+/// The labels on a card's edges: the straggler's badge above; role, fault and machine below. They
+/// stay inside `area`.
+void paintPills(QPainter&, const StageStyle&, const CardPlace&, const NodeFrame&, int workers,
+    const QRectF& area);
 
 } // namespace ringside

@@ -23,6 +23,7 @@ struct Arrangement {
     bool sideLanes = false, rowLanes = false; ///< some links pass other cards in a column, a row
     std::vector<int> groupOf; ///< by rank; empty without groups
     bool groupsAreRacks = false;
+    CardExtra extra = CardExtra::TensorRank;
 
     QPoint cell(Rank rank) const { return cells[static_cast<std::size_t>(rank)]; }
 };
@@ -64,6 +65,7 @@ Arrangement arranged(const Scenario& scenario, int folds, int blockRows) {
     const int perRow = ceilDiv(lineLength(grid), folds);
     const int height = ceilDiv(lineLength(grid), perRow) * (grid.stages > 1 ? grid.tensorRanks : 1);
     Arrangement result;
+    result.extra = grid.stages > 1 ? CardExtra::PipelineStage : CardExtra::TensorRank;
     const int rack = rackSize(scenario);
     for (Rank rank = 0; rank < grid.workers(); ++rank) {
         const auto [stage, replica, tensorRank] = grid.positionOf(rank);
@@ -134,7 +136,7 @@ GridSpacing spacingOf(const Arrangement& cells, CardStyle style, double k, doubl
                 : style == CardStyle::Full ? 28.0
                                            : 20.0,
             2 * padding.y() + 4));
-    return {style, k, cardSize(style, k, CardExtra::ModelPart),
+    return {style, k, cardSize(style, k, cells.extra),
         {gap.x() * k, std::max(gap.y() * k, (2 * padding.y() + 4) * k + head)}, padding * k, head};
 }
 
@@ -153,15 +155,14 @@ std::optional<GridSpacing> fitted(const StageLayout& layout, const Arrangement& 
 std::pair<Arrangement, GridSpacing> bestFit(
     const StageLayout& layout, const std::vector<Arrangement>& all, double maxScale) {
     using enum CardStyle;
-    const double readable = std::min(maxScale, std::max(0.84, 0.55 * maxScale));
-    if (!layout.plain)
-        for (const auto& styles : {std::vector{Full, Compact}, std::vector{Words}})
-            for (const bool named : {true, false})
-                for (const Arrangement& cells : all)
-                    for (const CardStyle style : styles)
-                        if (const auto spacing
-                            = fitted(layout, cells, style, named, maxScale, readable))
-                            return {cells, *spacing};
+    const double readable = std::min(maxScale, std::max(0.8, 0.55 * maxScale));
+    for (const auto& styles : {std::vector{Full, Compact}, std::vector{Words}})
+        for (const bool named : {true, false})
+            for (const Arrangement& cells : all)
+                for (const CardStyle style : styles)
+                    if (const auto spacing
+                        = fitted(layout, cells, style, named, maxScale, readable))
+                        return {cells, *spacing};
     for (double min = maxScale; min > 0.02; min *= 0.8)
         for (const Arrangement& cells : all)
             if (const auto spacing = fitted(layout, cells, Disc, !layout.plain, maxScale, min))
@@ -256,19 +257,16 @@ private:
 bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale) {
     if (layout.topology != Topology::Grid || layout.workers < 2 || !hasValidSplit(scenario))
         return false;
-    if (!layout.plain) {
-        const double height = 18 * layout.frameScale;
-        layout.grid.key
-            = {layout.body.left(), layout.legend.top() - height + 3, layout.body.width(), height};
-        layout.body.setBottom(layout.grid.key.top() - 2);
-    }
+    const QRectF body = layout.body;
+    const double badge = 8 * layout.frameScale; // a straggler's, and its outline
+    layout.body.adjust(badge / 2, badge, -badge / 2, -badge / 2);
     auto [cells, spacing] = bestFit(layout, arrangementsOf(scenario), maxScale);
     widenGaps(spacing, cells, layout.body);
-    layout.extra = CardExtra::ModelPart;
+    layout.extra = cells.extra;
     layout.scale = spacing.scale;
     layout.markScale = spacing.style == CardStyle::Disc
         ? std::min(spacing.scale, spacing.gap.x() / 30)
-        : spacing.scale;
+        : std::min(spacing.scale, 1.15 * layout.frameScale);
     const QSizeF total = spacing.total(cells);
     const QPointF corner = layout.body.center() - QPointF(total.width(), total.height()) / 2
         + spacing.padding + QPointF(0, spacing.head);
@@ -277,9 +275,10 @@ bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale)
     for (Rank rank = 0; rank < layout.workers; ++rank) {
         const QPointF offset(cells.cell(rank).x() * (spacing.card.width() + spacing.gap.x()),
             cells.cell(rank).y() * (spacing.card.height() + spacing.gap.y()));
-        layout.cards.push_back({{corner + offset, spacing.card}, spacing.style, spacing.scale, {},
+        layout.cards.push_back({{corner + offset, spacing.card}, spacing.style, spacing.scale,
             titled ? modelPartText(partition, rank, spacing.style != CardStyle::Full) : QString()});
     }
+    layout.body = body;
     placeGroups(layout, scenario, cells, spacing);
     const std::vector<Link> links = builtInLinksOf(scenario); // sorted
     LaneRouter router(layout, cells);

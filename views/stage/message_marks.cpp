@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/message_marks.h"
 
-#include <QPolygonF>
-
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -11,80 +9,74 @@ namespace ringside {
 
 namespace {
 
-constexpr double fullRadius = 12.5, smallestRadius = 8, dotRadius = 4;
+constexpr double tileRadius = 16, controlRadius = 8, dotRadius = 4.5;
 
-double radiusOf(const MessageFrame& message, bool crowd, double scale) {
-    if (crowd)
-        return dotRadius * scale;
-    if (message.mark == Mark::Triangle)
-        return 9 * scale;
-    if (message.compressed)
-        return fullRadius * scale;
-    return std::max(smallestRadius, fullRadius * std::sqrt(message.size)) * scale;
+void moveAlong(PlacedMark& mark, const QLineF& path, double distance) {
+    if (const double length = path.length(); length > 0)
+        mark.direction = (path.p2() - path.p1()) / length;
+    mark.centre = path.p1() + mark.direction * distance;
 }
 
-PlacedMark placed(const MessageFrame& message, const StageLayout& layout, bool crowd) {
-    const QLineF path = layout.path(message.link, message.tree);
+/// How far a mark reaches in the direction of a line.
+double reachAlong(const PlacedMark& mark, const QLineF& path) {
+    return mark.radius * (std::abs(path.dx()) > std::abs(path.dy()) ? mark.width : 1);
+}
+
+/// A message crosses its worker's link at full speed, and spends the rest of its time queued on the
+/// server's trunk, in the order of delivery.
+void placeInStar(PlacedMark& mark, const StageFrame& frame, const StageLayout& layout) {
+    const MessageFrame& message = *mark.message;
+    const bool inbound = message.link.to >= layout.workers;
+    const Rank server = std::max(message.link.from, message.link.to);
+    const QLineF& trunk = layout.trunks[std::size_t(server - layout.workers)];
+    const QLineF spoke = layout.path({server, std::min(message.link.from, message.link.to)});
+    const auto ahead = std::ranges::count_if(frame.messages, [&](const MessageFrame& other) {
+        const auto own = std::pair(message.delivered, message.index),
+                   theirs = std::pair(other.delivered, other.index);
+        return other.mark != Mark::Triangle && (inbound ? other.link.to : other.link.from) == server
+            && (inbound ? theirs < own : theirs > own);
+    });
+    const double reach = reachAlong(mark, trunk) + 1, all = trunk.length() + spoke.length();
+    const double pitch = std::min(2 * reach, (trunk.length() - reach) / layout.workers);
+    const double fromWorker
+        = std::min(1.0, (inbound ? message.position : 1 - message.position) / message.unqueued);
+    const double fromServer
+        = reach + std::max((1 - fromWorker) * (all - reach - mark.radius), double(ahead) * pitch);
+    if (fromServer <= trunk.length())
+        moveAlong(mark, {trunk.p2(), trunk.p1()}, fromServer);
+    else
+        moveAlong(mark, spoke, fromServer - trunk.length());
+    if (inbound)
+        mark.direction = -mark.direction;
+    if (layout.twoWay && fromServer <= trunk.length())
+        mark.centre += QPointF(mark.direction.y(), -mark.direction.x()) * (mark.radius + 1);
+}
+
+PlacedMark placed(
+    const MessageFrame& message, const StageFrame& frame, const StageLayout& layout, bool crowd) {
+    const bool control = message.mark == Mark::Triangle;
     PlacedMark mark;
     mark.message = &message;
-    const double length = path.length();
-    if (length > 0)
-        mark.direction = (path.p2() - path.p1()) / length;
-    mark.radius
-        = radiusOf(message, crowd, crowd ? std::max(layout.markScale, 0.8) : layout.markScale);
-    const double inset = std::min(mark.radius, length / 3); // keeps the mark off the cards' text
-    mark.travelled = inset + (length - 2 * inset) * message.position;
-    mark.centre = path.p1() + mark.direction * mark.travelled;
+    mark.radius = crowd ? dotRadius * std::max(layout.markScale, 0.8)
+                        : (control ? controlRadius : tileRadius) * layout.markScale;
+    mark.width = crowd || control || message.compressed ? 1 : 0.9 + 0.55 * message.share;
+    if (!layout.trunks.empty() && !layout.path(message.link).isNull()) {
+        placeInStar(mark, frame, layout);
+        return mark;
+    }
+    const QLineF path = layout.path(message.link, message.tree);
+    const double inset = std::min(reachAlong(mark, path), path.length() / 3); // clear of the cards
+    moveAlong(mark, path, inset + (path.length() - 2 * inset) * message.position);
     return mark;
-}
-
-/// Fades towards where the message came from.
-void paintTrail(QPainter& painter, const StageStyle& style, const PlacedMark& mark, bool crowd) {
-    const double length = std::min(mark.travelled, (crowd ? 16 : 46) * style.scale);
-    if (length < 2)
-        return;
-    const QPointF tail = mark.centre - mark.direction * length;
-    const QPointF side(
-        -mark.direction.y() * mark.radius * 0.72, mark.direction.x() * mark.radius * 0.72);
-    QColor strong = style.hue, weak = style.hue;
-    strong.setAlphaF(0.5);
-    weak.setAlphaF(0);
-    QLinearGradient gradient(mark.centre, tail);
-    gradient.setColorAt(0, strong);
-    gradient.setColorAt(1, weak);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(gradient);
-    painter.drawPolygon(QPolygonF(
-        {mark.centre + side, mark.centre - side, tail - side * 0.25, tail + side * 0.25}));
-}
-
-void paintShape(QPainter& painter, const PlacedMark& mark) {
-    const double r = mark.radius;
-    switch (mark.message->mark) {
-    case Mark::Circle:
-        painter.drawEllipse(mark.centre, r, r);
-        break;
-    case Mark::Square: {
-        // Equal area: a circle of radius r has that of a square of side 1.77 r.
-        const double half = 0.886 * r;
-        painter.drawRoundedRect(
-            QRectF(mark.centre.x() - half, mark.centre.y() - half, 2 * half, 2 * half), 2, 2);
-        break;
-    }
-    case Mark::Triangle:
-        painter.drawPolygon(QPolygonF({mark.centre + QPointF(0, -1.2 * r),
-            mark.centre + QPointF(1.1 * r, 0.8 * r), mark.centre + QPointF(-1.1 * r, 0.8 * r)}));
-        break;
-    }
 }
 
 void paintArrow(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
     const QPointF d = mark.direction, n(-d.y(), d.x());
     const double k = style.scale;
-    const QPointF base = mark.centre + d * (mark.radius + 2.5 * k);
+    const QPointF base = mark.centre + d * (reachAlong(mark, {{}, d}) + 3 * k);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(style.hue);
-    painter.drawPolygon(QPolygonF({base + n * 5 * k, base - n * 5 * k, base + d * 8 * k}));
+    painter.setBrush(style.theme.sending);
+    painter.drawPolygon(QPolygonF({base + n * 7 * k, base - n * 7 * k, base + d * 9 * k}));
 }
 
 void paintCount(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
@@ -96,49 +88,17 @@ void paintCount(QPainter& painter, const StageStyle& style, const PlacedMark& ma
         Qt::AlignLeft | Qt::AlignVCenter, QStringLiteral("\u00d7%1").arg(mark.count));
 }
 
-/// What is sent, as a dot within the size of the whole; whose it is stands beside it.
-void paintCompressed(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
-    painter.setPen(QPen(style.hue, 1.2 * style.scale, Qt::DashLine));
-    painter.setBrush(style.theme.panel);
-    painter.drawEllipse(mark.centre, mark.radius, mark.radius);
-    const double dot = std::max(2.5 * style.scale, mark.radius * std::sqrt(mark.message->size));
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(style.hue);
-    painter.drawEllipse(mark.centre, dot, dot);
-    painter.setFont(style.sized(10, true));
-    painter.setPen(style.theme.text);
-    painter.drawText(QRectF(mark.centre.x() + 0.5 * mark.radius,
-                         mark.centre.y() - 1.9 * mark.radius, 4 * mark.radius, 1.3 * mark.radius),
-        Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, mark.message->label);
+Symbol symbolOf(const PlacedMark& mark, bool labelled) {
+    const MessageFrame& message = *mark.message;
+    if (message.mark == Mark::Triangle)
+        return controlMessageSymbol();
+    if (message.compressed)
+        return compressedMessageSymbol(message.size);
+    return messageSymbol(
+        message.slices, message.stackHeight, mark.width, labelled ? message.label : QString());
 }
 
-void paintMark(QPainter& painter, const StageStyle& style, const PlacedMark& mark, bool crowd) {
-    if (!crowd && mark.message->compressed)
-        return paintCompressed(painter, style, mark);
-    if (crowd) { // outline and fill are one colour, and stroking costs four times as much
-        PlacedMark whole = mark;
-        whole.radius += 0.5 * style.scale;
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(style.hue);
-        paintShape(painter, whole);
-    } else {
-        const bool full = mark.message->finished;
-        painter.setPen(QPen(style.hue, 2.2 * style.scale));
-        painter.setBrush(full ? style.hue : style.theme.panel);
-        paintShape(painter, mark);
-        painter.setFont(style.sized(std::clamp(mark.radius / style.scale * 0.88, 8.5, 11.0), true));
-        painter.setPen(full ? style.theme.panel : style.theme.text);
-        const double drop = mark.message->mark == Mark::Triangle ? mark.radius * 0.1 : 0;
-        painter.drawText(
-            QRectF(mark.centre.x() - 2 * mark.radius, mark.centre.y() - mark.radius + drop,
-                4 * mark.radius, 2 * mark.radius),
-            Qt::AlignCenter | Qt::TextSingleLine, mark.message->label);
-    }
-    if (mark.count > 1)
-        paintCount(painter, style, mark);
-}
-
-std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks) {
+std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks, bool grow) {
     std::map<std::pair<Link, int>, PlacedMark> bundles;
     for (const PlacedMark& mark : marks) {
         const auto [bundle, fresh]
@@ -148,9 +108,8 @@ std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks) {
         // The middle of all that are under way on the link; width by how many they are.
         PlacedMark& sum = bundle->second;
         sum.centre = (sum.centre * sum.count + mark.centre) / (sum.count + 1);
-        sum.travelled = std::max(sum.travelled, mark.travelled);
         ++sum.count;
-        sum.radius = mark.radius * std::min(2.0, std::sqrt(sum.count));
+        sum.radius = mark.radius * (grow ? std::min(2.0, std::sqrt(sum.count)) : 1);
     }
     std::vector<PlacedMark> result;
     for (const auto& [lane, mark] : bundles)
@@ -161,7 +120,7 @@ std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks) {
 } // namespace
 
 bool isCrowd(const StageFrame& frame, const StageLayout& layout) {
-    return frame.messages.size() > 30 || layout.markScale < 0.6;
+    return frame.messages.size() > 24 || layout.markScale < 0.5;
 }
 
 std::vector<PlacedMark> placeMarks(const StageFrame& frame, const StageLayout& layout) {
@@ -169,20 +128,27 @@ std::vector<PlacedMark> placeMarks(const StageFrame& frame, const StageLayout& l
     std::vector<PlacedMark> marks;
     marks.reserve(frame.messages.size());
     for (const MessageFrame& message : frame.messages)
-        marks.push_back(placed(message, layout, crowd));
-    return crowd || layout.workers > 12 ? bundled(marks) : marks;
+        marks.push_back(placed(message, frame, layout, crowd));
+    return crowd || layout.workers > 12 ? bundled(marks, crowd) : marks;
 }
 
-void paintMarks(QPainter& painter, const StageStyle& style, const std::vector<PlacedMark>& marks,
-    bool paused, bool crowd) {
-    const bool swarm = marks.size() > 120;
-    if (!swarm)
-        for (const PlacedMark& mark : marks)
-            paintTrail(painter, style, mark, crowd);
-    for (const PlacedMark& mark : marks) {
-        if (paused && !swarm)
+void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& frame,
+    const StageLayout& layout, bool paused) {
+    const bool crowd = isCrowd(frame, layout);
+    painter.setFont(style.font);
+    for (const PlacedMark& mark : placeMarks(frame, layout)) {
+        if (paused && !crowd && layout.trunks.empty())
             paintArrow(painter, style, mark);
-        paintMark(painter, style, mark, crowd);
+        if (crowd) {
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(style.theme.sending);
+            painter.drawEllipse(mark.centre, mark.radius, mark.radius);
+        } else {
+            paintSymbol(painter, symbolOf(mark, layout.labelsMessages), mark.centre,
+                2 * mark.radius, style.theme);
+        }
+        if (mark.count > 1 && !crowd)
+            paintCount(painter, style, mark);
     }
 }
 

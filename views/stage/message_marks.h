@@ -12,18 +12,16 @@ struct PlacedMark {
     const MessageFrame* message = nullptr;
     QPointF centre;
     QPointF direction; ///< unit vector of travel
-    double radius = 0;
-    double travelled = 0; ///< pixels behind it, for the trail
+    double radius = 0; ///< half its height
+    double width = 1; ///< relative to its height; a whole gradient is the widest
     int count = 1;
 };
 
-/// More than 30 messages, or no room between the nodes: marks are dots without words. Above 12
+/// More than 24 messages, or no room between the nodes: marks are dots without words. Above 12
 /// workers and in a crowd the messages of one link share a mark with their count.
 bool isCrowd(const StageFrame&, const StageLayout&);
 std::vector<PlacedMark> placeMarks(const StageFrame&, const StageLayout&);
-/// Circle = gradient, square = weights, triangle = control; area = bytes; trail = where it came
-/// from; `paused` marks grow an arrow head.
-void paintMarks(
-    QPainter&, const StageStyle&, const std::vector<PlacedMark>&, bool paused, bool crowd);
+/// `paused` marks grow an arrow head.
+void paintMarks(QPainter&, const StageStyle&, const StageFrame&, const StageLayout&, bool paused);
 
 } // namespace ringside

@@ -3,7 +3,7 @@
 
 #include "views/moment/stage_frame.h"
 #include "views/stage/stage_layout.h"
-#include "views/theme/theme.h"
+#include "views/theme/symbol_painter.h"
 
 #include <QFont>
 #include <QPainter>
@@ -13,37 +13,26 @@ namespace ringside {
 /// What all drawing on the stage shares.
 struct StageStyle {
     Theme theme = Theme::light();
-    QColor hue; ///< of the architecture
     QFont font; ///< family; sizes are set in pixels
     double scale = 1; ///< of cards and marks
+    double unshardedMemory = 0; ///< the length of a memory bar, in units of W
 
     /// The font at `pixels` x scale, demi-bold where asked.
     QFont sized(double pixels, bool bold = false) const;
-    QColor culpritInk() const; ///< vermilion dark (or light) enough for words
+    QColor color(Ink ink) const { return colorOf(ink, theme); }
 };
 
-/// A node's card: arc with the rank, two lines of words, parts as small squares, state as a strip
-/// in its pattern. Smaller styles leave out squares, then words.
+/// Draws one line of text, somewhat smaller where it is too long, and not at all where that is not
+/// enough. Returns its width.
+double paintFitted(QPainter&, const QRectF& box, Qt::Alignment, const QString& text);
+
+/// A node filled with the colour of its activity, with its name, an icon and a diagram of what it
+/// holds. Smaller styles leave out the diagram, then the name.
 void paintCard(QPainter&, const StageStyle&, const CardPlace&, const NodeFrame&, int workers,
     bool highlighted = false);
 
-/// Share of all parts that is finished, 0..1.
-double finishedShare(const std::vector<double>& parts);
-
-/// One square a part, filled from below as far as the part has come; full and solid = finished.
-/// Parts too many for squares become one bar.
-void paintParts(QPainter&, const StageStyle&, const QRectF& box, const std::vector<double>& parts);
-
-/// The latest gradient and what compression has left over, as two bars with their words, in the
-/// lower half of a card; compact: without words.
-void paintLeftOver(QPainter&, const StageStyle&, const QRectF& box, const LeftOver&, bool words);
-
-/// In a disc there is room for an amount alone: how much of its most a worker of a sharded model
-/// holds, how much compression has left over, else how far all parts of its work have come.
-void paintLevel(
-    QPainter&, const StageStyle&, const QPointF& centre, double radius, const NodeFrame&);
-
-/// The stack of messages that have reached a server and wait for its ingress, one tile each.
-void paintQueue(QPainter&, const StageStyle&, const CardPlace&, const std::vector<QString>& labels);
+/// A dot in the colour of a node's activity, with `name` or, without one, the activity's icon.
+void paintDot(QPainter&, const StageStyle&, const QRectF&, const NodeFrame&, const QString& name,
+    bool highlighted);
 
 } // namespace ringside

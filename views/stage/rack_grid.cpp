@@ -40,7 +40,7 @@ void placeInRackGrid(StageLayout& layout) {
             const double diameter = std::max(1.0, 0.65 * std::min(slot.width(), slot.height()));
             layout.scale = diameter / cardSize(CardStyle::Disc, 1).width();
             layout.cards.push_back(
-                {centredIn(slot, {diameter, diameter}), CardStyle::Disc, layout.scale, {}});
+                {centredIn(slot, {diameter, diameter}), CardStyle::Disc, layout.scale});
         }
     }
 }

@@ -57,8 +57,8 @@ Racks measured(const StageLayout& layout, const FoldedRing& outside, const Folde
     const bool discs = style == CardStyle::Disc, full = style == CardStyle::Full;
     const double k = layout.scale, frame = layout.frameScale;
     Racks racks{
-        outside, inside, cardSize(style, k), {}, {}, {}, {}, (full ? 13 : 8) * k, 24 * frame};
-    const double gap = (discs ? 12 : full ? 30 : 22) * k;
+        outside, inside, cardSize(style, k), {}, {}, {}, {}, (full ? 14 : 10) * k, 20 * frame};
+    const double gap = (style >= CardStyle::Words ? 14 : 32) * k;
     racks.cardX = {racks.card.width(), gap, inside.columns};
     racks.cardY = {racks.card.height(), gap, inside.rows};
     racks.x = {0, (discs ? 50 : full ? 92 : 74) * frame, outside.columns};
@@ -91,7 +91,7 @@ void put(StageLayout& layout, const Racks& racks, const QRectF& room, CardStyle 
             const QPoint place = racks.inside.cell(i);
             const QPointF at(place.x() * (racks.card.width() + racks.cardX.gap),
                 place.y() * (racks.card.height() + racks.cardY.gap));
-            layout.cards.push_back({QRectF(first + at, racks.card), style, layout.scale, {}});
+            layout.cards.push_back({QRectF(first + at, racks.card), style, layout.scale});
         }
     }
 }

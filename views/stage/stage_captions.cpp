@@ -3,7 +3,6 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
-#include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/uplink_sharers.h"
 #include "engine/theory/model.h"
 #include "views/moment/stage_words.h"
@@ -19,10 +18,6 @@ namespace {
 double flatRingSeconds(Scenario scenario) {
     scenario.architecture.kind = ArchitectureKind::Ring;
     return theory::stepSeconds(ArchitectureKind::Ring, theory::constantsOf(scenario, 0, 0, {}));
-}
-
-QString inModels(double value) {
-    return StageText::tr("%1 ×").arg(QLocale().toString(value, 'f', value < 0.2 ? 3 : 2));
 }
 
 /// The most workers of a rack that use its shared uplink together.
@@ -74,33 +69,29 @@ std::array<QString, 2> treeHeadings() {
         StageText::tr("First half of the gradient"), StageText::tr("Second half of the gradient")};
 }
 
-std::vector<GridKeyEntry> gridKey(const Scenario& scenario) {
-    using enum GridKeyEntry::Sign;
-    if (!splitsModel(scenario.architecture.kind))
-        return {};
-    const ParallelGrid grid = gridOf(scenario);
-    std::vector<GridKeyEntry> key;
-    const auto add
-        = [&](bool occurs, GridKeyEntry::Sign sign, const char* label, const QString& text) {
-              if (occurs)
-                  key.push_back({sign, QString::fromUtf8(label), text});
-          };
-    const bool builtIn = !scenario.python; // what other code sends is not known
-    add(builtIn && grid.stages > 1, Square, "F", StageText::tr("activations"));
-    add(builtIn && grid.stages > 1, Circle, "B", StageText::tr("gradients"));
-    add(builtIn && grid.tensorRanks > 1, Circle, "t", StageText::tr("tensor chunk"));
-    add(!builtIn, Circle, "m", StageText::tr("message, with its tag"));
-    add(!builtIn, Circle, "c", StageText::tr("chunk of a collective"));
-    add(builtIn && grid.replicas > 1, Circle, "c", StageText::tr("replica chunk"));
-    add(grid.stages > 1, Slot, "1", StageText::tr("stored micro-batch"));
-    add(grid.stages > 1 && grid.schedule == PipelineSchedule::ZeroBubbleH1, DashedSlot, "1",
-        StageText::tr("awaits weight gradient"));
-    add(builtIn && grid.stages == 1 && grid.workers() > 1, Slot, "",
-        StageText::tr("one allreduce of the step"));
-    add(rackSize(scenario) < scenario.cluster.workers, DashedLine, "",
-        scenario.cluster.gpusPerNode ? StageText::tr("between nodes")
-                                     : StageText::tr("between racks"));
-    return key;
+QString trayHeading() {
+    return StageText::tr("In this sum");
+}
+
+QString memoryHeading() {
+    return StageText::tr("Memory per worker");
+}
+
+QString waitedCaption() {
+    return StageText::tr("waited so far");
+}
+
+QString badgeText(const NodeFrame& node) {
+    return !node.culprit || node.frozen ? QString() : node.tag.isEmpty() ? node.damage : node.tag;
+}
+
+QString footerText(const NodeFrame& node) {
+    QStringList parts;
+    const bool shownElsewhere = node.dead || node.frozen || badgeText(node) == node.damage;
+    for (const QString& part : {node.machine, shownElsewhere ? QString() : node.damage, node.role})
+        if (!part.isEmpty())
+            parts << part;
+    return parts.join(QStringLiteral(", "));
 }
 
 double mostHeld(const Scenario& scenario, ArchitectureKind kind) {
@@ -109,30 +100,14 @@ double mostHeld(const Scenario& scenario, ArchitectureKind kind) {
     return theory::memoryOf(kind, constants).peakBytes / constants.modelBytes;
 }
 
-std::vector<MemoryRow> memoryRows(const Scenario& scenario) {
+MemoryComparison memoryComparison(const Scenario& scenario) {
     if (!shardsState(scenario.architecture.kind))
         return {};
-    const std::vector<ModelUnit> units = unitsOf(scenario);
-    const double workers = scenario.cluster.workers;
-    const int stage = scenario.architecture.zeroStage, state = optimizerSlots(scenario.training);
-    const double largest = std::ranges::max(units, {}, &ModelUnit::fraction).fraction;
-    const std::array own{StageText::tr("own shard"), StageText::tr("own shard, with momentum"),
-        StageText::tr("own shard, with optimizer state")};
-    const bool keepsShard = storesGradientShard(scenario);
-    const bool wholeGradient = stage == 1 || scenario.training.accumulationSteps > 1;
-    const QString gradient = wholeGradient ? StageText::tr("whole gradient")
-        : keepsShard                       ? StageText::tr("gradient: own shard and one layer")
-                                           : StageText::tr("gradient of one layer");
-    return {{MemoryLook::Own, own[static_cast<std::size_t>(state)],
-                inModels((1 + optimizerStateRatio(scenario)) / workers)},
-        {MemoryLook::Weights,
-            stage < 3 ? StageText::tr("all other weights")
-                      : StageText::tr("gathered weights of one layer"),
-            inModels((stage < 3 ? 1 : largest) * (1 - 1 / workers))},
-        {MemoryLook::Gradient, gradient,
-            inModels(wholeGradient ? 1 : largest + (keepsShard ? (1 - largest) / workers : 0))},
-        {MemoryLook::Most, StageText::tr("peak memory"),
-            inModels(mostHeld(scenario, ArchitectureKind::Sharded))}};
+    const double unsharded = mostHeld(scenario, ArchitectureKind::Ring),
+                 peak = mostHeld(scenario, scenario.architecture.kind);
+    const auto bytes = [&](double models) { return bytesText(models * gradientBytes(scenario)); };
+    return {unsharded, peak, StageText::tr("unsharded: %1").arg(bytes(unsharded)),
+        StageText::tr("sharded: %1 at most").arg(bytes(peak))};
 }
 
 } // namespace ringside

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "views/moment/stage_frame.h"
 
 #include <QString>
 
@@ -24,29 +25,24 @@ std::array<QString, 5> phaseWords(const Scenario&);
 /// Above the two trees of a double tree.
 std::array<QString, 2> treeHeadings();
 
-/// One entry of the key below the grid of a split model.
-struct GridKeyEntry {
-    enum class Sign : std::uint8_t { Square, Circle, Slot, DashedSlot, DashedLine };
-    Sign sign;
-    QString label; ///< inside the sign
-    QString text;
-};
-/// Only what can occur in the scenario, most important first. Empty unless the model is split.
-std::vector<GridKeyEntry> gridKey(const Scenario&);
+QString trayHeading();
+QString memoryHeading();
+QString waitedCaption();
 
-/// What a part of the bar means; the last is the pin.
-enum class MemoryLook : std::uint8_t { Own, Weights, Gradient, Most };
+/// Above the card of a straggler, or of the worker that arrived last; otherwise empty.
+QString badgeText(const NodeFrame&);
+/// Below a card: its role in this round, its machine, or that it has rejoined.
+QString footerText(const NodeFrame&);
 
 /// The most that a worker of that kind holds at any moment, by formula, in units of W.
 double mostHeld(const Scenario&, ArchitectureKind);
 
-/// One line of the bar's key.
-struct MemoryRow {
-    MemoryLook look;
-    QString words; ///< "weights of one layer, gathered"
-    QString number; ///< "0.11 ×"
+/// The memory of a worker of a sharded model beside that of an unsharded one, in units of W.
+struct MemoryComparison {
+    double unsharded = 0, peak = 0;
+    QString unshardedText, peakText; ///< "unsharded: 370 kB"
 };
-/// Of a sharded model; else none. Sizes follow from the scenario.
-std::vector<MemoryRow> memoryRows(const Scenario&);
+/// Zeros unless the model is sharded.
+MemoryComparison memoryComparison(const Scenario&);
 
 } // namespace ringside

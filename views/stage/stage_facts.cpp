@@ -8,7 +8,6 @@
 #include "views/moment/left_overs.h"
 #include "views/moment/split_text.h"
 #include "views/moment/stage_words.h"
-#include "views/stage/stage_captions.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
@@ -73,24 +72,6 @@ QString onItsWay(const MessageFrame& frame, const RoundSlice& slice, const Slice
 
 } // namespace
 
-/// DiLoCo: what follows an average.
-static QString outerWords(const ArchitectureSettings& a) {
-    if (!hasLocalSteps(a.kind) || !a.outer)
-        return {};
-    return StageText::tr(
-        "An outer optimizer (learning rate %1, momentum %2) applies the workers' mean update.")
-        .arg(QLocale().toString(a.outer->learningRate), QLocale().toString(a.outer->momentum));
-}
-
-/// Of a sharded model the largest layer rules what a worker holds.
-static QString largestLayerWords(const theory::Constants& constants) {
-    const double largest = std::ranges::max(constants.units, {}, &ModelUnit::fraction).fraction;
-    return largest <= 0.5
-        ? QString()
-        : StageText::tr("One layer holds %1 of all weights, which limits memory savings.")
-              .arg(shareText(largest));
-}
-
 static TrafficSentence splitTraffic(const Scenario& scenario) {
     if (!hasValidSplit(scenario))
         return {};
@@ -123,29 +104,14 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
             * (uneven ? constants.largestShare : 1.0 / std::max(1, scenario.architecture.servers));
         return {uneven ? StageText::tr("the busiest server receives")
                        : StageText::tr("each server receives"),
-            number(received), perStep(received)};
-    }
-    if (shardsState(info.kind)) {
-        const double held = mostHeld(scenario, info.kind);
-        const double ring = mostHeld(scenario, ArchitectureKind::Ring);
-        const QString uneven
-            = scenario.architecture.zeroStage > 1 ? largestLayerWords(constants) : QString();
-        return {StageText::tr("peak, without activations"), number(held),
-            StageText::tr("%1 × model size (unsharded: %2×)")
-                .arg(factor(held))
-                .arg(std::lround(ring)),
-            uneven.isEmpty() ? StageText::tr("Each worker sends %1 per step.").arg(number(sent))
-                             : uneven};
+            number(received), perStep(received), true};
     }
     if (constants.compressedBytes > 0) {
         theory::Constants plain = constants;
         plain.compressedBytes = 0;
         return {StageText::tr("each worker sends"), number(sent),
             StageText::tr("per step (uncompressed: %1)")
-                .arg(number(theory::predict(info.kind, plain).bytesPerStepWorker / whole)),
-            scenario.architecture.errorFeedback
-                ? StageText::tr("Error feedback adds what was not sent to the next gradient.")
-                : StageText::tr("Without error feedback, what was not sent is discarded.")};
+                .arg(number(theory::predict(info.kind, plain).bytesPerStepWorker / whole))};
     }
     const bool doubles = topologyOf(info.kind) == Topology::Hypercube
         || (isEager(info.kind) && constants.doubling);
@@ -153,7 +119,12 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
         ? std::has_single_bit(static_cast<unsigned>(scenario.cluster.workers))
         : topologyOf(info.kind) != Topology::Trees || scenario.cluster.workers <= 2;
     return {even ? StageText::tr("each worker sends") : StageText::tr("the busiest worker sends"),
-        number(sent), perStep(sent), outerWords(scenario.architecture)};
+        number(sent), perStep(sent)};
+}
+
+QString trafficCaption(const TrafficSentence& traffic) {
+    return traffic.toServer ? StageText::tr("into the server, per step")
+                            : StageText::tr("per worker and step");
 }
 
 QString nodeFacts(

@@ -11,10 +11,13 @@ struct TrafficSentence {
     QString before; ///< "each worker sends"
     QString number; ///< "81.6 kB"
     QString after; ///< "per step, 1.50 × gradient size"
-    QString note = {}; ///< compression: what becomes of the rest
+    bool toServer = false;
 };
 /// From the model's equation: payload is the same in every run of the scenario.
 TrafficSentence trafficSentence(const Scenario&);
+
+/// Below the number alone: "per worker and step".
+QString trafficCaption(const TrafficSentence&);
 
 /// Plain facts for tool tips, one a line.
 QString nodeFacts(Rank, const StageFrame&, const RoundSlice&, const SliceIndex&);

@@ -3,7 +3,6 @@
 #include "views/stage/stage_painter.h"
 
 #include "views/moment/stage_words.h"
-#include "views/theme/patterns.h"
 #include "views/words/number_text.h"
 
 #include <QFontMetricsF>
@@ -20,21 +19,13 @@ void StagePainter::paintRacks(QPainter& painter) const {
         const RackPlace& place = m_layout.racks[rack];
         const QRectF head(place.box.topLeft(), QSizeF(place.box.width(), place.head));
         painter.setPen(Qt::NoPen);
-        painter.setBrush(m_style.theme.soft(m_style.theme.track, 0.35));
+        painter.setBrush(m_style.theme.soft(m_style.theme.track, 0.6));
         painter.drawRoundedRect(place.box, radius, radius);
         if (place.head <= 0)
             continue;
-        painter.save();
-        painter.setClipRect(head);
-        painter.setBrush(m_style.theme.ink);
-        painter.drawRoundedRect(place.box, radius, radius);
-        painter.restore();
-        painter.setPen(QPen(m_style.theme.ink, 1.6 * k));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(place.box, radius, radius);
         const QRectF words = head.adjusted(9 * k, 0, -9 * k, 0);
         const QString name = m_rackNamePattern.arg(rack);
-        painter.setPen(m_style.theme.panel);
+        painter.setPen(m_style.theme.secondary);
         painter.setFont(m_frame.sized(12, true));
         painter.drawText(words, Qt::AlignLeft | Qt::AlignVCenter, name);
         const double left = QFontMetricsF(painter.font()).horizontalAdvance(name) + 8 * k;
@@ -87,10 +78,7 @@ void StagePainter::paintPhases(QPainter& painter, const PhaseBar& phases) const 
     double left = room.left();
     for (std::size_t phase = 0; phase < phases.seconds.size(); ++phase) {
         const QRectF piece(left, top, room.width() * phases.seconds[phase] / longest, height);
-        if (phase == 1)
-            paintState(painter, piece, NodeState::Send, m_style.theme, m_style.hue, k);
-        else
-            painter.fillRect(piece, m_style.hue);
+        painter.fillRect(piece, m_style.theme.soft(m_style.theme.sending, phase == 1 ? 1 : 0.55));
         const double over = phase == 1 ? 0 : 90 * k; // what is short lets its words stand out
         write(
             piece.adjusted(phase == 2 ? -over : 0, -18 * k, phase == 0 ? over : 0, -height - 3 * k),
@@ -106,7 +94,7 @@ void StagePainter::paintPhases(QPainter& painter, const PhaseBar& phases) const 
     painter.drawLine(QPointF(now, top - 2 * k), QPointF(now, top + height + 2 * k));
     const QRectF flat(
         room.left(), top + 19 * k, room.width() * m_rackWords.flatRing / longest, height);
-    painter.setPen(QPen(m_style.hue, 1.2 * k, Qt::DashLine));
+    painter.setPen(QPen(m_style.theme.sending, 1.2 * k, Qt::DashLine));
     painter.setBrush(Qt::NoBrush);
     painter.drawRect(flat);
     beside(flat.top(), m_rackWords.flatRing, names[4]);
@@ -126,36 +114,14 @@ void StagePainter::paintTreeGround(QPainter& painter) const {
     painter.drawText(room, Qt::AlignRight | Qt::AlignTop, headings[1]);
 }
 
-/// Each worker stands in both trees; its disc is tinted where the sum of that half is here.
+/// Each worker stands in both trees.
 void StagePainter::paintTrees(QPainter& painter, const StageFrame& frame, Rank highlighted) const {
-    const double radius = m_layout.discRadius;
-    const bool named = radius >= 7;
-    for (std::size_t tree = 0; tree < m_layout.trees.size(); ++tree)
-        for (std::size_t rank = 0; rank < m_layout.trees[tree].size(); ++rank) {
-            const NodeFrame* node = rank < frame.nodes.size() ? &frame.nodes[rank] : nullptr;
-            const bool here = node && tree < node->parts.size() && node->parts[tree] >= 1;
-            const bool culprit = node && node->culprit;
-            const bool marked = culprit || static_cast<Rank>(rank) == highlighted;
-            const QPointF centre = m_layout.trees[tree][rank];
-            painter.setPen(QPen(culprit ? m_style.theme.culprit
-                    : marked            ? m_style.hue
-                                        : m_style.theme.ink,
-                (marked ? 2.4 : 1.4) * m_style.scale));
-            painter.setBrush(
-                here ? m_style.theme.soft(m_style.hue, named ? 0.28 : 1) : m_style.theme.panel);
-            painter.drawEllipse(centre, radius, radius);
-            if (!named)
-                continue;
-            QFont font = m_style.font;
-            font.setPixelSize(std::max(8, static_cast<int>(std::lround(radius * 0.74))));
-            font.setWeight(QFont::DemiBold);
-            painter.setFont(font);
-            painter.setPen(m_style.theme.text);
-            painter.drawText(
-                QRectF(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius),
-                Qt::AlignCenter | Qt::TextSingleLine,
-                shortName(static_cast<Rank>(rank), m_layout.workers));
-        }
+    const QPointF reach(m_layout.discRadius, m_layout.discRadius);
+    for (const std::vector<QPointF>& discs : m_layout.trees)
+        for (const NodeFrame& node : frame.nodes)
+            if (const auto rank = std::size_t(node.rank); rank < discs.size())
+                paintDot(painter, m_style, {discs[rank] - reach, discs[rank] + reach}, node,
+                    shortName(node.rank, m_layout.workers), node.rank == highlighted);
 }
 
 } // namespace ringside

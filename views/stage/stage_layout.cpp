@@ -2,33 +2,43 @@
 #include "views/stage/stage_layout.h"
 #include "views/stage/grid_layout.h"
 #include "views/stage/rack_grid.h"
+#include "views/stage/stage_key.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <numbers>
 #include <optional>
-#include <ranges>
 
 namespace ringside {
 
 QSizeF cardSize(CardStyle style, double scale, CardExtra extra) {
-    const bool memory = extra == CardExtra::Memory, bars = extra == CardExtra::LeftOver;
-    if (extra == CardExtra::ModelPart && style == CardStyle::Full)
-        return QSizeF(146, 64 + cardTitleHeight) * scale;
-    if (extra == CardExtra::ModelPart && style != CardStyle::Disc)
-        return QSizeF(124, (style == CardStyle::Compact ? 44 : 32) + cardTitleHeight) * scale;
+    const auto height = [extra](double plain, double tensorRank, double stage) {
+        return extra == CardExtra::None      ? plain
+            : extra == CardExtra::TensorRank ? tensorRank
+                                             : stage;
+    };
+    const bool titled = extra != CardExtra::None;
     switch (style) {
     case CardStyle::Full:
-        return QSizeF(memory ? 158 : 126, memory ? 72 : bars ? 88 : 64) * scale;
+        return QSizeF(156, height(78, 104, 132)) * scale;
     case CardStyle::Compact:
-        return QSizeF(104, bars ? 57 : 44) * scale;
+        return QSizeF(titled ? 124 : 108, height(52, 62, 62)) * scale;
     case CardStyle::Words:
-        return QSizeF(104, 32) * scale;
+        return QSizeF(titled ? 104 : 60, height(26, 38, 38)) * scale;
     case CardStyle::Disc:
         break;
     }
     return QSizeF(36, 36) * scale;
+}
+
+CardMetrics cardMetrics(const CardPlace& card) {
+    const bool titled = !card.title.isEmpty();
+    if (card.style == CardStyle::Full)
+        return {10, 18, 37, titled ? 48.0 : 35.0, 19, 12.5, 11, 20, 9};
+    if (card.style == CardStyle::Compact)
+        return {7, 12, 26, titled ? 35.0 : 23.0, 14, 10.5, 9.5, 14, 6};
+    return {6, titled ? 11.5 : 12.5, 26.5, 0, 14, titled ? 10.5 : 0.0, 9.5, 13, 5};
 }
 
 namespace {
@@ -105,106 +115,38 @@ void placeAlone(StageLayout& layout, CardStyle style) {
     const QSizeF size = cardSize(style, layout.scale, layout.extra);
     const QPointF above(0, 0.7 * size.height());
     const QRectF card = around(layout.body.center() - above, size);
-    layout.cards = {{card, style, layout.scale, {}}};
+    layout.cards = {{card, style, layout.scale}};
     layout.middle = QRectF(layout.body.left(), card.bottom(), layout.body.width(),
         layout.body.bottom() - card.bottom());
     layout.middle.setHeight(std::min(layout.middle.height(), 2.2 * size.height()));
 }
 
 void placeOnCurve(StageLayout& layout, int count, CardStyle style, double exponent) {
-    if (count == 1 && layout.topology != Topology::Star)
+    if (count == 1)
         return placeAlone(layout, style);
     const QSizeF size = cardSize(style, layout.scale, layout.extra);
-    const double b = (layout.body.height() - size.height()) / 2;
-    double a = (layout.body.width() - size.width()) / 2;
+    const double badge = (style == CardStyle::Disc ? 8 : 20) * layout.scale; // and the outline
+    const double b = (layout.body.height() - size.height() - badge) / 2;
+    double a = (layout.body.width() - size.width() - badge) / 2;
     // A few nodes look best nearly round; many need the whole width.
     if (exponent <= 2)
-        a = std::min(a, (count < 7 ? 1.5 : 2.0) * b);
+        a = std::min(a, std::max((count < 7 ? 1.5 : 2.0) * b, 1.34 * size.width()));
     const QPointF centre = layout.body.center();
     const QSizeF cell = size + QSizeF(30, 30) * layout.scale;
     layout.cards.clear();
     for (const QPointF& point : alongCurve(count, a, b, exponent, cell))
-        layout.cards.push_back({around(centre + point, size), style, layout.scale, {}});
+        layout.cards.push_back({around(centre + point, size), style, layout.scale});
     layout.middle = around(centre,
         QSizeF(std::max(2 * a - size.width() - 44 * layout.scale, 0.8 * a),
             std::max(b, 2 * b - size.height()) * 0.8));
 }
 
-/// Workers in a left and a right column.
-void placeColumns(StageLayout& layout, int workers, CardStyle style) {
-    const QSizeF size = cardSize(style, layout.scale, layout.extra);
-    const double reach = std::min((layout.body.width() - size.width()) / 2, 2.6 * size.width());
-    const int left = (workers + 1) / 2;
-    for (int worker = 0; worker < workers; ++worker) {
-        const bool onLeft = worker < left;
-        const int rows = onLeft ? left : workers - left, row = onLeft ? worker : worker - left;
-        const double pitch = std::min(layout.body.height() / std::max(left, 1), 3 * size.height());
-        const QPointF offset(onLeft ? -reach : reach, (row - (rows - 1) / 2.0) * pitch);
-        layout.cards.push_back(
-            {around(layout.body.center() + offset, size), style, layout.scale, {}});
-    }
-}
-
-/// Servers in the middle: one column, or as few as fit side by side.
-void placeServers(
-    StageLayout& layout, int servers, CardStyle style, double scale, const QRectF& room) {
-    const QSizeF size = cardSize(style, scale);
-    const double stack = 18 * scale;
-    const int fitting = std::max(1, static_cast<int>(room.height() / (size.height() + stack)));
-    const int columns = (servers + fitting - 1) / fitting, rows = (servers + columns - 1) / columns;
-    const double pitch = std::min(room.height() / rows, 2.2 * size.height());
-    for (int server = 0; server < servers; ++server) {
-        const int column = server / rows, row = server % rows;
-        const QPointF offset((column - (columns - 1) / 2.0) * (size.width() + 14 * scale),
-            (row - (rows - 1) / 2.0) * pitch - (rows > 1 ? stack / 2 : 0));
-        const QRectF rect = around(room.center() + offset, size);
-        const double below = rows > 1 ? pitch - size.height() : room.bottom() - rect.bottom();
-        const double height = layout.plain ? 0 : std::clamp(below - 6 * scale, 0.0, 62 * scale);
-        layout.cards.push_back({rect, style, scale,
-            QRectF(rect.left(), rect.bottom() + 6 * scale, rect.width(), height)});
-    }
-}
-
-/// One worker and its servers: side by side about the middle.
-void centreAcross(StageLayout& layout) {
-    QRectF all;
-    for (const CardPlace& card : layout.cards)
-        all |= card.rect;
-    const double aside = layout.body.center().x() - all.center().x();
-    for (CardPlace& card : layout.cards) {
-        card.rect.translate(aside, 0);
-        card.queue.translate(aside, 0);
-    }
-}
-
-bool placeStar(StageLayout& layout, const Scenario& scenario, CardStyle style, double exponent) {
-    const int workers = scenario.cluster.workers, servers = scenario.architecture.servers;
-    layout.cards.clear();
-    // Discs say so little that a circle of them serves better than columns.
-    const bool circle = style == CardStyle::Disc;
-    if (circle)
-        placeOnCurve(layout, workers, style, exponent);
-    else
-        placeColumns(layout, workers, style);
-    const double words = 74 * layout.frameScale;
-    QRectF room = layout.body;
-    const bool wordsFit = servers <= 2 && workers > 1 && !circle;
-    layout.traffic = wordsFit ? TrafficPlace::Middle : TrafficPlace::LegendRow;
-    const double width = 2 * (room.center().x() - layout.cards[0].rect.right() - 8);
-    if (!circle)
-        layout.middle = QRectF(room.center().x() - width / 2, room.top(), width, words);
-    if (wordsFit && (servers > 1 || room.height() < 4.6 * words))
-        room.setTop(room.top() + words);
-    if (circle)
-        room.adjust(0, 46 * layout.scale, 0, -46 * layout.scale);
-    const double scale = circle ? std::max(layout.scale, 0.82 * layout.frameScale) : layout.scale;
-    if (layout.plain)
-        placeServers(layout, servers, style, 1.2 * layout.scale, room);
-    else
-        placeServers(layout, servers, circle ? CardStyle::Compact : style, scale, room);
-    if (workers == 1 && !circle)
-        centreAcross(layout);
-    return fits(layout.cards, layout.body, 8 * layout.scale);
+/// The two lines of text in the centre of a ring.
+bool centreIsFree(const StageLayout& layout) {
+    const QRectF text = around(layout.middle.center(), QSizeF(150, 58) * layout.frameScale);
+    return !layout.middle.isEmpty()
+        && std::ranges::none_of(
+            layout.cards, [&](const CardPlace& card) { return card.rect.intersects(text); });
 }
 
 bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, double exponent) {
@@ -213,12 +155,16 @@ bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, doubl
     if (layout.topology == Topology::Trees && layout.workers > 1)
         return placeTrees(layout, style);
     if (layout.topology == Topology::Star)
-        return placeStar(layout, scenario, style, exponent);
+        return placeStar(layout, scenario.architecture.servers, style);
     placeOnCurve(layout, scenario.cluster.workers, style, exponent);
     // On a ring the messages travel between neighbours: the gap is their stage.
     const bool ring = layout.topology == Topology::Ring;
-    const double gap = style == CardStyle::Disc ? (ring ? 10 : 5) : ring ? 30 : 12;
-    return fits(layout.cards, layout.body, gap * layout.scale);
+    const bool small = style >= CardStyle::Words;
+    const double gap = small ? (ring ? 14 : 6) : layout.workers == 2 ? 90 : ring ? 34 : 40;
+    const bool needsCentre = layout.traffic == TrafficPlace::Middle && layout.workers > 3
+        && layout.body.height() > 200 * layout.frameScale && !small;
+    return fits(layout.cards, layout.body, gap * layout.scale)
+        && (!needsCentre || centreIsFree(layout));
 }
 
 void placeNodes(StageLayout& layout, const Scenario& scenario, double largest) {
@@ -226,15 +172,15 @@ void placeNodes(StageLayout& layout, const Scenario& scenario, double largest) {
         CardStyle style;
         double smallest;
     };
-    const double readable = std::max(0.88, 0.55 * largest);
+    const double readable = std::max(0.8, 0.55 * largest);
     const std::array choices{Choice{CardStyle::Full, readable},
-        Choice{CardStyle::Compact, readable}, Choice{CardStyle::Words, readable},
-        Choice{CardStyle::Disc, 0.3}};
+        Choice{CardStyle::Compact, 1.06 * readable}, Choice{CardStyle::Words, readable},
+        Choice{CardStyle::Disc, 0.2}};
     // Many cards stand tidier in rows than on an oval.
     const std::array exponents = scenario.cluster.workers > 8 ? std::array{9.0, 4.0, 2.6, 2.0}
                                                               : std::array{2.0, 2.6, 4.0, 9.0};
-    for (const Choice& choice : choices | std::views::drop(layout.plain ? 3 : 0))
-        for (double scale = largest; scale >= choice.smallest - 1e-9; scale -= 0.04)
+    for (const Choice& choice : choices)
+        for (double scale = largest; scale >= choice.smallest; scale *= 0.97)
             for (const double exponent : exponents) {
                 layout.scale = scale;
                 if (place(layout, scenario, choice.style, exponent))
@@ -246,20 +192,44 @@ void placeNodes(StageLayout& layout, const Scenario& scenario, double largest) {
 
 /// Marks as large as cards allow, but on a ring no larger than the gaps they travel through.
 void setMarkScale(StageLayout& layout) {
-    layout.markScale = layout.cards.empty() ? 1 : layout.cards.back().scale;
+    layout.markScale = std::min(layout.scale, 1.15 * layout.frameScale);
     if (layout.hasTrees())
-        layout.markScale = layout.discRadius / 17;
-    if (layout.plain && layout.topology == Topology::Mesh && layout.workers > 4)
-        layout.markScale = 0.5; // so many messages are dots in a hall
-    const bool star = layout.plain && layout.topology == Topology::Star;
+        layout.markScale = layout.discRadius / 19;
     const bool rings = layout.topology == Topology::Ring || layout.topology == Topology::Racks;
-    if (!star && (!rings || layout.workers < 3 || layout.rackSize < 2))
+    if (!rings || layout.workers < 3 || layout.rackSize < 2)
         return;
     for (Rank rank = 0; rank < layout.workers; ++rank) {
         const Rank first = rank / layout.rackSize * layout.rackSize;
-        const Rank next = star ? layout.workers : first + (rank - first + 1) % layout.rackSize;
-        const double gap = layout.path({rank, next}).length();
-        layout.markScale = std::min(layout.markScale, gap / 26);
+        const double gap
+            = layout.path({rank, first + (rank - first + 1) % layout.rackSize}).length();
+        layout.markScale = std::min(layout.markScale, gap / 32);
+    }
+}
+
+/// Divides the area into header, body, inset and key.
+void placeFrame(StageLayout& layout, const Scenario& scenario, double words) {
+    const QRectF& area = layout.area;
+    const double k = layout.frameScale
+        = std::clamp(std::min(area.width() / 748, area.height() / 360), 0.92, 2.6) * words;
+    const double margin = 14 * k, header = layout.plain ? 0 : 34 * k;
+    layout.keyRows = keyRows(stageKey(scenario, CardStyle::Full), area.width() / k - 28);
+    const double key = (6 + keyRowHeight * layout.keyRows) * k;
+    layout.header = QRectF(area.left(), area.top(), area.width(), header);
+    layout.legend = QRectF(area.left(), area.bottom() - key, area.width(), key);
+    layout.body = QRectF(QPointF(area.left() + margin, layout.header.bottom()),
+        QPointF(area.right() - margin, layout.legend.top()));
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (scenario.python || !(isEager(kind) || shardsState(kind)))
+        return;
+    const QRectF body = layout.body;
+    if (body.width() > 1.9 * body.height()) {
+        const double width = std::min(176 * k, 0.27 * body.width());
+        layout.inset = {body.right() - width, body.top() + 4 * k, width, body.height() - 8 * k};
+        layout.body.adjust(0, 0, -width - 8 * k, 0);
+    } else {
+        const double height = std::min(72 * k, 0.3 * body.height());
+        layout.inset = {body.left(), body.bottom() - height, body.width(), height - 2 * k};
+        layout.body.adjust(0, 0, 0, -height - 2 * k);
     }
 }
 
@@ -286,6 +256,8 @@ QLineF StageLayout::path(Link link, int tree) const {
         return {};
     if (grid.lanes.contains(link)) // Python code may also send where there is no lane
         return grid.lanes.at(link);
+    if (!trunks.empty())
+        return pathInStar(*this, link);
     if (hasTrees())
         return pathInTree(*this, link, tree);
     if (!isGrid() && isBetweenRacks(link))
@@ -295,9 +267,8 @@ QLineF StageLayout::path(Link link, int tree) const {
     QPointF a = from.rect.center(), b = to.rect.center();
     const double length = QLineF(a, b).length();
     if (twoWay && length > 0) {
-        const bool discs = from.style == CardStyle::Disc;
-        const QPointF aside
-            = QPointF(a.y() - b.y(), b.x() - a.x()) / length * (discs ? 2.5 : 6.5) * scale;
+        const double apart = from.style >= CardStyle::Words ? 3 : 13;
+        const QPointF aside = QPointF(a.y() - b.y(), b.x() - a.x()) / length * apart * scale;
         a += aside;
         b += aside;
     }
@@ -308,44 +279,29 @@ StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double wor
     StageLayout layout;
     layout.plain = plain;
     layout.area = area;
-    const double size = std::min(area.width() / 748, area.height() / 500);
-    layout.frameScale = std::clamp(size, 0.92, 2.6) * words;
-    const bool low = area.height() < 340; // the cards need the height more
-    const double header = plain ? 0 : (low ? 34 : 42) * layout.frameScale;
-    const double legend = (low ? 26 : 34) * layout.frameScale;
-    layout.header = QRectF(area.left(), area.top(), area.width(), header);
-    layout.legend = QRectF(area.left(), area.bottom() - legend, area.width(), legend);
-    layout.titled = area.width() >= 680 * layout.frameScale;
-    const double margin = 16 * layout.frameScale;
-    const bool eager = isEager(scenario.architecture.kind);
-    const double below = eager ? 12 * layout.frameScale : 4; // send buffers hang below the cards
-    layout.body = QRectF(QPointF(area.left() + margin, layout.header.bottom() + 4),
-        QPointF(area.right() - margin, layout.legend.top() - below));
+    placeFrame(layout, scenario, words);
     layout.topology = topologyOf(scenario.architecture.kind);
     if (scenario.python && layout.topology != Topology::Grid)
         layout.topology = Topology::Mesh;
     layout.workers = scenario.cluster.workers;
     layout.rackSize = rackSize(scenario);
-    if (scenario.architecture.compression != Compression::None)
-        layout.extra = CardExtra::LeftOver;
-    else if (shardsState(scenario.architecture.kind))
-        layout.extra = CardExtra::Memory;
+    layout.labelsMessages = scenario.python || stepsOverlap(scenario.architecture)
+        || hasFeature(scenario.architecture.kind, HasStages);
     const bool pair = (layout.topology == Topology::Ring || layout.topology == Topology::Racks)
         && layout.rackSize == 2;
     const bool oneWay = layout.topology == Topology::Ring || layout.topology == Topology::Racks;
-    layout.twoWay = !oneWay || pair;
+    layout.twoWay = layout.topology == Topology::Star ? updatesOnArrival(scenario.architecture.kind)
+                                                      : !oneWay || pair;
     const bool crossed // links run through the middle
-        = (!oneWay && layout.topology != Topology::Star && layout.topology != Topology::Neighbours)
-        || layout.rackSize < layout.workers || eager;
-    layout.traffic = crossed || pair ? TrafficPlace::LegendRow : TrafficPlace::Middle;
-    const double largest = std::clamp(1.16 * size * words, 0.88, 3.2);
+        = layout.topology != Topology::Star
+        && ((!oneWay && layout.topology != Topology::Neighbours) || layout.rackSize < layout.workers
+            || layout.workers == 2 || isEager(scenario.architecture.kind));
+    layout.traffic = crossed ? TrafficPlace::LegendRow : TrafficPlace::Middle;
+    const double largest = std::clamp(std::min(area.width() / 520, area.height() / 230), 0.9, 4.0);
     if (placeInGrid(layout, scenario, largest))
         return layout;
     placeNodes(layout, scenario, largest);
-    QRectF text(0, 0, 150 * layout.frameScale, 68 * layout.frameScale); // of the traffic
-    text.moveCenter(layout.middle.center());
-    if (std::ranges::any_of(
-            layout.cards, [&](const CardPlace& card) { return card.rect.intersects(text); }))
+    if (!centreIsFree(layout))
         layout.traffic = TrafficPlace::LegendRow;
     setMarkScale(layout);
     return layout;

@@ -13,14 +13,11 @@
 
 namespace ringside {
 
-/// How much a node's picture holds: everything; a little of it; the words; the rank alone.
+/// What a node's card has room for: everything; the same in small; name and icon; a dot.
 enum class CardStyle { Full, Compact, Words, Disc };
 
-/// What cards have besides the usual: two bars for what compression leaves over, one for what a
-/// worker of a sharded model holds, or a title that names its part of a split model.
-enum class CardExtra { None, LeftOver, Memory, ModelPart };
-/// Height of a card's title at scale 1.
-inline constexpr double cardTitleHeight = 12;
+/// Cards of a split model have a title that names their part, and a larger diagram.
+enum class CardExtra { None, TensorRank, PipelineStage };
 
 /// Where the sentence about traffic stands.
 enum class TrafficPlace { Middle, LegendRow };
@@ -28,10 +25,18 @@ enum class TrafficPlace { Middle, LegendRow };
 struct CardPlace {
     QRectF rect;
     CardStyle style = CardStyle::Full;
-    double scale = 1; ///< text is 11 px at 1
-    QRectF queue; ///< servers: room for the stack of arriving messages
+    double scale = 1;
     QString title = {}; ///< "stage 1: layers 3–4"
 };
+
+/// The inside of a card at scale 1, for the GUI and for web pages.
+struct CardMetrics {
+    double padding = 0; ///< also the radius of the corners
+    double nameLine = 0, titleLine = 0, diagramTop = 0; ///< from the top; lines by their centre
+    double name = 0, note = 0, title = 0, icon = 0; ///< sizes; a note of size 0 is left out
+    double band = 0; ///< at the bottom, for communication that overlaps another state
+};
+CardMetrics cardMetrics(const CardPlace&);
 
 /// A rack, where workers stand in several.
 struct RackPlace {
@@ -49,7 +54,6 @@ struct GridPlaces {
     std::vector<Group> groups;
     std::map<Link, QLineF> lanes; ///< where the messages of each link travel
     std::vector<QLineF> connectors; ///< from the cards to the lanes that run past other cards
-    QRectF key; ///< a row below the body that explains marks and slots
 };
 
 /// Places of everything on the stage, in the coordinates of `area`. Cards never overlap and never
@@ -57,11 +61,15 @@ struct GridPlaces {
 struct StageLayout {
     QRectF area, header, body, legend;
     QRectF middle; ///< free of cards: traffic sentence, or the words before the first run
-    double scale = 1; ///< of cards: text is 11 px at 1
+    QRectF inset; ///< beside or below the body: the tray of eager-SGD, or the memory of ZeRO
+    int keyRows = 1; ///< in `legend`
+    /// Each server's one link, from where the workers' links meet to its card.
+    std::vector<QLineF> trunks;
+    double scale = 1; ///< of cards
     double markScale = 1; ///< of messages: below 0.6 they are dots without words
     double frameScale = 1; ///< of header and legend
     TrafficPlace traffic = TrafficPlace::Middle;
-    bool titled = true; ///< the header has room for the word before its sentence
+    bool labelsMessages = false; ///< their labels say something that their look does not
     CardExtra extra = CardExtra::None;
     bool plain = false;
     bool twoWay = false; ///< messages travel both ways between two nodes: one lane for each
@@ -84,16 +92,22 @@ struct StageLayout {
     bool isBetweenRacks(Link link) const {
         return (!racks.empty() || isGrid()) && link.from / rackSize != link.to / rackSize;
     }
-    /// The lane of a link from edge of card to edge of card.
+    /// The lane of a link from edge of card to edge of card, or to the start of a server's trunk.
     QLineF path(Link, int tree = eitherTree) const;
 };
 
 /// `words`: how much larger than usual texts shall be, as far as cards have room. `plain`: for a
-/// hall, all nodes are discs, and there is no header.
+/// hall, there is no header.
 StageLayout layoutStage(const Scenario&, const QRectF& area, double words = 1, bool plain = false);
 
 /// With room for what the cards have besides the usual.
 QSizeF cardSize(CardStyle, double scale, CardExtra = CardExtra::None);
+
+/// Workers in rows, with the servers at the end of their trunks. False if cards of this style and
+/// the layout's scale have no room.
+bool placeStar(StageLayout&, int servers, CardStyle);
+/// Between a worker and the start of a server's trunk; an empty line for any other link.
+QLineF pathInStar(const StageLayout&, Link);
 
 /// Workers in their racks, and the racks side by side or one above the other. False: so large they
 /// have no room.

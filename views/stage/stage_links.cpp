@@ -15,12 +15,11 @@ void chevron(QPainter& painter, const StageStyle& style, const QLineF& path) {
     if (length < 26 * k)
         return;
     const QPointF d = (path.p2() - path.p1()) / length, n(-d.y(), d.x());
-    const QPointF tip = path.center() + d * 5 * k;
-    painter.setPen(
-        QPen(style.theme.soft(style.hue, 0.75), 2 * k, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawPolyline(
-        QPolygonF({tip - d * 7 * k + n * 6 * k, tip, tip - d * 7 * k - n * 6 * k}));
+    const QPointF tip = path.center() + d * 6 * k;
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(style.color(Ink::Link));
+    painter.drawPolygon(
+        QPolygonF({tip - d * 12 * k + n * 7 * k, tip, tip - d * 12 * k - n * 7 * k}));
 }
 
 void rate(QPainter& painter, const StageStyle& style, const QLineF& path, const QString& words) {
@@ -53,8 +52,8 @@ void paintLinksOfRacks(QPainter& painter, const StageStyle& style, const StageLa
     const std::vector<Link>& links) {
     for (const Link& link : links) {
         const bool far = layout.isBetweenRacks(link);
-        painter.setPen(QPen(far ? style.hue : style.theme.soft(style.hue, 0.24),
-            (far ? 1.6 : 10) * style.scale, Qt::SolidLine, Qt::FlatCap));
+        painter.setPen(QPen(style.color(far ? Ink::Secondary : Ink::Link),
+            (far ? 1.6 : 8) * style.scale, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(layout.path(link));
         if (!far && layout.rackSize > 2)
             chevron(painter, style, layout.path(link));
@@ -68,16 +67,19 @@ void paintQuietLinks(QPainter& painter, const StageStyle& style, const StageLayo
     if (!layout.racks.empty())
         return paintLinksOfRacks(painter, style, layout, links);
     const bool many = links.size() > 60;
-    const double width = layout.topology == Topology::Ring ? 3 : many ? 0.8 : 1.6;
-    painter.setPen(QPen(style.theme.soft(style.hue, many ? 0.2 : 0.3), width * style.scale,
-        Qt::SolidLine, Qt::RoundCap));
+    const double width = layout.topology == Topology::Ring ? 3 : many ? 0.8 : 2;
+    painter.setPen(QPen(style.theme.soft(style.theme.secondary, many ? 0.25 : 0.4),
+        width * style.scale, Qt::SolidLine, Qt::RoundCap));
     // Hundreds of lines are a texture: one of each pair is enough, and faint.
     const bool texture = links.size() > 300;
     if (texture)
-        painter.setPen(QPen(style.theme.soft(style.hue, 0.09), 0.6));
+        painter.setPen(QPen(style.theme.soft(style.theme.secondary, 0.12), 0.6));
     for (const Link& link : links)
         if (!texture || link.from < link.to)
             drawLanes(painter, layout, link, eitherTree);
+    painter.setPen(QPen(style.color(Ink::Link), 7 * style.scale, Qt::SolidLine, Qt::RoundCap));
+    for (const QLineF& trunk : layout.trunks)
+        painter.drawLine(trunk);
     if (layout.topology == Topology::Ring && layout.workers > 2 && layout.markScale >= 0.6)
         for (const Link& link : links)
             if (link.to == (link.from + 1) % layout.workers) // not those across the ring
@@ -87,16 +89,27 @@ void paintQuietLinks(QPainter& painter, const StageStyle& style, const StageLayo
 void paintBusyLinks(QPainter& painter, const StageStyle& style, const StageLayout& layout,
     const std::vector<LinkFrame>& links) {
     const bool many = links.size() > 60;
-    const double thickest = layout.topology == Topology::Ring ? 7.5 : many ? 1.6 : 5;
+    const double thickest = layout.topology == Topology::Ring ? 6 : many ? 1.4 : 3.5;
+    const auto setPen = [&](double heat, double width) {
+        painter.setPen(QPen(style.theme.soft(style.theme.sending, many ? 0.4 : 0.3 + 0.7 * heat),
+            width * style.scale, Qt::SolidLine, Qt::FlatCap));
+    };
+    std::vector<double> trunkHeat(layout.trunks.size());
     for (const LinkFrame& link : links) {
         if (link.heat < 0.03
             || (layout.isGrid() && layout.isBetweenRacks(link.link))) // keeps dashes
             continue;
-        painter.setPen(
-            QPen(style.theme.soft(style.hue, (layout.isGrid() ? 0.4 : 0.2) + 0.16 * link.heat),
-                (1.6 + (thickest - 1.6) * link.heat) * style.scale, Qt::SolidLine, Qt::RoundCap));
+        const auto server = std::size_t(std::max(link.link.from, link.link.to) - layout.workers);
+        if (server < trunkHeat.size())
+            trunkHeat[server] = std::max(trunkHeat[server], link.heat);
+        setPen(link.heat, thickest * (0.5 + 0.5 * link.heat));
         drawLanes(painter, layout, link.link, link.tree);
     }
+    for (std::size_t server = 0; server < trunkHeat.size(); ++server)
+        if (trunkHeat[server] > 0) {
+            setPen(trunkHeat[server], 7);
+            painter.drawLine(layout.trunks[server]);
+        }
     if (layout.topology == Topology::Ring && layout.workers <= 8)
         for (const LinkFrame& link : links)
             if (!link.rate.isEmpty())
@@ -112,10 +125,11 @@ void paintWaits(QPainter& painter, const StageStyle& style, const StageLayout& l
         const double head = std::min(14 * style.scale, path.length() / 2);
         const QPointF along = (path.p2() - path.p1()) / path.length();
         const QPointF base = path.p2() - along * head, side(-along.y(), along.x());
-        painter.setPen(QPen(style.culpritInk(), 2.6 * style.scale, Qt::DashLine, Qt::FlatCap));
+        painter.setPen(
+            QPen(style.color(Ink::Straggler), 2.6 * style.scale, Qt::DashLine, Qt::FlatCap));
         painter.drawLine(path.p1(), base);
         painter.setPen(Qt::NoPen);
-        painter.setBrush(style.culpritInk());
+        painter.setBrush(style.color(Ink::Straggler));
         painter.drawPolygon(
             QPolygonF({path.p2(), base + side * 0.45 * head, base - side * 0.45 * head}));
     }
@@ -135,7 +149,8 @@ void paintCuts(QPainter& painter, const StageStyle& style, const StageLayout& la
         painter.setPen(Qt::NoPen);
         painter.setBrush(style.theme.panel);
         painter.drawEllipse(centre, 2 * arm, 2 * arm);
-        painter.setPen(QPen(style.culpritInk(), 2.4 * style.scale, Qt::SolidLine, Qt::RoundCap));
+        painter.setPen(
+            QPen(style.color(Ink::Straggler), 2.4 * style.scale, Qt::SolidLine, Qt::RoundCap));
         painter.drawLine(centre - QPointF(arm, arm), centre + QPointF(arm, arm));
         painter.drawLine(centre - QPointF(arm, -arm), centre + QPointF(arm, -arm));
     }

@@ -2,10 +2,13 @@
 #include "views/stage/stage_painter.h"
 
 #include "views/moment/stage_words.h"
+#include "views/stage/card_pills.h"
 #include "views/stage/grid_painter.h"
 #include "views/stage/node_card.h"
+#include "views/stage/stage_inset.h"
+#include "views/stage/stage_legend.h"
 #include "views/stage/stage_links.h"
-#include "views/theme/patterns.h"
+#include "views/words/number_text.h"
 
 #include <QFontMetricsF>
 #include <QPolygonF>
@@ -52,103 +55,80 @@ double wordScale(const QFont& font) {
 StagePainter::StagePainter(
     const Scenario& scenario, const Theme& theme, const QFont& font, const QRectF& area, bool plain)
     : m_layout(layoutStage(scenario, area, wordScale(font), plain))
-    , m_style{theme, theme.hue(scenario.architecture.kind), font, std::max(0.5, m_layout.markScale)}
-    , m_frame{theme, m_style.hue, font, m_layout.frameScale}
-    , m_eager(isEager(scenario.architecture.kind))
-    , m_memory(plain ? std::vector<MemoryRow>() : memoryRows(scenario))
+    , m_style{theme, font, std::max(0.5, m_layout.markScale)}
+    , m_frame{theme, font, m_layout.frameScale}
+    , m_memory(memoryComparison(scenario))
     , m_plain(plain)
     , m_links(scenario.python ? std::vector<Link>() : linksOf(scenario)) // only those it uses
     , m_traffic(trafficSentence(scenario))
     , m_rackWords(rackWords(scenario))
     , m_rackNamePattern(rackNamePattern(scenario))
     , m_phaseNames(phaseWords(scenario))
-    , m_gridKey(gridKey(scenario)) { }
+    , m_key(
+          stageKey(scenario, m_layout.cards.empty() ? CardStyle::Disc : m_layout.cards[0].style)) {
+    m_style.unshardedMemory = m_frame.unshardedMemory = m_memory.unsharded;
+}
 
 void StagePainter::paintGround(QPainter& painter) const {
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_style.theme.panel);
     painter.drawRoundedRect(m_layout.area, 6, 6);
-    painter.setFont(m_frame.sized(14, true));
-    painter.setPen(m_style.theme.text);
-    if (m_layout.titled && !m_plain)
-        painter.drawText(m_layout.header.adjusted(16 * m_frame.scale, 0, 0, 0),
-            Qt::AlignLeft | Qt::AlignVCenter, StageText::tr("Animation"));
     paintRacks(painter);
     paintTreeGround(painter);
     if (m_layout.isGrid())
-        paintGridGround(painter, m_style, m_frame, m_layout, m_gridKey);
+        paintGridGround(painter, m_style, m_frame, m_layout);
     else
         paintQuietLinks(painter, m_style, m_layout, m_links);
     paintRackWords(painter);
-    paintLegend(painter);
+    paintKeyEntries(&painter, m_frame, m_layout, m_key, {});
 }
 
-/// As many words as the legend leaves room for; none is better than a piece.
-QString StagePainter::trafficInRow(QPainter& painter) const {
-    painter.setFont(m_frame.sized(12));
-    const double end = legendEnd(painter);
-    painter.setFont(m_frame.sized(12, true));
-    const double room = m_layout.legend.right() - 16 * m_frame.scale - end - signRoom();
-    if (!m_memory.empty()) { // the number is peak memory, not traffic per step
-        const QString words = QStringLiteral("%1 %2").arg(m_traffic.before, m_traffic.number);
-        return advance(painter, words) <= room ? words : QString();
-    }
-    for (const QString& words :
-        {StageText::tr("%1 %2 per step").arg(m_traffic.before, m_traffic.number),
-            StageText::tr("%1 per step").arg(m_traffic.number)})
-        if (advance(painter, words) <= room)
-            return words;
-    return {};
-}
-
-void StagePainter::paintTraffic(QPainter& painter) const {
-    if (m_traffic.number.isEmpty())
-        return;
+/// The entries that come and go, and the traffic where the centre has no room for it.
+void StagePainter::paintKeyEnd(QPainter& painter, const StageFrame& frame, bool withTraffic) const {
     const double k = m_frame.scale;
-    if (m_layout.traffic == TrafficPlace::LegendRow) {
-        painter.setFont(m_frame.sized(12, true));
-        painter.setPen(m_style.theme.text);
-        const QRectF row = m_layout.legend.adjusted(0, 0, -16 * m_frame.scale, 0);
-        painter.drawText(row, Qt::AlignRight | Qt::AlignVCenter, trafficInRow(painter));
+    const QPointF end = paintKeyEntries(&painter, m_frame, m_layout, transientKey(frame),
+        paintKeyEntries(nullptr, m_frame, m_layout, m_key, {}));
+    if (!withTraffic || m_layout.traffic != TrafficPlace::LegendRow)
         return;
-    }
-    const QRectF& room = m_layout.middle;
-    const double key = memoryKeyHeight(m_frame, m_memory);
-    const bool hasKey = !m_memory.empty() && key + 92 * k <= room.height()
-        && memoryKeyWidth(m_frame, m_memory) <= room.width();
-    const double middle = room.center().y() - (hasKey ? key / 2 + 6 * k : 0);
-    const QRectF line(m_layout.middle.left(), 0, m_layout.middle.width(), 18 * k);
+    const QRectF room = m_layout.legend.adjusted(
+        14 * k + end.x(), (2 + end.y() * keyRowHeight) * k, -14 * k, -4 * k);
+    const QString words = StageText::tr("%1 %2 per step").arg(m_traffic.before, m_traffic.number);
     painter.setFont(m_frame.sized(12));
-    // On a small ring the cards leave room for half a line.
-    const double height = QFontMetricsF(painter.font())
-                              .boundingRect(QRectF(0, 0, line.width(), 200 * k),
-                                  Qt::AlignHCenter | Qt::TextWordWrap, m_traffic.after)
-                              .height();
-    const QRectF after(line.left(), middle + 15 * k, line.width(), height + 3 * k);
-    if (m_layout.twoWay || m_links.size() > m_layout.cards.size()) { // links run behind the words
-        const double wide = std::min(line.width(), advance(painter, m_traffic.after) + 16 * k);
-        QRectF ground(0, middle - 34 * k, wide, after.bottom() - middle + 36 * k);
-        ground.moveCenter({line.center().x(), ground.center().y()});
-        QColor veil = m_style.theme.panel;
-        veil.setAlphaF(0.82f);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(veil);
-        painter.drawRoundedRect(ground, 6 * k, 6 * k);
-    }
     painter.setPen(m_style.theme.secondary);
-    painter.drawText(line.translated(0, middle - 33 * k), Qt::AlignCenter, m_traffic.before);
-    painter.drawText(after, Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap, m_traffic.after);
-    const QRectF note(line.center().x() - 120 * k, after.bottom() + 8 * k, 240 * k, 34 * k);
-    if (!hasKey && note.bottom() < m_layout.middle.bottom()
-        && m_layout.middle.width() > note.width())
-        painter.drawText(note, Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap, m_traffic.note);
-    if (hasKey)
-        paintMemoryKey(painter, m_frame, {line.center().x(), after.bottom() + 8 * k}, m_memory);
+    if (advance(painter, words) <= room.width())
+        painter.drawText(room, Qt::AlignRight | Qt::AlignVCenter, words);
+}
+
+/// One large figure: the wait so far, else the hop of a ring, else the traffic.
+void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool withTraffic) const {
+    if (m_layout.traffic != TrafficPlace::Middle)
+        return;
+    QString figure = frame.hop, caption = frame.hopPhase;
+    if (frame.waitingSince) {
+        figure = durationText((frame.at - *frame.waitingSince).seconds());
+        caption = waitedCaption();
+    } else if (figure.isEmpty() && withTraffic) {
+        figure = m_traffic.number;
+        caption = trafficCaption(m_traffic);
+    }
+    const double k = m_frame.scale, middle = m_layout.middle.center().y();
+    QRectF line(m_layout.middle.left(), middle - 25 * k, m_layout.middle.width(), 32 * k);
     painter.setFont(m_frame.sized(25, true));
     painter.setPen(m_style.theme.text);
-    painter.drawText(QRectF(line.left(), middle - 16 * k, line.width(), 32 * k), Qt::AlignCenter,
-        m_traffic.number);
+    paintFitted(painter, line, Qt::AlignHCenter, figure);
+    painter.setFont(m_frame.sized(12.5));
+    painter.setPen(m_style.theme.secondary);
+    paintFitted(painter, line.adjusted(0, 32 * k, 0, 17 * k), Qt::AlignHCenter, caption);
+}
+
+void StagePainter::paintInset(QPainter& painter, const StageFrame& frame) const {
+    if (m_layout.inset.isEmpty())
+        return;
+    if (m_memory.unsharded > 0)
+        paintMemoryComparison(painter, m_frame, m_layout.inset, frame, m_memory);
+    else
+        paintTray(painter, m_frame, m_layout.inset, frame, m_layout.workers);
 }
 
 /// Where the words before the first run stand: between racks are links and what they are like.
@@ -208,82 +188,62 @@ void StagePainter::paintPrompt(QPainter& painter, const StageCaption& caption) c
     painter.drawText(line, Qt::AlignCenter, caption.prompt);
 }
 
-/// Draws the pill at the upper right; returns where it begins.
-double StagePainter::paintBadge(QPainter& painter, const StageCaption& caption) const {
-    const double k = m_frame.scale,
-                 right = m_layout.header.right() - std::max(14 * k, m_cornerWidth);
-    if (caption.badge.isEmpty())
-        return right;
-    painter.setFont(m_frame.sized(12, true));
-    const double sign = caption.folded ? 34 * k : 0;
-    const double width = advance(painter, caption.badge) + 28 * k + sign;
-    const QRectF pill(right - width, m_layout.header.center().y() - 12 * k, width, 24 * k);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(m_style.theme.soft(m_style.theme.track, 0.75));
-    painter.drawRoundedRect(pill, 12 * k, 12 * k);
-    painter.setPen(m_style.theme.text);
-    painter.drawText(pill.adjusted(sign, 0, 0, 0), Qt::AlignCenter, caption.badge);
-    if (caption.folded) {
-        QPolygonF zigzag;
-        for (int tooth = 0; tooth <= 6; ++tooth)
-            zigzag << QPointF(pill.left() + (13 + 4.5 * tooth) * k,
-                pill.center().y() + (tooth % 2 == 0 ? 3.5 : -3.5) * k);
-        painter.setPen(
-            QPen(m_style.theme.text, 1.6 * k, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawPolyline(zigzag);
-    }
-    return pill.left() - 10 * k;
-}
-
 void StagePainter::paintHeader(
     QPainter& painter, const StageFrame& frame, const StageCaption& caption) const {
-    const double k = m_frame.scale, right = paintBadge(painter, caption);
-    painter.setFont(m_frame.sized(14, true));
-    const double title
-        = m_layout.titled ? advance(painter, StageText::tr("Animation")) + 10 * k : 0;
-    const double left = m_layout.header.left() + 16 * k + title;
+    const double k = m_frame.scale;
+    const QRectF row = m_layout.header.adjusted(14 * k, k, -std::max(14 * k, m_cornerWidth), 0);
+    if (!caption.prompt.isEmpty() && !hasPromptDetail(caption))
+        return paintIdleHeader(painter, row, frame, caption);
+    const QString title = titleOf(frame);
+    painter.setPen(m_style.theme.text);
+    painter.setFont(m_frame.sized(15, true));
+    const double width = paintFitted(painter, row, Qt::AlignLeft, title);
+    if (width <= 0) {
+        painter.setFont(m_frame.sized(11, true));
+        return painter.drawText(row, Qt::AlignVCenter | Qt::TextWordWrap, title);
+    }
+    painter.setFont(m_frame.sized(11.5));
+    painter.setPen(m_style.theme.secondary);
+    if (width + 16 * k + advance(painter, caption.badge) <= row.width())
+        painter.drawText(row, Qt::AlignRight | Qt::AlignVCenter, caption.badge);
+}
+
+/// Says what the centre has no room for before the first run.
+void StagePainter::paintIdleHeader(QPainter& painter, const QRectF& room, const StageFrame& frame,
+    const StageCaption& caption) const {
     painter.setFont(m_frame.sized(12));
     painter.setPen(m_style.theme.secondary);
-    const QRectF room(
-        left, m_layout.header.top() + k, std::max(0.0, right - left), m_layout.header.height());
     constexpr int flags = Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip;
     const QFontMetricsF metrics(painter.font());
     const auto fits = [&](const QString& text) { // in two lines
         return metrics.boundingRect(room, flags, text).height() < 2.5 * metrics.height();
     };
     QString words = frame.headline;
-    if (!caption.prompt.isEmpty() && promptRoom().isEmpty())
-        words += QStringLiteral(". ") + caption.prompt;
-    if (!caption.prompt.isEmpty() && !hasPromptDetail(caption)) {
-        const QString stop = QStringLiteral(". ");
-        const QString full = words + stop + caption.promptDetail;
-        words = fits(full) || promptRoom().isEmpty() ? full : caption.promptDetail;
-        while (!fits(words) && words.contains(stop)) // drop whole sentences before eliding
-            words.truncate(words.lastIndexOf(stop) + 1);
-    }
+    const QString stop = QStringLiteral(". ");
+    if (promptRoom().isEmpty())
+        words += stop + caption.prompt;
+    const QString full = words + stop + caption.promptDetail;
+    words = fits(full) || promptRoom().isEmpty() ? full : caption.promptDetail;
+    while (!fits(words) && words.contains(stop)) // drop whole sentences before eliding
+        words.truncate(words.lastIndexOf(stop) + 1);
     painter.drawText(room, flags,
         fits(words) ? words : metrics.elidedText(words, Qt::ElideRight, 1.5 * room.width()));
 }
 
-/// Dark, as the soft ring in the hue means that weights are updated; clear of card and queue.
+/// A numbered frame around the node that a lesson speaks of.
 void StagePainter::paintPointer(QPainter& painter, const StageCaption& caption) const {
     const auto node = static_cast<std::size_t>(caption.pointedAt);
     if (caption.pointedAt == noRank || node >= m_layout.cards.size())
         return;
     const CardPlace& card = m_layout.cards[node];
-    const double k = m_frame.scale, gap = (m_plain ? 5 : 10) * k, radius = 12 * k;
-    QRectF queue = card.queue; // its first rows
-    queue.setHeight(std::min(queue.height(), 0.6 * card.rect.height()));
-    const QRectF ring
-        = (queue.isEmpty() ? card.rect : card.rect | queue).adjusted(-gap, -gap, gap, gap);
+    const double k = m_frame.scale, gap = 9 * std::max(k, card.scale), radius = 12 * k;
+    const QRectF ring = card.rect.adjusted(-gap, -gap, gap, gap);
     painter.setPen(QPen(m_frame.theme.text, 3 * k));
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(ring, gap, gap);
-    QPointF middle(ring.center().x(), ring.top());
-    if (m_plain) // at the corner that looks inward: the hall's headline stands close above
-        middle
-            = ring.center().y() < m_layout.body.center().y() ? ring.bottomLeft() : ring.topLeft();
+    // At the corner that looks inward: the headline stands close above.
+    const QPointF middle
+        = ring.center().y() < m_layout.body.center().y() ? ring.bottomLeft() : ring.topLeft();
     painter.setBrush(m_frame.theme.text);
     painter.drawEllipse(middle, radius, radius);
     painter.setFont(m_frame.sized(13, true));
@@ -293,15 +253,16 @@ void StagePainter::paintPointer(QPainter& painter, const StageCaption& caption) 
 }
 
 void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
-    const std::vector<QString>& messageLabels, const StageCaption& caption,
-    CardPictures* pictures) const {
+    const StageCaption& caption, CardPictures* pictures) const {
     painter.setRenderHint(QPainter::Antialiasing);
     if (m_links.size() <= 300)
         paintBusyLinks(painter, m_style, m_layout, frame.links);
     paintCuts(painter, m_style, m_layout, m_links, frame.cuts);
     // The traffic figure holds for the full cluster only.
-    if (caption.prompt.isEmpty() && !m_plain && std::ranges::none_of(frame.nodes, &NodeFrame::dead))
-        paintTraffic(painter);
+    const bool withTraffic = caption.prompt.isEmpty() && !m_plain && !m_traffic.number.isEmpty()
+        && std::ranges::none_of(frame.nodes, &NodeFrame::dead);
+    paintCentre(painter, frame, withTraffic);
+    paintInset(painter, frame);
     paintTrees(painter, frame, caption.highlighted);
     if (frame.phases && !m_layout.phases.isEmpty())
         paintPhases(painter, *frame.phases);
@@ -313,21 +274,18 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
                 painter, m_style, m_layout.cards[i], node, m_layout.workers, highlighted);
         else
             paintCard(painter, m_style, m_layout.cards[i], node, m_layout.workers, highlighted);
-        std::vector<QString> labels;
-        for (const std::size_t message : node.queue)
-            if (message < messageLabels.size())
-                labels.push_back(messageLabels[message]);
-        paintQueue(painter, m_style, m_layout.cards[i], labels);
     }
-    paintMarks(
-        painter, m_style, placeMarks(frame, m_layout), caption.paused, isCrowd(frame, m_layout));
+    paintMarks(painter, m_style, frame, m_layout, caption.paused);
+    for (std::size_t i = 0; i < frame.nodes.size() && i < m_layout.cards.size(); ++i)
+        paintPills(
+            painter, m_style, m_layout.cards[i], frame.nodes[i], m_layout.workers, m_layout.area);
     paintWaits(painter, m_style, m_layout, frame.waits);
     if (!caption.prompt.isEmpty())
         paintPrompt(painter, caption);
     paintPointer(painter, caption);
     if (!m_plain)
         paintHeader(painter, frame, caption);
-    paintSigns(painter, frame);
+    paintKeyEnd(painter, frame, withTraffic);
 }
 
 Rank StagePainter::nodeAt(const QPointF& point) const {

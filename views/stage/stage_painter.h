@@ -2,9 +2,10 @@
 #pragma once
 
 #include "views/stage/card_pictures.h"
-#include "views/stage/memory_bar.h"
 #include "views/stage/message_marks.h"
+#include "views/stage/stage_captions.h"
 #include "views/stage/stage_facts.h"
+#include "views/stage/stage_key.h"
 
 #include <array>
 #include <optional>
@@ -13,8 +14,7 @@ namespace ringside {
 
 /// What stands on the stage besides the frame.
 struct StageCaption {
-    QString badge; ///< pill at the upper right; empty = none
-    bool folded = false; ///< the badge speaks of a fold: a zigzag stands before it
+    QString badge; ///< at the upper right, where the title leaves room; empty = none
     QString prompt; ///< large words in the middle (before the first run): "Press Run"
     QString promptDetail; ///< what will happen
     bool paused = false;
@@ -27,18 +27,16 @@ struct StageCaption {
 /// on scenario, size and theme alone; the rest on the moment.
 class StagePainter {
 public:
-    /// `plain`: for a hall, the nodes' names and no other words than the legend.
+    /// `plain`: for a hall, without the title and the figures about traffic.
     StagePainter(
         const Scenario&, const Theme&, const QFont&, const QRectF& area, bool plain = false);
 
-    /// Omits the panel's name, for output that has a title of its own.
-    void hideTitle() { m_layout.titled = false; }
     /// Leaves the right end of the header free for a button.
     void reserveCorner(double width) { m_cornerWidth = width; }
     void paintGround(QPainter&) const;
     /// `pictures` saves drawing cards that look as before; without it everything is drawn afresh.
-    void paintMoment(QPainter&, const StageFrame&, const std::vector<QString>& messageLabels,
-        const StageCaption&, CardPictures* pictures = nullptr) const;
+    void paintMoment(
+        QPainter&, const StageFrame&, const StageCaption&, CardPictures* pictures = nullptr) const;
     const StageLayout& layout() const { return m_layout; }
     /// What lies under a point: a node's rank, or noRank.
     Rank nodeAt(const QPointF&) const;
@@ -58,16 +56,11 @@ private:
     void paintPhases(QPainter&, const PhaseBar&) const;
     void paintTreeGround(QPainter&) const;
     void paintTrees(QPainter&, const StageFrame&, Rank highlighted) const;
-    void paintLegend(QPainter&) const;
-    double legendEnd(QPainter&) const;
-    QString controlWords() const;
-    double signRoom() const;
-    QString levelWords(const StageFrame&) const;
-    void paintSigns(QPainter&, const StageFrame&) const;
-    QString trafficInRow(QPainter&) const;
-    void paintTraffic(QPainter&) const;
-    double paintBadge(QPainter&, const StageCaption&) const;
+    void paintKeyEnd(QPainter&, const StageFrame&, bool withTraffic) const;
+    void paintCentre(QPainter&, const StageFrame&, bool withTraffic) const;
+    void paintInset(QPainter&, const StageFrame&) const;
     void paintHeader(QPainter&, const StageFrame&, const StageCaption&) const;
+    void paintIdleHeader(QPainter&, const QRectF&, const StageFrame&, const StageCaption&) const;
     void paintPrompt(QPainter&, const StageCaption&) const;
     void paintPointer(QPainter&, const StageCaption&) const;
     QRectF promptRoom() const;
@@ -77,8 +70,7 @@ private:
     StageLayout m_layout;
     StageStyle m_style; ///< cards and marks
     StageStyle m_frame; ///< header and legend
-    bool m_eager; ///< control messages begin a round
-    std::vector<MemoryRow> m_memory; ///< sharded models: key of the cards' bars
+    MemoryComparison m_memory;
     bool m_plain;
     double m_cornerWidth = 0;
     std::vector<Link> m_links;
@@ -86,7 +78,7 @@ private:
     RackWords m_rackWords;
     QString m_rackNamePattern;
     std::array<QString, 5> m_phaseNames;
-    std::vector<GridKeyEntry> m_gridKey;
+    std::vector<KeyEntry> m_key;
 };
 
 } // namespace ringside

@@ -28,8 +28,9 @@ StageFrame idleFrame(const Scenario& scenario) {
         node.rank = rank;
         node.server = rank >= scenario.cluster.workers;
         node.state = NodeState::Finished;
+        node.idle = true;
         node.progress = 0;
-        node.action = StageText::tr("ready");
+        node.action = node.note = StageText::tr("ready");
         node.detail = longName(rank, scenario.cluster.workers);
         frame.nodes.push_back(node);
     }
@@ -124,10 +125,6 @@ void StageView::setSlice(const RoundSlice& slice) {
     }
     m_slice = slice;
     m_index = SliceIndex(slice, m_scenario);
-    m_clock = LensClock(slice);
-    m_labels.clear();
-    for (const MessageEvent& message : slice.messages)
-        m_labels.push_back(messageLabel(message, m_index));
     updateFrame(slice.round.begin);
     describe();
     update();
@@ -148,7 +145,6 @@ void StageView::setMoment(Time moment, const QString& badge) {
     if (m_plane != Plane::Lens)
         return;
     m_caption.badge = badge;
-    m_caption.folded = m_clock.foldAt(m_clock.screenAt(moment)).has_value();
     updateFrame(moment);
     update();
 }
@@ -180,7 +176,7 @@ void StageView::paint(QPainter& painter, const QRectF& area, bool plain) const {
     stage.paintGround(painter);
     StageCaption caption = m_caption;
     caption.highlighted = noRank;
-    stage.paintMoment(painter, m_frame, m_labels, caption);
+    stage.paintMoment(painter, m_frame, caption);
 }
 
 void StageView::paintEvent(QPaintEvent*) {
@@ -188,12 +184,12 @@ void StageView::paintEvent(QPaintEvent*) {
         rebuild();
     QPainter painter(this);
     painter.drawPixmap(0, 0, m_ground);
-    m_painter->paintMoment(painter, m_frame, m_labels, m_caption, &m_cards);
+    m_painter->paintMoment(painter, m_frame, m_caption, &m_cards);
     paintSelected(painter);
     if (m_keyFocus) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(m_theme.hue(m_scenario.architecture.kind), 2));
+        painter.setPen(QPen(m_theme.text, 2));
         painter.drawRoundedRect(QRectF(rect()).adjusted(2, 2, -2, -2), 5, 5);
     }
 }
@@ -260,9 +256,11 @@ QString StageView::factsOf(Rank node) const {
 /// The words of the picture itself.
 QString StageView::writtenAt(const QPointF& point) const {
     const StageLayout& layout = m_painter->layout();
-    return layout.header.contains(point) ? m_frame.headline
-        : layout.middle.contains(point)  ? trafficSentence(m_scenario).after
-                                         : QString();
+    if (layout.header.contains(point))
+        return m_frame.headline;
+    const TrafficSentence traffic
+        = layout.middle.contains(point) ? trafficSentence(m_scenario) : TrafficSentence();
+    return QStringList{traffic.before, traffic.number, traffic.after}.join(u' ').trimmed();
 }
 
 QString StageView::wordsAt(const QPointF& point) const {

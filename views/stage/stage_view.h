@@ -118,8 +118,6 @@ private:
     LiveState m_live;
     RoundSlice m_slice;
     SliceIndex m_index;
-    LensClock m_clock; ///< knows the folds
-    std::vector<QString> m_labels; ///< of the slice's messages
     StageFrame m_frame;
     StageCaption m_caption;
     std::unique_ptr<StagePainter> m_painter;

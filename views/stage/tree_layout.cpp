@@ -27,7 +27,7 @@ void placeTree(StageLayout& layout, int tree, const QRectF& room) {
     int deepest = 1;
     for (Rank rank = 0; rank < layout.workers; ++rank)
         deepest = std::max(deepest, levelOf(tree, rank, layout.workers));
-    const double k = layout.frameScale, most = 17 * k;
+    const double k = layout.frameScale, most = 19 * k;
     const double column = (room.width() - 2 * most) / (layout.workers - 1);
     const double row = (room.height() - 2 * most) / deepest;
     // Neighbours stand on different levels, so that a disc may be nearly as wide as a column.
@@ -58,7 +58,7 @@ QLineF pathInTree(const StageLayout& layout, Link link, int tree) {
 
 bool placeTrees(StageLayout& layout, CardStyle style) {
     const QSizeF size = cardSize(style, layout.scale);
-    const double k = layout.frameScale, gap = 9 * layout.scale, least = 0.56;
+    const double k = layout.frameScale, gap = 16 * layout.scale, least = 0.56;
     const int fitting = static_cast<int>((layout.body.width() + gap) / (size.width() + gap));
     if (fitting < 1)
         return false;
@@ -67,7 +67,7 @@ bool placeTrees(StageLayout& layout, CardStyle style) {
     const double height = rows * (size.height() + gap);
     const double heading = 20 * k;
     QRectF above = layout.body;
-    above.setHeight(layout.body.height() - height - 6 * k);
+    above.setHeight(layout.body.height() - height - 10 * k);
     if (above.height() < least * layout.body.height())
         return false;
     layout.cards.clear();
@@ -75,8 +75,8 @@ bool placeTrees(StageLayout& layout, CardStyle style) {
     for (Rank rank = 0; rank < layout.workers; ++rank) {
         const QPointF corner(
             layout.body.center().x() - width / 2 + rank % columns * (size.width() + gap),
-            layout.body.bottom() - height + gap + rank / columns * (size.height() + gap));
-        layout.cards.push_back({QRectF(corner, size), style, layout.scale, {}});
+            layout.body.bottom() - height + 0.6 * gap + rank / columns * (size.height() + gap));
+        layout.cards.push_back({QRectF(corner, size), style, layout.scale});
     }
     const double half = above.width() / 2, aside = 12 * k;
     for (const int tree : {0, 1})

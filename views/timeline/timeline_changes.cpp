@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Marks of faults and live changes on the timeline.
-#include "views/theme/patterns.h"
+#include "views/theme/symbol_painter.h"
 #include "views/timeline/timeline_painter.h"
 
 #include <QFontMetricsF>

@@ -142,13 +142,12 @@ void TimelineView::setSelection(Selection* selection) {
     connect(selection, &Selection::changed, this, &TimelineView::takeSelection);
 }
 
-/// A wait in a lane, or its node; in the row of the rounds' names and in the strip of arrivals the
-/// round.
+/// A wait in a lane, or its node; on the axis the round.
 Selected TimelineView::selectedAt(const QPointF& point) const {
     if (!shows())
         return {};
     const Time moment = timeAt(point.x());
-    if (m_layout.strip.contains(point))
+    if (m_layout.axis.contains(point))
         return Selected::ofRound(m_axis.step(m_axis.roundAt(moment)));
     const auto lane = m_layout.laneAt(point.y());
     if (!lane || *lane >= m_lanes.nodes())
@@ -194,8 +193,8 @@ QString TimelineView::factsAt(const QPointF& pixel) const {
     if (const QString change = changeAt(point.x()); !change.isEmpty())
         return change;
     if (m_layout.header.contains(point) || m_layout.key.contains(point))
-        return timelineKey(m_store.scenario().architecture.kind);
-    if (m_layout.strip.contains(point)) {
+        return timelineKey();
+    if (m_layout.axis.contains(point)) {
         const std::size_t round = m_axis.roundAt(moment);
         return arrivalFacts(
             arrivalsOf(m_lanes, m_axis, round), m_axis.step(round), m_lanes.workers());
@@ -304,8 +303,7 @@ std::vector<MessageEvent> TimelineView::messagesOnScreen() const {
 
 /// All but the playhead.
 void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, bool screen) const {
-    const TimelinePainter paints(layout, m_theme, m_theme.hue(m_store.scenario().architecture.kind),
-        font(), devicePixelRatioF(), screen);
+    const TimelinePainter paints(layout, m_theme, font(), screen);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.panel);
@@ -325,7 +323,7 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
         absencesIn(m_store.changes()), messagesOnScreen(), selectedMessage, m_store.machines(),
         currentRound()};
     paints.paintHeader(painter, subtitle, right);
-    paints.paintLegend(painter, scene);
+    paints.paintLegend(painter);
     paints.paintScene(painter, scene);
     if (const QString words = sentence(); !words.isEmpty())
         paints.paintSentence(painter, words, right);
@@ -354,14 +352,14 @@ void TimelineView::paintEvent(QPaintEvent*) {
     const QRectF& plot = m_layout.plot;
     if (showsPlayhead() && m_moment) {
         const double x = xOf(*m_moment);
-        const TimelinePainter paints(m_layout, m_theme, {}, font(), 1, false);
+        const TimelinePainter paints(m_layout, m_theme, font(), false);
         if (x >= plot.left() - 1 && x <= plot.right() + 1)
             paints.paintPlayhead(painter, x);
     }
     if (hasFocus()) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(m_theme.hue(m_store.scenario().architecture.kind), 1.5));
+        painter.setPen(QPen(m_theme.text, 1.5));
         painter.drawRoundedRect(m_layout.area.adjusted(1, 1, -1, -1), 6, 6);
     }
 }

@@ -9,13 +9,11 @@ namespace ringside {
 namespace {
 
 constexpr double margin = 16, names = 46;
-constexpr double titleHeight = 26, lineHeight = 24, axisHeight = 20, stripHeight = 16;
+constexpr double titleHeight = 26, lineHeight = 20, axisHeight = 22;
 /// The same below compactHeight: the line has only the playhead's handle.
 constexpr double compactHeight = 165, compactLine = 12;
-constexpr double tallestLane = 40, readableName = 9;
+constexpr double tallestLane = 56, readableName = 9;
 constexpr int mostNameColumns = 3;
-/// Below this height of a lane the strip's room is worth more to the lanes.
-constexpr double laneForStrip = 13;
 
 } // namespace
 
@@ -30,23 +28,20 @@ TimelineLayout layoutTimeline(const QRectF& area, int lanes, bool withKey) {
     layout.line = QRectF(
         left, layout.header.bottom() - 2, width, layout.compact ? compactLine : lineHeight);
     const double spare = area.bottom() - axisHeight - layout.line.bottom() - 4;
-    const bool twoLines = area.width() < 1000 && spare >= 60 + 16 * layout.lanes;
     const bool hasKey = withKey
         && spare - TimelineLayout::keyLineHeight >= readableName * std::min(layout.lanes, 9);
-    const double keyHeight = hasKey ? (twoLines ? 2 : 1) * TimelineLayout::keyLineHeight : 0;
+    const double keyHeight = hasKey ? TimelineLayout::keyLineHeight : 0;
     layout.key = QRectF(
         layout.header.left(), area.bottom() - keyHeight - 2, layout.header.width(), keyHeight);
     layout.axis = QRectF(left, layout.key.top() - axisHeight, width, axisHeight);
 
     const double room = layout.axis.top() - layout.line.bottom();
-    const bool strip = room - stripHeight >= laneForStrip * layout.lanes;
-    const double height = std::max(room - (strip ? stripHeight : 2), 4.0);
+    const double height = std::max(room - 2, 4.0);
     layout.pitch = std::min(height / layout.lanes, tallestLane);
     if (layout.pitch > 8)
         layout.pitch = std::floor(layout.pitch); // boxes of whole pixels are sharp
-    layout.box = layout.pitch > 8 ? std::round(layout.pitch * 0.74) : layout.pitch * 0.8;
+    layout.box = layout.pitch > 8 ? std::round(layout.pitch * 0.82) : layout.pitch * 0.8;
     layout.plot = QRectF(left, layout.line.bottom(), width, layout.pitch * layout.lanes);
-    layout.strip = QRectF(left, layout.plot.bottom(), width, strip ? stripHeight : 0);
     const int apart = std::max(1, int(std::ceil(readableName / std::max(layout.pitch, 0.5))));
     layout.nameColumns = std::min(apart, mostNameColumns);
     layout.labelEvery = apart <= mostNameColumns ? 1 : apart;

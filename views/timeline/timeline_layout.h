@@ -10,9 +10,9 @@
 namespace ringside {
 
 /// Where things are in the panel, in pixels: title, a line for the sentence, the lanes with their
-/// names at the left, the arrival strip, the axis.
+/// names at the left, the axis.
 struct TimelineLayout {
-    QRectF area, header, line, plot, strip, axis;
+    QRectF area, header, line, plot, axis;
     QRectF key; ///< below the axis; empty if there is no space for it
     static constexpr double keyLineHeight = 16;
     /// So low that the title and the rounds' names give their room to the lanes.

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "views/moment/stage_words.h"
-#include "views/theme/patterns.h"
 #include "views/timeline/message_lines.h"
 #include "views/timeline/timeline_painter.h"
-#include "views/timeline/timeline_words.h"
 
 #include <QFontMetricsF>
 #include <QPainterPath>
@@ -11,18 +8,16 @@
 #include <algorithm>
 #include <cmath>
 
-/// What TimelinePainter draws over and under the lanes: causes, arrivals, the arrow to the culprit.
+/// What TimelinePainter draws over the lanes: messages and the arrow to the culprit.
 namespace ringside {
 
 namespace {
 
-constexpr double letterWidth = 13; ///< a wait narrower than this keeps its letter to itself
 constexpr std::size_t crowd = 250; ///< lines; more are drawn fainter
-constexpr double roundWidth = 56; ///< a round narrower than this has no strip
 
 } // namespace
 
-/// Over the lanes, whose patterns shine through.
+/// Over the lanes, whose colours shine through.
 void TimelinePainter::paintMessages(QPainter& painter, const TimelineScene& scene) const {
     const auto place = [&](Time moment) { return x(scene, moment); };
     const std::vector<MessageLine> lines = messageLines(scene.messages, m_layout, place);
@@ -59,77 +54,6 @@ void TimelinePainter::paintEnd(
         painter.drawRect(QRectF(left, y - thickness / 2, right - left, thickness));
     else
         painter.drawEllipse(QPointF((left + right) / 2, y), thickness / 2, thickness / 2);
-}
-
-void TimelinePainter::paintLetters(QPainter& painter, const TimelineScene& scene) const {
-    if (m_layout.box < 9)
-        return;
-    painter.setFont(sized(m_layout.box >= 13 ? 11 : 9, true));
-    const double height = std::min(m_layout.box - 2, 14.0);
-    for (const WaitInterval& wait : scene.waits) {
-        const double left = std::max(x(scene, wait.begin), m_layout.plot.left());
-        const double right = std::min(x(scene, wait.end), m_layout.plot.right());
-        const QString letter = waitLetter(wait.cause);
-        if (right - left < letterWidth || letter.isEmpty())
-            continue;
-        const QRectF lane = m_layout.lane(wait.node);
-        if (x(scene, wait.begin) > m_layout.plot.left()) { // where one cause ends, another begins
-            const double border = std::round(left) + 0.5;
-            painter.setPen(QPen(stateOutline(NodeState::Wait, m_theme), 1));
-            painter.drawLine(QPointF(border, lane.top()), QPointF(border, lane.bottom() - 1));
-        }
-        const QPointF middle((left + right) / 2, lane.center().y());
-        const QRectF ground(middle - QPointF(5.5, height / 2), QSizeF(11, height));
-        painter.fillRect(ground, m_theme.panel);
-        painter.setPen(m_theme.text);
-        painter.drawText(ground, Qt::AlignCenter | Qt::TextDontClip, letter);
-    }
-}
-
-void TimelinePainter::paintArrivals(QPainter& painter, const TimelineScene& scene) const {
-    if (m_layout.strip.isEmpty() || scene.axis.rounds() == 0 || scene.lanes.workers() < 2)
-        return;
-    const std::size_t first = scene.axis.roundAt(scene.axis.timeAt(scene.range.from));
-    const std::size_t last = scene.axis.roundAt(scene.axis.timeAt(scene.range.to));
-    if (static_cast<double>(last - first) * roundWidth > 2 * m_layout.plot.width())
-        return;
-    painter.setFont(sized(11));
-    for (std::size_t round = first; round <= last; ++round)
-        if (x(scene, scene.axis.end(round)) - x(scene, scene.axis.begin(round)) >= roundWidth)
-            paintArrivals(painter, scene, round);
-}
-
-void TimelinePainter::paintArrivals(
-    QPainter& painter, const TimelineScene& scene, std::size_t round) const {
-    const std::vector<Arrival> arrivals = arrivalsOf(scene.lanes, scene.axis, round);
-    if (arrivals.empty())
-        return;
-    const double top = m_layout.strip.top() + 2, bottom = m_layout.strip.bottom() - 4;
-    const bool alone = lastStandsOut(arrivals, scene.axis.begin(round));
-    for (std::size_t i = 0; i < arrivals.size(); ++i) {
-        const double at = std::round(x(scene, arrivals[i].at));
-        if (at < m_layout.plot.left() || at > m_layout.plot.right())
-            continue;
-        const bool marked = alone && i + 1 == arrivals.size();
-        painter.fillRect(marked ? QRectF(at - 2, top, 3, bottom - top)
-                                : QRectF(at - 1, top + 2, 1.5, bottom - top - 2),
-            marked ? m_theme.culprit : m_theme.secondary);
-    }
-    const double left = x(scene, arrivals.back().at) + 6;
-    double right = m_layout.plot.right();
-    if (round + 1 < scene.axis.rounds()) // up to the next round's ticks
-        if (const auto next = arrivalsOf(scene.lanes, scene.axis, round + 1); !next.empty())
-            right = std::min(right, x(scene, next.front().at) - 8);
-    right = std::min(right, x(scene, scene.axis.end(std::min(round + 1, scene.axis.rounds() - 1))));
-    QString note = alone ? arrivalNote(arrivals, scene.lanes.workers()) : QString();
-    const QFontMetricsF metrics(painter.font());
-    if (metrics.horizontalAdvance(note) > right - left)
-        note = alone ? shortName(arrivals.back().worker, scene.lanes.workers()) : QString();
-    if (left < m_layout.plot.left() || metrics.horizontalAdvance(note) > right - left)
-        return;
-    painter.setPen(m_theme.legible(m_theme.culprit, 4.5));
-    painter.drawText(QRectF(left, top - 3, right - left, bottom - top + 5),
-        Qt::AlignLeft | Qt::AlignVCenter, note);
 }
 
 void TimelinePainter::paintSelection(QPainter& painter, const TimelineScene& scene) const {

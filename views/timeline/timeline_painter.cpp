@@ -2,7 +2,6 @@
 #include "views/timeline/timeline_painter.h"
 
 #include "views/moment/stage_words.h"
-#include "views/theme/patterns.h"
 #include "views/theme/straggler_mark.h"
 
 #include <QFontMetricsF>
@@ -20,16 +19,12 @@ constexpr double epochGap = 64;
 
 } // namespace
 
-TimelinePainter::TimelinePainter(const TimelineLayout& layout, const Theme& theme,
-    const QColor& hue, const QFont& font, double devicePixelRatio, bool textures)
+TimelinePainter::TimelinePainter(
+    const TimelineLayout& layout, const Theme& theme, const QFont& font, bool screen)
     : m_layout(layout)
     , m_theme(theme)
-    , m_hue(hue)
     , m_font(font)
-    , m_textures(textures) {
-    for (std::size_t i = 0; textures && i < m_brushes.size(); ++i)
-        m_brushes[i] = stateBrush(static_cast<NodeState>(i), theme, hue, devicePixelRatio);
-}
+    , m_screen(screen) { }
 
 QFont TimelinePainter::sized(int pixels, bool bold) const {
     QFont font = m_font;
@@ -84,14 +79,12 @@ void TimelinePainter::paintScene(QPainter& painter, const TimelineScene& scene) 
     paintCurrent(painter, scene);
     paintRounds(painter, scene);
     paintNames(painter, scene);
-    painter.setRenderHint(QPainter::Antialiasing, !m_textures);
+    painter.setRenderHint(QPainter::Antialiasing, !m_screen);
     for (Rank rank = 0; rank < scene.lanes.nodes(); ++rank)
         paintLane(painter, scene, rank);
     painter.setRenderHint(QPainter::Antialiasing);
     paintAbsences(painter, scene);
     paintMessages(painter, scene);
-    paintLetters(painter, scene);
-    paintArrivals(painter, scene);
     paintAxis(painter, scene);
     paintChanges(painter, scene);
     paintSelection(painter, scene);
@@ -101,7 +94,7 @@ void TimelinePainter::paintNames(QPainter& painter, const TimelineScene& scene) 
     const int columns = m_layout.labelEvery > 1 ? 1 : m_layout.nameColumns;
     const double room = m_layout.plot.left() - m_layout.header.left() - (columns > 1 ? 2 : 6);
     const double first = m_layout.header.left() - (columns > 1 ? 8 : 0);
-    painter.setFont(sized(columns > 1 ? 10 : std::clamp(int(m_layout.pitch) - 1, 9, 12), true));
+    painter.setFont(sized(columns > 1 ? 10 : std::clamp(int(m_layout.pitch) - 1, 9, 13), true));
     painter.setPen(m_theme.text);
     const std::vector<Slowdown> stragglers = scene.stragglers();
     for (Rank rank = 0; rank < scene.lanes.nodes(); ++rank) {
@@ -116,7 +109,7 @@ void TimelinePainter::paintNames(QPainter& painter, const TimelineScene& scene) 
         const QRectF place(first + rank % columns * width, lane.center().y() - 10, width, 20);
         if (rank == scene.lane) {
             painter.setPen(Qt::NoPen);
-            painter.setBrush(m_theme.soft(m_hue, 0.2));
+            painter.setBrush(m_theme.soft(m_theme.text, 0.15));
             painter.drawRoundedRect(
                 QRectF(m_layout.header.left() - 5, lane.top(), 35, lane.height()), 4, 4);
             painter.setPen(m_theme.text);
@@ -239,7 +232,7 @@ void TimelinePainter::paintAxis(QPainter& painter, const TimelineScene& scene) c
 
 QRectF TimelinePainter::placeOf(const QRectF& lane, const LaneBox& box) const {
     // Whole pixels: boxes that touch must not let the ground shine through.
-    const auto edge = [this](double value) { return m_textures ? std::round(value) : value; };
+    const auto edge = [this](double value) { return m_screen ? std::round(value) : value; };
     return {QPointF(edge(lane.left() + box.left), edge(lane.top() + box.top * lane.height())),
         QPointF(edge(lane.left() + box.right), edge(lane.top() + box.bottom * lane.height()))};
 }
@@ -250,7 +243,7 @@ void TimelinePainter::paintLane(QPainter& painter, const TimelineScene& scene, R
         return laneBoxes(scene.lanes, rank, scene.axis, scene.range, lane.width(), look);
     };
     double detail = laneDetail(scene.axis, scene.range, lane.width());
-    if (!m_textures) // nothing shines through on paper
+    if (!m_screen) // nothing shines through on paper
         detail = std::round(detail);
     if (detail < 1)
         paintLane(painter, lane, boxes(LaneLook::Columns));
@@ -263,38 +256,13 @@ void TimelinePainter::paintLane(QPainter& painter, const TimelineScene& scene, R
 
 void TimelinePainter::paintLane(
     QPainter& painter, const QRectF& lane, const std::vector<LaneBox>& boxes) const {
-    std::array<QList<QRectF>, nodeStateIds.size()> places;
-    QList<QRectF> outlines;
-    const double inset = m_textures ? 0 : 0.5;
-    QRectF columns; // a lane of columns has one outline
+    constexpr double separatedWidth = 6;
     for (const LaneBox& box : boxes) {
-        const QRectF place = placeOf(lane, box);
-        places[static_cast<std::size_t>(box.state)].push_back(place);
-        if (box.interval == LaneBox::column)
-            columns |= place;
-        else if (box.state == NodeState::Wait && place.width() >= 4)
-            outlines.push_back(place.adjusted(inset, inset, inset - 1, inset - 1));
+        QRectF place = placeOf(lane, box);
+        if (box.interval != LaneBox::column && place.width() >= separatedWidth)
+            place.setRight(place.right() - 1); // shows where one step's gradient ends
+        painter.fillRect(place, m_theme.fill(box.state));
     }
-    if (columns.width() > lane.width() / 2)
-        outlines.push_back(QRectF(columns.left(), lane.top(), columns.width(), lane.height())
-                               .adjusted(inset, inset, inset - 1, inset - 1));
-    for (std::size_t state = 0; state < places.size(); ++state)
-        paintBoxes(painter, static_cast<NodeState>(state), places[state]);
-    painter.setPen(QPen(stateOutline(NodeState::Wait, m_theme), 1));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawRects(outlines);
-}
-
-void TimelinePainter::paintBoxes(
-    QPainter& painter, NodeState state, const QList<QRectF>& places) const {
-    if (m_textures) { // one brush for many
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(m_brushes[static_cast<std::size_t>(state)]);
-        painter.drawRects(places);
-        return;
-    }
-    for (const QRectF& place : places)
-        paintState(painter, place, state, m_theme, m_hue);
 }
 
 void TimelinePainter::paintPlayhead(QPainter& painter, double x) const {

@@ -43,17 +43,16 @@ struct TimelineScene {
     }
 };
 
-/// Draws the timeline on any device. On a screen states are textures, on paper plain shapes.
+/// Draws the timeline on any device. On a screen, boxes end at whole pixels.
 class TimelinePainter {
 public:
-    TimelinePainter(const TimelineLayout&, const Theme&, const QColor& hue, const QFont&,
-        double devicePixelRatio, bool textures);
+    TimelinePainter(const TimelineLayout&, const Theme&, const QFont&, bool screen);
 
     /// Everything that stays while the lens plays.
     void paintScene(QPainter&, const TimelineScene&) const;
     void paintHeader(QPainter&, const QString& subtitle, double right) const;
-    /// The key to the marks on screen. Entries that do not fit are left to the tooltip.
-    void paintLegend(QPainter&, const TimelineScene&) const;
+    /// The three states, where the layout has a key.
+    void paintLegend(QPainter&) const;
     /// Describes the selection: over the title if it fits before `right`, otherwise at the bottom.
     void paintSentence(QPainter&, const QString&, double right) const;
     /// A sentence in the middle, while there are no lanes.
@@ -73,27 +72,18 @@ private:
     void paintLane(QPainter&, const TimelineScene&, Rank) const;
     void paintLane(QPainter&, const QRectF& lane, const std::vector<LaneBox>&) const;
     QRectF placeOf(const QRectF& lane, const LaneBox&) const;
-    void paintBoxes(QPainter&, NodeState, const QList<QRectF>& places) const;
     void paintMessages(QPainter&, const TimelineScene&) const;
     void paintEnd(QPainter&, const TimelineScene&, const MessageEvent&) const;
-    void paintLetters(QPainter&, const TimelineScene&) const;
-    void paintArrivals(QPainter&, const TimelineScene&) const;
-    void paintArrivals(QPainter&, const TimelineScene&, std::size_t round) const;
     void paintAbsences(QPainter&, const TimelineScene&) const;
     void paintChanges(QPainter&, const TimelineScene&) const;
     void paintSelection(QPainter&, const TimelineScene&) const;
     void paintArrow(QPainter&, const QPointF& from, const QPointF& to) const;
-    struct LegendEntry;
-    std::vector<LegendEntry> legendEntries(const TimelineScene&) const;
-    void paintEntry(QPainter&, const LegendEntry&, double left, double middle) const;
     QFont sized(int pixels, bool bold = false) const;
 
     const TimelineLayout& m_layout;
     Theme m_theme;
-    QColor m_hue;
     QFont m_font;
-    bool m_textures;
-    std::array<QBrush, nodeStateIds.size()> m_brushes;
+    bool m_screen;
 };
 
 } // namespace ringside

@@ -62,7 +62,9 @@ TimelineView::~TimelineView() = default;
 
 void TimelineView::updateLayout() {
     m_scale = panelScale(*this, m_lanes.nodes());
-    m_layout = layoutTimeline(QRectF(QPointF(), QSizeF(size()) / m_scale), m_lanes.nodes(), true);
+    constexpr double aloneHeight = 280; // a lower timeline stands below the animation and its key
+    const QRectF area(QPointF(), QSizeF(size()) / m_scale);
+    m_layout = layoutTimeline(area, m_lanes.nodes(), area.height() >= aloneHeight);
     const int right = width() - enlargeButtonWidth(*this);
     const int top = 3;
     for (ChoiceButton* button : {m_seconds, m_rounds})

@@ -123,25 +123,9 @@ QString columnFacts(
         .arg(percent(NodeState::Wait));
 }
 
-QString timelineKey(ArchitectureKind kind) {
-    QStringList lines{
-        Words::tr("Solid: compute. Striped: send or receive. Dotted: update. Hatched: wait."),
-        Words::tr("Drag the cursor to move within a step."),
-        Words::tr("The letter in a hatched box shows the cause of the wait:")};
-    const std::pair<WaitCause, QString> causes[]{
-        {WaitCause::Straggler, Words::tr("a slower worker was still computing")},
-        {WaitCause::Link, Words::tr("a message was in transit")},
-        {WaitCause::Hub, Words::tr("a server was serving other workers or applying an update")},
-        {WaitCause::Barrier, Words::tr("not enough workers were ready")},
-        {WaitCause::Bubble, Words::tr("another pipeline stage was still computing")},
-        {WaitCause::Compute, Words::tr("a worker was computing at normal speed")}};
-    for (const auto& [cause, words] : causes)
-        if (cause != WaitCause::Bubble || hasFeature(kind, HasStages))
-            lines << QStringLiteral("  %1  %2: %3").arg(waitLetter(cause), causeWord(cause), words);
-    if (!splitsModel(kind))
-        lines << Words::tr(
-            "Ticks below the lanes show when each worker finished computing. The thick "
-            "tick marks the last worker.");
+QString timelineKey() {
+    QStringList lines{Words::tr("Dark: computing. Blue: sending. Yellow: waiting."),
+        Words::tr("Drag the cursor to move within a step.")};
     lines << Words::tr("Dashed vertical line: a fault or setting change took effect.")
           << Words::tr("Line between lanes: a message (visible when zoomed in).")
           << Words::tr("A bar at the end of a message line shows how uncertain the arrival time "
@@ -200,21 +184,6 @@ std::vector<Arrival> arrivalsOf(const Lanes& lanes, const TimelineAxis& axis, st
 
 bool tied(const std::vector<Arrival>& arrivals) {
     return arrivals.size() < 2 || arrivals.back().at == arrivals[arrivals.size() - 2].at;
-}
-
-bool lastStandsOut(const std::vector<Arrival>& arrivals, Time begin) {
-    constexpr double minMargin = 0.05;
-    return !tied(arrivals)
-        && (arrivals.back().at - arrivals.front().at).seconds()
-        >= minMargin * (arrivals.back().at - begin).seconds();
-}
-
-QString arrivalNote(const std::vector<Arrival>& arrivals, int workers) {
-    if (tied(arrivals))
-        return {};
-    return Words::tr("%1 lags by %2")
-        .arg(shortName(arrivals.back().worker, workers),
-            durationText((arrivals.back().at - arrivals.front().at).seconds()));
 }
 
 QString arrivalFacts(const std::vector<Arrival>& arrivals, Step step, int workers) {

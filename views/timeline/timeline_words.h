@@ -19,7 +19,7 @@ QString columnFacts(
 /// "cluster time, rounds 811 to 813"; the rounds of which something is in range.
 QString timelineSubtitle(const TimelineAxis&, const AxisRange&);
 /// What all signs of the timeline mean, a line each, as a tool tip.
-QString timelineKey(ArchitectureKind);
+QString timelineKey();
 
 /// The end of a worker's compute in a round.
 struct Arrival {
@@ -30,11 +30,7 @@ struct Arrival {
 std::vector<Arrival> arrivalsOf(const Lanes&, const TimelineAxis&, std::size_t round);
 /// Nobody came last alone.
 bool tied(const std::vector<Arrival>&);
-/// Whether one worker arrived last by a margin worth marking in a round that started at `begin`.
-bool lastStandsOut(const std::vector<Arrival>&, Time begin);
-/// "W3 last, +12.3 ms": against the first of its round.
-QString arrivalNote(const std::vector<Arrival>&, int workers);
-/// The same as sentences, for the tool tip.
+/// The order of arrival in sentences, for the tool tip.
 QString arrivalFacts(const std::vector<Arrival>&, Step, int workers);
 
 } // namespace ringside

@@ -152,21 +152,18 @@ private slots:
         bench.add(patternOfTwo(8));
         const QImage image = bench.picture();
         const Theme theme = Theme::light();
-        const QRgb hue = theme.hue(ArchitectureKind::EagerMajority).rgb(),
-                   panel = theme.panel.rgb();
+        const QRgb solid = theme.text.rgb();
         const auto at = [&](Rank worker, Step round, double x, double y) {
             const QPointF point = bench.view().pointOf({worker, round}) + QPointF(x, y);
             return image.pixel(point.toPoint());
         };
         for (Step round = 0; round < 8; ++round)
-            QCOMPARE(at(0, round, 3, 0), hue); // in time: filled
-        QCOMPARE(at(1, 0, -3, 0), hue);
-        QCOMPARE(at(1, 1, -4, 0), panel); // nothing: hollow
-        QCOMPARE(at(1, 1, 0, 0), panel);
-        QCOMPARE(at(1, 2, -4, 0), hue); // late: the left half
-        QCOMPARE(at(1, 2, 2, -5), panel);
-        const QColor cross(at(1, 3, 0, 0));
-        QVERIFY(cross.red() > cross.blue() + 60); // overwritten: the cross
+            QCOMPARE(at(0, round, 3, 0), solid); // fresh
+        QCOMPARE(at(1, 0, -3, 0), solid);
+        const QColor cross(at(1, 1, 0, 0));
+        QVERIFY(cross.red() > cross.blue() + 60); // skipped
+        QCOMPARE(at(1, 2, 0, -7), colorOf(Ink::Stale, theme).rgb());
+        QVERIFY(at(1, 3, 10, -10) != at(1, 1, 10, -10)); // overwritten: a mark in the corner
     }
 
     void theDeadAreCalledDead() {
@@ -253,12 +250,12 @@ private slots:
         const QImage image = bench.picture();
         qInfo("20,000 rounds of 2 workers painted in %.1f ms of processor time",
             1e3 * double(std::clock() - before) / CLOCKS_PER_SEC);
-        const QRgb hue = Theme::light().hue(ArchitectureKind::EagerMajority).rgb();
+        const QRgb solid = Theme::light().text.rgb();
         const QRectF always = view.layoutOfCells().row(0), seldom = view.layoutOfCells().row(1);
         const int x = int(always.center().x());
-        QCOMPARE(image.pixel(x, int(always.top()) + 5), hue);
-        QVERIFY(image.pixel(x, int(seldom.top()) + 5) != hue); // a quarter is in time
-        QCOMPARE(image.pixel(x, int(seldom.bottom()) - 4), hue);
+        QCOMPARE(image.pixel(x, int(always.top()) + 5), solid);
+        QVERIFY(image.pixel(x, int(seldom.top()) + 5) != solid); // a quarter is in time
+        QCOMPARE(image.pixel(x, int(seldom.bottom()) - 4), solid);
         QTest::keyClick(&view, Qt::Key_End);
         QVERIFY(view.follows());
     }

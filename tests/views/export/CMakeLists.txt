@@ -1,3 +1,4 @@
 ringside_test(shared_labels LINK recorded-run views-page views-setup)
+ringside_test(state_colours LINK recorded-run views-export)
 ringside_test(export_dialog LINK recorded-run views-window)
 add_dependencies(tst_export_dialog command-line)

@@ -107,7 +107,7 @@ private slots:
         QVERIFY(video.title().startsWith(architectureName(ArchitectureKind(kind))));
         const PageRun page = run.page();
         PageRounds rounds(page);
-        QCOMPARE(nlohmann::json::parse(rounds.encode(10))[13].dump(), "[3]"); // the stragglers
+        QCOMPARE(nlohmann::json::parse(rounds.encode(10))[12].dump(), "[3]"); // the stragglers
         run.stage.setSlice(run.store.slice(10));
         QVERIFY(video.frames() > 0);
         for (qsizetype i = 0; i < video.frames(); ++i) {
@@ -118,7 +118,7 @@ private slots:
             for (const QString& label : labelsOf(frame))
                 QVERIFY2(std::ranges::count(rounds.words(), label.toStdString()) == 1,
                     qPrintable(label));
-            QCOMPARE(frame.nodes[3].tag, QString("slow × 2"));
+            QCOMPARE(frame.nodes[3].tag, QString("2× slower"));
             for (const NodeFrame& node : frame.nodes)
                 QCOMPARE(node.culprit, node.rank == 3);
         }
@@ -167,11 +167,6 @@ private slots:
             qPrintable(facts));
         run.stage.setMoment(run.store.rounds()[30].lastArrival, {});
         QVERIFY(std::ranges::none_of(run.stage.frame().nodes, &NodeFrame::culprit));
-    }
-
-    void onlyARealDelayIsMarkedAsLast() {
-        QVERIFY(!lastStandsOut({{0, Time{20000}}, {3, Time{20001}}}, {}));
-        QVERIFY(lastStandsOut({{0, Time{20000}}, {3, Time{40000}}}, {}));
     }
 
     void pageStatesTheRecordedWait() {

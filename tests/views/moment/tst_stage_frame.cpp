@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(parts(0.020 + 6.59e-3), (std::vector<double>{1, 1, 0.75, 1}));
         const StageFrame end = frameAt(slice, scenario, slice.round.end);
         QCOMPARE(node(end, 0).parts, (std::vector<double>{1, 1, 1, 1}));
-        QVERIFY(node(end, 0).ringed);
+        QCOMPARE(node(end, 0).stacks, std::vector(4, 4));
         QCOMPARE(end.headline, QStringLiteral("step 813, complete"));
         QCOMPARE(node(end, 0).detail, QStringLiteral("next step"));
     }
@@ -144,7 +144,7 @@ private slots:
         QCOMPARE(node(at(0.0365), 0).parts, std::vector<double>{0.5});
         QCOMPARE(node(at(0.0425), 0).parts, std::vector<double>{1});
         QCOMPARE(pull.headline, QStringLiteral("step 813, pull, 0 of 4 weight messages delivered"));
-        QVERIFY(node(at(0.0381), 4).ringed);
+        QCOMPARE(node(at(0.0250), 4).stacks, std::vector{1});
     }
 
     void psWorkerWaitsForTheMissingPusher() {
@@ -196,7 +196,7 @@ private slots:
         for (Rank rank = 0; rank < 4; ++rank)
             frame.nodes[std::size_t(rank)].rank = rank;
         showDamage(frame, middle);
-        QCOMPARE(node(frame, 2).damage, QString::fromUtf8("slow × 2.5"));
+        QCOMPARE(node(frame, 2).damage, QString::fromUtf8("2.5× slower"));
         QCOMPARE(node(frame, 1).damage, QStringLiteral("frozen"));
         QVERIFY(frame.cuts == (std::vector<Link>{{0, 3}}));
         showDamage(frame, last);

@@ -5,6 +5,7 @@
 #include "engine/scenario/scenario_json.h"
 #include "tests/support/browser.h"
 #include "tests/views/session/recorded_run.h"
+#include "views/moment/lens_clock.h"
 #include "views/page/page_writer.h"
 #include "views/stage/stage_view.h"
 #include "views/words/catalog_words.h"
@@ -38,7 +39,7 @@ struct Window {
     }
     /// Shows a round at a share of its length; the time since it began.
     double show(Step step, double share) {
-        const RoundSlice slice = roundFromFile(rounds, reader.scenario(), step);
+        slice = roundFromFile(rounds, reader.scenario(), step);
         const Time length = slice.round.end - slice.round.begin;
         const Time since{std::int64_t(double(length.ps) * share)};
         stage.setSlice(slice);
@@ -48,12 +49,14 @@ struct Window {
 
     RunReader reader;
     RoundReader rounds;
+    RoundSlice slice;
     StageView stage;
     std::size_t count = 0;
 };
 
 QString wordsOf(const NodeFrame& node) {
-    return QStringList{node.action, node.detail, node.tag, node.role, node.buffer, node.damage}
+    return QStringList{node.action, node.detail, node.tag, node.role, node.buffer, node.damage,
+        node.shownNote(), QString::number(int(node.activity()))}
         .join(QLatin1Char('|'));
 }
 
@@ -62,7 +65,8 @@ const QString saidOnPage = QStringLiteral(
     "(() => { const { runs, stages } = ringside, run = runs[0], round = run.roundAt(%1), t = %2;"
     " return { head: stages[0].title(round, t, false), nodes: run.names.map((_, node) => {"
     " const n = run.nodeAt(round, node, t);"
-    " return [n.action, n.detail, n.tag, n.role, n.buffer, n.damage].join('|'); }) }; })()");
+    " return [n.action, n.detail, n.tag, n.role, n.buffer, n.damage, n.note, n.activity]"
+    ".join('|'); }) }; })()");
 /// Places of the messages on a stage of that width: x, y, radius, count, label.
 const QString placesOnPage
     = QStringLiteral("(() => { const { runs, marksAt, layoutFor } = ringside, run = runs[0];"
@@ -103,10 +107,20 @@ class TestPageBrowser : public QObject {
     QString now() { return m_browser->value(QStringLiteral("location.hash")).toString(); }
     void compareWords(const StageFrame& frame, int round, double t) {
         const QJsonValue said = m_browser->value(saidOnPage.arg(round).arg(t, 0, 'g', 17));
-        QCOMPARE(said[QStringLiteral("head")].toString(), capital(frame.headline));
+        QCOMPARE(said[QStringLiteral("head")].toString(), titleOf(frame));
         for (const NodeFrame& node : frame.nodes)
             QCOMPARE(said[QStringLiteral("nodes")][node.rank].toString(), wordsOf(node));
     }
+    /// The page shows a moment at the same second of its replay as the GUI.
+    void compareClock(const RoundSlice& slice, int round, double t) {
+        const LensClock clock(slice);
+        const QString call = "ringside.clockOf(ringside.runs[0].roundAt(%1)).screenAt(%2)";
+        const double onPage = m_browser->value(call.arg(round).arg(t, 0, 'g', 17)).toDouble();
+        const double expected = clock.screenAt(slice.round.begin + Time::fromSeconds(t));
+        QVERIFY2(std::abs(onPage - expected) < 0.03 * clock.duration(),
+            qPrintable(QString("%1 instead of %2").arg(onPage).arg(expected)));
+    }
+
     void comparePlaces(const StageFrame& frame, const Scenario& scenario, int round, double t) {
         for (const QSizeF& size : {QSizeF(960, 440), QSizeF(400, 470)}) {
             const StageLayout layout = layoutStage(scenario, QRectF(QPointF(), size));
@@ -158,6 +172,7 @@ private slots:
         for (const Step round : {Step(0), Step(1), Step(window.count) - 1})
             for (const double share : {0.1, 0.62, 0.75, 0.88, 0.97}) {
                 const double t = window.show(round, share);
+                compareClock(window.slice, int(round), t);
                 compareWords(window.stage.frame(), int(round), t);
                 comparePlaces(window.stage.frame(), scenario, int(round), t);
                 if (QTest::currentTestFailed())

@@ -115,28 +115,29 @@ private slots:
         const LensClock clock(slice);
         QCOMPARE(clock.folds().size(), std::size_t(1));
         const Fold& fold = clock.folds().front();
-        QCOMPARE(fold.content, FoldContent::Compute);
         QVERIFY(std::abs((fold.end - fold.begin).seconds() - 0.100) < 1e-9);
         QVERIFY(fold.screenEnd - fold.screenBegin < 3.1);
         QVERIFY(clock.foldAt(0.1).has_value());
         QVERIFY(!clock.foldAt(fold.screenEnd + 0.1).has_value());
     }
 
-    void aLongerGapStaysLonger() {
-        // Nobody sends before the last worker is ready: gaps of 10, 20, 40 and 80 ms between
-        // arrivals.
-        const RoundSlice slice = starRound({0.010, 0.030, 0.070, 0.150}, {.transfer = 1e-3});
+    void onlyCommonComputingIsShortened() {
+        const RoundSlice slice = starRound({0.050, 0.070, 0.090, 0.150}, {.transfer = 1e-3});
         const LensClock clock(slice);
-        double before = 0;
-        int gaps = 0;
-        for (const Fold& fold : clock.folds()) {
-            const double seen = fold.screenEnd - fold.screenBegin;
-            QVERIFY(seen > before);
-            QVERIFY(seen < 20 * (fold.end - fold.begin).seconds() / 1e-3);
-            before = seen;
-            ++gaps;
+        QCOMPARE(clock.folds().size(), std::size_t(1));
+        QVERIFY(clock.folds().front().end <= after(slice, 0.0502));
+    }
+
+    void aWaitKeepsItsShareOfTheStep() {
+        for (const double slow : {0.025, 0.040, 0.080}) {
+            const RoundSlice slice = ringRound({0.020, 0.020, 0.020, slow});
+            const LensClock clock(slice);
+            const double ofStep = (slow - 0.020) / (slice.round.end - slice.round.begin).seconds();
+            const double onScreen
+                = clock.screenAt(slice.round.lastArrival) - clock.screenAt(after(slice, 0.020));
+            QVERIFY2(std::abs(onScreen / clock.duration() - ofStep) < 0.09,
+                qPrintable(QString("%1 of %2").arg(onScreen / clock.duration()).arg(ofStep)));
         }
-        QVERIFY(gaps >= 3);
     }
 
     void holdsAtUpdateAndEnd() {

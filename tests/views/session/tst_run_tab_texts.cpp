@@ -136,7 +136,7 @@ QString defectOf(const QString& text, bool straggler) {
     static const QRegularExpression share(R"((\d+(?:\.\d+)?)\s?%)");
     static const QRegularExpression part(R"((?<![\d.])(\d+) of (\d+)(?![\d.]))");
     static const QRegularExpression invalid(R"((^|[\s(])[-−]\d|\b(nan|inf)\b|%L?\d)");
-    static const QRegularExpression blame(R"(straggler|slow ×|slowest)");
+    static const QRegularExpression blame(R"(straggler|× slower|slowest)");
     static const QRegularExpression harmless(
         "No stragglers|Not a straggler|as counted by the slowest worker");
     for (const QRegularExpressionMatch& match : share.globalMatch(text))
@@ -179,7 +179,7 @@ QString expectedStatus(const RunStore& store, const Figure& chart, bool straggle
             .arg(durationText(longest), durationText(elapsed));
     if (splitsModel(kind))
         return "Workers compute " + shareText(compute / (compute + blocked))
-            + (straggler ? " of the time. Worker 3 is a straggler (slow × 2)" : " of the time");
+            + (straggler ? " of the time. Worker 3 is a straggler (2× slower)" : " of the time");
     if (straggler)
         return QString(
             "Worker 3 arrived last in %1 of %1 steps; the others waited %2 for it on average "

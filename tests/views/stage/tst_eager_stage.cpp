@@ -96,7 +96,9 @@ private slots:
         QCOMPARE(before.nodes[0].buffer, QStringLiteral("pending: fresh"));
         QCOMPARE(before.nodes[1].buffer, QString());
         QVERIFY2(begun.headline.contains("W0 is ready"), qPrintable(begun.headline));
-        QVERIFY(begun.nodes[0].ringed && !begun.nodes[1].ringed);
+        QVERIFY(before.nodes[0].contribution == Contribution::Pending);
+        QVERIFY(sum.nodes[0].contribution == Contribution::Fresh);
+        QVERIFY(sum.nodes[1].contribution == Contribution::Skipped);
         QVERIFY2(sum.headline.contains("late: W1"), qPrintable(sum.headline));
         QCOMPARE(sum.nodes[0].buffer, QStringLiteral("sent: fresh"));
         QCOMPARE(sum.nodes[1].buffer, QStringLiteral("sent: nothing"));
@@ -109,6 +111,8 @@ private slots:
             .lastArrival = Time{50},
             .lastWorker = 0};
         QCOMPARE(at(55).nodes[1].buffer, QStringLiteral("sent: staleness 1"));
+        QVERIFY(at(55).nodes[1].contribution == Contribution::Stale);
+        QCOMPARE(at(55).nodes[1].staleness, 1);
     }
 };
 

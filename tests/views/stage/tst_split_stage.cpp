@@ -172,7 +172,7 @@ private slots:
                 "backward through layers 3–4", "backward, tensor allreduce after layers 3–4",
                 "backward through layers 1–2", "gradient allreduce among the replicas",
                 "complete"}));
-        QCOMPARE(frames.back().nodes[0].parts, std::vector<double>(4, 1.0));
+        QVERIFY(frames[1].nodes[1].slices == LayerSlices(4, 2, 1, 0, 2));
     }
 
     void replayShowsEveryPass() {
@@ -277,9 +277,8 @@ private slots:
             QStringList({"forward through all layers", "backward through all layers",
                 "reduce-scatter of the gradients", "allgather of the updated weights",
                 "complete"}));
-        const std::vector<MemoryRow> key = memoryRows(scenario);
-        QCOMPARE(key[0].number + key[1].number + key[2].number + key[3].number,
-            "0.75 ×0.75 ×1.00 ×2.50 ×");
+        QCOMPARE(memoryComparison(scenario).peak, 2.5);
+        QCOMPARE(memoryComparison(scenario).unsharded, 4.0);
     }
 };
 

@@ -66,7 +66,7 @@ private slots:
                         for (std::size_t j = 0; j < i; ++j)
                             QVERIFY2(!card.intersects(layout.cards[j].rect), qPrintable(where));
                     }
-                    if (workers <= 6 && size.width() > 500)
+                    if (workers <= 4 && servers == 1 && size.width() > 700)
                         QVERIFY(layout.cards[0].style == CardStyle::Full);
                 }
             }
@@ -106,11 +106,10 @@ private slots:
 
     /// In no language a word is cut: with the smallest letters of a card all have room.
     void cardsHoldTheirWords() {
-        constexpr double room = 76; ///< pixels beside the ring of a full card
-        QFont action = QApplication::font();
-        action.setPixelSize(10);
-        QFont detail = action;
-        action.setWeight(QFont::DemiBold);
+        constexpr double room = 76; ///< pixels between the name and the icon of a full card
+        QFont font = QApplication::font();
+        font.setPixelSize(10);
+        font.setWeight(QFont::DemiBold);
         const std::vector<double> compute{0.020, 0.022, 0.020, 0.025, 0.021, 0.030};
         const int workers = int(compute.size());
         QStringList cut;
@@ -124,10 +123,8 @@ private slots:
                         + std::int64_t(share * double((slice.round.end - slice.round.begin).ps))};
                     for (const NodeFrame& node :
                         frameAt(slice, syntheticScenario(kind, workers), moment).nodes) {
-                        if (QFontMetricsF(action).horizontalAdvance(node.action) > room)
-                            cut << node.action;
-                        if (QFontMetricsF(detail).horizontalAdvance(node.detail) > room)
-                            cut << node.detail;
+                        if (QFontMetricsF(font).horizontalAdvance(node.shownNote()) > room)
+                            cut << node.shownNote();
                     }
                 }
         }

@@ -43,7 +43,7 @@ private slots:
             QPainter painter(&generator);
             view->paint(painter, QRectF(0, 0, 748, 500));
         }
-        QVERIFY(bytes.contains("sending c3"));
+        QVERIFY(bytes.contains("reduce-scatter"));
         QVERIFY(!bytes.contains("<image"));
         if (saving()) {
             QFile file(buildPath("stage.svg"));

@@ -15,7 +15,6 @@
 #include "views/library/library_card.h"
 #include "views/library/library_model.h"
 #include "views/session/measurements.h"
-#include "views/theme/patterns.h"
 
 #include <QPainter>
 #include <QTemporaryDir>
@@ -103,31 +102,15 @@ private slots:
         QVERIFY(!apart(seenAs(red, Vision::Grey), seenAs(green, Vision::Grey)));
     }
 
-    void statesOfLanesAndCards() {
-        constexpr std::array states{
-            NodeState::Compute, NodeState::Send, NodeState::Update, NodeState::Wait};
+    void statesDifferInLightnessForEveryEye() {
         for (const Theme& theme : bothThemes())
-            for (const Architecture& kind : catalog())
-                for (const Vision vision : visions) {
-                    std::vector<QImage> looks;
-                    for (const NodeState state : states)
-                        looks.push_back(seenAs(painted(theme, boxSize,
-                                                   [&](QPainter& painter) {
-                                                       paintState(painter, QRectF({}, boxSize),
-                                                           state, theme, theme.hue(kind.kind));
-                                                   }),
-                            vision));
-                    for (std::size_t i = 0; i < looks.size(); ++i)
-                        for (std::size_t j = 0; j < i; ++j)
-                            QVERIFY2(apart(looks[i], looks[j]),
-                                qPrintable(
-                                    QStringLiteral("%1: states %2 and %3, %4")
-                                        .arg(QString::fromUtf8(
-                                            kind.id.data(), qsizetype(kind.id.size())))
-                                        .arg(i)
-                                        .arg(j)
-                                        .arg(QLatin1String(visionNames[std::size_t(vision)]))));
-                }
+            for (const Vision vision : visions) {
+                const auto level = [&](const QColor& colour) {
+                    return contrast(QColor(seenAs(colour.rgb(), vision)), Qt::black);
+                };
+                QVERIFY(level(theme.sending) > 1.8 * level(theme.computing));
+                QVERIFY(level(theme.waiting) > 1.5 * level(theme.sending));
+            }
     }
 
     void piecesOfBars() {

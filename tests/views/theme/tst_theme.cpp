@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/theme/palette.h"
-#include "views/theme/patterns.h"
+#include "views/theme/symbols.h"
 
-#include <QImage>
 #include <QTest>
 
 using namespace ringside;
@@ -10,35 +9,6 @@ using namespace ringside;
 namespace {
 
 constexpr std::array kinds{ArchitectureKind::Ps, ArchitectureKind::P2p, ArchitectureKind::Ring};
-constexpr std::array states{
-    NodeState::Compute, NodeState::Send, NodeState::Update, NodeState::Wait};
-
-QImage drawn(NodeState state, const Theme& theme, bool byBrush) {
-    QImage image(60, 30, QImage::Format_RGB32);
-    image.fill(theme.panel);
-    QPainter painter(&image);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const QColor hue = theme.hue(ArchitectureKind::Ring);
-    if (byBrush)
-        painter.fillRect(image.rect(), stateBrush(state, theme, hue));
-    else
-        paintState(painter, image.rect(), state, theme, hue);
-    return image;
-}
-
-/// Mean and spread of the lightness: what is left of a pattern without colour.
-std::pair<double, double> lightness(const QImage& image) {
-    double sum = 0, squares = 0;
-    for (int y = 0; y < image.height(); ++y)
-        for (int x = 0; x < image.width(); ++x) {
-            const double grey = qGray(image.pixel(x, y));
-            sum += grey;
-            squares += grey * grey;
-        }
-    const double count = image.width() * image.height(), mean = sum / count;
-    return {mean, std::sqrt(std::max(0.0, squares / count - mean * mean))};
-}
-
 } // namespace
 
 class TestTheme : public QObject {
@@ -89,30 +59,18 @@ private slots:
         QCOMPARE(theme.soft(theme.ink, 1).rgb(), theme.ink.rgb());
     }
 
-    void patternsDifferWithoutColour_data() { themes_data(); }
-    void patternsDifferWithoutColour() {
+    void textOnStatesHasContrast_data() { themes_data(); }
+    void textOnStatesHasContrast() {
         QFETCH(bool, dark);
         const Theme theme = dark ? Theme::darkTheme() : Theme::light();
-        for (const bool byBrush : {false, true})
-            for (std::size_t i = 0; i < states.size(); ++i)
-                for (std::size_t j = 0; j < i; ++j) {
-                    const auto [meanA, spreadA] = lightness(drawn(states[i], theme, byBrush));
-                    const auto [meanB, spreadB] = lightness(drawn(states[j], theme, byBrush));
-                    QVERIFY2(std::abs(meanA - meanB) + std::abs(spreadA - spreadB) > 12,
-                        qPrintable(QStringLiteral("%1 and %2").arg(i).arg(j)));
-                }
-    }
-
-    void waitingLooksEmpty() {
-        const Theme theme = Theme::light();
-        const auto [wait, spread] = lightness(drawn(NodeState::Wait, theme, false));
-        QVERIFY(wait > 215);
-        QVERIFY(spread > 5);
-        QVERIFY(stateOutline(NodeState::Wait, theme).isValid());
-        QVERIFY(!stateOutline(NodeState::Compute, theme).isValid());
-        const auto [compute, flat] = lightness(drawn(NodeState::Compute, theme, false));
-        QVERIFY(compute < 90);
-        QVERIFY(flat < 1);
+        std::vector<std::pair<Ink, Ink>> pairs{{Ink::Straggler, Ink::OnStraggler},
+            {Ink::Paper, Ink::Slice}, {Ink::PaleSlice, Ink::Slice}, {Ink::Stale, Ink::Text}};
+        for (int activity = 0; activity < activityCount; ++activity)
+            pairs.emplace_back(
+                activityStyle(Activity(activity)).fill, activityStyle(Activity(activity)).text);
+        for (const auto& [fill, text] : pairs)
+            QVERIFY2(contrast(colorOf(fill, theme), colorOf(text, theme)) >= 4.5,
+                inkNames[std::size_t(fill)].data());
     }
 
     void paletteFollowsTheTheme() {

@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(arrivals.back().at, bench.store.rounds().at(0).lastArrival);
         QVERIFY(std::is_sorted(arrivals.begin(), arrivals.end(),
             [](const Arrival& a, const Arrival& b) { return a.at < b.at; }));
-        QCOMPARE(arrivalNote(arrivals, 4), QStringLiteral("W2 lags by 18.1 ms"));
+        QVERIFY(arrivalFacts(arrivals, 0, 4).contains("W2 finished last, 18.1 ms later"));
     }
 
     void thePlayheadMovesTheLens() {

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later OR MIT
+// A node of the animation, as views/stage/node_card.cpp draws it.
+
+/**
+ * @typedef {[number[], number, number, number[]]} CardPlace rectangle, style, scale, metrics
+ * @typedef {object} NodeLook
+ * @property {string} name
+ * @property {boolean} server
+ * @property {string} [title]
+ * @property {number} activity
+ * @property {number} flags
+ * @property {number} done
+ * @property {string} action
+ * @property {string} note
+ * @property {string} badge
+ * @property {string} footer
+ * @property {string} diagram its letter
+ * @property {number[]} numbers of the diagram
+ */
+
+const FULL_CARD = 0, WORDS_CARD = 2, DOT_CARD = 3;
+
+/**
+ * Draws one line of text, somewhat smaller where it is too long, and not at all where that is not enough.
+ * @param {Pen} pen
+ * @param {string} text
+ * @param {number[]} place x, y, font size, room
+ * @param {string} textColour
+ * @param {string} [align]
+ * @param {boolean} [bold]
+ * @returns {number} its width
+ */
+function paintFitted(pen, text, [x, y, size, room], textColour, align = 'start', bold = true) {
+  const width = widthOf(text, size, bold), factor = Math.min(1, (room + 1) / width);
+  if (!text || factor < 0.76) return 0;
+  pen.text(text, x, y, size * factor, textColour, bold, align);
+  return width * factor;
+}
+
+/**
+ * The fill, the band of a node that also communicates, and the outline of a straggler.
+ * @param {Pen} pen
+ * @param {number[]} rect
+ * @param {number[]} sizes corner radius, band, scale
+ * @param {NodeLook} look
+ */
+function paintBody(pen, [x, y, w, h], [radius, band, k], look) {
+  const { fill: fillName } = symbols.activities[look.activity], out = 3.75 * k;
+  pen.fill(box(x, y, w, h, radius), ink(fillName));
+  if (fillName === 'inactive') pen.stroke(box(x, y, w, h, radius), ink('link'), 1.2 * k);
+  else if (look.flags & COMMUNICATES) {
+    const top = y + h - band, inset = band < radius ? radius - Math.sqrt(radius ** 2 - (radius - band) ** 2) : 0, r = f(radius);
+    pen.fill(`M${f(x + inset)} ${f(top)}V${f(Math.max(top, y + h - radius))}A${r} ${r} 0 0 0 ${f(x + radius)} ${f(y + h)}H${f(x + w - radius)}`
+      + `A${r} ${r} 0 0 0 ${f(x + w - inset)} ${f(Math.max(top, y + h - radius))}V${f(top)}z`, ink('sending'));
+    for (const i of band < h / 4 ? [-2, 0, 2] : []) paintSymbol(pen, symbols.activities[1].icon, x + w / 2 + i * band, top + band / 2, band);
+  }
+  if (look.flags & CULPRIT) pen.stroke(box(x - out, y - out, w + 2 * out, h + 2 * out, radius + out), ink('straggler'), 3.5 * k);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number[]} rect
+ * @param {NodeLook} look
+ * @param {boolean} named shows the name in place of the icon
+ */
+function paintDot(pen, rect, look, named) {
+  const [x, y, w] = rect, k = Math.max(0.45, w / 44), style = symbols.activities[look.activity];
+  paintBody(pen, rect, [w / 2, 0.27 * w, k], look);
+  if (named && w >= 18) paintFitted(pen, look.name, [x + w / 2, y + w / 2, 18 * k, w], ink(style.text), 'center');
+  else if (w >= 12) paintSymbol(pen, style.icon, x + w / 2, y + w / 2, 0.52 * w);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {CardPlace} card
+ * @param {NodeLook} look
+ * @param {number} unsharded the length of a memory bar, in model sizes
+ */
+function paintCard(pen, [rect, style, k, metrics], look, unsharded) {
+  if (style === DOT_CARD) { paintDot(pen, rect, look, false); return; }
+  const [x, y, w, h] = rect, activity = symbols.activities[look.activity], text = ink(activity.text);
+  const [padding, nameLine, titleLine, diagramTop, name, note, title, icon, band] = metrics.map(size => size * k);
+  const left = x + padding, inner = w - 2 * padding, room = inner - icon - 2 * k;
+  paintBody(pen, rect, [look.server ? 3 * k : padding, band, k], look);
+  paintSymbol(pen, activity.icon, left + inner - icon / 2, y + nameLine, icon);
+  const used = paintFitted(pen, look.name, [left, y + nameLine, name, room], text) + 0.6 * padding;
+  if (note) paintFitted(pen, look.note, [left + used, y + nameLine + k, note, room - used], text);
+  if (look.title) paintFitted(pen, look.title, [left, y + titleLine, title, inner], text, 'start', false);
+  if (style < WORDS_CARD && look.diagram)
+    DIAGRAMS[look.diagram]({ pen, look, k, text, unsharded, rect: [left, y + diagramTop, inner, h - diagramTop - band - 3 * k] });
+}
+
+/**
+ * The straggler's badge above a card, and its role or machine below.
+ * @param {Pen} pen
+ * @param {CardPlace} card
+ * @param {NodeLook} look
+ * @param {number} width of the picture
+ */
+function paintPills(pen, [[x, y, w, h], style, scale], look, width) {
+  const k = Math.max(0.85, scale * (style === FULL_CARD ? 1 : 0.85)), small = style >= WORDS_CARD;
+  const pill = (/** @type {string} */ text, /** @type {number} */ middle, /** @type {boolean} */ straggler) => {
+    const size = (straggler ? 11.5 : 10) * k, high = (straggler ? 17 : 14) * k, wide = widthOf(text, size, true) + high;
+    const left = clamp(x + (w - wide) / 2, 0, width - wide), shape = box(left, middle - high / 2, wide, high, high / 2);
+    pen.fill(shape, ink(straggler ? 'straggler' : 'panel'));
+    if (!straggler) pen.stroke(shape, ink('secondary'), k);
+    pen.text(text, left + wide / 2, middle, size, ink(straggler ? 'on-straggler' : 'text'), true, 'center');
+  };
+  if (look.badge) pill(style === DOT_CARD ? `${look.name} ${look.badge}` : look.badge, y - (small ? 9 : 4) * k, true);
+  if (look.footer && !small) pill(look.footer, y + h + 5 * k, false);
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later OR MIT
+// Messages in transit, as views/stage/message_marks.cpp places and draws them.
+
+/**
+ * @typedef {{from: number, to: number, tree: number, mark: number, compressed: number, label: string, bytes: number, slices: number,
+ *   start: number, first: number, end: number}} Message
+ * @typedef {{x: number, y: number, dx: number, dy: number, length: number}} Lane
+ * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, width: number, count: number}} PlacedMark
+ * @typedef {{paths: Map<number, Lane>, trunks: Lane[], markScale: number, k: number, twoWay: boolean, labels: boolean}} MessageLayout
+ * @typedef {{messages: Message[], largest: number, stackHeight: number,
+ *   run: {workers: number, gradientBytes: number, secondsPerByte: number}}} MessageRound
+ */
+
+/**
+ * A double tree links some workers twice.
+ * @param {{from: number, to: number, tree: number}} link
+ */
+const laneOf = ({ from, to, tree }) => from * 1024 + to + tree * 1048576;
+
+/**
+ * @param {PlacedMark} mark
+ * @param {{dx: number, dy: number}} lane
+ */
+const reachAlong = (mark, lane) => mark.radius * (Math.abs(lane.dx) > Math.abs(lane.dy) ? mark.width : 1);
+
+/**
+ * @param {PlacedMark} mark
+ * @param {Lane} lane
+ * @param {number} distance
+ */
+const moveAlong = (mark, { x, y, dx, dy }, distance) => Object.assign(mark, { x: x + dx * distance, y: y + dy * distance, dx, dy });
+
+/**
+ * A message crosses its worker's link at full speed, and spends the rest of its time queued on the server's trunk.
+ * @param {PlacedMark} mark
+ * @param {{lane: Lane, position: number, moving: Message[]}} transit
+ * @param {MessageRound} round
+ * @param {MessageLayout} layout
+ */
+function placeInStar(mark, { lane, position, moving }, { run }, layout) {
+  const { message } = mark, inbound = message.to >= run.workers, server = Math.max(message.from, message.to), own = moving.indexOf(message);
+  const trunk = layout.trunks[server - run.workers], sign = inbound ? 1 : -1, all = trunk.length + lane.length;
+  const ahead = moving.filter((other, i) => other.mark !== TRIANGLE && (inbound ? other.to : other.from) === server
+    && sign * (message.end - other.end || own - i) > 0).length;
+  const alone = message.first - message.start + message.bytes * run.secondsPerByte;
+  const unqueued = run.secondsPerByte ? clamp(alone / (message.end - message.start), 1e-3, 1) : 1;
+  const reach = reachAlong(mark, trunk) + 1, pitch = Math.min(2 * reach, (trunk.length - reach) / run.workers);
+  const fromWorker = Math.min(1, (inbound ? position : 1 - position) / unqueued);
+  const fromServer = reach + Math.max((1 - fromWorker) * (all - reach - mark.radius), ahead * pitch);
+  if (fromServer > trunk.length) { moveAlong(mark, lane, inbound ? all - fromServer : fromServer - trunk.length); return; }
+  moveAlong(mark, trunk, trunk.length - fromServer);
+  if (layout.twoWay) Object.assign(mark, { x: mark.x + sign * trunk.dy * (mark.radius + 1), y: mark.y - sign * trunk.dx * (mark.radius + 1) });
+}
+
+/**
+ * @param {MessageRound} round
+ * @param {number} t
+ * @param {MessageLayout} layout
+ */
+function marksAt(round, t, layout) {
+  const moving = round.messages.filter(message => message.start <= t && t < message.end), { gradientBytes, workers } = round.run;
+  const crowd = moving.length > 24 || layout.markScale < 0.5, bundles = new Map();
+  /** @type {PlacedMark[]} */
+  const marks = [];
+  for (const message of moving) {
+    const lane = layout.paths.get(laneOf(message)), control = message.mark === TRIANGLE;
+    if (!lane) continue;
+    const position = (t - message.start) / (message.end - message.start);
+    const radius = crowd ? 4.5 * Math.max(layout.markScale, 0.8) : (control ? 8 : 16) * layout.markScale;
+    const width = crowd || control || message.compressed ? 1 : 0.9 + 0.55 * Math.min(1, message.bytes / gradientBytes);
+    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, width, count: 1 }, inset = Math.min(reachAlong(mark, lane), lane.length / 3);
+    if (layout.trunks.length) placeInStar(mark, { lane, position, moving }, round, layout);
+    else moveAlong(mark, lane, inset + (lane.length - 2 * inset) * position);
+    const sum = crowd || workers > 12 ? bundles.get(lane) : null;
+    if (!sum) { bundles.set(lane, mark); marks.push(mark); continue; }
+    sum.x = (sum.x * sum.count + mark.x) / (sum.count + 1); // many on one link are one mark in their middle
+    sum.y = (sum.y * sum.count + mark.y) / ++sum.count;
+    sum.radius = radius * (crowd ? Math.min(2, Math.sqrt(sum.count)) : 1);
+  }
+  return { marks, crowd };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {PlacedMark} mark
+ * @param {MessageRound} round
+ * @param {boolean} labelled
+ */
+function paintMessage(pen, { message, x, y, radius, width }, round, labelled) {
+  const h = 2 * radius, w = width * h, tile = (/** @type {number} */ wide, /** @type {number} */ high) => box(x - wide / 2, y - high / 2, wide, high, 0.2 * high);
+  if (message.mark === TRIANGLE) { paintSymbol(pen, symbols.control, x, y, h); return; }
+  pen.fill(tile(w, h), ink('sending'));
+  if (message.compressed) {
+    const side = h * clamp(Math.sqrt(message.bytes / Math.max(round.largest, round.run.gradientBytes)), 0.2, 1);
+    pen.fill(tile(0.86 * h, 0.86 * h), ink('panel'));
+    pen.fill(tile(side, side), ink('sending'));
+  } else if (message.slices) paintStack(pen, message.slices, round.stackHeight, [x, y, w - 0.24 * h, 0.76 * h]);
+  else if (labelled) paintLabel(pen, message.label, [x, y, w, h], 'on-sending');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {MessageRound} round
+ * @param {number} t
+ * @param {MessageLayout} layout
+ * @param {boolean} paused marks grow an arrow head
+ */
+function paintMarks(pen, round, t, layout, paused) {
+  const { marks, crowd } = marksAt(round, t, layout), { k } = layout;
+  for (const mark of marks) {
+    const { x, y, dx, dy, radius, count } = mark, reach = reachAlong(mark, mark) + 3 * k, a = x + dx * reach, b = y + dy * reach;
+    if (crowd) { pen.fill(disc(x, y, radius), ink('sending')); continue; }
+    if (paused && !layout.trunks.length)
+      pen.fill(poly([[a - dy * 7 * k, b + dx * 7 * k], [a + dy * 7 * k, b - dx * 7 * k], [a + dx * 9 * k, b + dy * 9 * k]]) + 'z', ink('sending'));
+    paintMessage(pen, mark, round, layout.labels);
+    if (count > 1) pen.text('×' + count, x + radius, y - 9 * k, 9.5 * k, ink('text'), true);
+  }
+}

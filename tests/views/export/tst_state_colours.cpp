@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the animation shows without its text: states as colours, waits in proportion, growing sums.
+#include "engine/catalog/catalog.h"
+#include "tests/support/adapted.h"
+#include "tests/support/colour_vision.h"
+#include "tests/views/session/recorded_run.h"
+#include "views/export/stage_animation.h"
+#include "views/moment/lens_clock.h"
+#include "views/stage/stage_painter.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringside;
+
+namespace {
+
+/// The default cluster, in which the last worker computes twice as long as the others.
+Scenario stragglerScenario(ArchitectureKind kind, int workers = 4) {
+    Scenario scenario = smallScenario(ArchitectureKind::Ring, workers, false, 24);
+    scenario.cluster.gradientBytes = 53032;
+    scenario.cluster.bandwidthBitsPerS = 1e8;
+    scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.02};
+    scenario.cluster.stragglers = {{.worker = workers - 1, .factor = 2}};
+    if (splitsModel(kind)) {
+        scenario.cluster.gradientBytes.reset();
+        scenario.model.layers = {196, 64, 64, 64, 10};
+    }
+    return adaptedTo(scenario, kind);
+}
+
+/// The frames of one step's video.
+struct Replay {
+    explicit Replay(const Scenario& simulated, int framesPerSecond)
+        : scenario(simulated) {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath("run.ringside");
+        record(scenario, file);
+        RunStore store;
+        readInto(store, file);
+        const StageAnimation video(scenario, {store.slice(3)}, readAnnotator(file.toStdString()),
+            {.framesPerSecond = framesPerSecond});
+        for (qsizetype i = 0; i < video.frames(); ++i)
+            frames.push_back(video.content(i));
+    }
+    Scenario scenario;
+    std::vector<StageFrame> frames;
+};
+
+/// As if seen from the back row.
+QRgb meanColour(const QImage& image, const CardPlace& card) {
+    const double inset = card.style == CardStyle::Disc ? 0.15 * card.rect.width() : 1;
+    return image.copy(card.rect.adjusted(inset, inset, -inset, -inset).toRect())
+        .scaled(1, 1, Qt::IgnoreAspectRatio, Qt::SmoothTransformation)
+        .pixel(0, 0);
+}
+
+Activity nearestState(QRgb colour, const Theme& theme, Vision vision) {
+    const auto distance = [&](Activity activity) {
+        const QRgb a = seenAs(colour, vision),
+                   b = seenAs(colorOf(activityStyle(activity).fill, theme).rgb(), vision);
+        return std::hypot(qRed(a) - qRed(b), qGreen(a) - qGreen(b), qBlue(a) - qBlue(b));
+    };
+    return std::ranges::min(
+        {Activity::Computing, Activity::Sending, Activity::Waiting}, {}, distance);
+}
+
+} // namespace
+
+class StateColoursTest : public QObject {
+    Q_OBJECT
+private slots:
+    void meanColourTellsTheState_data() {
+        QTest::addColumn<Scenario>("scenario");
+        for (const Architecture& row : catalog())
+            QTest::newRow(std::string(row.id).c_str()) << stragglerScenario(row.kind);
+        for (const int workers : {2, 8, 16, 64})
+            QTest::addRow("ring of %d", workers)
+                << stragglerScenario(ArchitectureKind::Ring, workers);
+    }
+
+    void meanColourTellsTheState() {
+        QFETCH(Scenario, scenario);
+        const Replay replay(scenario, scenario.cluster.workers > 16 ? 1 : 2);
+        std::set<Activity> seen;
+        for (const Theme& theme : {Theme::light(), Theme::darkTheme()}) {
+            const StagePainter stage(scenario, theme, QFont(), QRectF(0, 0, 748, 350));
+            for (const StageFrame& frame : replay.frames) {
+                QImage image(748, 350, QImage::Format_RGB32);
+                QPainter painter(&image);
+                stage.paintGround(painter);
+                stage.paintMoment(painter, frame, {});
+                for (const NodeFrame& node : frame.nodes) {
+                    const QRgb colour
+                        = meanColour(image, stage.layout().cards[std::size_t(node.rank)]);
+                    seen.insert(node.activity());
+                    for (const Vision vision : {Vision::Full, Vision::Deutan})
+                        QVERIFY2(nearestState(colour, theme, vision) == node.activity(),
+                            qPrintable(QString("%1: node %2 is %3 in %4")
+                                           .arg(frame.headline)
+                                           .arg(node.rank)
+                                           .arg(QColor(colour).name(), theme.panel.name())));
+                }
+            }
+        }
+        QVERIFY(seen.size() >= 2);
+    }
+
+    void theWaitFillsItsShareOfTheFrames() {
+        for (const int workers : {4, 8, 16}) {
+            const Replay replay(stragglerScenario(ArchitectureKind::Ring, workers), 30);
+            const QString cause = QString("for W%1").arg(workers - 1);
+            const auto waiting = std::ranges::count_if(replay.frames, [&](const StageFrame& frame) {
+                return frame.nodes[0].activity() == Activity::Waiting
+                    && frame.nodes[0].shownNote() == cause && titleOf(frame).endsWith(cause);
+            });
+            const double share = double(waiting) / double(replay.frames.size());
+            qInfo("%d workers: W0 waits for the straggler in %.1f %% of the frames", workers,
+                100 * share);
+            QVERIFY(share >= 0.30 && share <= 0.55);
+        }
+    }
+
+    void aWaitNamesTheStragglerAndNotTheNeighbour() {
+        const Replay replay(stragglerScenario(ArchitectureKind::Ring), 5);
+        const auto frame
+            = std::ranges::find(replay.frames, "Step 4: 3 workers wait for W3", titleOf);
+        QVERIFY(frame != replay.frames.end());
+        for (const std::size_t worker : {0, 1, 2})
+            QCOMPARE(frame->nodes[worker].shownNote(), "for W3");
+    }
+
+    void stacksGrowUntilComplete_data() {
+        using enum ArchitectureKind;
+        QTest::addColumn<Scenario>("scenario");
+        for (const ArchitectureKind kind :
+            {Ring, P2p, P2pSharded, RecursiveDoubling, HalvingDoubling, Tree, Hierarchical})
+            for (const int workers : {4, 6, 8})
+                QTest::addRow("%s, %d", std::string(architecture(kind).id).c_str(), workers)
+                    << stragglerScenario(kind, workers);
+    }
+
+    void stacksGrowUntilComplete() {
+        QFETCH(Scenario, scenario);
+        const Replay replay(scenario, 10);
+        const int workers = scenario.cluster.workers;
+        for (std::size_t i = 1; i < replay.frames.size(); ++i) {
+            for (const NodeFrame& node : replay.frames[i].nodes)
+                QVERIFY(
+                    std::ranges::equal(replay.frames[i - 1].nodes[std::size_t(node.rank)].stacks,
+                        node.stacks, std::less_equal()));
+            for (const MessageFrame& message : replay.frames[i].messages)
+                QVERIFY(message.slices >= 1 && message.slices <= workers);
+        }
+        for (const NodeFrame& node : replay.frames.back().nodes) {
+            QVERIFY(!node.stacks.empty());
+            QCOMPARE(node.stacks, std::vector(node.stacks.size(), workers));
+        }
+    }
+
+    void gradientsQueueOnTheServersLink() {
+        Scenario scenario = stragglerScenario(ArchitectureKind::Ps);
+        scenario.cluster.stragglers.clear();
+        scenario.cluster.sharing = Sharing::Fifo;
+        const StageLayout layout = layoutStage(scenario, QRectF(0, 0, 748, 350));
+        std::size_t longest = 0;
+        for (const StageFrame& frame : Replay(scenario, 10).frames) {
+            std::set<int> places;
+            for (const PlacedMark& mark : placeMarks(frame, layout))
+                if (mark.message->link.to == 4 && mark.centre.x() >= layout.trunks[0].x1())
+                    places.insert(int(mark.centre.x()));
+            longest = std::max(longest, places.size());
+        }
+        QVERIFY(longest >= 3);
+    }
+
+    void asynchronousWorkersAreAtDifferentSteps() {
+        const StageFrame frame = Replay(stragglerScenario(ArchitectureKind::PsAsync), 1).frames[1];
+        QVERIFY(frame.nodes[0].track.value_or(StepTrack()).done
+            > frame.nodes[3].track.value_or(StepTrack()).done + 1);
+    }
+
+    void theKeyListsWhatIsDrawn() {
+        const auto texts = [](ArchitectureKind kind) {
+            QStringList list;
+            for (const KeyEntry& entry : stageKey(stragglerScenario(kind), CardStyle::Full))
+                list << entry.text;
+            return list.mid(3).join(", ");
+        };
+        QCOMPARE(texts(ArchitectureKind::Ring), "one gradient, complete sum");
+        QCOMPARE(texts(ArchitectureKind::EagerSolo),
+            "fresh, 1 round stale, skipped, partial sum, trigger");
+        QCOMPARE(texts(ArchitectureKind::Gossip), "weights, one step");
+        StageFrame frame;
+        frame.nodes.resize(2);
+        QVERIFY(transientKey(frame).empty());
+        frame.nodes[1].frozen = true;
+        QCOMPARE(transientKey(frame).at(0).text, "frozen");
+    }
+};
+
+QTEST_MAIN(StateColoursTest)
+#include "tst_state_colours.moc"

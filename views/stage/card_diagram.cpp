@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/stage/card_diagram.h"
+
+#include "views/moment/stage_words.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace ringside {
+
+namespace {
+
+constexpr float emptyOpacity = 0.2F, paleOpacity = 0.55F;
+
+QColor withOpacity(QColor color, float opacity) {
+    color.setAlphaF(opacity);
+    return color;
+}
+
+/// The part of a box between two fractions of its width.
+QRectF spanOf(const QRectF& box, double from, double to) {
+    return {box.left() + from * box.width(), box.top(), (to - from) * box.width(), box.height()};
+}
+
+/// Draws one diagram in the colour of the card's text.
+class CardDiagram {
+public:
+    CardDiagram(
+        QPainter& painter, const StageStyle& style, const QRectF& box, const NodeFrame& node)
+        : m_painter(painter)
+        , m_style(style)
+        , m_box(box)
+        , m_node(node)
+        , m_ink(style.color(activityStyle(node.activity()).text))
+        , m_k(style.scale) { }
+
+    void paint() const {
+        const NodeFrame& node = m_node;
+        if (std::ranges::any_of(node.shares, [](double share) { return share > 0; }))
+            paintShares();
+        else if (node.activations)
+            paintStage(*node.activations);
+        else if (!node.call.isEmpty())
+            write(m_box, Qt::AlignLeft, node.call, 0.54 * barBox().height() / m_k + 4);
+        else if (node.slices)
+            paintSlices(*node.slices);
+        else if (node.holding)
+            paintMemoryBar(m_painter, m_style, barBox(), *node.holding, m_ink);
+        else if (node.track)
+            paintTrack(*node.track);
+        else if (node.state == NodeState::Compute)
+            paintBar(barBox(), node.progress.value_or(0));
+        else if (node.leftOver)
+            paintResidual(*node.leftOver);
+        else if (!node.stacks.empty())
+            paintStacks();
+        else if (!node.parts.empty())
+            paintBar(barBox(),
+                std::reduce(node.parts.begin(), node.parts.end()) / double(node.parts.size()));
+    }
+
+private:
+    QRectF barBox() const {
+        const double margin = 0.17 * m_box.height();
+        return m_box.adjusted(0, margin, 0, -margin);
+    }
+
+    void fill(const QRectF& box, const QColor& color) const {
+        const double radius = std::min(2.5 * m_k, box.width() / 2);
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(color);
+        if (box.width() > 0.3)
+            m_painter.drawRoundedRect(box, radius, radius);
+    }
+
+    void write(const QRectF& box, Qt::Alignment alignment, const QString& text, double size) const {
+        m_painter.setPen(m_ink);
+        m_painter.setFont(m_style.sized(size, true));
+        paintFitted(m_painter, box, alignment, text);
+    }
+
+    void paintBar(const QRectF& box, double done) const {
+        fill(box, withOpacity(m_ink, emptyOpacity));
+        fill(spanOf(box, 0, done), m_ink);
+    }
+
+    /// The data-rate view: recent time by state.
+    void paintShares() const {
+        const QRectF box = barBox();
+        fill(box.adjusted(-m_k, -m_k, m_k, m_k), m_style.color(Ink::Paper));
+        double from = 0;
+        for (const NodeState state :
+            {NodeState::Compute, NodeState::Update, NodeState::Send, NodeState::Wait}) {
+            const double to = std::min(1.0, from + m_node.shares[std::size_t(state)]);
+            m_painter.fillRect(spanOf(box, std::exchange(from, to), to), m_style.theme.fill(state));
+        }
+    }
+
+    void paintStacks() const {
+        constexpr double narrowest = 0.3;
+        const auto count = double(m_node.stacks.size());
+        const double height = m_box.height(), gap = (count > 4 ? 1.5 : 4) * m_k;
+        const double widest = count == 1 ? 2.2 : count == 2 ? 1.4 : 0.9;
+        const double width = std::min(widest * height, (m_box.width() + gap) / count - gap);
+        if (width < narrowest * height)
+            return paintSkyline();
+        QPointF centre = m_box.center() - QPointF((count - 1) * (width + gap) / 2, 0);
+        for (const int slices : m_node.stacks) {
+            paintSymbol(m_painter, stackSymbol(slices, m_node.stackHeight, width / height), centre,
+                height, m_style.theme);
+            centre.rx() += width + gap;
+        }
+    }
+
+    /// Stacks that are too many to stand apart.
+    void paintSkyline() const {
+        fill(barBox(), m_style.color(Ink::Paper));
+        const QRectF inner = barBox().adjusted(2 * m_k, 2 * m_k, -2 * m_k, -2 * m_k);
+        const auto count = double(m_node.stacks.size());
+        for (std::size_t i = 0; i < m_node.stacks.size(); ++i) {
+            QRectF column = spanOf(inner, double(i) / count, (double(i) + 0.8) / count);
+            column.setTop(inner.bottom() - inner.height() * m_node.stacks[i] / m_node.stackHeight);
+            m_painter.fillRect(column, m_style.color(Ink::Slice));
+        }
+    }
+
+    void paintTrack(const StepTrack& track) const {
+        constexpr std::int64_t maxCells = 16;
+        QRectF box = barBox();
+        const double number = 0.27 * box.width(), cells = double(track.cells);
+        write(box.adjusted(box.width() - number + 2 * m_k, 0, 0, 0), Qt::AlignRight,
+            QString::number(track.step + 1), 0.7 * box.height() / m_k + 1);
+        box.setWidth(box.width() - number);
+        const double done = double(track.done)
+            + (m_node.state == NodeState::Compute ? m_node.progress.value_or(0) : 0);
+        if (track.cells > maxCells)
+            return paintBar(box, done / cells);
+        for (double cell = 0; cell < cells; ++cell)
+            paintBar(spanOf(box, cell / cells, (cell + 0.84) / cells),
+                std::clamp(done - cell, 0.0, 1.0));
+    }
+
+    /// Layers from left to right, tensor ranks from top to bottom. Active layers are wider.
+    void paintSlices(const LayerSlices& slices) const {
+        const double pitch = m_box.width() / slices.layers, row = m_box.height() / slices.ranks;
+        for (int layer = 0; layer < slices.layers; ++layer) {
+            const bool active = layer >= slices.firstActive && layer < slices.endActive;
+            const double width = std::min(pitch * (active ? 0.86 : 0.5), (active ? 26 : 14) * m_k);
+            const double left = m_box.left() + (layer + 0.5) * pitch - width / 2;
+            fill({left, m_box.top(), width, m_box.height()}, withOpacity(m_ink, emptyOpacity));
+            fill({left, m_box.top() + slices.rank * row, width, row}, m_ink);
+        }
+    }
+
+    /// The micro-batch that crosses a pipeline stage, above those that the stage stores.
+    void paintStage(const StoredActivations& stored) const {
+        QRectF row = m_box;
+        row.setTop(std::max(m_box.top(), m_box.bottom() - 20 * m_k));
+        paintSlots(row, stored);
+        const double height = row.top() - m_box.top() - 10 * m_k;
+        if (height < 20 * m_k)
+            return;
+        const double y = m_box.top() + 3 * m_k + height / 2, done = m_node.progress.value_or(0);
+        fill({m_box.left(), y - 3 * m_k, m_box.width(), 6 * m_k}, withOpacity(m_ink, emptyOpacity));
+        if (!m_node.pass)
+            return;
+        const PassFrame& pass = *m_node.pass;
+        const QString label = QString(pass.forward ? "F%1" : "B%1").arg(pass.microbatch + 1);
+        const double x = (m_box.width() - height) * (pass.forward ? done : 1 - done) + height / 2;
+        paintSymbol(m_painter, boxSymbol(Ink::Paper, Ink::Paper, 1, label), {m_box.left() + x, y},
+            height, m_style.theme);
+    }
+
+    void paintSlots(const QRectF& box, const StoredActivations& stored) const {
+        const double pitch = std::min(21 * m_k, box.width() / std::max(1, stored.capacity));
+        if (pitch < 11 * m_k)
+            return paintBar(box, double(stored.microbatches.size()) / stored.capacity);
+        QRectF place(box.topLeft(), QSizeF(pitch - 2 * m_k, box.height()));
+        for (std::size_t i = 0; i < std::size_t(stored.capacity); ++i, place.translate(pitch, 0)) {
+            if (i >= stored.microbatches.size()) {
+                fill(place, withOpacity(m_ink, emptyOpacity));
+                continue;
+            }
+            const ActivationSlot& slot = stored.microbatches[i];
+            const Ink ink = slot.use == ActivationSlot::Use::AwaitsWeightGradient ? Ink::PaleSlice
+                                                                                  : Ink::Paper;
+            paintSymbol(m_painter,
+                boxSymbol(
+                    ink, ink, place.width() / place.height(), QString::number(slot.microbatch + 1)),
+                place.center(), place.height(), m_style.theme);
+        }
+    }
+
+    /// The latest gradient above what compression has not sent.
+    void paintResidual(const LeftOver& amount) const {
+        const double height = m_box.height() / 2, words = height > 13 * m_k ? 54 * m_k : 0;
+        const std::pair<QString, double> rows[]{{StageText::tr("gradient"), amount.gradient},
+            {amount.lost ? StageText::tr("dropped") : StageText::tr("residual"), amount.rest}};
+        double top = m_box.top();
+        for (const auto& [name, share] : rows) {
+            if (words > 0)
+                write({m_box.left(), top, words - 2 * m_k, height}, Qt::AlignLeft, name, 10.5);
+            paintBar({m_box.left() + words, top + 2 * m_k, m_box.width() - words, height - 4 * m_k},
+                share);
+            top += height;
+        }
+    }
+
+    QPainter& m_painter;
+    const StageStyle& m_style;
+    QRectF m_box;
+    const NodeFrame& m_node;
+    QColor m_ink;
+    double m_k;
+};
+
+} // namespace
+
+void paintCardDiagram(
+    QPainter& painter, const StageStyle& style, const QRectF& box, const NodeFrame& node) {
+    CardDiagram(painter, style, box, node).paint();
+}
+
+void paintMemoryBar(QPainter& painter, const StageStyle& style, const QRectF& box,
+    const Holding& holding, const QColor& ink) {
+    const double length = std::max({style.unshardedMemory, holding.most, 1.0});
+    const double own = holding.own / length, all = (holding.all() - holding.coming) / length;
+    painter.fillRect(spanOf(box, 0, own), ink);
+    painter.fillRect(spanOf(box, own, all), withOpacity(ink, paleOpacity));
+    painter.fillRect(spanOf(box, all, 1), withOpacity(ink, 0.12F));
+}
+
+} // namespace ringside

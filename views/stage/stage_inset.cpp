@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/stage/stage_inset.h"
+
+#include "views/moment/stage_words.h"
+#include "views/stage/card_diagram.h"
+#include "views/stage/inset_layout.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+void paintInsetFrame(
+    QPainter& painter, const StageStyle& style, const QRectF& box, const QString& heading) {
+    const double k = style.scale;
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(style.theme.soft(style.theme.track, 0.5));
+    painter.drawRoundedRect(box, 8 * k, 8 * k);
+    painter.setPen(style.theme.secondary);
+    painter.setFont(style.sized(12, true));
+    const QRectF inner = box.adjusted(8 * k, 2 * k, -8 * k, -4 * k);
+    paintFitted(
+        painter, {inner.topLeft(), QSizeF(inner.width(), 17 * k)}, Qt::AlignHCenter, heading);
+}
+
+} // namespace
+
+void paintTray(QPainter& painter, const StageStyle& style, const QRectF& box,
+    const StageFrame& frame, int workers) {
+    paintInsetFrame(painter, style, box, trayHeading());
+    const TrayLayout tray = layoutTray(box, workers, style.scale);
+    for (const NodeFrame& node : frame.nodes) {
+        if (std::size_t(node.rank) >= tray.centres.size())
+            continue;
+        const QPointF centre = tray.centres[std::size_t(node.rank)];
+        if (!node.dead)
+            paintSymbol(painter,
+                contributionSymbol(
+                    node.contribution.value_or(Contribution::Pending), node.staleness),
+                centre, tray.size, style.theme);
+        if (!tray.named)
+            continue;
+        painter.setPen(style.theme.text);
+        painter.setFont(style.sized(11.5, true));
+        paintFitted(painter,
+            {centre.x() - tray.size, centre.y() + tray.size / 2, 2 * tray.size, 15 * style.scale},
+            Qt::AlignHCenter, shortName(node.rank, workers));
+    }
+}
+
+void paintMemoryComparison(QPainter& painter, const StageStyle& style, const QRectF& box,
+    const StageFrame& frame, const MemoryComparison& memory) {
+    paintInsetFrame(painter, style, box, memoryHeading());
+    const std::array<QRectF, 2> bars = layoutMemoryBars(box, style.scale);
+    Holding fullest;
+    for (const NodeFrame& node : frame.nodes)
+        if (node.holding && node.holding->all() > fullest.all())
+            fullest = *node.holding;
+    if (fullest.all() <= 0) // before a run, and in the data-rate view
+        fullest.weights = memory.peak;
+    paintMemoryBar(painter, style, bars[0], {.own = memory.unsharded}, style.theme.text);
+    paintMemoryBar(painter, style, bars[1], fullest, style.theme.text);
+    for (const std::size_t i : {0, 1}) {
+        painter.setPen(style.theme.text);
+        painter.setFont(style.sized(12, true));
+        paintFitted(painter,
+            {bars[i].left(), bars[i].top() - 18 * style.scale, bars[i].width(), 17 * style.scale},
+            Qt::AlignLeft, i == 0 ? memory.unshardedText : memory.peakText);
+    }
+}
+
+} // namespace ringside

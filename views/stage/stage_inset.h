@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/stage/node_card.h"
+#include "views/stage/stage_captions.h"
+
+namespace ringside {
+
+/// What each worker has added to this round of eager-SGD.
+void paintTray(QPainter&, const StageStyle&, const QRectF& box, const StageFrame&, int workers);
+
+/// The memory of an unsharded worker beside that of the fullest sharded one.
+void paintMemoryComparison(
+    QPainter&, const StageStyle&, const QRectF& box, const StageFrame&, const MemoryComparison&);
+
+} // namespace ringside

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/theme/symbols.h"
+
+#include <QPainter>
+#include <QRectF>
+
+namespace ringside {
+
+/// Draws a symbol `height` pixels high. Its label uses the family of the painter's font.
+void paintSymbol(QPainter&, const Symbol&, const QPointF& centre, double height, const Theme&);
+
+/// In place of the states of a dead node: a line from a cross to where it is back, if it is. The
+/// same on lanes and in the contributions.
+void paintAbsence(QPainter&, const QRectF& box, bool back, const Theme&);
+
+} // namespace ringside
