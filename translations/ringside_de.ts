@@ -7318,7 +7318,7 @@
     </message>
     <message>
         <source>next step</source>
-        <translation>nächster Schritt</translation>
+        <translation>Folgeschritt</translation>
     </message>
     <message>
         <source>%1 %</source>

@@ -75,7 +75,8 @@ function paintSlices(area) {
 /** @param {CardArea} area */
 function paintPipelineStage(area) {
   const { pen, k, look, rect: [x, y, w, h] } = area, [capacity, microbatch, forward, ...stored] = look.numbers;
-  const row = Math.min(h, 20 * k), top = y + h - row, pitch = Math.min(21 * k, w / Math.max(1, capacity)), size = h - row - 10 * k;
+  const row = Math.min(h, 20 * k), top = y + h - row, pitch = Math.min(21 * k, w / Math.max(1, capacity)), size = Math.min(h - row - 10 * k, 56 * k);
+  const middle = (y + top) / 2 - 2 * k;
   const tile = (/** @type {number[]} */ [left, upper, wide, high], /** @type {string} */ fillName, /** @type {string} */ label) => {
     pen.fill(box(left, upper, wide, high, 0.2 * high), ink(fillName));
     paintLabel(pen, label, [left + wide / 2, upper + high / 2, wide, high], 'slice');
@@ -87,8 +88,8 @@ function paintPipelineStage(area) {
     else fillPart(area, place, 0.2);
   }
   if (size < 20 * k) return;
-  fillPart(area, [x, y + size / 2, w, 6 * k], 0.2);
-  if (microbatch) tile([x + (w - size) * (forward ? look.done : 1 - look.done), y + 3 * k, size, size], 'paper', (forward ? 'F' : 'B') + microbatch);
+  fillPart(area, [x, middle - 3 * k, w, 6 * k], 0.2);
+  if (microbatch) tile([x + (w - size) * (forward ? look.done : 1 - look.done), middle - size / 2, size, size], 'paper', (forward ? 'F' : 'B') + microbatch);
 }
 
 /** @param {CardArea} area */

@@ -106,6 +106,6 @@ function paintPills(pen, [[x, y, w, h], style, scale], look, width) {
     if (!straggler) pen.stroke(shape, ink('secondary'), k);
     pen.text(text, left + wide / 2, middle, size, ink(straggler ? 'on-straggler' : 'text'), true, 'center');
   };
-  if (look.badge) pill(style === DOT_CARD ? `${look.name} ${look.badge}` : look.badge, y - (small ? 9 : 4) * k, true);
+  if (look.badge) pill(style === DOT_CARD ? `${look.name} ${look.badge}` : look.badge, small && y < 14 * k ? y + h + 11 * k : y - (small ? 9 : 4) * k, true);
   if (look.footer && !small) pill(look.footer, y + h + 5 * k, false);
 }

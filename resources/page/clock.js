@@ -3,7 +3,7 @@
 
 /**
  * @typedef {{at: number, state: number, left: boolean}} StateRow
- * @typedef {{length: number, messages: {start: number, end: number}[], states: StateRow[][], servers: boolean[], updates: number[],
+ * @typedef {{length: number, messages: {start: number, end: number, control: number}[], states: StateRow[][], servers: boolean[], updates: number[],
  *   typical: number, schedule?: number}} ClockRound
  * @typedef {{from: number, to: number, shortest: number, kind: string, seconds: number}} Stretch
  */
@@ -20,10 +20,10 @@ function stretchesOf({ length, messages, states, servers, updates }) {
   const times = [...new Set([0, length, ...changes.filter(t => t > 0 && t < length)])].sort((a, b) => a - b);
   const place = new Map(times.map((t, i) => [t, i]));
   const stretches = times.slice(1).map((to, i) => ({ from: times[i], to, shortest: 0, kind: 'communicating', seconds: 0 }));
-  for (const { start, end } of messages) {
+  for (const { start, end, control } of messages) {
     const last = end >= length ? stretches.length : place.get(end) ?? 0;
     for (let i = start <= 0 ? 0 : place.get(start) ?? last; end > start && i < last; ++i)
-      stretches[i].shortest = Math.min(stretches[i].shortest || Infinity, end - start);
+      stretches[i].shortest = Math.min(stretches[i].shortest || Infinity, (end - start) * (control ? 3 : 1));
   }
   for (const stretch of stretches) {
     const now = states.map(rows => rows[lastBefore(rows, stretch.from, at)]).map(row => row && !row.left ? row.state : FINISHED);

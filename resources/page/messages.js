@@ -6,7 +6,7 @@
  *   start: number, first: number, end: number}} Message
  * @typedef {{x: number, y: number, dx: number, dy: number, length: number}} Lane
  * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, width: number, count: number}} PlacedMark
- * @typedef {{paths: Map<number, Lane>, trunks: Lane[], markScale: number, k: number, twoWay: boolean, labels: boolean}} MessageLayout
+ * @typedef {{paths: Map<number, Lane>, trunks: Lane[], cards: CardPlace[], markScale: number, k: number, twoWay: boolean, labels: boolean}} MessageLayout
  * @typedef {{messages: Message[], largest: number, stackHeight: number,
  *   run: {workers: number, gradientBytes: number, secondsPerByte: number}}} MessageRound
  */
@@ -59,7 +59,7 @@ function placeInStar(mark, { lane, position, moving }, { run }, layout) {
  */
 function marksAt(round, t, layout) {
   const moving = round.messages.filter(message => message.start <= t && t < message.end), { gradientBytes, workers } = round.run;
-  const crowd = moving.length > 24 || layout.markScale < 0.5, bundles = new Map();
+  const crowd = moving.length > 24 || layout.markScale < 0.5 || layout.cards[0][1] === DOT_CARD, bundles = new Map();
   /** @type {PlacedMark[]} */
   const marks = [];
   for (const message of moving) {
@@ -89,13 +89,14 @@ function marksAt(round, t, layout) {
 function paintMessage(pen, { message, x, y, radius, width }, round, labelled) {
   const h = 2 * radius, w = width * h, tile = (/** @type {number} */ wide, /** @type {number} */ high) => box(x - wide / 2, y - high / 2, wide, high, 0.2 * high);
   if (message.mark === TRIANGLE) { paintSymbol(pen, symbols.control, x, y, h); return; }
+  pen.fill(tile(w + 0.1 * h, 1.1 * h), ink('panel'));
   pen.fill(tile(w, h), ink('sending'));
   if (message.compressed) {
     const side = h * clamp(Math.sqrt(message.bytes / Math.max(round.largest, round.run.gradientBytes)), 0.2, 1);
     pen.fill(tile(0.86 * h, 0.86 * h), ink('panel'));
     pen.fill(tile(side, side), ink('sending'));
   } else if (message.slices) paintStack(pen, message.slices, round.stackHeight, [x, y, w - 0.24 * h, 0.76 * h]);
-  else if (labelled) paintLabel(pen, message.label, [x, y, w, h], 'on-sending');
+  else paintLabel(pen, labelled ? message.label : message.mark === SQUARE ? 'w' : '', [x, y, w, h], 'on-sending');
 }
 
 /**

@@ -10,7 +10,7 @@ const decimal = number => String(number).replace('.', page.text.decimal);
 const counted = number => String(number).replace(/\B(?=(\d{3})+$)/g, page.text.thousands);
 const sumOf = list => list.reduce((sum, one) => sum + one, 0);
 const WAIT = 0, COMPUTE = 1, SEND = 2, UPDATE = 3, FINISHED = 4;
-const TRIANGLE = 2; // the mark of a control message
+const SQUARE = 1, TRIANGLE = 2; // the marks of weights and of control messages
 const CONTROL = 4, COMPRESSED = 16; // flags of a message
 const COMMUNICATES = 1, CULPRIT = 2; // flags of a card
 const DEAD = 5; // an activity
@@ -55,7 +55,7 @@ class Run {
   unpack({ row, number, begin, length }, index) {
     const [, , , gaps, m, s, [lookTimes, lookNodes, looks], heads, cuts, updates, , phases] = row;
     const times = running(gaps).map(time => time * this.unit), starts = running(m[6]);
-    const round = { run: this, index, number, begin, length, phases, schedule: row[14], stackHeight: m[9],
+    const round = { run: this, index, number, begin, length, phases, schedule: row[14], stackHeight: m[9], lastComputes: s[3],
       servers: this.names.map((_, node) => node >= this.workers),
       updates: updates.map(i => times[i]),
       messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, compressed: m[2][i] & COMPRESSED, label: this.words[m[3][i]],
@@ -79,7 +79,8 @@ class Run {
     const values = cell ? cell.look : Array(14).fill(0), [activity, flags, contribution, staleness] = values.slice(10);
     const [action, detail, tag, role, buffer, drawn, damage, note, badge, footer] = values.slice(0, 10).map(word => this.words[word]);
     const [diagram, ...numbers] = drawn.split(' ').map((field, i) => i ? +field : field);
-    let done = state !== COMPUTE ? 1 : next ? clamp((t - states[index].at) / (next.at - states[index].at), 0, 1) : 0;
+    const lasts = next ? next.at - states[index].at : round.lastComputes[node] * this.unit;
+    let done = state !== COMPUTE ? 1 : lasts ? clamp((t - states[index].at) / lasts, 0, 1) : 0;
     if (diagram === 'a') { // a pipeline stage shows the progress of one pass
       const cells = round.looks[node], other = one => this.words[one.look[5]] !== drawn, own = cells.indexOf(cell);
       const end = cells.slice(own).find(other), before = cells.slice(0, own).map(other).lastIndexOf(true);
@@ -106,8 +107,8 @@ function together(round) {
     if (run === round.run) continue;
     for (let i = run.indexAt(round.begin); i < run.rounds.length && run.rounds[i].begin < round.begin + round.length; ++i) {
       const other = run.roundAt(i), shift = other.begin - round.begin;
-      for (const { start, end } of other.messages)
-        if (end + shift > 0 && start + shift < round.length) all.messages.push({ start: start + shift, end: end + shift });
+      for (const { start, end, control } of other.messages)
+        if (end + shift > 0 && start + shift < round.length) all.messages.push({ start: start + shift, end: end + shift, control });
       // A step of another run says nothing about the time outside it.
       const ended = { at: shift + other.length, state: FINISHED }, within = rows => rows.filter(row => row.at < other.length);
       for (const rows of other.states) all.states.push([...within(rows).map(row => ({ ...row, at: Math.max(0, row.at) + shift })), ended]);

@@ -14,8 +14,12 @@ function paintGrid(pen, { grid, links, k, frameScale }) {
 
 function paintLinks(pen, round, t, layout) {
   const many = layout.links.length > 60, texture = layout.links.length > 300, k = layout.k;
-  let quiet = '';
-  for (const path of layout.links) if (!texture || path.from < path.to) quiet += path.d;
+  let quiet = '', across = ''; // the triggers of eager-SGD cross its ring
+  for (const { from, to, d } of layout.links) {
+    if (layout.ring && !layout.racks.length && to !== (from + 1) % round.run.workers) across += d;
+    else if (!texture || from < to) quiet += d;
+  }
+  if (across) pen.stroke(across, soft('secondary', 0.12), 1);
   if (layout.grid) paintGrid(pen, layout);
   else if (layout.racks.length) { // wide links are fast, thin ones slow
     for (const { d, far } of layout.links) pen.stroke(d, far ? colour.secondary : colour.link, (far ? 1.6 : 8) * k);
@@ -143,7 +147,7 @@ function paintTrees(pen, run, looks, { trees, disc: r, middle: [x, y, w, h], fra
   for (const places of trees) places.forEach(([a, b], node) => paintDot(pen, [a - r, b - r, 2 * r, 2 * r], looks[node], true));
 }
 
-/** `over`: the run has ended. */
+/** `over`: the run has ended. Returns what the nodes show. */
 function paintStage(pen, round, t, layout, paused, over) {
   const { run } = round, finished = look => over && look.activity !== DEAD ? { ...look, activity: 3, note: '', diagram: '' } : look;
   const looks = run.names.map((_, node) => finished({ ...run.nodeAt(round, node, t), title: layout.grid && layout.grid.titles[node] }));
@@ -159,7 +163,9 @@ function paintStage(pen, round, t, layout, paused, over) {
   paintMarks(pen, round, t, layout, paused);
   layout.cards.forEach((card, node) => paintPills(pen, card, looks[node], layout.w));
   if (run.pointed >= 0) paintPointer(pen, layout.cards[run.pointed]);
+  return looks;
 }
+
 /** Round the card that a lesson speaks of. */
 function paintPointer(pen, [[x, y, w, h], , k]) {
   pen.stroke(box(x - 8 * k, y - 8 * k, w + 16 * k, h + 16 * k, 14 * k), colour.text, 2.5 * k, '7 4');

@@ -42,10 +42,9 @@ class Stage {
   drawLegend() {
     colour = this.run.colours;
     this.legend.textContent = '';
-    const { run } = this, occurs = activity => run.looks.some(look => look[10] === activity);
-    const transient = [DEAD, 4, 3].filter(occurs).map(activity => symbols.activities[activity].entry);
-    if (run.rounds.some(({ row }) => row[8].length)) transient.push(symbols.cut);
-    this.legend.append(...[...this.layout.key, ...transient].map(keyElement));
+    this.transient = new Map([DEAD, 4, 3].map(activity => [activity, keyElement(symbols.activities[activity].entry)]));
+    this.legend.append(...this.layout.key.map(keyElement), ...this.transient.values());
+    if (this.run.rounds.some(({ row }) => row[8].length)) this.legend.append(keyElement(symbols.cut));
     const [who, number] = this.run.traffic;
     if (this.layout.inMiddle || !number) return;
     const traffic = document.createElement('b');
@@ -58,7 +57,8 @@ class Stage {
     colour = this.run.colours;
     context.scale(scale, scale);
     context.translate(side, edge);
-    paintStage(new CanvasPen(context), round, t, this.layout, !playing, over);
+    const looks = paintStage(new CanvasPen(context), round, t, this.layout, !playing, over);
+    for (const [activity, entry] of this.transient) entry.hidden = !looks.some(look => look.activity === activity);
     setText(this.head, this.title(round, t, over));
   }
   title(round, t, over) {

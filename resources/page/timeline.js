@@ -18,7 +18,7 @@ const laneLeft = 34;
 const laneTop = run => run.marks.length ? 36 : 18;
 const laneHeight = () => clamp(130 / sumOf(runs.map(run => run.names.length)), 5, 24);
 const lanesHeight = () => sumOf(runs.map(run => laneTop(run) + run.names.length * laneHeight()));
-const timelineHeight = () => lanesHeight() + 22;
+const timelineHeight = () => lanesHeight() + 28;
 
 /** First and last of the rounds that follow each other here, as many as are easy to read side by side. */
 function neighbours(index, width) {

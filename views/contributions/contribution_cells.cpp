@@ -48,17 +48,15 @@ void ContributionPainter::paintAbsences(QPainter& painter) const {
 
 void ContributionPainter::paintCircle(
     QPainter& painter, const QRectF& place, const ContributionCell& cell) const {
+    if (cell.overwritten > 0) {
+        painter.fillRect(place.adjusted(-1, -1, 1, 1), m_theme.culprit);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(m_theme.soft(m_theme.culprit, 0.35));
+        painter.drawEllipse(place);
+    }
     painter.setFont(m_font);
     paintSymbol(painter, contributionSymbol(cell.symbol(), cell.age), place.center(),
         place.height(), m_theme);
-    if (cell.overwritten > 0) {
-        const double side = 0.45 * place.width();
-        const QPointF corner = place.topRight() + QPointF(1, -1);
-        painter.setPen(QPen(m_theme.panel, 1));
-        painter.setBrush(m_theme.culprit);
-        painter.drawPolygon(
-            QPolygonF{corner, corner - QPointF(side, 0), corner + QPointF(0, side)});
-    }
     if (cell.lost) {
         painter.setPen(QPen(m_theme.culprit, 2));
         painter.drawLine(place.bottomLeft() + QPointF(1, 1), place.bottomRight() + QPointF(-1, 1));
@@ -151,11 +149,11 @@ void ContributionPainter::paintStreaks(QPainter& painter) const {
 void ContributionPainter::paintLedger(QPainter& painter) const {
     const bool wrong = m_rows.isSettled() && !m_rows.ledger().balanced();
     const QRectF& box = m_layout.ledger;
-    if (m_layout.narrow && !wrong)
+    if ((m_layout.narrow || m_layout.compact) && !wrong)
         return;
     if (m_layout.compact) {
-        painter.setFont(sized(11, wrong));
-        painter.setPen(wrong ? m_theme.legible(m_theme.culprit, 4.5) : QColor(m_theme.secondary));
+        painter.setFont(sized(11, true));
+        painter.setPen(m_theme.legible(m_theme.culprit, 4.5));
         painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter,
             m_layout.narrow ? ledgerWord(m_rows)
                             : ContributionText::tr("counts: %1").arg(ledgerWord(m_rows)));

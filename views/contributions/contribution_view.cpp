@@ -303,7 +303,8 @@ void ContributionView::paint(QPainter& painter, const QRectF& area) const {
         paints.paintPlayhead(painter, *round);
     paints.paintMatrix(painter, lensRound());
     paints.paintStreaks(painter);
-    paints.paintLedger(painter);
+    if (area == m_layout.area) // on screen, not on a slide
+        paints.paintLedger(painter);
     if (m_place && m_place != m_hover)
         paints.paintPlace(painter, *m_place);
     if (m_hover)

@@ -58,6 +58,9 @@ void FrameAnnotator::setChanges(std::vector<ChangeEvent> changes) {
 StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) const {
     // A fatal fault follows the last complete round, so that round's final frame shows it.
     markFaults(frame, m_ended && frame.at >= m_lastRoundEnd ? Time::max() : frame.at);
+    for (NodeFrame& node : frame.nodes)
+        if (node.state == NodeState::Compute && !node.progress)
+            node.progress = progressBeyondSlice(node.rank, slice, frame.at);
     tellEagerRound(frame, m_buffers, slice);
     m_residuals.tell(frame);
     markStragglers(frame, frame.at);
@@ -76,6 +79,15 @@ StageFrame FrameAnnotator::annotatedLive(StageFrame frame) const {
     markFaults(frame, Time::max());
     markStragglers(frame, m_lastRoundEnd);
     return frame;
+}
+
+std::optional<double> FrameAnnotator::progressBeyondSlice(
+    Rank worker, const RoundSlice& slice, Time moment) const {
+    const StateEvent* state = stateAt(slice.states[std::size_t(worker)], moment);
+    const double seconds = state ? m_computes.secondsAt(worker, state->at) : 0;
+    if (!state || seconds <= 0)
+        return std::nullopt;
+    return std::min(1.0, (moment - state->at).seconds() / seconds);
 }
 
 void FrameAnnotator::markFaults(StageFrame& frame, Time moment) const {

@@ -31,6 +31,8 @@ public:
     const ComputeHistory& computes() const { return m_computes; }
 
 private:
+    /// Of a gradient that is still being computed when the slice ends.
+    std::optional<double> progressBeyondSlice(Rank, const RoundSlice&, Time) const;
     void markFaults(StageFrame& frame, Time moment) const;
     void markStragglers(StageFrame& frame, Time moment) const;
     void explainLastArrival(NodeFrame& node, const RoundSlice& slice) const;

@@ -76,7 +76,9 @@ std::vector<Stretch> cut(const RoundSlice& slice) {
     std::map<Time, std::vector<double>> starts, ends;
     for (const MessageEvent& message : slice.messages)
         if (message.delivered > std::max(message.start, slice.round.begin)) {
-            const double seconds = (message.delivered - message.start).seconds();
+            // A control message needs only a third of the time on screen.
+            const double seconds = (message.delivered - message.start).seconds()
+                * (info(message.kind).control ? 3 : 1);
             starts[std::max(message.start, slice.round.begin)].push_back(seconds);
             ends[message.delivered].push_back(seconds);
         }

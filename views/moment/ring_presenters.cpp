@@ -37,9 +37,18 @@ void ringParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index
         node.parts[i % w] += sums[i] / static_cast<double>(w * buckets);
 }
 
+void describeHop(StageFrame& frame, int hop, const SliceIndex& index) {
+    const bool sums = hop < index.members - 1;
+    frame.hop = StageText::tr("hop %1 of %2").arg(hop + 1).arg(index.ringSteps());
+    frame.hopPhase = sums ? StageText::tr("reduce-scatter") : StageText::tr("allgather");
+    frame.sentence = sums ? StageText::tr("each worker adds to a chunk and passes it on")
+                          : StageText::tr("the complete sums go round the ring");
+}
+
 QString ringPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
     int step = -1, bucket = 0, buckets = 1;
     bool moving = false;
+    int lastInTransit = index.ringSteps(); // the hop of the message that is furthest behind
     for (std::size_t i = 0; i < slice.messages.size(); ++i) {
         const MessageEvent& message = slice.messages[i];
         if (!isRingPart(message))
@@ -52,6 +61,8 @@ QString ringPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
                             : std::max(step, own == bucket ? index.sequence[i] : -1);
         bucket = std::max(bucket, own);
         moving = moving || frame.at < message.delivered;
+        if (frame.at < message.delivered)
+            lastInTransit = std::min(lastInTransit, index.sequence[i]);
     }
     if (step < 0)
         return StageText::tr("computing");
@@ -60,18 +71,14 @@ QString ringPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
     frame.step = StageText::tr("ring hop %1 of %2").arg(step + 1).arg(index.ringSteps());
     const QString phase
         = step < index.members - 1 ? StageText::tr("reduce-scatter") : StageText::tr("allgather");
-    frame.hop = StageText::tr("hop %1 of %2").arg(step + 1).arg(index.ringSteps());
-    frame.hopPhase = buckets == 1
-        ? phase
-        : StageText::tr("bucket %1 of %2, %3").arg(bucket + 1).arg(buckets).arg(phase);
-    frame.sentence = step < index.members - 1
-        ? StageText::tr("each worker adds to a chunk and passes it on")
-        : StageText::tr("the complete sums go round the ring");
+    describeHop(frame, moving ? lastInTransit : step, index);
     const QString words
         = StageText::tr("%1, hop %2 of %3").arg(phase).arg(step + 1).arg(index.ringSteps());
-    return buckets == 1
-        ? words
-        : StageText::tr("bucket %1 of %2, %3").arg(bucket + 1).arg(buckets).arg(words);
+    if (buckets == 1)
+        return words;
+    const QString inBucket = StageText::tr("bucket %1 of %2, %3").arg(bucket + 1).arg(buckets);
+    frame.sentence = inBucket.arg(frame.sentence);
+    return inBucket.arg(words);
 }
 
 /// Compressed gradients around the ring: nobody is further than the last one to begin a send.

@@ -125,7 +125,7 @@ public:
         if (node.server)
             return stackOfWholeGradients(node);
         const bool pushed = std::ranges::all_of(node.parts, [](double part) { return part > 0; });
-        return {hasGradient(node.rank, index, t) && !pushed ? 1 : 0};
+        return hasGradient(node.rank, index, t) && !pushed ? std::vector{1} : std::vector<int>();
     }
     int slicesIn(std::size_t message, const RoundSlice& slice, const SliceIndex&) const override {
         return slice.messages[message].kind == MessageKind::Push ? 1 : 0;

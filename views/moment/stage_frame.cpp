@@ -71,6 +71,8 @@ NodeFrame nodeAt(Rank rank, const RoundSlice& slice, const SliceIndex& index, Ti
     const NodeTraffic traffic = trafficOf(node, slice, index, t);
     node.communicating = isCommunicating(node, traffic, slice);
     index.presenter->describeNode(node, traffic, slice, index, t);
+    if (node.track && node.state == NodeState::Compute)
+        node.note = node.action; // the track shows which step it is
     return node;
 }
 
@@ -98,30 +100,24 @@ void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const Sli
         if (node.state == NodeState::Wait)
             node.note = StageText::tr("for %1").arg(cause);
     frame.sentence
-        = (waiting.size() == 1 ? StageText::tr("%1 waits for %2") : StageText::tr("%1 wait for %2"))
+        = waiting.size() > 2 && std::ssize(waiting) + std::ssize(computing) == index.workers
+        ? StageText::tr("all others wait for %1").arg(cause)
+        : (waiting.size() == 1 ? StageText::tr("%1 waits for %2") : StageText::tr("%1 wait for %2"))
               .arg(nodeNames(waiting, index.workers), cause);
     frame.waitingSince = since;
 }
 
-/// Full while a message is on the link, fading quickly after it.
-double heatOf(const MessageEvent& message, const SliceIndex& index, Time t) {
-    if (t < message.start || info(message.kind).control || index.largestBytes <= 0)
-        return 0;
-    const double since = std::max(0.0, (t - message.delivered).seconds());
-    const double fade = index.typicalSeconds > 0 ? since / (0.1 * index.typicalSeconds) : 0;
-    return std::exp(-fade);
-}
-
 void fillMessages(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index, Time t) {
-    std::map<std::pair<Link, int>, double> heat;
+    std::set<std::pair<Link, int>> busy;
     for (std::size_t i = 0; i < slice.messages.size(); ++i) {
         const MessageEvent& message = slice.messages[i];
         const Link link{message.from, message.to};
         const int tree = treeOf(message);
-        double& warmth = heat[{link, tree}];
-        warmth = std::max(warmth, heatOf(message, index, t));
+
         if (t < message.start || t >= message.delivered)
             continue;
+        if (!info(message.kind).control)
+            busy.insert({link, tree});
         const double size = index.largestBytes > 0 ? message.bytes.value / index.largestBytes : 1;
         frame.messages.push_back({.index = i,
             .link = link,
@@ -137,8 +133,8 @@ void fillMessages(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
             .unqueued = index.unqueuedShare(message),
             .delivered = message.delivered});
     }
-    for (const auto& [lane, warmth] : heat)
-        frame.links.push_back({lane.first, lane.second, warmth, {}});
+    for (const auto& [link, tree] : busy)
+        frame.links.push_back({link, tree, 1, {}});
 }
 
 } // namespace
@@ -158,6 +154,11 @@ Activity NodeFrame::activity() const {
         break;
     }
     return Activity::Finished;
+}
+
+bool NodeFrame::showsProgress() const {
+    return state == NodeState::Compute
+        && (stacks.empty() || std::ranges::min(stacks) < std::max(stackHeight, 2));
 }
 
 QString titleOf(const StageFrame& frame) {

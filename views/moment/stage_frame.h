@@ -110,6 +110,8 @@ struct NodeFrame {
     std::array<double, 5> shares{}; ///< live only: shares of recent time per NodeState
 
     Activity activity() const;
+    /// A computing node shows a progress bar, unless it has just received the complete sum.
+    bool showsProgress() const;
     const QString& shownNote() const { return note.isEmpty() ? detail : note; }
     bool operator==(const NodeFrame&) const = default;
 };
@@ -134,7 +136,7 @@ struct MessageFrame {
 /// Where it is not told in which tree of a double tree something happened.
 inline constexpr int eitherTree = -1;
 
-/// How busy a link was lately, 0..1: decides its thickness.
+/// A link that carries a message. Live, `heat` is its rate relative to the busiest link.
 struct LinkFrame {
     Link link;
     int tree = eitherTree;
@@ -158,7 +160,7 @@ struct StageFrame {
     std::vector<Link> cuts; ///< cut both ways; from the lower rank to the higher
     std::vector<Link> waits; ///< in a deadlock: from a waiting worker to the one it waits for
     QString headline; ///< "round 813, reduce-scatter, step 3 of 6"
-    QString sentence; ///< for the title, where `headline` is not one: "3 workers wait for W3"
+    QString sentence; ///< for the title, where `headline` is not one: "all others wait for W3"
     Step number = 0; ///< of the step
     QString step; ///< for the badge: "ring step 3 of 6"
     QString hop, hopPhase; ///< for the centre of a ring: "hop 3 of 6", "reduce-scatter"
@@ -166,7 +168,7 @@ struct StageFrame {
     std::optional<PhaseBar> phases;
 };
 
-/// What is happening, in one sentence: "Step 3: 3 workers wait for W3".
+/// What is happening, in one sentence: "Step 3: all others wait for W3".
 QString titleOf(const StageFrame&);
 
 /// The picture of a moment: a function of the slice and the time alone. Moments outside the round

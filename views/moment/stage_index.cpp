@@ -39,14 +39,6 @@ std::optional<Rank> culpritOf(const SliceIndex& index, const RoundRow& round) {
     return gap > 0 && gap >= 0.05 * all ? std::optional(round.lastWorker) : std::nullopt;
 }
 
-double median(std::vector<double> values) {
-    if (values.empty())
-        return 0;
-    const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
-    std::nth_element(values.begin(), middle, values.end());
-    return *middle;
-}
-
 } // namespace
 
 bool handsOverResult(const MessageEvent& message) {
@@ -87,12 +79,11 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     , incoming(static_cast<std::size_t>(nodes()))
     , outgoing(static_cast<std::size_t>(nodes()))
     , computeEnd(static_cast<std::size_t>(workers)) {
-    std::vector<double> lengths;
     std::map<std::tuple<Rank, MessageKind, int>, int> sent;
     for (std::size_t i = 0; i < slice.messages.size(); ++i) {
         const MessageEvent& message = slice.messages[i];
         largestBytes = std::max(largestBytes, message.bytes.value);
-        lengths.push_back((message.delivered - message.start).seconds());
+
         if (message.from < 0 || message.from >= nodes() || message.to < 0 || message.to >= nodes())
             continue;
         auto& out = outgoing[static_cast<std::size_t>(message.from)];
@@ -106,7 +97,6 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     }
     if (compressed)
         largestBytes = std::max(largestBytes, gradientBytes / std::max(servers, 1));
-    typicalSeconds = median(std::move(lengths));
     for (Rank worker = 0; worker < workers; ++worker)
         if (static_cast<std::size_t>(worker) < slice.states.size())
             computeEnd[static_cast<std::size_t>(worker)]

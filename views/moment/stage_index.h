@@ -70,8 +70,6 @@ struct SliceIndex {
     /// When the worker's compute of this round ended, where the slice shows it.
     std::vector<std::optional<Time>> computeEnd;
     double largestBytes = 0;
-    /// Typical time of a message on the wire (median, seconds).
-    double typicalSeconds = 0;
     /// The worker that arrived last, when it kept the others waiting for at least 5 % of the time
     /// that computing took; smaller differences are not worth pointing at.
     std::optional<Rank> culprit;

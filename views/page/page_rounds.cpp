@@ -100,7 +100,7 @@ QString diagramText(const NodeFrame& node) {
         add("m", {milli(held->own), milli(held->all() - held->coming), milli(held->most)});
     } else if (const auto& track = node.track) {
         add("t", {track->step + 1, track->cells, track->done});
-    } else if (node.state == NodeState::Compute) {
+    } else if (node.showsProgress()) {
         add("p", {});
     } else if (const auto& rest = node.leftOver) {
         add("r", {milli(rest->gradient), milli(rest->rest), rest->lost});
@@ -108,7 +108,7 @@ QString diagramText(const NodeFrame& node) {
         add("s", {node.stackHeight});
         for (const int slices : node.stacks)
             add("", {slices});
-    } else if (!node.parts.empty()) {
+    } else if (!node.parts.empty() && node.stackHeight == 0) {
         const double sum = std::reduce(node.parts.begin(), node.parts.end());
         add("b", {50 * std::llround(20 * sum / double(node.parts.size()))});
     }
@@ -208,7 +208,8 @@ Json PageRounds::messages(const Round& round) {
     return result;
 }
 
-/// Node, time, state (+ 8: the node left the run in an earlier step).
+/// Node, time, state (+ 8: the node left the run in an earlier step); for each node, the length of
+/// a computation that outlasts the round.
 Json PageRounds::states(const Round& round) const {
     Json nodes = Json::array(), times = Json::array(), states = Json::array();
     for (std::size_t node = 0; node < round.slice.states.size(); ++node)
@@ -219,7 +220,13 @@ Json PageRounds::states(const Round& round) const {
             times.push_back(round.at(state.at));
             states.push_back(int(state.state) + 8 * int(left));
         }
-    return Json::array({nodes, times, states});
+    Json lastComputes = Json::array();
+    for (const std::vector<StateEvent>& rows : round.slice.states)
+        lastComputes.push_back(rows.empty() || rows.back().state != NodeState::Compute
+                ? 0
+                : units(Time::fromSeconds(
+                    m_run.annotator.computes().secondsAt(rows.back().node, rows.back().at))));
+    return Json::array({nodes, times, states, lastComputes});
 }
 
 PageRounds::Look PageRounds::lookOf(const NodeFrame& node) {

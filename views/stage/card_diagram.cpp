@@ -48,13 +48,13 @@ public:
             paintMemoryBar(m_painter, m_style, barBox(), *node.holding, m_ink);
         else if (node.track)
             paintTrack(*node.track);
-        else if (node.state == NodeState::Compute)
+        else if (node.showsProgress())
             paintBar(barBox(), node.progress.value_or(0));
         else if (node.leftOver)
             paintResidual(*node.leftOver);
         else if (!node.stacks.empty())
             paintStacks();
-        else if (!node.parts.empty())
+        else if (!node.parts.empty() && node.stackHeight == 0)
             paintBar(barBox(),
                 std::reduce(node.parts.begin(), node.parts.end()) / double(node.parts.size()));
     }
@@ -157,10 +157,11 @@ private:
         QRectF row = m_box;
         row.setTop(std::max(m_box.top(), m_box.bottom() - 20 * m_k));
         paintSlots(row, stored);
-        const double height = row.top() - m_box.top() - 10 * m_k;
+        const double height = std::min(row.top() - m_box.top() - 10 * m_k, 56 * m_k);
         if (height < 20 * m_k)
             return;
-        const double y = m_box.top() + 3 * m_k + height / 2, done = m_node.progress.value_or(0);
+        const double y = (m_box.top() + row.top()) / 2 - 2 * m_k,
+                     done = m_node.progress.value_or(0);
         fill({m_box.left(), y - 3 * m_k, m_box.width(), 6 * m_k}, withOpacity(m_ink, emptyOpacity));
         if (!m_node.pass)
             return;

@@ -35,8 +35,10 @@ void paintPills(QPainter& painter, const StageStyle& shared, const CardPlace& pl
     StageStyle style = shared;
     style.scale = std::max(0.85, place.scale * (place.style == CardStyle::Full ? 1 : 0.85));
     const double k = style.scale, x = place.rect.center().x();
+    const bool below = small && place.rect.top() - 14 * k < area.top(); // clear of the title
     if (!badge.isEmpty())
-        paintPill(painter, style, {x, place.rect.top() - (small ? 9 : 4) * k},
+        paintPill(painter, style,
+            {x, below ? place.rect.bottom() + 11 * k : place.rect.top() - (small ? 9 : 4) * k},
             place.style == CardStyle::Disc ? shortName(node.rank, workers) + u' ' + badge : badge,
             true, area);
     if (!small && !footer.isEmpty())

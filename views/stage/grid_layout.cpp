@@ -261,6 +261,10 @@ bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale)
     const double badge = 8 * layout.frameScale; // a straggler's, and its outline
     layout.body.adjust(badge / 2, badge, -badge / 2, -badge / 2);
     auto [cells, spacing] = bestFit(layout, arrangementsOf(scenario), maxScale);
+    if (cells.extra == CardExtra::PipelineStage && spacing.style == CardStyle::Full)
+        spacing.card.setHeight(spacing.card.height()
+            + std::min(70 * spacing.scale,
+                (layout.body.height() - spacing.total(cells).height()) / cells.rows));
     widenGaps(spacing, cells, layout.body);
     layout.extra = cells.extra;
     layout.scale = spacing.scale;

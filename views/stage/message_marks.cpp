@@ -94,8 +94,8 @@ Symbol symbolOf(const PlacedMark& mark, bool labelled) {
         return controlMessageSymbol();
     if (message.compressed)
         return compressedMessageSymbol(message.size);
-    return messageSymbol(
-        message.slices, message.stackHeight, mark.width, labelled ? message.label : QString());
+    return messageSymbol(message.slices, message.stackHeight, mark.width,
+        labelled ? message.label : QString(message.mark == Mark::Square ? "w" : ""));
 }
 
 std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks, bool grow) {
@@ -120,7 +120,8 @@ std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks, bool grow)
 } // namespace
 
 bool isCrowd(const StageFrame& frame, const StageLayout& layout) {
-    return frame.messages.size() > 24 || layout.markScale < 0.5;
+    return frame.messages.size() > 24 || layout.markScale < 0.5 || layout.cards.empty()
+        || layout.cards.front().style == CardStyle::Disc;
 }
 
 std::vector<PlacedMark> placeMarks(const StageFrame& frame, const StageLayout& layout) {

@@ -63,23 +63,36 @@ KeyEntries stackKey(const Scenario& scenario) {
         stackEntry(height, height, StageText::tr("complete sum"))};
 }
 
+KeyEntries insetKey(const Scenario& scenario) {
+    if (isEager(scenario.architecture.kind))
+        return {keyEntry(Contribution::Fresh), keyEntry(Contribution::Stale),
+            keyEntry(Contribution::Skipped), keyEntry(Contribution::Pending)};
+    if (shardsState(scenario.architecture.kind) && !scenario.python)
+        return {{cardPartSymbol(Ink::OnComputing), StageText::tr("own shard")},
+            {cardPartSymbol(Ink::PaleSlice), StageText::tr("other memory")}};
+    return {};
+}
+
 KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
     const ArchitectureKind kind = scenario.architecture.kind;
     KeyEntries key = presenterOf(scenario).hasStacks() ? stackKey(scenario) : KeyEntries();
+    if (isEager(kind) || shardsState(kind))
+        key = insetKey(scenario);
     if (isEager(kind))
-        key = {keyEntry(Contribution::Fresh), keyEntry(Contribution::Stale),
-            keyEntry(Contribution::Skipped), plainMessageEntry(StageText::tr("partial sum")),
-            {controlMessageSymbol(), StageText::tr("trigger")}};
+        key.insert(key.end(),
+            {plainMessageEntry(StageText::tr("partial sum")),
+                {controlMessageSymbol(), StageText::tr("trigger")}});
     if (shardsState(kind))
-        key = {{cardPartSymbol(Ink::OnComputing), StageText::tr("own shard")},
-            {cardPartSymbol(Ink::PaleSlice), StageText::tr("other memory")},
-            plainMessageEntry(StageText::tr("weights")),
-            stackEntry(1, 4, StageText::tr("one gradient"))};
+        key.insert(key.end(),
+            {plainMessageEntry(StageText::tr("weights"), "w"),
+                stackEntry(1, 4, StageText::tr("one gradient"))});
     if (updatesOnArrival(kind) && scenario.architecture.compression == Compression::None)
         key.push_back(stackEntry(1, 4, StageText::tr("one gradient")));
+    if (updatesOnArrival(kind))
+        key.push_back({controlMessageSymbol(), StageText::tr("control message")});
     const bool gossips = familyOf(kind) == Family::Gossip;
     if (hasServers(kind) || gossips)
-        key.push_back(plainMessageEntry(StageText::tr("weights")));
+        key.push_back(plainMessageEntry(StageText::tr("weights"), "w"));
     if (hasDiagrams && (gossips || updatesOnArrival(kind) || hasLocalSteps(kind)))
         key.push_back({cardPartSymbol(Ink::OnComputing), StageText::tr("one step")});
     if (scenario.architecture.compression != Compression::None)
@@ -107,6 +120,11 @@ std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
         keyEntry(Activity::Computing), keyEntry(Activity::Sending), keyEntry(Activity::Waiting)};
     const auto append
         = [&](const KeyEntries& more) { key.insert(key.end(), more.begin(), more.end()); };
+    if (style == CardStyle::Disc) {
+        append(insetKey(scenario));
+        append({{dotSymbol(Ink::Sending), StageText::tr("message")}});
+        return key;
+    }
     const bool hasDiagrams = style <= CardStyle::Compact;
     if (splitsModel(scenario.architecture.kind) && hasValidSplit(scenario))
         append(splitModelKey(scenario, hasDiagrams));

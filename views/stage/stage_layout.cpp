@@ -130,7 +130,7 @@ void placeOnCurve(StageLayout& layout, int count, CardStyle style, double expone
     double a = (layout.body.width() - size.width() - badge) / 2;
     // A few nodes look best nearly round; many need the whole width.
     if (exponent <= 2)
-        a = std::min(a, std::max((count < 7 ? 1.5 : 2.0) * b, 1.34 * size.width()));
+        a = std::min(a, std::max((count < 7 ? 1.5 : 2.0) * b, 1.5 * size.width()));
     const QPointF centre = layout.body.center();
     const QSizeF cell = size + QSizeF(30, 30) * layout.scale;
     layout.cards.clear();
@@ -160,7 +160,10 @@ bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, doubl
     // On a ring the messages travel between neighbours: the gap is their stage.
     const bool ring = layout.topology == Topology::Ring;
     const bool small = style >= CardStyle::Words;
-    const double gap = small ? (ring ? 14 : 6) : layout.workers == 2 ? 90 : ring ? 34 : 40;
+    const double gap = small  ? (ring ? 14 : 6)
+        : layout.workers == 2 ? 90
+        : layout.workers <= 5 ? 56
+                              : 34;
     const bool needsCentre = layout.traffic == TrafficPlace::Middle && layout.workers > 3
         && layout.body.height() > 200 * layout.frameScale && !small;
     return fits(layout.cards, layout.body, gap * layout.scale)

@@ -74,9 +74,14 @@ void paintQuietLinks(QPainter& painter, const StageStyle& style, const StageLayo
     const bool texture = links.size() > 300;
     if (texture)
         painter.setPen(QPen(style.theme.soft(style.theme.secondary, 0.12), 0.6));
-    for (const Link& link : links)
+    const QPen usual = painter.pen(), faint(style.theme.soft(style.theme.secondary, 0.12), 1);
+    for (const Link& link : links) {
+        const bool crosses // the triggers of eager-SGD
+            = layout.topology == Topology::Ring && link.to != (link.from + 1) % layout.workers;
+        painter.setPen(crosses ? faint : usual);
         if (!texture || link.from < link.to)
             drawLanes(painter, layout, link, eitherTree);
+    }
     painter.setPen(QPen(style.color(Ink::Link), 7 * style.scale, Qt::SolidLine, Qt::RoundCap));
     for (const QLineF& trunk : layout.trunks)
         painter.drawLine(trunk);

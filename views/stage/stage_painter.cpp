@@ -278,7 +278,7 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     paintMarks(painter, m_style, frame, m_layout, caption.paused);
     for (std::size_t i = 0; i < frame.nodes.size() && i < m_layout.cards.size(); ++i)
         paintPills(
-            painter, m_style, m_layout.cards[i], frame.nodes[i], m_layout.workers, m_layout.area);
+            painter, m_style, m_layout.cards[i], frame.nodes[i], m_layout.workers, m_layout.body);
     paintWaits(painter, m_style, m_layout, frame.waits);
     if (!caption.prompt.isEmpty())
         paintPrompt(painter, caption);

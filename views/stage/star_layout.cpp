@@ -39,7 +39,7 @@ bool placeRows(StageLayout& layout, int servers, CardStyle style, int rowsPerSid
     const CardStyle serverStyle = servers > 4 ? style : std::min(style, CardStyle::Compact);
     const double serverPitch = axes.turned(cardSize(serverStyle, 1)).height() + 8;
     const double serverScale
-        = std::min(serverStyle == style ? k : 0.9 * frame, room.height() / (servers * serverPitch));
+        = std::min(serverStyle == style ? k : 1.1 * frame, room.height() / (servers * serverPitch));
     const QSizeF serverSize = cardSize(serverStyle, serverScale), server = axes.turned(serverSize);
 
     const double block = columns * (card.width() + gap);

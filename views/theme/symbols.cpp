@@ -201,7 +201,10 @@ Symbol stackSymbol(int count, int height, double width) {
 
 Symbol messageSymbol(int count, int height, double width, const QString& label) {
     constexpr double inner = 0.76;
-    Symbol tile{{{Ink::Sending, {roundedPolygon(width, 1, 0.2)}}}, width};
+    Symbol tile{
+        {{Ink::Panel, {roundedPolygon(width + 0.1, 1.1, 0.25)}}, // separates overlapping ones
+            {Ink::Sending, {roundedPolygon(width, 1, 0.2)}}},
+        width};
     if (count > 0) {
         addScaled(tile, stackSymbol(count, height, (width - 1 + inner) / inner), inner);
     } else {
@@ -220,6 +223,10 @@ Symbol compressedMessageSymbol(double share) {
     const double side = std::clamp(std::sqrt(share), 0.2, 1.0);
     tile.shapes.push_back({Ink::Sending, {roundedPolygon(side, side, 0.05)}});
     return tile;
+}
+
+Symbol dotSymbol(Ink ink) {
+    return {{{ink, {circlePolygon(0.27)}}}, 0.6};
 }
 
 Symbol crossSymbol(Ink ink) {

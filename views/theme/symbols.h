@@ -79,6 +79,8 @@ Symbol messageSymbol(int count, int height, double width = 1, const QString& lab
 Symbol controlMessageSymbol();
 /// `share` of the full size, inside an outline of that size.
 Symbol compressedMessageSymbol(double share);
+/// A message among so many that there is no room for its contents.
+Symbol dotSymbol(Ink);
 Symbol crossSymbol(Ink);
 /// A rounded rectangle with a border, for keys.
 Symbol boxSymbol(Ink fill, Ink border, double width = 1, const QString& label = {});

@@ -9,7 +9,7 @@ namespace ringside {
 namespace {
 
 constexpr double margin = 16, names = 46;
-constexpr double titleHeight = 26, lineHeight = 20, axisHeight = 22;
+constexpr double titleHeight = 26, lineHeight = 24, axisHeight = 22;
 /// The same below compactHeight: the line has only the playhead's handle.
 constexpr double compactHeight = 165, compactLine = 12;
 constexpr double tallestLane = 56, readableName = 9;

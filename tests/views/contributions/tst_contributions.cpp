@@ -162,8 +162,8 @@ private slots:
         QCOMPARE(at(1, 0, -3, 0), solid);
         const QColor cross(at(1, 1, 0, 0));
         QVERIFY(cross.red() > cross.blue() + 60); // skipped
-        QCOMPARE(at(1, 2, 0, -7), colorOf(Ink::Stale, theme).rgb());
-        QVERIFY(at(1, 3, 10, -10) != at(1, 1, 10, -10)); // overwritten: a mark in the corner
+        QCOMPARE(at(1, 2, 0, 7), colorOf(Ink::Stale, theme).rgb());
+        QVERIFY(at(1, 3, 9, -9) != at(1, 1, 9, -9)); // overwritten: on a square
     }
 
     void theDeadAreCalledDead() {

@@ -124,7 +124,7 @@ private slots:
     void aWaitNamesTheStragglerAndNotTheNeighbour() {
         const Replay replay(stragglerScenario(ArchitectureKind::Ring), 5);
         const auto frame
-            = std::ranges::find(replay.frames, "Step 4: 3 workers wait for W3", titleOf);
+            = std::ranges::find(replay.frames, "Step 4: all others wait for W3", titleOf);
         QVERIFY(frame != replay.frames.end());
         for (const std::size_t worker : {0, 1, 2})
             QCOMPARE(frame->nodes[worker].shownNote(), "for W3");
@@ -189,7 +189,7 @@ private slots:
         };
         QCOMPARE(texts(ArchitectureKind::Ring), "one gradient, complete sum");
         QCOMPARE(texts(ArchitectureKind::EagerSolo),
-            "fresh, 1 round stale, skipped, partial sum, trigger");
+            "fresh, 1 round stale, skipped, not yet, partial sum, trigger");
         QCOMPARE(texts(ArchitectureKind::Gossip), "weights, one step");
         StageFrame frame;
         frame.nodes.resize(2);

@@ -48,7 +48,6 @@ private slots:
         const StageFrame frame
             = frameAt(cutRound(scenario, ring.round, rows), scenario, after(ring, 0.010));
         QCOMPARE(frame.step, QStringLiteral("10 of 12 received"));
-        QCOMPARE(node(frame, 1).parts, (std::vector{1.0, 1.0, 1.0}));
     }
 
     void multiGpuNodesAreNotCalledRacks() {

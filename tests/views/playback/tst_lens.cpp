@@ -81,7 +81,7 @@ private slots:
     void aShortMessageSlowsItsStretchOnly() {
         RoundSlice slice = ringRound({0.020, 0.020, 0.020, 0.020}, {.transfer = 20e-3});
         MessageEvent shortOne = slice.messages.front();
-        shortOne.kind = MessageKind::PullRequest;
+        shortOne.kind = MessageKind::Weights;
         shortOne.start = after(slice, 0.025);
         shortOne.firstBit = shortOne.delivered = after(slice, 0.0251);
         slice.messages.push_back(shortOne);

@@ -117,8 +117,8 @@ private slots:
     void smallPanelsKeepTitlesKeysAndLabels() {
         Panels run(ArchitectureKind::EagerSolo);
         run.navigator.goToPosition(41.5);
-        verifyLegible(run.timeline, {"Timeline", "step 42", "link"});
-        verifyLegible(run.matrix, {"Contributions", "42", "on time", "no gradient"});
+        verifyLegible(run.timeline, {"Timeline", "step 42", "waiting"});
+        verifyLegible(run.matrix, {"Contributions", "42", "fresh", "skipped"});
     }
 
     void draggingScrubsWithinAStep() {
