@@ -17,6 +17,8 @@ NodeFrame rounded(NodeFrame node) {
         node.progress = std::floor(*node.progress * 100) / 100;
     for (double& part : node.parts)
         part = std::floor(part * 24) / 24;
+    for (double& share : node.shares)
+        share = std::ceil(share * 100) / 100;
     return node;
 }
 

@@ -2,6 +2,7 @@
 // The part of the stage that knows the run on screen.
 #include "views/playback/run_navigator.h"
 #include "views/stage/stage_view.h"
+#include <QTimer>
 
 namespace ringside {
 
@@ -38,7 +39,17 @@ void StageView::follow(RunNavigator* navigator) {
         if (!rows.changes.empty())
             showChanges();
     });
-    connect(navigator, &RunNavigator::grown, this, showLive);
+    // Rates are means over several steps, and cutting those out is too slow to do for every poll.
+    auto* liveTimer = new QTimer(navigator);
+    liveTimer->setSingleShot(true);
+    liveTimer->setInterval(250);
+    connect(liveTimer, &QTimer::timeout, this, showLive);
+    connect(navigator, &RunNavigator::grown, this, [this, liveTimer, showLive] {
+        if (m_plane != Plane::Live)
+            showLive();
+        else if (!liveTimer->isActive())
+            liveTimer->start();
+    });
     connect(navigator, &RunNavigator::grown, this, [this, navigator, &store] {
         if (navigator->isShown()) // also relabels a paused frame with the new rows
             setMachines(store.machines());
