@@ -137,7 +137,8 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--font-pt", chart.fontPoints, "Font size in points", "PT");
     add("--font", chart.font, "Font family", "NAME");
     add("--look", chart.look, "Colour theme: paper, slide, dark or transparent", "LOOK");
-    add("--title", chart.title, "Override the title of the chart or page", "TEXT");
+    add("--title", chart.title,
+        "Title of the chart or page. By default, only charts for slides have one", "TEXT");
     add("--caption", chart.caption, "Text below the chart", "TEXT");
     add("--result", chart.result,
         "Metric to plot on the y axis, such as \"epoch time\". Applies to sweep charts "
@@ -164,8 +165,7 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
         ->group("Charts and animations");
     command
         .add_flag("--plain", chart.plain,
-            "Omit the title and the scenario description. Use this when your document has its own "
-            "caption")
+            "Omit the title, also on a slide. A sweep chart then defaults to 85 mm")
         ->group("Charts and animations");
     command
         .add_flag("--keep-recipe", chart.keepRecipe,

@@ -9,6 +9,7 @@
 #include "engine/export/figure_source.h"
 #include "views/charts/run_figures.h"
 #include "views/export/figure_recipe.h"
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/session/measurements.h"
 #include "views/session/run_store.h"
@@ -20,6 +21,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <iostream>
 
 namespace ringside {
 
@@ -112,9 +114,7 @@ void applySize(FigureStyle& style, const ChartOptions& options) {
             "\"slide\". Each side must be 20 to 2000 mm; got "
                 + *options.size);
     style.millimetres = *size;
-    for (const SizePreset& preset : sizePresets())
-        if (*options.size == preset.id)
-            style.fontPoints = preset.fontPoints;
+    style = withPreset(QString::fromStdString(*options.size), style);
 }
 
 void applyStyle(FigureStyle& style, const ChartOptions& options) {
@@ -127,6 +127,7 @@ void applyStyle(FigureStyle& style, const ChartOptions& options) {
         style.title = QString::fromStdString(*options.title);
     if (options.caption)
         style.caption = QString::fromStdString(*options.caption);
+    style.titled = style.titled || options.title || options.look == "slide";
     if (options.plain)
         style.titled = style.stamped = false;
     if (options.look) {
@@ -189,13 +190,20 @@ Step singleStep(const std::string& text, const RunStore& run) {
     return range.first;
 }
 
-/// Makes a figure with many lanes tall enough for their names and numbers.
-void fitHeightToRows(FigureStyle& style, const Figure& figure) {
-    constexpr double millimetresPerPoint = 25.4 / 72, linesPerRow = 1.3;
-    const double frameLines = style.stamped ? 13 : 8;
-    const double lines = linesPerRow * double(figure.bars.rows.size()) + frameLines;
-    style.millimetres.setHeight(std::clamp(
-        lines * style.fontPoints * millimetresPerPoint, style.millimetres.height(), 2000.0));
+bool statesHeight(const ChartOptions& options) {
+    return options.size && options.size->find('x') != std::string::npos;
+}
+
+/// Saves the figure and prints its caption. Returns the style with the page's final height.
+FigureStyle saveWithCaption(
+    const Figure& figure, FigureStyle style, const QString& path, bool fitHeight) {
+    if (fitHeight)
+        style = withFittedHeight(figure, style);
+    if (const QString error = saveFigure(figure, style, path); !error.isEmpty())
+        throw FileError(error.toStdString());
+    if (!figure.isEmpty() && !path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive))
+        std::cout << figureCaption(figure).toStdString() << '\n';
+    return style;
 }
 
 void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
@@ -227,16 +235,13 @@ void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
         && figure.bars.headings.size() - figure.bars.headings.count(QString())
             < std::ssize(runFiles))
         warnOfOmittedRuns(figure, runFiles);
-    if (!figure.bars.spans.empty()
-        && (!options.size || options.size->find('x') == std::string::npos))
-        fitHeightToRows(recipe.style, figure);
-    QString fault = saveFigure(figure, recipe.style, target);
-    if (fault.isEmpty() && options.keepRecipe) {
-        recipe.name = QFileInfo(target).completeBaseName();
-        fault = keepRecipe(QString::fromStdString(runFiles.front()), recipe);
-    }
-    if (!fault.isEmpty())
-        throw FileError(fault.toStdString());
+    recipe.style = saveWithCaption(figure, recipe.style, target, !statesHeight(options));
+    if (!options.keepRecipe)
+        return;
+    recipe.name = QFileInfo(target).completeBaseName();
+    if (const QString error = keepRecipe(QString::fromStdString(runFiles.front()), recipe);
+        !error.isEmpty())
+        throw FileError(error.toStdString());
 }
 
 } // namespace
@@ -252,15 +257,8 @@ void exportStudyChart(
     const std::string& folder, const std::string& path, const ChartOptions& options) {
     const QString target = QString::fromStdString(path);
     requireKnownEnding(target);
-    FigureStyle style;
-    if (options.plain) { // a column of a paper: the caption says the rest
-        style.millimetres = {85, 50};
-        style.fontPoints = 8;
-    }
+    FigureStyle style = options.plain ? withPreset(QStringLiteral("85mm")) : FigureStyle();
     applyStyle(style, options);
-    const bool column = options.plain && options.size.value_or("85mm") == "85mm";
-    if (column)
-        style.millimetres.setHeight(50);
     const Drawing drawing;
     const SweepResults results = sweepResults(QString::fromStdString(folder));
     std::vector<std::string> fields;
@@ -274,10 +272,7 @@ void exportStudyChart(
     const Figure figure = sweepChart(results, result, against);
     if (figure.isEmpty())
         throw ScenarioError("FILE", folder + ": " + figure.emptyText.toStdString());
-    if (column)
-        style = withRoomForKey(figure, style);
-    if (const QString fault = saveFigure(figure, style, target); !fault.isEmpty())
-        throw FileError(fault.toStdString());
+    saveWithCaption(figure, style, target, !statesHeight(options));
 }
 
 void exportFigureAgain(
@@ -292,8 +287,7 @@ void exportFigureAgain(
     if (!fault.isEmpty())
         throw FileError(figure + ": " + fault.toStdString());
     applyStyle(style, options);
-    if (fault = saveFigure(kept, style, target); !fault.isEmpty())
-        throw FileError(fault.toStdString());
+    saveWithCaption(kept, style, target, options.size && !statesHeight(options));
 }
 
 void exportChart(const std::string& chart, const std::vector<std::string>& runFiles,

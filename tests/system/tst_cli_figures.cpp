@@ -27,6 +27,7 @@ private slots:
     void svgHasItsSizeAndNothingOutside();
     void pdfHasItsSizeAndFonts();
     void figuresNameAllTheirRuns();
+    void onlySlidesHaveATitle();
     void recipesMakeTheSameAgain();
     void saysWhatIsWrongWithARecipe();
     void reportsSayWhatIsWrong();
@@ -140,7 +141,7 @@ void CliFigures::svgHasItsSizeAndNothingOutside() {
     const QString label = chart == "epoch-time"   ? "7"
         : chart == "blame" || chart == "arrivals" ? "W1"
         : chart == "waiting" || chart == "bytes"  ? "W2"
-                                                  : "0 s";
+                                                  : "0";
     QVERIFY2(drawing.textSizes.contains(label), qPrintable(drawing.textSizes.keys().join('|')));
     const double shown = drawing.textSizes[label] / 96 * 72;
     QVERIFY2(std::abs(shown - points) < 0.001, qPrintable(QString::number(shown)));
@@ -193,6 +194,23 @@ void CliFigures::figuresNameAllTheirRuns() {
     // Nobody has run it, and nobody has asked for the other.
     QVERIFY(!drawing.textSizes.contains("majority"));
     QVERIFY(!drawing.textSizes.contains("arXiv 1909.02061"));
+}
+
+void CliFigures::onlySlidesHaveATitle() {
+    const auto texts = [this](const char* options) {
+        write(words("--what chart:waiting") + words(options), "t.svg");
+        return readSvg(file("t.svg")).textSizes.keys().join('|');
+    };
+    const QString paper = texts("--size 85mm");
+    QVERIFY2(!paper.contains("Time per worker") && !paper.contains("Mbit/s"), qPrintable(paper));
+    QVERIFY(texts("--size slide").contains("Time per worker"));
+    QVERIFY(!texts("--size slide --plain").contains("Time per worker"));
+    const QString own = texts("--size 85mm --title Above --caption Below");
+    QVERIFY(own.contains("Above") && own.contains("Below"));
+    const QByteArray caption
+        = m_cli.call(words("export f.ringside --what chart:waiting --to t.svg")).out.trimmed();
+    QVERIFY2(caption.startsWith("Time per worker") && caption.contains("100 Mbit/s"), caption);
+    QVERIFY(file("t.svg").contains("<desc>" + caption + "</desc>"));
 }
 
 void CliFigures::recipesMakeTheSameAgain() {

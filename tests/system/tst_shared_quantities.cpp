@@ -122,7 +122,9 @@ class SharedQuantities : public QObject {
     void checkTexts(const PageRun& run, const Measurements& measurements) {
         const double model = m_values["model"]["run"], epoch = m_values["whole_epoch_s"]["run"];
         const QString percent = deviationPercent(epoch, model);
-        QVERIFY(epochReadout(run.store, measurements).endsWith(m_source + " (" + percent + ")"));
+        QVERIFY(epochReadout(run.store, measurements)
+                    .endsWith(m_source == "predicted" ? "predicted (" + percent + ")"
+                                                      : durationText(epoch) + " emulated"));
         QVERIFY(QString(m_cli->call(words("inspect r.ringside")).out)
                     .replace(u'-', u'−')
                     .contains(percent));

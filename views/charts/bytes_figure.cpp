@@ -56,6 +56,8 @@ void addFormulaLegend(Figure& figure, const Scenario& scenario) {
     const auto add = [&](bool applies, const QString& text) {
         if (applies)
             figure.legend.push_back({text});
+        if (applies && figure.note.isEmpty())
+            figure.note = text;
     };
     add(traffic.contains(u'W'), BytesFigureText::tr("W: gradient size; w: workers"));
     add(traffic.contains(u'p'), BytesFigureText::tr("p: compressed gradient size; w: workers"));
@@ -121,7 +123,7 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
     bars.rowTitle = BytesFigureText::tr("node");
     bars.markName = BytesFigureText::tr("theoretical");
     bars.architecture = scenario.architecture.kind;
-    FigureBarPart sent{BytesFigureText::tr("sent"), {}, BarFill::Striped, {}};
+    FigureBarPart sent{BytesFigureText::tr("sent"), {}, BarFill::Hue, {}};
     for (const NodeAccount& account : totals->accounts) {
         const auto rank = Rank(bars.rows.size());
         bars.rows << shortName(rank, workers);
@@ -136,12 +138,12 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
                              .arg(large ? "GB" : "MB");
     }
     bars.parts.push_back(sent);
-    figure.legend.push_back(
-        {BytesFigureText::tr("sent"), Qt::NoPen, Marker::None, BarFill::Striped});
+    figure.legend.push_back({BytesFigureText::tr("sent"), Qt::NoPen, Marker::None, BarFill::Hue});
     addFormulaLegend(figure, scenario);
     const double length = longestBar(bars);
     figure.x = niceAxis(0, length > 0 ? length : 1, 5);
     figure.x.title = large ? QStringLiteral("GB") : QStringLiteral("MB");
+    figure.x.label = BytesFigureText::tr("Payload sent (%1)").arg(figure.x.title);
     figure.y.title = BytesFigureText::tr("node");
     return figure;
 }

@@ -32,8 +32,9 @@ constexpr std::array<ChartInfo, 17> rows{{
         QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly")},
     {ChartKind::Loss, "loss", QT_TRANSLATE_NOOP("ChartCatalog", "Loss"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss")},
-    {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Waiting by cause"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How long each node was blocked, and why")},
+    {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Time per worker"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "How long each node computes, sends and waits, and why it waits")},
     {ChartKind::EpochHistory, "epoch-history", QT_TRANSLATE_NOOP("ChartCatalog", "Time per epoch"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Actual and predicted time of each epoch")},
     {ChartKind::Bytes, "bytes", QT_TRANSLATE_NOOP("ChartCatalog", "Bytes per node"),
@@ -247,6 +248,8 @@ std::optional<ChartKind> chartFromId(const QString& id) {
 
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice) {
     Figure figure = drawnUp(kind, data, choice);
+    if (kind == ChartKind::EpochTime && !data.onScreen)
+        endAtLastRun(figure);
     figure.stamps = linesOf(data, kind != ChartKind::EpochTime);
     figure.source = sourceOf(data, kind);
     if (kind != ChartKind::EpochTime && !data.store.empty())

@@ -59,6 +59,7 @@ struct ChartData {
     /// Further runs for the charts of one step.
     std::vector<const RunStore*> otherRuns;
     std::optional<Step> step; ///< for those charts; none = the last
+    bool onScreen = false; ///< the axes leave space for runs to come
 };
 
 /// What people choose about charts.

@@ -2,7 +2,9 @@
 // Which charts of the column are open, and which of them as tables.
 #include "views/charts/chart_column.h"
 
+#include "engine/scenario/architectures.h"
 #include "views/figure/chart_panel.h"
+#include "views/session/session.h"
 #include "views/widgets/enlarge_area.h"
 
 #include <QMenu>
@@ -10,6 +12,8 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace ringside {
@@ -20,27 +24,99 @@ constexpr const char* tableSuffix = ":table";
 
 /// Height in proportion to the others when there is room.
 int stretchOf(ChartKind kind) {
-    return kind == ChartKind::EpochTime ? 34 : 25;
+    if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
+        return 17;
+    return kind == ChartKind::Waiting ? 31 : 52;
 }
+
+/// A chart that some runs need. It takes the place of another, so that the column need not scroll.
+struct AutomaticChart {
+    ChartKind kind, replaces;
+    bool (*isNeeded)(const Scenario&);
+};
+
+constexpr std::array<AutomaticChart, 3> automaticCharts{{
+    {ChartKind::Schedule, ChartKind::Waiting,
+        [](const Scenario& scenario) { return splitsModel(scenario.architecture.kind); }},
+    {ChartKind::Memory, ChartKind::Waiting,
+        [](const Scenario& scenario) { return shardsState(scenario.architecture.kind); }},
+    {ChartKind::Loss, ChartKind::Accuracy, isRegression},
+}};
 
 } // namespace
 
 void ChartColumn::makeChooser() {
     for (const ChartInfo& info : charts()) {
-        QAction* action = m_chooser->addAction(
-            chartTitle(info.kind), this, [this, kind = info.kind](bool open) {
-                setOpen(kind, open);
-                if (ChartPanel* opened = panel(kind)) {
-                    opened->setFocus();
-                    QTimer::singleShot(
-                        0, opened, [this, opened] { m_scroll->ensureWidgetVisible(opened, 0, 0); });
-                }
-            });
+        QAction* action = m_chooser->addAction(chartTitle(info.kind), this,
+            [this, kind = info.kind](bool open) { choose(kind, open); });
         action->setCheckable(true);
         action->setToolTip(chartSummary(info.kind));
         action->setData(int(info.kind));
     }
     m_chooser->setToolTipsVisible(true);
+}
+
+void ChartColumn::choose(ChartKind kind, bool open) {
+    if (m_single)
+        m_single = kind;
+    setOpen(kind, open || m_single);
+    reopenReplacedCharts();
+    if (EnlargeArea* area = EnlargeArea::around(this))
+        area->restore();
+    fillColumn();
+    if (ChartPanel* opened = panel(kind)) {
+        opened->setFocus();
+        QTimer::singleShot(
+            0, opened, [this, opened] { m_scroll->ensureWidgetVisible(opened, 0, 0); });
+    }
+}
+
+void ChartColumn::setSingleChart(bool single) {
+    m_single = single ? current().value_or(ChartKind::EpochTime) : std::optional<ChartKind>();
+    if (EnlargeArea* area = EnlargeArea::around(this))
+        area->restore();
+    fillColumn();
+}
+
+/// They open by themselves for the runs that need them, and are not saved as the user's choice.
+void ChartColumn::openAutomaticCharts(bool mayOpen) {
+    for (const auto& [kind, replaces, isNeeded] : automaticCharts) {
+        const bool needed = isNeeded(m_session.scenario());
+        if (!(needed ? mayOpen && !panel(kind) : m_automatic.contains(kind)))
+            continue;
+        if (const ChartPanel* other = panel(replaces); other && needed) {
+            m_replaced[replaces] = other->isTableShown();
+            setOpen(replaces, false);
+        }
+        if (m_single && needed && kind != ChartKind::Loss)
+            m_single = kind;
+        m_automatic.insert(kind);
+        setOpen(kind, needed);
+    }
+    reopenReplacedCharts();
+}
+
+void ChartColumn::reopenReplacedCharts() {
+    for (const auto& [kind, table] : std::map(m_replaced)) {
+        const auto isInItsPlace = [this, kind = kind](const AutomaticChart& chart) {
+            return chart.replaces == kind && m_automatic.contains(chart.kind);
+        };
+        if (std::ranges::none_of(automaticCharts, isInItsPlace)) {
+            setOpen(kind, true);
+            m_panels[kind]->setTableShown(table);
+        }
+    }
+}
+
+void ChartColumn::closePanel(ChartPanel* panel) {
+    std::erase_if(
+        m_clockButtons, [panel](const auto& pair) { return panel->isAncestorOf(pair.first); });
+    if (m_epochTimeControl && panel->isAncestorOf(m_epochTimeControl)) {
+        m_epochTimeControl->setParent(this);
+        m_epochTimeControl->hide();
+    }
+    panel->hide();
+    panel->deleteLater(); // its own menu may have asked for it
 }
 
 void ChartColumn::setOpen(ChartKind kind, bool open) {
@@ -51,17 +127,12 @@ void ChartColumn::setOpen(ChartKind kind, bool open) {
         area->restore();
     if (open) {
         m_panels[kind] = makePanel(kind);
+        m_replaced.erase(kind);
     } else {
         ChartPanel* panel = found->second;
-        for (const auto& [seconds, epochs] : m_clockButtons)
-            if (panel->isAncestorOf(seconds)) {
-                std::erase(m_clockButtons, std::pair(seconds, epochs));
-                break;
-            }
         m_panels.erase(found);
         m_automatic.erase(kind);
-        panel->hide();
-        panel->deleteLater(); // its own menu may have asked for it
+        closePanel(panel);
     }
     fillColumn();
     emit openChartsChanged();
@@ -70,24 +141,30 @@ void ChartColumn::setOpen(ChartKind kind, bool open) {
 void ChartColumn::fillColumn() {
     while (QLayoutItem* item = m_column->takeAt(0))
         delete item;
+    if (m_single && !panel(*m_single) && !m_panels.empty())
+        m_single = m_panels.begin()->first;
+    const auto isShown
+        = [this](ChartKind kind) { return panel(kind) && m_single.value_or(kind) == kind; };
     for (const auto& [kind, panel] : m_panels) {
         m_column->addWidget(panel, stretchOf(kind));
-        panel->show();
+        panel->setVisible(isShown(kind));
         m_due.insert(kind);
     }
     for (QAction* action : m_chooser->actions())
         if (action->isCheckable()) // the window adds others
-            action->setChecked(m_panels.count(ChartKind(action->data().toInt())) > 0);
+            action->setChecked(isShown(ChartKind(action->data().toInt())));
     fitHeights();
     wanted({});
 }
 
 QStringList ChartColumn::openCharts() const {
-    QStringList ids;
+    std::map<ChartKind, bool> chosen = m_replaced;
     for (const auto& [kind, panel] : m_panels)
         if (!m_automatic.contains(kind))
-            ids << QLatin1String(chartInfo(kind).id)
-                    + QLatin1String(panel->isTableShown() ? tableSuffix : "");
+            chosen[kind] = panel->isTableShown();
+    QStringList ids;
+    for (const auto& [kind, table] : chosen)
+        ids << QLatin1String(chartInfo(kind).id) + QLatin1String(table ? tableSuffix : "");
     return ids;
 }
 
@@ -102,7 +179,8 @@ void ChartColumn::setOpenCharts(const QStringList& ids) {
     }
     if (wantedCharts.empty())
         wantedCharts = {{ChartKind::EpochTime, false}, {ChartKind::Accuracy, false},
-            {ChartKind::Waiting, false}, {ChartKind::EpochHistory, false}};
+            {ChartKind::Waiting, false}};
+    m_replaced.clear();
     for (const ChartInfo& info : charts())
         setOpen(info.kind, wantedCharts.count(info.kind) > 0);
     for (const auto& [kind, table] : wantedCharts)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/chart_column.h"
 
-#include "engine/scenario/architectures.h"
 #include "views/charts/live_epoch.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
+#include "views/words/number_text.h"
 
 #include <QApplication>
 #include <QMenu>
@@ -14,7 +14,9 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <cmath>
+#include <ranges>
 #include <utility>
 
 namespace ringside {
@@ -25,6 +27,27 @@ constexpr int redrawIntervalMs = 110;
 constexpr int betweenPanelsMs = 5; ///< the window breathes between two charts
 constexpr int chartGap = 6;
 constexpr int mostNamedRows = 16; ///< with more nodes some names are left out
+
+/// Writes the epoch time beside the runs of the scenario, unless a live point has its own.
+void labelOwnPoint(Figure& figure, const Scenario& scenario) {
+    for (FigureSeries& series : figure.series | std::views::reverse) {
+        if (!series.pointLabels.isEmpty())
+            return;
+        if (series.marker == Marker::None || series.filling != MarkerFilling::Full
+            || series.architecture != scenario.architecture.kind)
+            continue;
+        for (const QPointF& point : std::as_const(series.points))
+            series.pointLabels << (point.x() == scenario.cluster.workers ? durationText(point.y())
+                                                                         : QString());
+    }
+}
+
+/// In pixels at the default font size.
+int minimumHeightOf(ChartKind kind) {
+    if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
+        return 78;
+    return kind == ChartKind::Waiting ? 100 : 150;
+}
 
 } // namespace
 
@@ -61,8 +84,8 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     m_controls = new QHBoxLayout;
     m_controls->addStretch(1);
     m_controls->addWidget(button);
-    box->addLayout(m_controls);
     box->addWidget(m_scroll, 1);
+    box->addLayout(m_controls);
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
     connect(&m_feed, &TallyFeed::changed, this, [this] {
@@ -86,6 +109,14 @@ void ChartColumn::addControl(QWidget* control) {
     m_controls->insertWidget(0, control);
 }
 
+void ChartColumn::setEpochTimeControl(QWidget* control) {
+    m_epochTimeControl = control;
+    control->setParent(this);
+    if (ChartPanel* chart = panel(ChartKind::EpochTime))
+        chart->addHeaderWidget(control);
+    control->setVisible(control->parentWidget() != this);
+}
+
 ChartPanel* ChartColumn::makePanel(ChartKind kind) {
     auto* panel = new ChartPanel;
 
@@ -95,11 +126,19 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
         panel->addHeaderWidget(makeClockSwitch());
     if (kind == ChartKind::EpochTime)
         panel->addHeaderWidget(makeArchitectureChoice());
+    if (kind == ChartKind::EpochTime && m_epochTimeControl) {
+        panel->addHeaderWidget(m_epochTimeControl);
+        m_epochTimeControl->show();
+    }
     if (kind == ChartKind::Throughput)
         panel->addHeaderWidget(makeThroughputSwitch());
 
     showClock();
-    connect(panel, &ChartPanel::closeWanted, this, [this, kind] { setOpen(kind, false); });
+    connect(panel, &ChartPanel::closeWanted, this, [this, kind] {
+        setOpen(kind, false);
+        reopenReplacedCharts();
+    });
+    connect(panel, &ChartPanel::enlargedChanged, this, [this, kind] { wanted({kind}); });
     connect(panel, &ChartPanel::exportWanted, this,
         [this, kind, panel] { emit exportWanted(kind, panel->whole()); });
     if (kind == ChartKind::EpochTime)
@@ -128,6 +167,8 @@ std::optional<ChartKind> ChartColumn::current() const {
     for (const auto& [kind, panel] : m_panels)
         if (focus && (panel == focus || panel->isAncestorOf(focus)))
             return kind;
+    if (m_single && panel(*m_single))
+        return m_single;
     return m_panels.empty() ? std::nullopt : std::optional(m_panels.begin()->first);
 }
 
@@ -170,18 +211,23 @@ void ChartColumn::setTheme(const Theme& theme) {
         panel->setTheme(theme);
 }
 
-/// The first two charts fill the column exactly, or the first three if it is tall enough.
+/// Charts of rows get the height to name them all, but not at the price of a scroll bar.
 void ChartColumn::fitHeights() {
-    const int available = m_scroll->viewport()->height();
-    const int others = available >= 44 * fontMetrics().height() ? 2 : 1;
-    int smaller = int(available * (others == 1 ? 0.385 : 0.28));
-    if (const ChartPanel* waiting = panel(ChartKind::Waiting); isAncestorOf(waiting))
-        smaller = std::max(smaller, waiting->heightForRows(9)); // eight workers and a server
-    for (int index = 0; index < m_column->count(); ++index)
-        if (auto* chart = qobject_cast<ChartPanel*>(m_column->itemAt(index)->widget()))
-            chart->setMinimumHeight(
-                std::max({150, index == 0 ? available - others * (smaller + chartGap) : smaller,
-                    index > others ? chart->heightForRows(mostNamedRows) : 0}));
+    const double scale = std::max(1.0, font().pixelSize() / 13.0);
+    const auto minimumOf = [scale](ChartKind kind) { return int(scale * minimumHeightOf(kind)); };
+    int spare = m_scroll->viewport()->height() + chartGap;
+    for (const auto& [kind, chart] : m_panels)
+        spare -= chart->isHidden() ? 0 : minimumOf(kind) + chartGap;
+    const bool scrolls = spare < 0;
+    for (const auto& [kind, chart] : m_panels) {
+        if (chart->isHidden() || !isAncestorOf(chart))
+            continue;
+        const int rows = kind == ChartKind::Waiting ? 9 : mostNamedRows; // 8 workers and a server
+        const int missing = std::max(0, chart->heightForRows(rows) - minimumOf(kind));
+        const int added = scrolls ? missing : std::min(missing, spare);
+        spare -= added;
+        chart->setMinimumHeight(minimumOf(kind) + added);
+    }
 }
 
 void ChartColumn::beginRun() {
@@ -191,20 +237,6 @@ void ChartColumn::beginRun() {
         m_feed.begin(m_session.store().scenario());
     openAutomaticCharts(!m_session.store().empty());
     setupChanged();
-}
-
-/// They open by themselves for the runs that need them, and are not saved as the user's choice.
-void ChartColumn::openAutomaticCharts(bool mayOpen) {
-    const ArchitectureKind architecture = m_session.scenario().architecture.kind;
-    for (const ChartKind kind :
-        {ChartKind::Schedule, ChartKind::MemoryOverTime, ChartKind::Memory}) {
-        const bool needed
-            = kind == ChartKind::Memory ? shardsState(architecture) : splitsModel(architecture);
-        if (needed ? mayOpen && !panel(kind) : m_automatic.contains(kind)) {
-            m_automatic.insert(kind);
-            setOpen(kind, needed);
-        }
-    }
 }
 
 void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
@@ -254,20 +286,21 @@ void ChartColumn::draw(ChartKind kind) {
             curves.push_back(run.architecture);
     Figure figure = makeFigure(kind,
         {m_session.scenario(), ofThisSetup ? m_session.store() : noRun, m_measurements,
-            ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step},
+            ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step, true},
         m_choice);
-    shown->setWhole(figure); // exports have no readout
-    if (kind == ChartKind::EpochTime && ofThisSetup)
-        if (const QString readout = epochReadout(m_session.store(), m_measurements);
-            !readout.isEmpty()) {
-            figure.legend.push_back({readout});
-            if (!figure.isEmpty())
-                figure.emptyText.clear();
-        }
-    if (kind == ChartKind::EpochTime) { // the header has no room for the unit
+    Figure whole = figure;
+    if (kind == ChartKind::EpochTime) {
+        endAtLastRun(whole);
+        figure.title = chartTitle(kind); // the header has no room for more
         figure.subtitle.clear();
-        figure.y.format += QStringLiteral(" s");
+        labelOwnPoint(figure, m_session.scenario());
+        if (const QString readout = epochReadout(m_session.store(), m_measurements);
+            ofThisSetup && !readout.isEmpty())
+            figure.note = readout;
     }
+    if (kind == ChartKind::Waiting && !shown->isEnlarged())
+        figure = withoutCauses(figure);
+    shown->setWhole(whole);
     shown->setFigure(figure);
     fitHeights();
     m_due.erase(kind);

@@ -54,8 +54,12 @@ public:
     void exportCurrent();
     /// The step of the animation, for the charts of one step; none = the newest.
     void setStep(std::optional<Step>);
-    /// Adds a control to the row above the charts.
+    /// Adds a control to the row below the charts.
     void addControl(QWidget* control);
+    /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
+    void setEpochTimeControl(QWidget* control);
+    /// Shows only the current chart; the chooser then switches between charts.
+    void setSingleChart(bool single);
     const ChartChoice& choice() const { return m_choice; }
     /// The totals behind the charts; null until the first rows of a run have been added up.
     const RunTotalsPointer& totals() const { return m_feed.totals(); }
@@ -75,6 +79,9 @@ protected:
 private:
     void beginRun();
     void openAutomaticCharts(bool mayOpen);
+    void reopenReplacedCharts();
+    void choose(ChartKind kind, bool open);
+    void closePanel(ChartPanel* panel);
     /// Rows of the run on screen are added up here for the charts of totals.
     void addRows(const std::shared_ptr<const RunBatch>& batch);
     /// Rows have come: the charts of the run are due.
@@ -113,6 +120,9 @@ private:
     std::set<ChartKind> m_due;
     std::optional<Step> m_step;
     std::set<ChartKind> m_automatic; ///< open because of the run on screen
+    std::map<ChartKind, bool> m_replaced; ///< closed for an automatic chart; true = was a table
+    std::optional<ChartKind> m_single;
+    QWidget* m_epochTimeControl = nullptr;
     ChartKind m_lastDrawn = ChartKind::StepTimes;
     std::size_t m_epochsDrawn = 0;
     QTimer m_timer;

@@ -112,7 +112,7 @@ void addMeasured(Figure& figure, const DriftLines& lines, ArchitectureKind kind)
         series.points = points;
         series.width = worker == farthest ? 2 : 1;
         series.strength = worker == farthest ? 1 : 0.6;
-        if (worker == farthest && worker != noRank)
+        if (worker == farthest)
             series.endLabel = series.name;
         figure.series.push_back(std::move(series));
     }
@@ -149,8 +149,7 @@ Figure driftFigure(const RunStore& store, const RunTotals* totals) {
             + QStringLiteral("; ") + figure.subtitle;
     addMeasured(figure, lines, scenario.architecture.kind);
     figure.legend.push_back({lines.lines().size() > 1 ? DriftFigureText::tr("one line per worker")
-                                                      : DriftFigureText::tr("all replicas"),
-        Qt::SolidLine});
+                                                      : DriftFigureText::tr("all replicas")});
     double low = std::max(least, largest * 1e-6), high = largest;
     for (const QPointF& point : lines.lines().begin()->second)
         low = std::max(std::min(low, std::pow(10, point.y())), least);
@@ -172,8 +171,10 @@ Figure driftFigure(const RunStore& store, const RunTotals* totals) {
             = {QPointF(0, std::log10(bound.value)), QPointF(rounds, std::log10(bound.value))};
         figure.series.push_back(std::move(series));
         figure.legend.push_back({boundWords(bound.name, largest / bound.value,
-                                     lines.roundsAbove(bound.value), lines.rounds(), gap),
-            bound.line});
+            lines.roundsAbove(bound.value), lines.rounds(), gap)});
+        if (figure.note.isEmpty())
+            figure.note = boundWords(bound.endLabel, largest / bound.value,
+                lines.roundsAbove(bound.value), lines.rounds(), gap);
         high = std::max(high, bound.value);
         low = std::min(low, bound.value);
     }

@@ -100,19 +100,19 @@ Figure streakFigure(const RunStore& store, const RunTotals* totals) {
     double low = 0;
     for (const QPointF& point : measured.points)
         low = std::min(low, point.y());
-    figure.legend.push_back({EagerFiguresText::tr("this run"), Qt::NoPen, measured.marker});
+    measured.endLabel = EagerFiguresText::tr("this run");
     figure.series.push_back(std::move(measured));
     if (predicted.points.size() > 1) {
         for (const QPointF& point : predicted.points)
             low = std::min(low, point.y());
-        figure.legend.push_back(
-            {EagerFiguresText::tr("predicted for random arrival order"), Qt::DashLine});
+        predicted.endLabel = EagerFiguresText::tr("predicted for random arrival order");
         figure.series.push_back(std::move(predicted));
     }
     figure.x = niceAxis(0, std::max(longest, 2.0), 6);
     if (figure.x.step < 1) // there are no half rounds
         figure.x = {{}, 0, std::max(longest, 2.0), 1, QStringLiteral("%.0f")};
-    figure.x.title = EagerFiguresText::tr("rounds"); // a long one takes the plot its width
+    figure.x.title = EagerFiguresText::tr("rounds");
+    figure.x.label = EagerFiguresText::tr("Streak length (rounds)");
     figure.y = powerAxis(std::max(std::pow(10, low), leastPercent), 100, 10, 4);
     figure.y.format = QStringLiteral("%g %%");
     figure.y.title = EagerFiguresText::tr("streaks of at least this length");
@@ -177,14 +177,12 @@ Figure longestStreakFigure(const RunStore& store, const RunTotals* totals) {
     measured.name = EagerFiguresText::tr("longest so far (rounds)");
     measured.architecture = predicted.architecture = scenario.architecture.kind;
     measured.points = longestSoFar(*book);
-    measured.endLabel = QString::number(std::int64_t(measured.points.back().y()));
+    measured.endLabel = EagerFiguresText::tr("this run");
+    predicted.endLabel = EagerFiguresText::tr("predicted for random arrival order");
     predicted.name = EagerFiguresText::tr("predicted mean for random arrival order (rounds)");
     predicted.line = Qt::DashLine;
     predicted.points = predictedLongest(scenario, book->rounds());
     figure.subtitle = EagerFiguresText::tr("of all %1 workers").arg(scenario.cluster.workers);
-    figure.legend.push_back({EagerFiguresText::tr("this run"), Qt::SolidLine});
-    figure.legend.push_back(
-        {EagerFiguresText::tr("predicted for random arrival order"), Qt::DashLine});
     double high = std::max(measured.points.back().y(), predicted.points.back().y());
     figure.series.push_back(std::move(measured));
     figure.series.push_back(std::move(predicted));
@@ -198,13 +196,14 @@ Figure longestStreakFigure(const RunStore& store, const RunTotals* totals) {
         ceiling.line = Qt::DotLine;
         ceiling.points = {QPointF(0, most), QPointF(rounds, most)};
         high = std::max(high, double(most));
-        figure.legend.push_back({ceiling.name, Qt::DotLine});
+        ceiling.endLabel = ceiling.name;
         figure.series.push_back(std::move(ceiling));
     }
     figure.x = niceAxis(0, std::max(rounds, 1.0), 5);
     figure.x.title = EagerFiguresText::tr("round");
     figure.y = niceAxis(0, std::max(high, 1.0), 4);
     figure.y.title = EagerFiguresText::tr("rounds in a row");
+    figure.y.label = EagerFiguresText::tr("Longest streak (rounds)");
     return figure;
 }
 
@@ -226,7 +225,7 @@ Figure quorumFigure(const RunStore& store, const RunTotals* totals) {
     bars.rowTitle = EagerFiguresText::tr("workers ready");
     bars.architecture = scenario.architecture.kind;
     bars.markName = EagerFiguresText::tr("predicted");
-    FigureBarPart rounds{EagerFiguresText::tr("rounds"), {}, BarFill::Striped, {}};
+    FigureBarPart rounds{EagerFiguresText::tr("rounds"), {}, BarFill::Hue, {}};
     const auto all = double(book->rounds());
     for (int size = 0; size <= scenario.cluster.workers; ++size) {
         const auto found = book->quorums().find(size);
@@ -241,10 +240,9 @@ Figure quorumFigure(const RunStore& store, const RunTotals* totals) {
     }
     bars.parts.push_back(rounds);
     figure.legend.push_back(
-        {EagerFiguresText::tr("rounds"), Qt::NoPen, Marker::None, BarFill::Striped});
+        {EagerFiguresText::tr("rounds"), Qt::NoPen, Marker::None, BarFill::Hue});
     figure.legend.push_back(
-        {EagerFiguresText::tr("mark on bar: predicted count if workers start together"), Qt::NoPen,
-            Marker::None});
+        {.word = EagerFiguresText::tr("predicted if workers start together"), .tick = true});
     double longest = 1;
     for (qsizetype row = 0; row < bars.rows.size(); ++row)
         longest = std::max(
@@ -252,6 +250,7 @@ Figure quorumFigure(const RunStore& store, const RunTotals* totals) {
     figure.x = niceAxis(0, longest, 5);
     figure.x.title = EagerFiguresText::tr("rounds");
     figure.y.title = EagerFiguresText::tr("workers ready");
+    figure.y.label = figure.y.displayTitle();
     return figure;
 }
 

@@ -20,6 +20,7 @@
 #include <bit>
 #include <cmath>
 #include <map>
+#include <set>
 
 namespace ringside {
 
@@ -99,7 +100,8 @@ void addModelCurves(Figure& figure, const Modelled& model,
         if (FigureSeries paper = printedSeries(kind, points);
             chosen && equation && !isTimingStudy(model.scenario) && !paper.points.isEmpty()) {
             figure.series.insert(figure.series.begin(), std::move(paper));
-            figure.legend.push_back({QStringLiteral("arXiv 1909.02061"), Qt::DotLine});
+            figure.legend.push_back(
+                {EpochTimeFigureText::tr("dotted grey line: equation of arXiv 1909.02061")});
         }
     }
     if (std::ranges::any_of(
@@ -108,9 +110,10 @@ void addModelCurves(Figure& figure, const Modelled& model,
             {EpochTimeFigureText::tr("shaded: prediction if compute time is off by ±%1 %")
                     .arg(QLocale().toString(100 * theory::calibrationTolerance, 'g', 6))});
     explainModelCurves(figure);
-    if (fewerSamples)
-        figure.legend.push_back(
-            {EpochTimeFigureText::tr("eager-SGD epochs process fewer samples")});
+    if (fewerSamples) {
+        figure.note = EpochTimeFigureText::tr("eager-SGD epochs process fewer samples");
+        figure.legend.push_back({figure.note});
+    }
 }
 
 /// Simulated runs of studies, as hollow markers.
@@ -152,6 +155,7 @@ void addLivePoint(Figure& figure, const RunStore& run) {
             .line = Qt::NoPen,
             .marker = markerOf(kind),
             .points = {QPointF(run.scenario().cluster.workers, *seconds)},
+            .pointLabels = {durationText(*seconds)},
             .filling = MarkerFilling::Half});
     figure.legend.push_back(
         {.word = run.scenario().python ? architectureShortName(run.scenario()) : word,
@@ -203,7 +207,7 @@ FigureLegend dotsEntry(const Scenario& scenario, const std::vector<FigureSeries>
             most = std::max(most, point.runs);
             entry.whisker = entry.whisker || point.halfInterval > 0;
         }
-    if (most > 1)
+    if (entry.whisker)
         entry.word += EpochTimeFigureText::tr(", mean of %1 runs")
                           .arg(fewest == most ? QString::number(most)
                                               : QStringLiteral("%1 – %2").arg(fewest).arg(most));
@@ -225,10 +229,13 @@ void fitAxes(Figure& figure, int workers) {
         figure.x.high = 1 + std::ceil((workers - 1) / 3.0) * 3;
     if (workers > 32) {
         figure.x = niceAxis(0, workers, 6);
+        figure.x.high = workers;
         figure.x.title = EpochTimeFigureText::tr("workers");
     }
     figure.y = niceAxis(0, highest > 0 ? highest * 1.02 : 1, 5);
     figure.y.title = EpochTimeFigureText::tr("s per epoch");
+    figure.y.label = EpochTimeFigureText::tr("Epoch time (s)");
+    figure.y.format += QStringLiteral(" s");
 }
 
 } // namespace
@@ -257,6 +264,15 @@ std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario) {
     return kinds;
 }
 
+void endAtLastRun(Figure& epochTimes) {
+    std::set<double> counts;
+    for (const FigureSeries& series : epochTimes.series)
+        for (qsizetype i = 0; series.marker != Marker::None && i < series.points.size(); ++i)
+            counts.insert(series.points[i].x());
+    if (counts.size() >= 3)
+        epochTimes.x.high = *counts.rbegin();
+}
+
 Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurements,
     const std::vector<ArchitectureKind>& shown, bool equation, const RunStore* run) {
     std::vector<ArchitectureKind> kinds;
@@ -276,6 +292,8 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     for (const ArchitectureKind kind : kinds)
         if (FigureSeries measured = measuredSeries(scenario, architecture(kind), measurements);
             !measured.points.isEmpty()) {
+            if (curves == 0)
+                measured.endLabel = architectureShortName(kind);
             dots.push_back(std::move(measured));
             for (const Measurement* kept : measurements.runs(scenario, kind))
                 figure.runs.push_back(figureRun(*kept));

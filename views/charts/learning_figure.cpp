@@ -9,6 +9,7 @@
 #include "views/words/number_text.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <algorithm>
 #include <cmath>
@@ -40,7 +41,7 @@ FigureSeries testSeries(ArchitectureKind kind, const QString& label,
     series.name = quantity == LearningQuantity::Accuracy
         ? LearningFigureText::tr("%1, test accuracy").arg(label)
         : LearningFigureText::tr("%1, test loss").arg(label);
-    series.endLabel = label;
+    series.endLabel = quantity == LearningQuantity::Accuracy ? label : series.name;
     series.architecture = kind;
     series.points = evaluationPoints(evaluations, quantity, clock);
     // Few points are marked one by one, many would hide the line.
@@ -53,6 +54,7 @@ FigureSeries roundLossSeries(const RunStore& store, LearningClock clock) {
     FigureSeries series;
     series.name = LearningFigureText::tr("training loss per step");
     series.architecture = store.scenario().architecture.kind;
+    series.endLabel = LearningFigureText::tr("training, per step");
     series.width = 1;
     series.strength = 0.45;
     const EpochIndex index = store.epochIndex();
@@ -87,7 +89,7 @@ void addOthers(Figure& figure, const RunStore& store, const Measurements& measur
 FigureSeries epochLossSeries(const RunStore& store, LearningClock clock) {
     FigureSeries series;
     series.name = LearningFigureText::tr("training loss per epoch");
-    series.endLabel = LearningFigureText::tr("training");
+    series.endLabel = LearningFigureText::tr("training, per epoch");
     series.architecture = store.scenario().architecture.kind;
     series.width = 1.4;
     series.strength = 0.8;
@@ -157,6 +159,21 @@ void fitAxes(
         figure.y.format += QStringLiteral(" %%");
     figure.y.title
         = accuracy ? LearningFigureText::tr("test accuracy, %") : LearningFigureText::tr("loss");
+    if (accuracy)
+        figure.y.label = LearningFigureText::tr("Test accuracy (%)");
+    if (clock == LearningClock::Seconds)
+        figure.x.label = LearningFigureText::tr("Cluster time (s)");
+}
+
+/// The newest result of the run on screen.
+QString currentValue(const RunStore& store, LearningQuantity quantity) {
+    const QList<QPointF> points
+        = evaluationPoints(store.evaluations(), quantity, LearningClock::Epochs);
+    if (points.isEmpty())
+        return QStringLiteral("–");
+    return quantity == LearningQuantity::Accuracy
+        ? QLocale().toString(points.back().y(), 'f', 1) + QStringLiteral(" %")
+        : QLocale().toString(points.back().y(), 'g', 3);
 }
 
 } // namespace
@@ -180,17 +197,15 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
                 architectureShortName(store.scenario()), store.evaluations(), quantity, clock));
     }
     separateMarkers(figure.series);
-    if (!accuracy)
-        figure.subtitle = figure.series.empty()
-            ? QString()
-            : LearningFigureText::tr("points: test loss; thin line: training loss");
     if (figure.series.empty())
         figure.emptyText = accuracy && isRegression(store.scenario()) ? LearningFigureText::tr(
                                "This is a regression model, so it has a loss but no accuracy.")
             : accuracy ? LearningFigureText::tr("Test accuracy appears here after each epoch.")
                        : LearningFigureText::tr("Start a run to see the training loss per step.");
-    if (!figure.series.empty())
+    if (!figure.series.empty()) {
         figure.marks = changeMarks(store, clock);
+        figure.headline = currentValue(store, quantity);
+    }
     fitAxes(figure, store, quantity, clock);
     return figure;
 }

@@ -50,7 +50,10 @@ public:
     QString text(const QString& subject, double runSeconds) const {
         const QString own = QStringLiteral("%1: %2 %3")
                                 .arg(subject, durationText(runSeconds), runKindText(m_kind));
-        if (!m_model)
+        // Emulated and simulated times of a built-in algorithm are equal by construction.
+        if (!m_model
+            || (m_model->source == EstimateSource::Simulation && m_kind != RunKind::Measured
+                && !m_isPython))
             return own;
         return QStringLiteral("%1, %2 %3 (%4)")
             .arg(own, durationText(m_model->epochSeconds), nameOf(*m_model),
@@ -130,19 +133,21 @@ Figure epochHistoryFigure(const RunStore& store, const Measurements& measurement
     figure.x
         = niceAxis(0, std::max({5, planned, static_cast<int>(store.epochs().back().epoch + 1)}), 5);
     figure.x.title = LiveEpochText::tr("epoch");
-    figure.legend.push_back({epochs.name, Qt::NoPen, epochs.marker});
+    epochs.endLabel = epochs.name;
     if (const std::optional<Forecast>& model = comparison.model()) {
         figure.series.push_back({.name = comparison.nameOf(*model),
             .line = Qt::DashLine,
             .points = {{0, model->epochSeconds}, {figure.x.high, model->epochSeconds}}});
-        figure.legend.push_back({comparison.nameOf(*model), Qt::DashLine});
+        figure.series.back().endLabel = figure.series.back().name;
         highest = std::max(highest, model->epochSeconds);
     }
     figure.series.push_back(std::move(epochs));
-    figure.legend.push_back({epochReadout(store, measurements)});
+    figure.note = epochReadout(store, measurements);
+    figure.legend.push_back({figure.note});
     figure.marks = changeMarks(store, LearningClock::Epochs);
     figure.y = niceAxis(0, highest * 1.1, 4);
     figure.subtitle = figure.y.title = LiveEpochText::tr("s per epoch");
+    figure.y.label = LiveEpochText::tr("Epoch time (s)");
     return figure;
 }
 

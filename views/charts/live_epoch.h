@@ -13,7 +13,7 @@ class RunStore;
 std::optional<double> runningEpochSeconds(const RunStore&);
 
 /// "Epoch 3: 1.41 s measured, 1.35 s predicted (+4.4 %)". After the run it gives the mean epoch.
-/// Empty before the first step.
+/// An emulated run is compared only with a formula. Empty before the first step.
 QString epochReadout(const RunStore&, const Measurements&);
 
 /// The time of each epoch of the run beside the model's.

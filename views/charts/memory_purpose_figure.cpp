@@ -32,11 +32,11 @@ struct MemoryPurpose {
 constexpr std::array<MemoryPurpose, 4> memoryPurposes{{
     {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "weights"), "W", BarFill::Solid,
         &MemoryFootprint::weights},
-    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "gradients"), "G", BarFill::Diagonal,
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "gradients"), "G", BarFill::Hue,
         &MemoryFootprint::gradients},
-    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "optimizer state"), "O", BarFill::Striped,
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "optimizer state"), "O", BarFill::Medium,
         &MemoryFootprint::optimizerState},
-    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "activations"), "A", BarFill::Dotted,
+    {QT_TRANSLATE_NOOP("MemoryPurposeFigure", "activations"), "A", BarFill::Pale,
         &MemoryFootprint::activations},
 }};
 
@@ -72,6 +72,7 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
     }
     figure.x = niceAxis(0, longestBar(bars), 5);
     figure.x.title = QLatin1String(unit.symbol);
+    figure.x.label = MemoryPurposeText::tr("Memory (%1)").arg(figure.x.title);
     figure.subtitle = (scenario.cluster.gradientBytes
             ? MemoryPurposeText::tr("%1, without activations and temporary buffers")
             : MemoryPurposeText::tr("%1, without temporary buffers"))

@@ -41,7 +41,7 @@ std::vector<FigureSeries> modelCurve(
     }
     const QString name = architectureShortName(kind);
     model.name = QStringLiteral("%1, %2").arg(name, sourceText(source));
-    model.endLabel = source == EstimateSource::Formula ? name : name + u'*';
+    model.endLabel = name;
     rough.name = QStringLiteral("%1, %2").arg(name, sourceText(EstimateSource::Approximation));
     if (rough.points.isEmpty())
         return {model};
@@ -53,10 +53,15 @@ std::vector<FigureSeries> modelCurve(
 }
 
 void explainModelCurves(Figure& figure) {
-    if (std::ranges::any_of(figure.series,
-            [](const FigureSeries& series) { return series.endLabel.endsWith(u'*'); }))
+    QStringList simulated;
+    for (const FigureSeries& series : figure.series)
+        if (series.line == Qt::DashLine
+            && series.name.endsWith(sourceText(EstimateSource::Simulation)))
+            simulated << series.endLabel;
+    if (!simulated.isEmpty())
         figure.legend.push_back(
-            {QCoreApplication::translate("ModelCurve", "* simulated where no formula applies")});
+            {QCoreApplication::translate("ModelCurve", "simulated where no formula applies: %1")
+                    .arg(simulated.join(QStringLiteral(", ")))});
     if (std::ranges::any_of(figure.series, [](const FigureSeries& series) {
             return series.architecture && series.line == Qt::DotLine;
         }))

@@ -41,6 +41,9 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     const std::vector<ArchitectureKind>& shown = {}, bool equation = true,
     const RunStore* run = nullptr);
 
+/// Ends the axis of that figure at its last run, if its runs cover at least three worker counts.
+void endAtLastRun(Figure& epochTimes);
+
 /// The set-up's own architecture and those of runs with the same set-up: what belongs on a figure
 /// of these runs.
 std::vector<ArchitectureKind> measuredArchitectures(
@@ -65,9 +68,11 @@ Figure stepTimeFigure(const RunStore& store);
 /// Figures of what a run adds up to. `totals` null = nothing has been recorded yet: an empty figure
 /// that says what will appear.
 
-/// Seconds that each node was blocked, stacked by cause, and its exposed communication.
+/// Each node's seconds of computing, sending and waiting by cause, drawn as shares of the run.
 Figure waitingFigure(const RunStore& store, const RunTotals* totals);
-
+/// That figure for a small panel: no axis, and one piece for all waits, with causes in the tooltip.
+Figure withoutCauses(Figure waiting);
+BarFill causeFill(WaitCause cause);
 /// Payload that each node sent, with the closed form of the architecture as a mark.
 Figure bytesFigure(const RunStore& store, const RunTotals* totals);
 

@@ -44,19 +44,19 @@ QString stepText(std::span<const RunStore* const> runs, std::optional<Step> want
     return runs.size() == 1 && step ? StepFigureText::tr("step %1").arg(*step + 1) : QString();
 }
 
-BarFill fillOf(Shade shade) {
-    constexpr std::array fills{BarFill::Pale, BarFill::Medium, BarFill::Solid, BarFill::Striped};
-    return fills[static_cast<std::size_t>(shade)];
-}
+/// By Shade.
+using ShadeFills = std::array<BarFill, 4>;
+constexpr ShadeFills passFills{
+    BarFill::Forward, BarFill::WeightGradient, BarFill::Computing, BarFill::Sending};
+constexpr ShadeFills memoryFills{BarFill::Pale, BarFill::Medium, BarFill::Solid, BarFill::Hue};
 
 /// Runs may give one shade different names, such as backward and input gradient.
-void addToLegend(std::vector<FigureLegend>& legend, const DiagramKey& key) {
-    const auto same
-        = std::ranges::find(legend, std::optional(fillOf(key.shade)), &FigureLegend::fill);
+void addToLegend(std::vector<FigureLegend>& legend, const QString& name, BarFill fill) {
+    const auto same = std::ranges::find(legend, std::optional(fill), &FigureLegend::fill);
     if (same == legend.end())
-        legend.push_back({.word = key.name, .fill = fillOf(key.shade)});
-    else if (!same->word.split(QStringLiteral(" / ")).contains(key.name))
-        same->word += QStringLiteral(" / ") + key.name;
+        legend.push_back({.word = name, .fill = fill});
+    else if (!same->word.split(QStringLiteral(" / ")).contains(name))
+        same->word += QStringLiteral(" / ") + name;
 }
 
 /// Bytes that fill a lane; 0 in a schedule.
@@ -68,7 +68,8 @@ double laneBytes(const LaneDiagram& diagram) {
     return 0;
 }
 
-void addLanes(FigureBars& bars, const LaneDiagram& diagram, double perSecond, double heightScale) {
+void addLanes(FigureBars& bars, const LaneDiagram& diagram, double perSecond, double heightScale,
+    const ShadeFills& fills) {
     bars.headings.resize(bars.rows.size());
     bars.headings << diagram.heading;
     bars.rows << QString();
@@ -81,18 +82,23 @@ void addLanes(FigureBars& bars, const LaneDiagram& diagram, double perSecond, do
                 .end = box.end * perSecond,
                 .low = box.low * heightScale,
                 .high = box.high * heightScale,
-                .fill = fillOf(key.shade),
+                .fill = fills[static_cast<std::size_t>(key.shade)],
                 .name = key.name,
                 .label = box.microbatch > 0 ? QString::number(box.microbatch) : QString(),
                 .underlined = box.underlined,
                 .value = box.microbatch > 0 ? box.microbatch : box.bytes});
+        }
+        if (fills == passFills) {
+            bars.laneEnds.resize(bars.rows.size());
+            bars.laneEnds << diagram.seconds * perSecond;
         }
         bars.rows << lane.name;
         bars.endTexts << lane.note;
     }
 }
 
-Figure laneFigure(const std::vector<LaneDiagram>& diagrams, ArchitectureKind kind) {
+Figure laneFigure(
+    const std::vector<LaneDiagram>& diagrams, ArchitectureKind kind, const ShadeFills& fills) {
     Figure figure;
     if (diagrams.empty())
         return figure;
@@ -106,13 +112,15 @@ Figure laneFigure(const std::vector<LaneDiagram>& diagrams, ArchitectureKind kin
     figure.bars.architecture = kind;
     QString remark;
     for (const LaneDiagram& diagram : diagrams) {
-        addLanes(figure.bars, diagram, perSecond, bytes > 0 ? laneBytes(diagram) / bytes : 1);
+        addLanes(
+            figure.bars, diagram, perSecond, bytes > 0 ? laneBytes(diagram) / bytes : 1, fills);
         for (const DiagramKey& key : diagram.keys)
-            addToLegend(figure.legend, key);
+            addToLegend(figure.legend, key.name, fills[static_cast<std::size_t>(key.shade)]);
         remark = diagram.remark.isEmpty() ? remark : diagram.remark;
     }
     if (!remark.isEmpty())
         figure.legend.push_back({remark});
+    figure.note = remark;
     figure.x = niceAxis(0, seconds * perSecond, 8);
     figure.x.high = seconds * perSecond;
     figure.x.title = seconds < 2 ? StepFigureText::tr("time (ms)") : StepFigureText::tr("time (s)");
@@ -123,13 +131,17 @@ Figure laneFigure(const std::vector<LaneDiagram>& diagrams, ArchitectureKind kin
 
 Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step> step) {
     const Scenario& first = runs.front()->scenario();
-    Figure figure = laneFigure(diagramsOf(runs, step, scheduleDiagram), first.architecture.kind);
+    Figure figure
+        = laneFigure(diagramsOf(runs, step, scheduleDiagram), first.architecture.kind, passFills);
     figure.title = StepFigureText::tr("Pipeline schedule");
     if (figure.isEmpty()) {
         figure.emptyText = StepFigureText::tr(
             "Start a run with pipeline or tensor parallelism to see the passes of a step.");
         return figure;
     }
+    figure.legend.push_back({.word
+        = gridOf(first).stages > 1 ? StepFigureText::tr("bubble") : StepFigureText::tr("waiting"),
+        .fill = BarFill::Waiting});
     if (gridOf(first).stages == 1)
         figure.title = StepFigureText::tr("Passes of a step");
     figure.subtitle = stepText(runs, step);
@@ -143,8 +155,8 @@ Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step>
 }
 
 Figure memoryOverTimeFigure(std::span<const RunStore* const> runs, std::optional<Step> step) {
-    Figure figure = laneFigure(
-        diagramsOf(runs, step, memoryDiagram), runs.front()->scenario().architecture.kind);
+    Figure figure = laneFigure(diagramsOf(runs, step, memoryDiagram),
+        runs.front()->scenario().architecture.kind, memoryFills);
     figure.title = StepFigureText::tr("Memory over time");
     if (figure.isEmpty()) {
         figure.emptyText = StepFigureText::tr("Start a run with pipeline parallelism, tensor "

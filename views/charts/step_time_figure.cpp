@@ -46,7 +46,7 @@ Figure stepTimeFigure(const RunStore& store) {
     FigureBars& bars = figure.bars;
     bars.rowTitle = StepTimeFigureText::tr("step time (ms)");
     bars.architecture = store.scenario().architecture.kind;
-    FigureBarPart rounds{StepTimeFigureText::tr("steps"), {}, BarFill::Striped, {}};
+    FigureBarPart rounds{StepTimeFigureText::tr("steps"), {}, BarFill::Hue, {}};
     rounds.values = QList<double>(rows, 0);
     for (const double time : times) {
         const int row = int((time - classes.low) / classes.step);
@@ -66,10 +66,11 @@ Figure stepTimeFigure(const RunStore& store) {
     figure.subtitle
         = StepTimeFigureText::tr("histogram; mean %1 ms").arg(QLocale().toString(mean, 'g', 4));
     figure.legend.push_back(
-        {StepTimeFigureText::tr("steps"), Qt::NoPen, Marker::None, BarFill::Striped});
+        {StepTimeFigureText::tr("steps"), Qt::NoPen, Marker::None, BarFill::Hue});
     figure.x = niceAxis(0, *std::max_element(rounds.values.begin(), rounds.values.end()), 5);
     figure.x.title = StepTimeFigureText::tr("steps");
     figure.y.title = bars.rowTitle;
+    figure.y.label = StepTimeFigureText::tr("Step time");
     return figure;
 }
 

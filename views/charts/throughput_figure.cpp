@@ -93,8 +93,8 @@ Figure throughputFigure(const RunStore& store, const RunTotals* totals, Throughp
         raw.points = scaled(roundRates(store.rounds()), factor);
         const auto span = std::max<std::size_t>(1, store.rounds().size() / windows);
         mean.points = scaled(slidingMean(store.rounds(), span), factor);
-        figure.subtitle = QCoreApplication::translate(
-            "ThroughputFigure", "thin: per step; thick: mean of %n step(s)", nullptr, int(span));
+        raw.endLabel = raw.name;
+        mean.endLabel = ThroughputFigureText::tr("%1-step mean").arg(span);
     } else if (totals) {
         mean.points = scaled(sliceRates(*totals, workers), factor);
         figure.subtitle = ThroughputFigureText::tr("all workers, over time");
@@ -120,6 +120,8 @@ Figure throughputFigure(const RunStore& store, const RunTotals* totals, Throughp
     figure.x.title = ThroughputFigureText::tr("cluster time");
     figure.y = niceAxis(0, high > 0 ? high : 1, 4);
     figure.y.title = title;
+    figure.x.label = ThroughputFigureText::tr("Cluster time (s)");
+    figure.y.label = ThroughputFigureText::tr("Throughput (%1)").arg(title);
     return figure;
 }
 

@@ -1,57 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/architectures.h"
 #include "views/charts/run_figures.h"
+#include "views/figure/figure_fit.h"
 #include "views/moment/stage_words.h"
 #include "views/session/run_store.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <numeric>
 
 namespace ringside {
 
 namespace {
 
-struct CauseLook {
-    WaitCause cause;
-    BarFill fill;
-};
-constexpr std::array<CauseLook, waitCauseCount> causeLooks{{
-    {WaitCause::Straggler, BarFill::Diagonal},
-    {WaitCause::Link, BarFill::Upright},
-    {WaitCause::Hub, BarFill::Dotted},
-    {WaitCause::Barrier, BarFill::Crossed},
-    {WaitCause::Bubble, BarFill::Level},
-    {WaitCause::Compute, BarFill::Pale},
-    {WaitCause::Unexplained, BarFill::Empty},
-}};
-
 struct TotalsFiguresText {
     Q_DECLARE_TR_FUNCTIONS(TotalsFigures)
 };
-
-/// Drops the parts that are nothing anywhere, and makes the legend of the others.
-void keepUsedParts(Figure& figure) {
-    auto& parts = figure.bars.parts;
-    std::erase_if(parts, [](const FigureBarPart& part) {
-        return std::none_of(
-            part.values.begin(), part.values.end(), [](double value) { return value > 0; });
-    });
-    for (const FigureBarPart& part : parts)
-        figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
-}
-
-/// The worker that was alone last in more than half of the rounds, or -1.
-Rank usualLast(const RunTotals& totals) {
-    for (std::size_t worker = 0; worker < totals.places.size(); ++worker)
-        if (totals.places.size() > 1 && 2 * totals.places[worker].back() > totals.arrivalRounds)
-            return Rank(worker);
-    return noRank;
-}
 
 /// The unit in which the longest of the waits has one to three digits before the dot.
 struct WaitUnit {
@@ -70,76 +35,17 @@ WaitUnit unitFor(const Table& waits) {
                            : WaitUnit{1e-6, TotalsFiguresText::tr("microseconds")};
 }
 
-/// Names the cause if there is only one.
-QString waitText(
-    const RunTotals& totals, std::size_t rank, Rank last, double waited, double others) {
-    const QString seconds = durationText(waited);
-    if (Rank(rank) == last && waited < 0.5 * others)
-        return TotalsFiguresText::tr("waits %1, last to arrive").arg(seconds);
-    const WaitSums& waits = totals.waits[rank];
-    const auto most = std::size_t(std::ranges::max_element(waits) - waits.begin());
-    return waited > 0 && waits[most].seconds() >= 0.99 * waited
-        ? TotalsFiguresText::tr("waits %1: %2").arg(seconds, causeWord(WaitCause(most)))
-        : TotalsFiguresText::tr("waits %1").arg(seconds);
-}
-
 } // namespace
 
 double longestBar(const FigureBars& bars) {
     double most = 0;
-    for (qsizetype row = 0; row < bars.rows.size(); ++row) {
-        double sum = 0;
-        for (const FigureBarPart& part : bars.parts)
-            sum += part.values.value(row, 0);
-        const double mark = bars.marks.value(row, NAN);
-        most = std::max({most, sum, std::isfinite(mark) ? mark : 0.0});
-    }
+    for (qsizetype row = 0; row < bars.rows.size(); ++row)
+        most = std::max(most, barEnd(bars, row));
     return most;
 }
 
 bool knowsTotals(const RunTotals* totals) {
     return totals && !totals->waits.empty();
-}
-
-Figure waitingFigure(const RunStore& store, const RunTotals* totals) {
-    Figure figure;
-    figure.title = TotalsFiguresText::tr("Waiting by cause");
-
-    figure.y.title = TotalsFiguresText::tr("node");
-    if (!knowsTotals(totals)) {
-        figure.emptyText
-            = TotalsFiguresText::tr("Start a run to see how long each node waits, and why.");
-        return figure;
-    }
-    figure.subtitle
-        = store.end() ? TotalsFiguresText::tr("whole run") : TotalsFiguresText::tr("so far");
-    FigureBars& bars = figure.bars;
-    bars.rowTitle = TotalsFiguresText::tr("node");
-    bars.architecture = store.scenario().architecture.kind;
-    for (const CauseLook& look : causeLooks)
-        bars.parts.push_back({causeWord(look.cause), waitLetter(look.cause), look.fill, {}});
-    std::vector<double> sums;
-    for (const WaitSums& waits : totals->waits) {
-        const auto rank = sums.size();
-        double sum = 0;
-        for (std::size_t i = 0; i < causeLooks.size(); ++i) {
-            const double seconds = waits[std::size_t(causeLooks[i].cause)].seconds();
-            bars.parts[i].values << seconds;
-            sum += seconds;
-        }
-        bars.rows << shortName(Rank(rank), store.scenario().cluster.workers);
-        sums.push_back(sum);
-    }
-    const double mean = std::accumulate(sums.begin(), sums.end(), 0.0) / double(sums.size());
-    const Rank last = splitsModel(store.scenario().architecture.kind) ? noRank : usualLast(*totals);
-    for (std::size_t rank = 0; rank < sums.size(); ++rank)
-        bars.endTexts << waitText(*totals, rank, last, sums[rank], mean);
-    keepUsedParts(figure);
-    const double most = longestBar(bars);
-    figure.x = niceAxis(0, most > 0 ? most : 1, 5);
-    figure.x.title = TotalsFiguresText::tr("seconds");
-    figure.y.title = TotalsFiguresText::tr("node");
-    return figure;
 }
 
 Figure blameFigure(const RunStore& store, const RunTotals* totals) {

@@ -23,11 +23,6 @@ namespace {
 
 constexpr int mostWorkersShown = 8;
 
-bool sameArchitecture(const RunComparison& comparison) {
-    return comparison.first.result.scenario.architecture.kind
-        == comparison.second.result.scenario.architecture.kind;
-}
-
 Marker otherThan(Marker marker) {
     return marker == Marker::Circle ? Marker::Square : Marker::Circle;
 }
@@ -41,7 +36,7 @@ FigureSeries seriesOf(const RunComparison& comparison, bool second, const QList<
     const ComparedRun& run = second ? comparison.second : comparison.first;
     FigureSeries series;
     series.name = labelOf(comparison, second);
-    series.endLabel = second ? QStringLiteral("B") : QStringLiteral("A"); // the legend says more
+    series.endLabel = series.name;
     series.architecture = run.result.scenario.architecture.kind;
     series.marker = markerOf(*series.architecture);
     const auto first = comparison.first.result.scenario.architecture.kind;
@@ -53,11 +48,6 @@ FigureSeries seriesOf(const RunComparison& comparison, bool second, const QList<
     if (points.size() > 40)
         series.marker = Marker::None;
     return series;
-}
-
-void addLegend(Figure& figure) {
-    for (const FigureSeries& series : figure.series)
-        figure.legend.push_back({series.name, series.line, series.marker});
 }
 
 void addStamps(Figure& figure, const RunComparison& comparison, const char* id) {
@@ -98,14 +88,14 @@ void fitAxes(Figure& figure, const QString& xTitle, bool fromZero, const QString
             high = std::max(high, point.y());
         }
     if (low > high)
-        low = 0, high = unit.isEmpty() ? 1 : 100;
+        low = 0, high = fromZero ? 1 : 100;
     const QString y = figure.y.title;
     figure.x = niceAxis(0, right > 0 ? right : 1, 6);
     if (figure.x.step < 1 && xTitle.isEmpty() == false)
         figure.x = {xTitle, 0, std::max(1.0, std::ceil(right)), 1, QStringLiteral("%.0f")};
     figure.x.title = xTitle.isEmpty() ? ComparisonText::tr("cluster time") : xTitle;
     if (xTitle.isEmpty())
-        figure.x.format += ComparisonText::tr(" s");
+        figure.x.label = ComparisonText::tr("Cluster time (s)");
     figure.y = niceAxis(fromZero ? 0 : std::max(0.0, low - 0.05 * (high - low)), high, 4);
     figure.y.format += unit;
     figure.y.title = y;
@@ -131,23 +121,20 @@ double beginOf(const RunComparison& comparison, bool second) {
 }
 
 /// Computing, exposed communication, then the causes in the order of WaitCause.
-constexpr std::array partLooks{BarFill::Solid, BarFill::Striped, BarFill::Diagonal,
-    BarFill::Upright, BarFill::Dotted, BarFill::Crossed, BarFill::Level, BarFill::Pale,
-    BarFill::Empty};
-static_assert(partLooks.size() == 2 + waitCauseCount);
+constexpr std::size_t partCount = 2 + waitCauseCount;
 
 FigureBarPart emptyPart(std::size_t index) {
     if (index < 2)
         return {index == 0 ? ComparisonText::tr("computing")
                            : ComparisonText::tr("exposed communication"),
-            {}, partLooks[index], {}};
+            {}, index == 0 ? BarFill::Computing : BarFill::Sending, {}};
     const auto cause = WaitCause(index - 2);
-    return {causeWord(cause), waitLetter(cause), partLooks[index], {}};
+    return {causeWord(cause), {}, causeFill(cause), {}};
 }
 
 /// Milliseconds a round of one worker, part by part.
-std::array<double, partLooks.size()> partsOf(const RunResult& result, std::size_t rank) {
-    std::array<double, partLooks.size()> parts{};
+std::array<double, partCount> partsOf(const RunResult& result, std::size_t rank) {
+    std::array<double, partCount> parts{};
     const double rounds = std::max(roundsDone(result), 1.0);
     const NodeAccount& account = result.accounts[rank];
     parts[0] = 1e3 * account.compute.seconds() / rounds;
@@ -157,8 +144,7 @@ std::array<double, partLooks.size()> partsOf(const RunResult& result, std::size_
     return parts;
 }
 
-void addRow(
-    FigureBars& bars, const QString& name, const std::array<double, partLooks.size()>& parts) {
+void addRow(FigureBars& bars, const QString& name, const std::array<double, partCount>& parts) {
     bars.rows << name;
     double sum = 0;
     for (std::size_t i = 0; i < parts.size(); ++i) {
@@ -174,7 +160,7 @@ std::size_t workersOf(const RunResult& result) {
 }
 
 void addMean(FigureBars& bars, const QString& name, const RunResult& result) {
-    std::array<double, partLooks.size()> mean{};
+    std::array<double, partCount> mean{};
     const std::size_t workers = workersOf(result);
     for (std::size_t rank = 0; rank < workers; ++rank) {
         const auto parts = partsOf(result, rank);
@@ -206,13 +192,15 @@ Figure comparedLearning(
         figure.emptyText = ComparisonText::tr("Neither run has been evaluated on the test set.");
     fitAxes(figure, clock == LearningClock::Epochs ? ComparisonText::tr("epochs") : QString(),
         !accuracy, accuracy ? QStringLiteral(" %%") : QString());
-    if (accuracy)
+    if (accuracy) {
         figure.y.high = std::min(figure.y.high, 100.0);
+        figure.y.label = ComparisonText::tr("Test accuracy (%)");
+    }
     const bool shifted = beginOf(comparison, false) > 0 || beginOf(comparison, true) > 0;
     figure.subtitle = clock == LearningClock::Epochs ? ComparisonText::tr("against epochs")
         : shifted ? ComparisonText::tr("seconds since the parent run started")
                   : ComparisonText::tr("against cluster time");
-    addLegend(figure);
+
     addStamps(figure, comparison, accuracy ? "compare-accuracy" : "compare-loss");
     return figure;
 }
@@ -224,10 +212,8 @@ Figure comparedTime(const RunComparison& comparison) {
     const RunResult &a = comparison.first.result, &b = comparison.second.result;
     FigureBars& bars = figure.bars;
     bars.rowTitle = ComparisonText::tr("worker");
-    for (std::size_t i = 0; i < partLooks.size(); ++i)
+    for (std::size_t i = 0; i < partCount; ++i)
         bars.parts.push_back(emptyPart(i));
-    if (sameArchitecture(comparison))
-        bars.architecture = a.scenario.architecture.kind;
     addMean(bars, ComparisonText::tr("mean A"), a);
     addMean(bars, ComparisonText::tr("mean B"), b);
     const std::size_t most = std::max(workersOf(a), workersOf(b));
@@ -245,6 +231,7 @@ Figure comparedTime(const RunComparison& comparison) {
         figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
     figure.x = niceAxis(0, std::max(longestBar(bars), 1e-6), 6);
     figure.x.title = ComparisonText::tr("ms per step");
+    figure.x.label = ComparisonText::tr("Time per step (ms)");
     figure.y.title = ComparisonText::tr("worker");
     if (bars.parts.empty()) {
         bars.rows.clear();
@@ -270,8 +257,9 @@ Figure comparedEpochs(const RunComparison& comparison) {
     }
     if (figure.series.empty())
         figure.emptyText = ComparisonText::tr("Neither run has a complete epoch yet.");
-    fitAxes(figure, ComparisonText::tr("epochs"), true, QString());
-    addLegend(figure);
+    fitAxes(figure, ComparisonText::tr("epochs"), true, QStringLiteral(" s"));
+    figure.y.label = ComparisonText::tr("Epoch time (s)");
+
     addStamps(figure, comparison, "compare-epochs");
     return figure;
 }

@@ -38,11 +38,10 @@ public:
     explicit Rows(FigureBars& bars)
         : m_bars(bars) {
         bars.rowTitle = ResidualText::tr("part");
-        bars.parts = {{ResidualText::tr("epoch time"), {}, BarFill::Striped, {}},
+        bars.parts = {{ResidualText::tr("epoch time"), {}, BarFill::Hue, {}},
             {ResidualText::tr("longer than predicted"), QStringLiteral("+"), BarFill::Solid, {}},
-            {ResidualText::tr("shorter than predicted"), QStringLiteral("−"), BarFill::Diagonal,
-                {}},
-            {ResidualText::tr("prediction range"), {}, BarFill::Level, {}}};
+            {ResidualText::tr("shorter than predicted"), QStringLiteral("−"), BarFill::Medium, {}},
+            {ResidualText::tr("prediction range"), {}, BarFill::Pale, {}}};
     }
     enum Part { Whole, Longer, Shorter, Band };
     void add(const QString& name, Part part, double start, double value, const QString& text) {
@@ -51,6 +50,8 @@ public:
         for (std::size_t i = 0; i < m_bars.parts.size(); ++i)
             m_bars.parts[i].values << (int(i) == int(part) ? value : 0);
         m_bars.endTexts << text;
+        for (FigureBarPart& piece : m_bars.parts)
+            piece.labels << piece.letter; // the row has the name
         m_low = std::min(m_low, part == Whole ? value : start);
         m_high = std::max(m_high, start + value);
     }
@@ -68,6 +69,7 @@ FigureAxis axisFor(double low, double high) {
     const double from = low - 0.35 * reach;
     FigureAxis axis = niceAxis(from < 0.3 * high ? 0 : from, high + 0.55 * reach, 6);
     axis.title = ResidualText::tr("seconds per epoch");
+    axis.label = ResidualText::tr("Epoch time (s)");
     axis.format = QStringLiteral("%.%1f s").arg(
         std::clamp(int(std::ceil(-std::log10(axis.step) - 1e-9)), 0, 6));
     return axis;

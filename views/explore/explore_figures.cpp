@@ -137,6 +137,7 @@ void setWords(Figure& figure, ExploreQuantity quantity, const Scenario& scenario
     case ExploreQuantity::EpochTime:
         figure.title = QCoreApplication::translate("Explore", "Epoch time");
         figure.subtitle = figure.y.title = QCoreApplication::translate("Explore", "s per epoch");
+        figure.y.label = QCoreApplication::translate("Explore", "Epoch time (s)");
         break;
     case ExploreQuantity::Throughput:
         figure.title = QCoreApplication::translate("Explore", "Throughput");
@@ -180,9 +181,10 @@ void usePowers(Figure& figure) {
         for (QList<double>* edge : {&series.bandLow, &series.bandHigh})
             edge->clear();
     }
-    const QString title = figure.y.title;
+    const QString title = figure.y.title, label = figure.y.label;
     figure.y = powerAxis(lowest, highest, 10, 5);
     figure.y.title = title;
+    figure.y.label = label;
 }
 
 void fitAxes(Figure& figure) {
@@ -192,12 +194,13 @@ void fitAxes(Figure& figure) {
             highest = std::max(highest, point.y());
             last = std::max(last, point.x());
         }
-    const QString title = figure.y.title;
+    const QString title = figure.y.title, label = figure.y.label;
     figure.x = {QCoreApplication::translate("Explore", "workers"), 0, std::max(3.0, last), 1,
         QStringLiteral("%.0f")};
     figure.x.base = 2;
     figure.y = niceAxis(0, highest > 0 ? highest * 1.02 : 1, 5);
     figure.y.title = title;
+    figure.y.label = label;
     if (wantsPowers(figure))
         usePowers(figure);
 }
@@ -215,7 +218,8 @@ void addOwnPoint(Figure& figure, const Scenario& scenario, const Forecast& own) 
     if (hasCurve)
         point.endLabel.clear();
     figure.series.push_back(std::move(point));
-    figure.legend.push_back({splitScalingText(scenario)});
+    figure.note = splitScalingText(scenario);
+    figure.legend.push_back({figure.note});
     fitAxes(figure);
     figure.x.high = std::ceil(figure.x.high);
 }

@@ -104,11 +104,14 @@ FigureAxis scalingAxis(ScalingQuantity quantity, const std::vector<FigureSeries>
     if (quantity == ScalingQuantity::Throughput) {
         FigureAxis axis = powerAxis(std::pow(10, low), std::pow(10, high), 10, 6);
         axis.title = ScalingText::tr("samples/s");
+        axis.label = ScalingText::tr("Throughput (samples/s)");
         return axis;
     }
     const bool time = quantity == ScalingQuantity::StepTime;
     FigureAxis axis = niceAxis(0, time ? 1.02 * high : std::max(101.0, high), 6);
     axis.title = time ? ScalingText::tr("s per step") : QStringLiteral("%");
+    axis.label
+        = time ? ScalingText::tr("Step time (s)") : ScalingText::tr("Scaling efficiency (%)");
     return axis;
 }
 

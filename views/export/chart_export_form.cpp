@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/chart_export_form.h"
 
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
+#include "views/figure/figure_redaction.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -9,9 +11,11 @@
 #include <QFontComboBox>
 #include <QFormLayout>
 #include <QGuiApplication>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMimeData>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSpinBox>
 
@@ -38,14 +42,24 @@ ChartExportForm::ChartExportForm(
     form->addRow(tr("Ch&art"), m_chart);
     makeSizeRows(form);
     makeTextRows(form);
-    auto* copyButton = new QPushButton(tr("&Copy"), this);
-    form->addRow(QString(), copyButton);
-    connect(copyButton, &QPushButton::clicked, this, &ChartExportForm::copy);
-    connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::changed);
+    makeCopyRows(form);
+    connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::showChart);
     m_timer.setSingleShot(true);
     m_timer.setInterval(previewDelayMs);
     connect(&m_timer, &QTimer::timeout, this, &ChartExportForm::drawPreview);
     showStyle(initial);
+    showChart();
+}
+
+/// At the width of a preset, the height follows the chart.
+void ChartExportForm::showChart() {
+    m_description->setPlainText(figureCaption(chart().figure));
+    FigureStyle style = figureStyle();
+    if (const auto index = std::size_t(m_preset->currentIndex()); index < sizePresets().size()) {
+        style.millimetres = sizePresets()[index].millimetres;
+        style = withFittedHeight(chart().figure, style);
+    }
+    showStyle(style);
 }
 
 const ExportableChart& ChartExportForm::chart() const {
@@ -78,10 +92,8 @@ void ChartExportForm::applyPreset(int index) {
     if (index >= int(sizePresets().size()))
         return;
     const SizePreset& preset = sizePresets()[std::size_t(index)];
-    FigureStyle chosen = figureStyle();
-    chosen.millimetres = preset.millimetres;
-    chosen.fontPoints = preset.fontPoints;
-    showStyle(chart().figure.keyed ? withRoomForKey(chart().figure, chosen) : chosen);
+    showStyle(
+        withFittedHeight(chart().figure, withPreset(QLatin1String(preset.id), figureStyle())));
 }
 
 FigureStyle ChartExportForm::figureStyle() const {
@@ -126,7 +138,7 @@ void ChartExportForm::drawPreview() {
     const QSizeF size = shown.millimetres / millimetresPerInch;
     shown.dotsPerInch = std::max(
         1, int(std::min(available.width() / size.width(), available.height() / size.height())));
-    QPixmap image = QPixmap::fromImage(figureImage(chart().figure, shown));
+    QPixmap image = QPixmap::fromImage(figurePreview(withoutFolderNames(chart().figure), shown));
     image.setDevicePixelRatio(ratio);
     m_preview->setPixmap(image);
 }
@@ -194,6 +206,25 @@ void ChartExportForm::makeSizeRows(QFormLayout* form) {
     connect(m_height, &QDoubleSpinBox::valueChanged, this, &ChartExportForm::changed);
 }
 
+void ChartExportForm::makeCopyRows(QFormLayout* form) {
+    m_description = new QPlainTextEdit(this);
+    m_description->setReadOnly(true);
+    m_description->setTabChangesFocus(true);
+    m_description->setFixedHeight(4 * fontMetrics().height());
+    auto* figureButton = new QPushButton(tr("&Copy figure"), this);
+    auto* captionButton = new QPushButton(tr("Copy capti&on"), this);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(figureButton);
+    buttons->addWidget(captionButton);
+    form->addRow(tr("Ca&ption"), m_description);
+    form->addRow(buttons);
+    connect(figureButton, &QPushButton::clicked, this, &ChartExportForm::copy);
+    connect(captionButton, &QPushButton::clicked, this, [this] {
+        QGuiApplication::clipboard()->setText(m_description->toPlainText());
+        box().say(tr("Copied the caption to the clipboard."));
+    });
+}
+
 void ChartExportForm::makeTextRows(QFormLayout* form) {
     m_font = new QFontComboBox(this);
     m_font->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -204,20 +235,21 @@ void ChartExportForm::makeTextRows(QFormLayout* form) {
     m_points->setSingleStep(0.5);
     m_points->setSuffix(tr(" pt"));
     m_titled = new QCheckBox(tr("Include title"), this);
-    m_stamped = new QCheckBox(tr("Include scenario and timing method"), this);
+    m_stamped = new QCheckBox(tr("Include scenario and notes"), this);
     m_title = new QLineEdit(this);
     m_caption = new QLineEdit(this);
     m_caption->setPlaceholderText(tr("none"));
     form->addRow(tr("&Font"), m_font);
     form->addRow(tr("Te&xt size"), m_points);
     form->addRow(tr("&Title"), m_title);
-    form->addRow(tr("Ca&ption"), m_caption);
+    form->addRow(tr("Foot&note"), m_caption);
     form->addRow(m_titled);
     form->addRow(m_stamped);
     connect(m_font, &QFontComboBox::currentFontChanged, this, &ChartExportForm::changed);
     connect(m_points, &QDoubleSpinBox::valueChanged, this, &ChartExportForm::changed);
     connect(m_titled, &QCheckBox::toggled, this, &ChartExportForm::changed);
     connect(m_stamped, &QCheckBox::toggled, this, &ChartExportForm::changed);
+    connect(m_title, &QLineEdit::textEdited, this, [this] { m_titled->setChecked(true); });
     connect(m_title, &QLineEdit::textChanged, this, &ChartExportForm::changed);
     connect(m_caption, &QLineEdit::textChanged, this, &ChartExportForm::changed);
 }

@@ -14,6 +14,7 @@ class QDoubleSpinBox;
 class QFontComboBox;
 class QLabel;
 class QLineEdit;
+class QPlainTextEdit;
 class QSpinBox;
 
 namespace ringside {
@@ -44,6 +45,8 @@ protected:
 private:
     void makeSizeRows(QFormLayout* form);
     void makeTextRows(QFormLayout* form);
+    void makeCopyRows(QFormLayout* form);
+    void showChart();
     const ExportableChart& chart() const;
     FigureStyle figureStyle() const;
     void applyPreset(int index);
@@ -68,6 +71,7 @@ private:
     QCheckBox* m_stamped = nullptr;
     QLineEdit* m_title = nullptr;
     QLineEdit* m_caption = nullptr;
+    QPlainTextEdit* m_description = nullptr;
     QTimer m_timer;
     bool m_filling = false;
 };

@@ -51,7 +51,7 @@ ChartPanel::ChartPanel(QWidget* parent)
     m_view->setRenderHint(QPainter::Antialiasing);
     m_view->setFocusPolicy(Qt::NoFocus);
     m_view->setContextMenuPolicy(Qt::NoContextMenu);
-    m_view->setMinimumHeight(60);
+    m_view->setMinimumHeight(36);
     m_view->viewport()->setMouseTracking(true);
     m_view->viewport()->installEventFilter(this);
     makeHeader();
@@ -84,6 +84,7 @@ void ChartPanel::makeHeader() {
     m_header->addWidget(button);
     m_header->addWidget(m_enlarge);
     connect(m_enlarge, &EnlargeButton::toggled, this, &ChartPanel::scaleText);
+    connect(m_enlarge, &EnlargeButton::toggled, this, &ChartPanel::enlargedChanged);
 }
 
 QMenu* ChartPanel::makeMenu() {
@@ -126,7 +127,7 @@ void ChartPanel::setTableShown(bool shown) {
     m_tableAction->setChecked(shown);
     if (shown) {
         m_table->setAccessibleName(tr("%1, as a table").arg(m_figure.title));
-        m_rows->setTable(figureTable(m_figure));
+        m_rows->setTable(figureTable(whole()));
         m_table->resizeColumnsToContents();
         m_faces->setCurrentWidget(m_table);
     } else {
@@ -138,6 +139,10 @@ void ChartPanel::setTableShown(bool shown) {
 
 bool ChartPanel::isTableShown() const {
     return m_table && m_faces->currentWidget() == m_table;
+}
+
+bool ChartPanel::isEnlarged() const {
+    return m_enlarge->isChecked();
 }
 
 void ChartPanel::addHeaderWidget(QWidget* widget) {
@@ -154,11 +159,13 @@ void ChartPanel::setFigure(const Figure& figure) {
     m_subtitle->setText(figure.subtitle);
     m_view->setAccessibleName(figure.title);
     QStringList words{figure.emptyText.isEmpty() ? figure.subtitle : figure.emptyText};
+    words << figure.headline << figure.note;
+    words.removeAll(QString());
     for (const FigureMark& mark : figure.marks)
         words << mark.text;
     m_view->setAccessibleDescription(words.join(QStringLiteral("; ")));
     if (isTableShown())
-        m_rows->setTable(figureTable(figure));
+        m_rows->setTable(figureTable(whole()));
     else
         m_chart->setFigure(figure, m_theme);
 }

@@ -50,6 +50,7 @@ public:
     void setTheme(const Theme& theme);
     /// Puts a control into the header, left of the menu button.
     void addHeaderWidget(QWidget* widget);
+    bool isEnlarged() const;
     const FigureChart& chart() const { return *m_chart; }
     /// The figure's numbers instead of its picture.
     void setTableShown(bool shown);
@@ -62,6 +63,7 @@ signals:
     void exportWanted();
     void closeWanted();
     void tableShownChanged(bool shown);
+    void enlargedChanged();
     /// A measured dot was double-clicked: `x` is its position on the x axis.
     void dotActivated(ringside::ArchitectureKind architecture, double x);
 

@@ -32,7 +32,7 @@ enum class MarkerFilling { Full, None, Half };
 
 struct FigureSeries {
     QString name; ///< head of its column in the table
-    QString endLabel; ///< written beside its last point, or in the key; empty = none
+    QString endLabel; ///< its name in the legend; empty = none
     std::optional<ArchitectureKind> architecture; ///< gives the hue; none = grey
     Qt::PenStyle line = Qt::SolidLine; ///< Qt::NoPen = points only
     double width = 2; ///< pixels at 96 dpi
@@ -49,18 +49,24 @@ struct FigureSeries {
     bool operator==(const FigureSeries&) const = default;
 };
 
-/// Look of a piece of a bar. Pieces are told apart by pattern, lightness and letter, never by hue.
+/// Colour of a piece of a bar. Figure files store these values, so new ones go at the end.
 enum class BarFill {
-    Diagonal, ///< S: empty, hatched like the wait of a lane
-    Upright, ///< L
-    Dotted, ///< H
-    Crossed, ///< B
-    Level, ///< C
-    Empty, ///< unexplained
-    Solid, ///< sent
-    Striped, ///< sending and receiving, in the architecture's hue
+    WaitStraggler, ///< the causes of a wait are shades of the waiting colour
+    WaitLink,
+    WaitHub,
+    WaitBarrier,
+    WaitBubble,
+    Empty, ///< an outline
+    Solid, ///< neutral and dark
+    Hue, ///< the architecture's
     Pale, ///< two tints of that hue
     Medium,
+    WaitCompute,
+    Computing, ///< the three state colours
+    Sending,
+    Waiting,
+    Forward, ///< two tints of the computing colour
+    WeightGradient,
 };
 
 /// The pieces of one meaning, one in each row.
@@ -69,6 +75,8 @@ struct FigureBarPart {
     QString letter; ///< stands in the pieces that are wide enough; empty = none
     BarFill fill = BarFill::Solid;
     QList<double> values; ///< by row, >= 0, in the x axis' unit
+    QStringList labels; ///< by row, written in the pieces; empty = the part's name
+    QStringList shortLabels; ///< for narrower pieces; empty = the letter
     bool operator==(const FigureBarPart&) const = default;
 };
 
@@ -99,6 +107,13 @@ struct FigureBars {
     std::vector<FigureSpan> spans; ///< in place of parts
     QStringList headings; ///< by row: text across the plot, for a row without spans
     QString spanValueTitle; ///< head of the last column in the table of spans; empty = the label
+    double whole = 0; ///< above 0: values are drawn as percentages of it
+    QList<double> stragglers; ///< rows whose names are marked
+    QList<double> laneEnds; ///< by row: up to here, the gaps between spans are waits
+    QStringList notes; ///< by row, for the tooltip; empty = the values
+
+    /// The length of a value on the x axis.
+    double lengthOf(double value) const { return whole > 0 ? 100 * value / whole : value; }
     bool operator==(const FigureBars&) const = default;
 };
 
@@ -112,7 +127,8 @@ struct FigureMatrix {
     bool operator==(const FigureMatrix&) const = default;
 };
 
-/// An entry under the plot: what a line's or point's style means.
+/// What a line's or point's style means. An entry without a symbol is a note, which goes into the
+/// caption and the tooltip instead of the legend.
 struct FigureLegend {
     QString word;
     Qt::PenStyle line = Qt::NoPen;
@@ -122,6 +138,10 @@ struct FigureLegend {
     bool tick = false; ///< the upright tick across a bar
     bool whisker = false; ///< over the marker
     MarkerFilling filling = MarkerFilling::Full;
+
+    bool isNote() const {
+        return line == Qt::NoPen && marker == Marker::None && !fill && !tick && !whisker;
+    }
     bool operator==(const FigureLegend&) const = default;
 };
 
@@ -147,8 +167,10 @@ struct Figure {
     QString title;
     QString subtitle; ///< unit and how it was measured, at the right of the title
     QString emptyText; ///< what will appear here; shown while there are no points to show
-    QStringList stamps; ///< written under an exported figure: set-up, kind of run
-    QString caption; ///< what a paper may say under it; a file has it where its style says so
+    QStringList stamps; ///< scenario and kind of run, for the caption
+    QString caption; ///< empty = figureCaption() composes one
+    QString note; ///< one line below the plot, on screen only
+    QString headline; ///< on screen, a low chart shows this value and its curves without axes
     FigureAxis x, y;
     std::vector<FigureSeries> series;
     FigureBars bars;
@@ -156,9 +178,8 @@ struct Figure {
     std::vector<FigureMark> marks; ///< faults and changes; only with series
     std::vector<FigureLegend> legend;
     bool marksApart = false; ///< coinciding markers are nested by size; see marker_layout.h
-    /// Names stand above the plot, each behind a piece of its line with the mark, and the legend
-    /// below them: nothing but data is drawn in the plot.
-    bool keyed = false;
+    bool keyed = false; ///< dashes follow each series' line style instead of its architecture
+    bool columns = false; ///< the points of the series are upright bars, grouped by x
     /// Where the figure comes from, for the file's metadata: "scenario" (JSON), "seed", "version",
     /// "recorded", "run".
     QMap<QString, QString> source;

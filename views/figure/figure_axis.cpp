@@ -45,6 +45,19 @@ QString powerOfTen(int exponent) {
 
 } // namespace
 
+QString FigureAxis::displayTitle() const {
+    if (!label.isEmpty())
+        return label;
+    const bool startsWithUnit = title.section(u' ', 0, 0).size() <= 2; // "ms", "kB"
+    return startsWithUnit ? title : title.left(1).toUpper() + title.mid(1);
+}
+
+QString FigureAxis::numberAt(double position) const {
+    return label.isEmpty() || base > 1 || !names.isEmpty()
+        ? labelAt(position)
+        : printed(format.left(conversionEnd(format)), position);
+}
+
 double FigureAxis::valueAt(double position) const {
     return base > 1 ? std::pow(base, position) : position;
 }

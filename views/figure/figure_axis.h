@@ -7,13 +7,20 @@
 namespace ringside {
 
 struct FigureAxis {
-    QString title; ///< what and unit, at the axis' end
+    QString title; ///< head of its column in the table
     double low = 0, high = 1, step = 1;
     QString format; ///< printf format of the labels, "%.0f s"
     double base = 0; ///< above 1: positions are exponents of this base and labels show base^x
     // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
     QStringList names = {}; ///< of the positions 0, 1, 2 ... where they are no numbers
     double room = 0; ///< of low and high that is beyond the first and the last tick
+    // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
+    QString label = {}; ///< quantity and unit, "Epoch time (s)"; empty = the title
+
+    /// The text along the axis.
+    QString displayTitle() const;
+    /// labelAt() without the unit if the label states it.
+    QString numberAt(double position) const;
     /// The value that stands at a position: the position itself, or base^position.
     double valueAt(double position) const;
     /// Label of a position. With a base, values from 10,000 and below 0.001 have an SI prefix, set

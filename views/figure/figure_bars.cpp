@@ -2,120 +2,152 @@
 #include "views/figure/figure_bars.h"
 
 #include "views/figure/figure_chart.h"
+#include "views/figure/figure_fit.h"
+#include "views/figure/figure_overlay.h"
+#include "views/theme/straggler_mark.h"
 
 #include <QFontMetricsF>
 #include <QLocale>
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
 namespace {
 
-/// The part of a line inside the box (Liang and Barsky need only two cases here: 45 degrees).
-void diagonals(QPainter& painter, const QRectF& box, double pitch, bool rising) {
-    for (double offset = pitch / 2; offset < box.width() + box.height(); offset += pitch) {
-        const double x0 = std::max(0.0, offset - box.height()), x1 = std::min(box.width(), offset);
-        if (x1 <= x0)
-            continue;
-        const double y0 = offset - x0, y1 = offset - x1;
-        painter.drawLine(QPointF(box.left() + x0, rising ? box.top() + y0 : box.bottom() - y0),
-            QPointF(box.left() + x1, rising ? box.top() + y1 : box.bottom() - y1));
+QColor blend(const QColor& from, const QColor& to, float amount) {
+    const auto channel = [amount](float a, float b) { return a + (b - a) * amount; };
+    return QColor::fromRgbF(channel(from.redF(), to.redF()), channel(from.greenF(), to.greenF()),
+        channel(from.blueF(), to.blueF()));
+}
+
+void paintName(QPainter& painter, const FigureChart& chart, double y, const QString& name,
+    bool straggler = false) {
+    const double width = QFontMetricsF(painter.font()).horizontalAdvance(name);
+    const double line = chart.textPixels();
+    paintRowName(painter, {chart.plotArea().left() - width - 0.7 * line, y - line, width, 2 * line},
+        name, straggler, chart.theme());
+}
+
+QColor colourIn(const FigureChart& chart, BarFill fill) {
+    const Theme& theme = chart.theme();
+    const std::optional<ArchitectureKind>& kind = chart.figure().bars.architecture;
+    return barColour(fill, theme, kind ? theme.hue(*kind) : theme.secondary);
+}
+
+class BarRows {
+public:
+    BarRows(QPainter& painter, const FigureChart& chart)
+        : m_painter(painter)
+        , m_chart(chart)
+        , m_bars(chart.figure().bars)
+        , m_line(chart.textPixels())
+        , m_pitch(chart.plotArea().height() / double(m_bars.rows.size()))
+        , m_thickness(m_pitch < 0.8 * m_line
+                  ? m_pitch + 0.3 // no seams between thin rows
+                  : std::min({m_pitch - 0.5, 0.7 * m_pitch + 2.5, 3 * m_line}))
+        , m_rowsPerText(std::max<qsizetype>(1, qsizetype(std::ceil(0.99 * m_line / m_pitch)))) { }
+
+    void paint() {
+        m_painter.setRenderHint(QPainter::Antialiasing, m_thickness < m_pitch);
+        for (qsizetype row = 0; row < m_bars.rows.size(); ++row)
+            paintPieces(row);
+        m_painter.setRenderHint(QPainter::Antialiasing);
+        for (std::size_t part = 0; part < m_bars.parts.size(); ++part)
+            for (qsizetype row = 0; row < m_bars.rows.size(); ++row)
+                if (paintLabel(row, part) && m_rowsPerText > 1)
+                    row += 3 * m_rowsPerText;
+        paintNames();
     }
-}
 
-void uprights(QPainter& painter, const QRectF& box, double pitch) {
-    for (double x = box.left() + pitch / 2; x < box.right(); x += pitch)
-        painter.drawLine(QPointF(x, box.top()), QPointF(x, box.bottom()));
-}
-
-void levels(QPainter& painter, const QRectF& box, double pitch) {
-    for (double y = box.top() + pitch / 2; y < box.bottom(); y += pitch)
-        painter.drawLine(QPointF(box.left(), y), QPointF(box.right(), y));
-}
-
-void dots(QPainter& painter, const QRectF& box, double pitch, const QColor& colour) {
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
-    const double radius = pitch * 0.21;
-    for (double y = box.top() + pitch / 2; y + radius <= box.bottom(); y += pitch)
-        for (double x = box.left() + pitch / 2; x + radius <= box.right(); x += pitch)
-            painter.drawEllipse(QPointF(x, y), radius, radius);
-    painter.setBrush(Qt::NoBrush);
-}
-
-void stripes(
-    QPainter& painter, const QRectF& box, double pitch, const Theme& theme, const QColor& hue) {
-    painter.fillRect(box, theme.soft(hue, 0.18));
-    for (double x = box.left(); x < box.right(); x += pitch) {
-        const double right = std::min(x + 0.6 * pitch, box.right());
-        painter.fillRect(QRectF(x, box.top(), right - x, box.height()), hue);
+private:
+    double xOf(double position) const {
+        const QRectF area = m_chart.plotArea();
+        return std::clamp(m_chart.toScene(QPointF(position, 0)).x(), area.left(), area.right());
     }
-}
-
-/// Words on a ground of their own, so that no pattern runs through them.
-void paintWordOn(QPainter& painter, const QRectF& box, const QString& word, const Theme& theme) {
-    const QFontMetricsF metrics(painter.font());
-    const QSizeF size(metrics.horizontalAdvance(word) + 4, metrics.capHeight() + 4);
-    if (size.width() + 4 > box.width())
-        return;
-    QRectF ground(QPointF(), size);
-    ground.moveCenter(box.center());
-    painter.fillRect(ground, theme.panel);
-    painter.setPen(theme.text);
-    painter.drawText(QPointF(ground.left() + 2, ground.bottom() - 2), word);
-}
-
-void paintRowName(QPainter& painter, const FigureChart& chart, double y, const QString& name) {
-    const QFontMetricsF metrics(painter.font());
-    painter.setPen(chart.theme().text);
-    painter.drawText(QPointF(chart.plotArea().left() - metrics.horizontalAdvance(name)
-                             - 0.7 * chart.textPixels(),
-                         y + metrics.capHeight() / 2),
-        name);
-}
-
-void paintBar(
-    QPainter& painter, const FigureChart& chart, qsizetype row, const QRectF& lane, bool words) {
-    const FigureBars& bars = chart.figure().bars;
-    const QColor hue
-        = bars.architecture ? chart.theme().hue(*bars.architecture) : chart.theme().secondary;
-    const QRectF area = chart.plotArea();
-    double sum = bars.spans.empty() ? bars.starts.value(row, 0) : chart.figure().x.high;
-    const auto at = [&](double value) {
-        return std::clamp(chart.toScene(QPointF(value, 0)).x(), area.left(), area.right());
-    };
-    for (const FigureBarPart& part : bars.parts) {
-        const double value = part.values.value(row, 0);
-        const QRectF box(QPointF(at(sum), lane.top()), QPointF(at(sum + value), lane.bottom()));
-        sum += std::max(0.0, value);
-        if (box.width() < 0.4)
-            continue;
-        paintBarPiece(painter, box, part.fill, chart.theme(), hue, chart.textPixels());
-        if (!part.letter.isEmpty() && lane.height() >= 0.6 * chart.textPixels()) {
-            painter.setFont(chart.textFont(0, QFont::DemiBold));
-            paintWordOn(painter, box, part.letter, chart.theme());
-        }
+    double yOf(qsizetype row) const {
+        return m_chart.plotArea().top() + (double(row) + 0.5) * m_pitch;
     }
-    const double mark = bars.marks.value(row, NAN);
-    if (std::isfinite(mark) && mark <= chart.figure().x.high) {
-        const double reach = lane.height() * 0.22;
-        painter.setPen(QPen(chart.theme().text, 2));
-        painter.drawLine(
-            QPointF(at(mark), lane.top() - reach), QPointF(at(mark), lane.bottom() + reach));
+
+    QRectF pieceRect(qsizetype row, std::size_t part) const {
+        double begin = m_bars.starts.value(row, 0), end = begin;
+        for (std::size_t i = 0; i <= part; ++i)
+            begin = std::exchange(end, end + std::max(0.0, m_bars.parts[i].values.value(row, 0)));
+        return {QPointF(xOf(m_bars.lengthOf(begin)), yOf(row) - m_thickness / 2),
+            QPointF(xOf(m_bars.lengthOf(end)), yOf(row) + m_thickness / 2)};
     }
-    if (!words)
-        return;
-    painter.setFont(chart.textFont());
-    paintRowName(painter, chart, lane.center().y(), bars.rows[row]);
-    const QString end = bars.endTexts.value(row);
-    painter.setPen(chart.theme().secondary);
-    painter.drawText(
-        QPointF(at(std::max(sum, std::isfinite(mark) ? mark : 0.0)) + 0.6 * chart.textPixels(),
-            lane.center().y() + QFontMetricsF(painter.font()).capHeight() / 2),
-        end);
-}
+
+    void paintPieces(qsizetype row) {
+        for (std::size_t part = 0; part < m_bars.parts.size(); ++part)
+            if (const QRectF box = pieceRect(row, part); box.width() >= 0.4)
+                paintBarPiece(m_painter, box.adjusted(0, 0, box.width() > 3 ? -0.7 : 0, 0),
+                    m_bars.parts[part].fill, m_chart);
+        const double mark = m_bars.marks.value(row, NAN);
+        if (!std::isfinite(mark) || mark > m_chart.figure().x.high)
+            return;
+        const double reach = std::min(m_thickness / 2 + 0.3 * m_line, m_pitch / 2);
+        m_painter.setPen(QPen(m_chart.theme().text, 1.5, Qt::SolidLine, Qt::FlatCap));
+        m_painter.drawLine(
+            QPointF(xOf(mark), yOf(row) - reach), QPointF(xOf(mark), yOf(row) + reach));
+    }
+
+    /// Over thin rows, a label must also be true of the other rows that it covers.
+    bool paintLabel(qsizetype row, std::size_t index) {
+        const FigureBarPart& part = m_bars.parts[index];
+        const qsizetype reach = m_pitch < 0.8 * m_line ? (m_rowsPerText + 1) / 2 : 0;
+        if (row < reach || row + reach >= m_bars.rows.size())
+            return false;
+        const QRectF box = pieceRect(row, index);
+        for (qsizetype other = row - reach; other <= row + reach; ++other)
+            if (const QRectF piece = pieceRect(other, index);
+                std::abs(piece.left() - box.left()) + std::abs(piece.right() - box.right())
+                > m_line)
+                return false;
+        m_painter.setFont(
+            m_chart.textFont(0, part.fill == BarFill::Waiting ? QFont::DemiBold : QFont::Normal));
+        const QFontMetricsF metrics(m_painter.font());
+        const QString name = m_bars.parts.size() > 1 ? part.name : QString();
+        for (const QString& text :
+            {part.labels.value(row, name), part.shortLabels.value(row, part.letter)})
+            if (const double width = metrics.horizontalAdvance(text);
+                width > 0 && width + 0.4 * m_line <= box.width()) {
+                m_painter.setPen(textOn(colourIn(m_chart, part.fill)));
+                drawTextAt(m_painter, box.center() - QPointF(width / 2, 0), text);
+                return true;
+            }
+        return false;
+    }
+
+    /// Rows closer than a line of text are thinned out. Stragglers are named first.
+    void paintNames() {
+        m_painter.setFont(m_chart.textFont());
+        std::vector<qsizetype> named;
+        const qsizetype distance = m_rowsPerText > 1 ? m_rowsPerText + m_rowsPerText / 3 : 1;
+        for (const bool stragglers : {true, false})
+            for (qsizetype row = 0; row < m_bars.rows.size(); ++row) {
+                const auto isNear
+                    = [&](qsizetype other) { return std::abs(other - row) < distance; };
+                if (m_bars.stragglers.contains(double(row)) != stragglers
+                    || std::ranges::any_of(named, isNear))
+                    continue;
+                named.push_back(row);
+                const double y = std::max(yOf(row), 0.6 * m_line);
+                paintName(m_painter, m_chart, y, m_bars.rows[row], stragglers);
+                const double end
+                    = m_bars.spans.empty() ? barEnd(m_bars, row) : m_chart.figure().x.high;
+                m_painter.setPen(m_chart.axisColour());
+                drawTextAt(m_painter, {xOf(end) + 0.5 * m_line, y}, m_bars.endTexts.value(row));
+            }
+    }
+
+    QPainter& m_painter;
+    const FigureChart& m_chart;
+    const FigureBars& m_bars;
+    double m_line, m_pitch, m_thickness; ///< pixels
+    qsizetype m_rowsPerText;
+};
 
 } // namespace
 
@@ -126,62 +158,59 @@ QString shortNumber(double value, int digits) {
     return QLocale().toString(value, 'f', std::clamp(digits - 1 - magnitude, 0, 4));
 }
 
-void paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const Theme& theme,
-    const QColor& hue, double line) {
-    if (fill == BarFill::Pale || fill == BarFill::Medium)
-        return painter.fillRect(box, theme.soft(hue, fill == BarFill::Pale ? 0.25 : 0.6));
-    const double pitch = 0.55 * line;
-    const QColor stroke = theme.soft(theme.secondary, 0.85);
-    painter.fillRect(box, fill == BarFill::Solid ? theme.ink : theme.panel);
-    painter.setPen(QPen(stroke, 0.09 * line));
+QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
+    const QColor waiting = theme.fill(NodeState::Wait), computing = theme.fill(NodeState::Compute);
+    const QColor brown(0x5C3A00);
     switch (fill) {
-    case BarFill::Diagonal:
-        diagonals(painter, box, pitch, true);
-        break;
-    case BarFill::Upright:
-        uprights(painter, box, 0.7 * pitch);
-        break;
-    case BarFill::Dotted:
-        dots(painter, box, 0.8 * pitch, theme.secondary);
-        break;
-    case BarFill::Crossed:
-        diagonals(painter, box, pitch, true);
-        diagonals(painter, box, pitch, false);
-        break;
-    case BarFill::Level:
-        levels(painter, box, 0.6 * pitch);
-        break;
-    case BarFill::Striped:
-        stripes(painter, box, 0.9 * pitch, theme, hue);
-        break;
-    case BarFill::Empty:
+    case BarFill::Waiting:
+    case BarFill::WaitStraggler:
+        return waiting;
+    case BarFill::WaitLink:
+        return blend(waiting, Qt::white, 0.7F);
+    case BarFill::WaitCompute:
+        return blend(waiting, Qt::white, 0.38F);
+    case BarFill::WaitBubble:
+        return blend(waiting, brown, 0.16F);
+    case BarFill::WaitHub:
+        return blend(waiting, brown, 0.34F);
+    case BarFill::WaitBarrier:
+        return blend(waiting, brown, 0.52F);
+    case BarFill::Computing:
+        return computing;
+    case BarFill::Forward:
+        return blend(computing, QColor(0xC9D8E8), 0.7F);
+    case BarFill::WeightGradient:
+        return blend(computing, QColor(0xC9D8E8), 0.33F);
+    case BarFill::Sending:
+        return theme.fill(NodeState::Send);
     case BarFill::Solid:
-    case BarFill::Pale:
+        return theme.ink;
+    case BarFill::Hue:
+        return hue;
     case BarFill::Medium:
+        return theme.soft(hue, 0.55);
+    case BarFill::Pale:
+        return theme.soft(hue, 0.22);
+    case BarFill::Empty:
         break;
     }
-    if (fill == BarFill::Striped || fill == BarFill::Solid)
-        return;
-    painter.setPen(QPen(stroke, 0.09 * line));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawRect(box);
+    return theme.panel;
+}
+
+QColor paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const FigureChart& chart) {
+    const QColor colour = colourIn(chart, fill);
+    painter.fillRect(box, colour);
+    if (fill == BarFill::Empty) {
+        painter.setPen(QPen(chart.theme().secondary, 0.7));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRect(box);
+    }
+    return colour;
 }
 
 void paintBars(QPainter& painter, const FigureChart& chart) {
-    const FigureBars& bars = chart.figure().bars;
-    if (bars.rows.isEmpty())
-        return;
-    const QRectF area = chart.plotArea();
-    const double pitch = area.height() / double(bars.rows.size());
-    const double thick = std::min(0.68 * pitch, 2.2 * chart.textPixels());
-    // Rows closer than a line of text: every second, third ... has its words.
-    const auto every
-        = std::max<qsizetype>(1, qsizetype(std::ceil(0.99 * chart.textPixels() / pitch)));
-    for (qsizetype row = 0; row < bars.rows.size(); ++row) {
-        const double centre = area.top() + (double(row) + 0.5) * pitch;
-        paintBar(painter, chart, row, QRectF(area.left(), centre - thick / 2, area.width(), thick),
-            row % every == 0);
-    }
+    if (!chart.figure().bars.rows.isEmpty())
+        BarRows(painter, chart).paint();
 }
 
 namespace {
@@ -224,6 +253,21 @@ CellText fittedCells(const FigureChart& chart, const QSizeF& cell) {
     return cells;
 }
 
+/// A file has the row title along the rows, where other figures have that of their y axis.
+void paintMatrixTitles(QPainter& painter, const FigureChart& chart) {
+    const FigureMatrix& matrix = chart.figure().matrix;
+    const QRectF area = chart.plotArea();
+    const double y = area.bottom() + 2.4 * chart.textPixels();
+    const bool centred = chart.standalone();
+    const QString title
+        = centred ? FigureAxis{matrix.columnTitle}.displayTitle() : matrix.columnTitle;
+    const double free = area.width() - QFontMetricsF(painter.font()).horizontalAdvance(title);
+    painter.setPen(chart.axisColour());
+    drawTextAt(painter, {area.left() + (centred ? free / 2 : free), y}, title);
+    if (!centred)
+        drawTextAt(painter, {chart.textPixels(), y}, matrix.rowTitle);
+}
+
 } // namespace
 
 void paintMatrix(QPainter& painter, const FigureChart& chart) {
@@ -244,7 +288,7 @@ void paintMatrix(QPainter& painter, const FigureChart& chart) {
     const CellText cells = fittedCells(chart, cell);
     for (qsizetype row = 0; row < matrix.rows.size(); ++row) {
         if (row % every == 0)
-            paintRowName(
+            paintName(
                 painter, chart, area.top() + (double(row) + 0.5) * cell.height(), matrix.rows[row]);
         for (qsizetype column = 0; column < matrix.columns.size(); ++column) {
             const double value = matrix.values.value(row * matrix.columns.size() + column, NAN);
@@ -275,12 +319,7 @@ void paintMatrix(QPainter& painter, const FigureChart& chart) {
             QPointF(x, area.bottom() + 0.5 * chart.textPixels() + metrics.capHeight()), head);
         shownUntil = x + metrics.horizontalAdvance(head) + 0.5 * chart.textPixels();
     }
-    painter.setPen(theme.secondary);
-    const double baseline = area.bottom() + 2 * chart.textPixels() + metrics.capHeight();
-    painter.drawText(
-        QPointF(area.right() - metrics.horizontalAdvance(matrix.columnTitle), baseline),
-        matrix.columnTitle);
-    painter.drawText(QPointF(0.7 * chart.textPixels(), baseline), matrix.rowTitle);
+    paintMatrixTitles(painter, chart);
 }
 
 } // namespace ringside

@@ -10,12 +10,12 @@ namespace ringside {
 
 class FigureChart;
 
-/// Draws one piece of a bar as plain shapes, cut to the box by hand (some formats know no clip).
-/// `line` = height of a line of text, which the pattern's pitch follows; `hue` for striped pieces.
-void paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const Theme& theme,
-    const QColor& hue, double line);
+/// `hue` is the architecture's.
+QColor barColour(BarFill fill, const Theme& theme, const QColor& hue);
+/// Draws one piece of a bar, and returns its colour.
+QColor paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const FigureChart& chart);
 
-/// The bars of the chart's figure: pieces with letters, marks, row names and end texts.
+/// The bars of the chart's figure: labelled pieces, marks, row names and end texts.
 void paintBars(QPainter& painter, const FigureChart& chart);
 /// The matrix of the chart's figure: shaded cells with their numbers, heads, and the two titles.
 void paintMatrix(QPainter& painter, const FigureChart& chart);

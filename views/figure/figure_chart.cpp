@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/figure_chart.h"
 
+#include "views/figure/figure_columns.h"
 #include "views/figure/figure_overlay.h"
 
 #include <QGraphicsLayout>
@@ -38,8 +39,7 @@ FigureChart::FigureChart()
     setBackgroundRoundness(0);
     addAxis(m_x, Qt::AlignBottom);
     addAxis(m_y, Qt::AlignLeft);
-    m_x->setGridLineVisible(false);
-    m_y->setLineVisible(false);
+
     connect(this, &QGraphicsWidget::geometryChanged, this, &FigureChart::layOut);
 }
 
@@ -95,8 +95,8 @@ void FigureChart::applyTheme() {
     setBackgroundPen(Qt::NoPen);
     setPlotAreaBackgroundVisible(false);
     for (QValueAxis* axis : {m_x, m_y}) {
-        axis->setGridLinePen(QPen(m_theme.grid, 1));
-        axis->setLinePen(QPen(m_standalone ? m_theme.text : m_theme.border, 1));
+        axis->setGridLinePen(m_standalone ? QPen(m_theme.track, 0.7) : QPen(m_theme.grid, 1));
+        axis->setLinePen(m_standalone ? QPen(m_theme.text, 0.8) : QPen(m_theme.border, 1));
     }
 }
 
@@ -104,10 +104,18 @@ void FigureChart::applyAxis(QValueAxis* axis, const FigureAxis& figureAxis) {
     axis->setTickType(QValueAxis::TicksFixed); // the old interval may cut the new range to dust
     axis->setRange(figureAxis.low, figureAxis.high);
     axis->setLabelsVisible(false); // the overlay writes them
-    const bool matrix = !m_figure.matrix.rows.isEmpty();
-    const bool unknown = m_figure.isEmpty() && figureAxis.format.isEmpty();
-    axis->setVisible(!matrix && !unknown && (axis == m_x || m_figure.bars.rows.isEmpty()));
-    m_x->setGridLineVisible(!m_figure.bars.rows.isEmpty());
+}
+
+void FigureChart::showAxes() {
+    const bool shown = m_figure.matrix.rows.isEmpty() && !isSparkline();
+    const bool bars = !m_figure.bars.rows.isEmpty();
+    const auto isKnown = [this](const FigureAxis& axis) {
+        return !m_figure.series.empty() || !axis.format.isEmpty();
+    };
+    m_x->setVisible(shown && isKnown(m_figure.x));
+    m_y->setVisible(shown && isKnown(m_figure.y) && !bars);
+    m_x->setGridLineVisible(bars && m_figure.bars.spans.empty());
+    m_y->setLineVisible(m_standalone);
 }
 
 void FigureChart::rebuild() {
@@ -122,13 +130,16 @@ void FigureChart::rebuild() {
 void FigureChart::replacePoints() {
     // A series of ours is as many series of Qt Charts as it has parts inside the axes' box: nothing
     // is left to clip, which SVG would not do.
+    FigureAxis x = m_figure.x;
+    x.low += x.room; // lines end at the outer markers
+    x.high -= x.room;
     std::size_t used = 0;
     for (std::size_t i = 0; i < m_figure.series.size(); ++i) {
         const FigureSeries& series = m_figure.series[i];
         if (series.line == Qt::NoPen)
             continue;
-        const auto parts = clippedToBox(
-            decimated(m_figure.series[i].points, pointsASeries), m_figure.x, m_figure.y);
+        const auto parts
+            = clippedToBox(decimated(m_figure.series[i].points, pointsASeries), x, m_figure.y);
         for (const QList<QPointF>& part : parts) {
             if (used == m_lines.size()) {
                 auto* shown = new QLineSeries;
@@ -171,7 +182,8 @@ static QList<qreal> dashesInKey(Qt::PenStyle line) {
 }
 
 QPen FigureChart::linePen(const FigureSeries& series) const {
-    QPen pen(colourOf(series), series.width * m_lineScale, series.line, Qt::FlatCap, Qt::RoundJoin);
+    const double width = std::max(0.8, series.width * (m_standalone ? 0.65 : 0.85)) * m_lineScale;
+    QPen pen(colourOf(series), width, series.line, Qt::FlatCap, Qt::RoundJoin);
     if (series.line == Qt::DotLine)
         pen.setDashPattern({1.2, 2.4});
     if (series.line == Qt::DashLine && series.architecture)
@@ -182,7 +194,7 @@ QPen FigureChart::linePen(const FigureSeries& series) const {
 }
 
 QPointF FigureChart::toScene(const QPointF& value) const {
-    const QRectF area = plotArea();
+    const QRectF& area = m_area;
     const FigureAxis& x = m_figure.x;
     const FigureAxis& y = m_figure.y;
     return {area.left() + (value.x() - x.low) / (x.high - x.low) * area.width(),
@@ -190,7 +202,9 @@ QPointF FigureChart::toScene(const QPointF& value) const {
 }
 
 QPointF FigureChart::placeOf(const FigureSeries& series, qsizetype point) const {
-    return toScene(series.points[point]);
+    const QPointF place = toScene(series.points[point]);
+    return m_figure.columns ? QPointF(columnRect(*this, series, point).center().x(), place.y())
+                            : place;
 }
 
 QColor FigureChart::axisColour() const {

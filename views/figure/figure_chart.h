@@ -2,6 +2,7 @@
 #pragma once
 
 #include "views/figure/figure.h"
+#include "views/figure/figure_legend.h"
 #include "views/theme/theme.h"
 
 #include <QChart>
@@ -18,10 +19,9 @@ namespace ringside {
 
 class FigureOverlay;
 
-/// Draws a figure with Qt Charts. Qt Charts draws grid, axes and lines; points, whiskers, direct
-/// labels and the legend are one item of ours above it, because scatter series cost an item a
-/// point, error bars and line-end labels do not exist there, and all of it must come out in SVG as
-/// well.
+/// Draws a figure with Qt Charts. Qt Charts draws grid, axes and lines; points, whiskers, bars,
+/// texts and the legend are one item of ours above it, because scatter series cost an item a point,
+/// error bars do not exist there, and all of it must come out in SVG as well.
 class FigureChart : public QChart {
     Q_OBJECT
 public:
@@ -47,11 +47,23 @@ public:
     /// Widens all lines of series.
     void setLineScale(double scale) { m_lineScale = scale; }
     bool standalone() const { return m_standalone; }
-    /// For files: both axes have their titles along them, in the colour of text. On screen the
-    /// panel's header says what stands upright, and the x title ends the row of numbers.
-    bool titlesAlongAxes() const;
-    /// Also on screen where it is long: at the end of the numbers it would take the plot's room.
-    bool titleBelowAxis() const;
+    /// Whether the chart is so low that it shows only its headline and curves.
+    bool isSparkline() const;
+    QFont headlineFont() const { return textFont(11, QFont::DemiBold); }
+    /// The text along the y axis. On screen it is empty if the header or the ticks have the unit.
+    QString yTitle() const;
+    /// The line of text below the plot on screen.
+    QString note() const;
+    QString tickLabel(Qt::Orientation along, double position) const;
+    /// How the names of categories fit below the x axis.
+    enum class NameLayout { OneLine, TwoLines, Slanted };
+    NameLayout nameLayout() const;
+    /// Pixels from the plot to the end of the x axis' tick labels.
+    double tickLabelHeight() const;
+    const std::vector<LegendItem>& placedLegend() const { return m_legend; }
+    QRectF legendRect() const;
+    /// Pixels that the legend takes above the plot; 0 if it is inside.
+    double legendHeight() const { return m_legendHeight; }
     /// Of numbers and titles at the axes.
     QColor axisColour() const;
     QPointF toScene(const QPointF& value) const;
@@ -60,8 +72,8 @@ public:
     QColor colourOf(const FigureSeries& series) const;
     QPen linePen(const FigureSeries& series) const;
     /// Width of the widest label of an axis, in pixels.
-    double labelWidth(const FigureAxis& axis) const;
-    /// Pixels left and right of the plot: row names, labels, end labels.
+    double labelWidth(Qt::Orientation along) const;
+    /// Pixels left and right of the plot: row names, labels, end texts.
     std::pair<double, double> sideMargins() const { return {leftMargin(), rightMargin()}; }
     /// Rows of bars and matrices are named when they are at least this high, in lines of text.
     static constexpr double rowPitch = 1.08;
@@ -83,7 +95,9 @@ private:
     void layOut();
     bool setArea();
     void applyTheme();
-    void applyAxis(QValueAxis* axis, const FigureAxis& figureAxis);
+    void showAxes();
+    void placeLegend();
+    static void applyAxis(QValueAxis* axis, const FigureAxis& figureAxis);
     double tickInterval(const FigureAxis& axis, bool upright, const QSizeF& area) const;
     void setTicks(QValueAxis* axis, const FigureAxis& figureAxis, const QSizeF& area);
     static constexpr double axisTitleHeight = 1.3; ///< in heights of text
@@ -101,6 +115,9 @@ private:
     QValueAxis* m_x;
     QValueAxis* m_y;
     std::vector<Line> m_lines;
+    QRectF m_area; ///< the plot; while the legend is placed, it is ahead of plotArea()
+    std::vector<LegendItem> m_legend;
+    double m_legendHeight = 0;
     FigureOverlay* m_overlay;
 };
 

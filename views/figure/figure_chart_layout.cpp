@@ -2,10 +2,11 @@
 // The margins around the plot: all texts have their room before the plot takes the rest.
 #include "views/figure/figure_chart.h"
 
+#include "views/figure/figure_fit.h"
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_marks.h"
 #include "views/figure/figure_overlay.h"
-#include "views/figure/figure_points.h"
+#include "views/figure/legend_layout.h"
 
 #include <QFontMetricsF>
 #include <QGraphicsLayout>
@@ -22,14 +23,14 @@ double FigureChart::tickInterval(const FigureAxis& axis, bool upright, const QSi
     if (!axis.names.isEmpty())
         return axis.step; // a name says nothing about its neighbours
     const double length = axis.high - axis.low - 2 * axis.room;
-    const double steps = std::max(1.0, std::round(length / axis.step));
+    const double steps = std::max(1.0, std::floor(length / axis.step + 1e-6));
     const double room = upright ? area.height() / (1.8 * m_textPixels)
-                                : area.width() / (labelWidth(axis) + 1.5 * m_textPixels);
+                                : area.width() / (labelWidth(Qt::Horizontal) + 1.5 * m_textPixels);
     for (double decade = 1; decade < steps; decade *= 10)
         for (const double factor : {1.0, 2.0, 5.0})
             if (factor * decade < steps && steps / (factor * decade) <= room)
                 return factor * decade * axis.step;
-    return length;
+    return steps * axis.step;
 }
 
 void FigureChart::setTicks(QValueAxis* axis, const FigureAxis& figureAxis, const QSizeF& area) {
@@ -38,69 +39,113 @@ void FigureChart::setTicks(QValueAxis* axis, const FigureAxis& figureAxis, const
     axis->setTickType(QValueAxis::TicksDynamic);
 }
 
-double FigureChart::labelWidth(const FigureAxis& axis) const {
+QString FigureChart::tickLabel(Qt::Orientation along, double position) const {
+    if (along == Qt::Horizontal)
+        return m_figure.x.numberAt(position);
+    return m_standalone ? m_figure.y.numberAt(position) : m_figure.y.labelAt(position);
+}
+
+double FigureChart::labelWidth(Qt::Orientation along) const {
+    const FigureAxis& axis = along == Qt::Horizontal ? m_figure.x : m_figure.y;
     const QFontMetricsF metrics{textFont()};
     double widest = 0;
-    const double last = axis.high - axis.room + axis.step / 2;
+    const double last = axis.high + 1e-6 * axis.step;
     for (double value = axis.low + axis.room; value <= last; value += axis.step)
-        widest = std::max(widest, metrics.horizontalAdvance(axis.labelAt(value)));
+        widest = std::max(widest, metrics.horizontalAdvance(tickLabel(along, value)));
     return widest;
 }
 
-bool FigureChart::titlesAlongAxes() const {
-    return m_standalone && !m_figure.isEmpty() && m_figure.matrix.rows.isEmpty();
+bool FigureChart::isSparkline() const {
+    return !m_standalone && size().height() < 9 * m_textPixels
+        && (!m_figure.headline.isEmpty() || m_figure.isEmpty());
 }
 
-bool FigureChart::titleBelowAxis() const {
-    constexpr double most = 10; // heights of text
-    return titlesAlongAxes()
-        || QFontMetricsF(textFont()).horizontalAdvance(m_figure.x.title) > most * m_textPixels;
+QString FigureChart::yTitle() const {
+    const FigureAxis& y = m_figure.y;
+    if (!m_figure.matrix.rows.isEmpty())
+        return m_standalone ? FigureAxis{m_figure.matrix.rowTitle}.displayTitle() : QString();
+    if (m_standalone)
+        return m_figure.series.empty() ? y.label : y.displayTitle();
+    const bool hasUnit = y.format.contains(u' ') || m_figure.subtitle == y.title;
+    const bool fits = QFontMetricsF(textFont()).horizontalAdvance(y.displayTitle())
+        < size().height() - 2 * m_textPixels;
+    return !m_figure.series.empty() && !isSparkline() && !hasUnit && fits ? y.displayTitle()
+                                                                          : QString();
+}
+
+QString FigureChart::note() const {
+    if (m_standalone || m_figure.isEmpty() || isSparkline())
+        return {};
+    return m_figure.note.isEmpty() ? m_figure.emptyText.simplified() : m_figure.note;
+}
+
+FigureChart::NameLayout FigureChart::nameLayout() const {
+    const QStringList& names = m_figure.x.names;
+    const double slot
+        = (size().width() - 6 * m_textPixels) / (double(names.size()) + 0.2) - 0.4 * m_textPixels;
+    if (names.isEmpty() || labelWidth(Qt::Horizontal) <= std::max(slot, 3 * m_textPixels))
+        return NameLayout::OneLine; // short names of many categories are thinned out
+    const QFontMetricsF metrics(textFont());
+    const auto fits = [&](const QString& name) {
+        const QStringList lines = brokenLines(textFont(), name, slot, QStringLiteral(" "));
+        return lines.size() <= 2 && metrics.horizontalAdvance(lines.value(0)) <= slot
+            && metrics.horizontalAdvance(lines.value(1)) <= slot;
+    };
+    return std::ranges::all_of(names, fits) ? NameLayout::TwoLines : NameLayout::Slanted;
+}
+
+double FigureChart::tickLabelHeight() const {
+    const NameLayout names = nameLayout();
+    if (names == NameLayout::Slanted)
+        return 1.4 * m_textPixels + 0.71 * labelWidth(Qt::Horizontal);
+    return (names == NameLayout::TwoLines ? 2.9 : 1.75) * m_textPixels;
 }
 
 double FigureChart::leftMargin() const {
+    const double line = m_textPixels, edge = (m_standalone ? 0.3 : 1) * line;
+    if (isSparkline())
+        return QFontMetricsF(headlineFont()).horizontalAdvance(m_figure.headline)
+            + (m_figure.isEmpty() ? 1 : 3) * line;
+    const double title = yTitle().isEmpty() ? 0 : axisTitleHeight * line;
     const QStringList& rows
         = m_figure.matrix.rows.isEmpty() ? m_figure.bars.rows : m_figure.matrix.rows;
-    if (!rows.isEmpty()) {
-        const QFontMetricsF metrics{textFont()};
-        double widest = 0;
-        for (const QString& row : rows)
-            widest = std::max(widest, metrics.horizontalAdvance(row));
-        return widest + 1.6 * m_textPixels;
-    }
-    const double title
-        = titlesAlongAxes() && !m_figure.y.title.isEmpty() ? axisTitleHeight * m_textPixels : 0;
-    return std::max(labelWidth(m_figure.y) + 1.6 * m_textPixels + title,
-        labelWidth(m_figure.x) / 2 + m_textPixels);
+    const QFontMetricsF metrics{textFont()};
+    double widest = rows.isEmpty() ? labelWidth(Qt::Vertical) : 0;
+    for (const QString& row : rows)
+        widest = std::max(widest, metrics.horizontalAdvance(row));
+    const double overhang = nameLayout() == NameLayout::Slanted
+        ? 0.71 * metrics.horizontalAdvance(m_figure.x.names.front())
+        : (m_figure.x.names.isEmpty() ? labelWidth(Qt::Horizontal) / 2 : 0);
+    return edge + std::max(title + widest + 0.7 * line, overhang);
 }
 
 double FigureChart::rightMargin() const {
-    if (!m_figure.matrix.rows.isEmpty())
-        return m_textPixels;
-    const QFontMetricsF metrics(textFont(1, QFont::DemiBold));
-    const double title
-        = titleBelowAxis() ? 0 : QFontMetricsF(textFont()).horizontalAdvance(m_figure.x.title);
-    double widest = labelWidth(m_figure.x) / 2 + title - (title > 0 ? 0 : m_textPixels);
-    for (const FigureSeries& series : m_figure.series)
-        if (!m_figure.keyed)
-            widest = std::max(widest, metrics.horizontalAdvance(series.endLabel));
-    for (qsizetype row = 0; row < m_figure.bars.endTexts.size(); ++row) {
-        double sum = m_figure.bars.spans.empty()
-            ? 0
-            : m_figure.x.high; // a short bar leaves room for its words within the plot
-        for (const FigureBarPart& part : m_figure.bars.parts)
-            sum += part.values.value(row, 0);
-        const double room = 0.7 * size().width() * (1 - std::min(1.0, sum / m_figure.x.high));
-        widest = std::max(widest,
-            QFontMetricsF(textFont()).horizontalAdvance(m_figure.bars.endTexts[row]) - room);
+    const double line = m_textPixels, edge = (m_standalone ? 0.4 : 1) * line;
+    const FigureAxis& x = m_figure.x;
+    const FigureBars& bars = m_figure.bars;
+    const double width = size().width() - leftMargin() - edge;
+    double margin = showsAxis(Qt::Horizontal) && x.names.isEmpty()
+        ? labelWidth(Qt::Horizontal) / 2 - width * x.room / (x.high - x.low)
+        : 0;
+    const QFontMetricsF metrics(textFont());
+    for (qsizetype row = 0; row < bars.endTexts.size(); ++row) {
+        // A short bar leaves space for its text within the plot.
+        const double filled
+            = bars.spans.empty() ? (barEnd(bars, row) - x.low) / (x.high - x.low) : 1;
+        const double text = metrics.horizontalAdvance(bars.endTexts[row]);
+        if (text > 0 && filled > 0)
+            margin = std::max(margin, width - (width - text - 0.6 * line) / std::min(filled, 1.0));
     }
-    return std::min(widest, size().width() * 0.34) + (m_figure.keyed ? 1.5 : 2) * m_textPixels;
+    return edge + std::max(0.0, std::min(margin, 0.5 * width));
 }
 
 double FigureChart::belowPlot() const {
     if (!m_figure.matrix.rows.isEmpty())
-        return 3.6 * m_textPixels;
-    const bool titled = titleBelowAxis() && !m_figure.x.title.isEmpty();
-    return (2.2 + (titled ? axisTitleHeight : 0)) * m_textPixels;
+        return 3.3 * m_textPixels;
+    if (!showsAxis(Qt::Horizontal))
+        return 0.5 * m_textPixels;
+    const bool titled = !m_figure.x.displayTitle().isEmpty() || !note().isEmpty();
+    return tickLabelHeight() + (0.2 + (titled ? axisTitleHeight : 0)) * m_textPixels;
 }
 
 double FigureChart::heightForRows(qsizetype most) const {
@@ -109,31 +154,59 @@ double FigureChart::heightForRows(qsizetype most) const {
     if (rows == 0)
         return 0;
     const FigureFrame frame(*this);
-    return frame.above() + belowPlot() + frame.below()
-        + double(std::min(rows, most)) * rowPitch * m_textPixels;
+    return frame.above() + m_legendHeight + belowPlot() + frame.below()
+        + (1 + double(std::min(rows, most)) * rowPitch) * m_textPixels;
 }
 
 void FigureChart::layOut() {
+    showAxes();
     setArea();
     m_overlay->refresh();
+}
+
+QRectF FigureChart::legendRect() const {
+    QRectF box;
+    for (const LegendItem& item : m_legend)
+        box |= item.rect;
+    return box;
+}
+
+/// A legend without a free corner goes above the plot, and m_area shrinks.
+void FigureChart::placeLegend() {
+    m_legend = legendItems(*this);
+    m_legendHeight = 0;
+    if (m_legend.empty() || placeLegendInPlot(m_legend, *this, m_area))
+        return;
+    const double line = m_textPixels;
+    double oneRow = 0;
+    for (const LegendItem& item : m_legend)
+        oneRow += item.rect.width() + line;
+    const double left = m_area.left() + oneRow < size().width() ? m_area.left() : 0.7 * line;
+    m_legendHeight = placeLegendInRows(m_legend, *this,
+        {left, FigureFrame(*this).above() + 0.2 * line, size().width() - left - 0.4 * line,
+            m_area.height() * (m_standalone ? 0.8 : 0.45)});
+    m_area.setTop(m_area.top() + std::ceil(m_legendHeight));
 }
 
 /// False where there is no room for a plot.
 bool FigureChart::setArea() {
     const double line = m_textPixels;
     const FigureFrame frame(*this);
-    const double top = frame.above() + markRows(*this) * markRowHeight * line;
+    const double gap = showsAxis(Qt::Vertical) ? 0.6 : 0.3; // for the highest tick label
+    const double top = frame.above() + (gap + markRows(*this) * markRowHeight) * line;
     const double bottom = belowPlot() + frame.below();
+    const auto [left, right] = sideMargins();
     // Whole pixels: Qt Charts leaves out the grid's last line where rounding puts it outside.
-    const QRectF area(std::ceil(leftMargin()), std::ceil(top),
-        std::floor(size().width() - leftMargin() - rightMargin()),
-        std::floor(size().height() - top - bottom));
-    if (area.width() <= 10 || area.height() <= 10)
+    m_area = {std::ceil(left), std::ceil(top), std::floor(size().width() - left - right),
+        std::floor(size().height() - top - bottom)};
+    m_legend.clear();
+    if (m_area.width() <= 10 || m_area.height() <= 10)
         return false;
+    placeLegend();
     // Ticks first: set after the plot area they make Qt Charts keep the old one's axes.
-    setTicks(m_x, m_figure.x, area.size());
-    setTicks(m_y, m_figure.y, area.size());
-    setPlotArea(area);
+    setTicks(m_x, m_figure.x, m_area.size());
+    setTicks(m_y, m_figure.y, m_area.size());
+    setPlotArea(m_area);
     // Axes are placed when the layout is next activated, which may be never for a plot area
     // that has not changed; until then curves and axes would disagree.
     layout()->invalidate();
@@ -150,7 +223,7 @@ QList<double> FigureChart::ticks(Qt::Orientation along) const {
     const FigureAxis& axis = across ? m_figure.x : m_figure.y;
     const double interval = (across ? m_x : m_y)->tickInterval();
     const double first = axis.low + axis.room;
-    const double last = axis.high - axis.room + 1e-9 * (axis.high - axis.low);
+    const double last = axis.high + 1e-9 * (axis.high - axis.low);
     QList<double> positions;
     for (int i = 0; interval > 0 && first + i * interval <= last; ++i)
         positions << first + i * interval;

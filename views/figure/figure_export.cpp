@@ -3,8 +3,9 @@
 
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_chart.h"
-#include "views/figure/figure_frame.h"
+#include "views/figure/figure_fit.h"
 #include "views/figure/figure_json.h"
 #include "views/figure/figure_redaction.h"
 #include "views/figure/figure_style.h"
@@ -23,6 +24,7 @@
 #include <QRegularExpression>
 #include <QSvgGenerator>
 
+#include <algorithm>
 #include <cmath>
 
 namespace ringside {
@@ -54,10 +56,30 @@ Figure styled(const Figure& figure, const FigureStyle& style) {
         paper.title.clear(), paper.subtitle.clear();
     if (paper.subtitle == paper.y.title) // it stands along the axis
         paper.subtitle.clear();
-    if (!style.stamped)
+    if (!style.stamped) {
         paper.stamps.clear();
+        std::erase_if(paper.legend, [](const FigureLegend& entry) { return entry.isNote(); });
+    }
+    fitAxesToData(paper);
     paper.caption = style.caption;
     return paper;
+}
+
+/// Raises the top of the y axis a little, if the legend then fits into the plot.
+bool freeSpaceForLegend(FigureChart& chart, const Figure& figure) {
+    const FigureAxis& y = figure.y;
+    const bool isPercentage
+        = y.displayTitle().contains(u'%') || y.format.endsWith(QStringLiteral("%%"));
+    Figure taller = figure;
+    for (const double added : {0.12, 0.25, 0.4}) {
+        taller.y.high = y.high + added * (y.high - y.low);
+        if (isPercentage && y.valueAt(taller.y.high) > 100)
+            break;
+        chart.setFigure(taller, Theme(chart.theme()));
+        if (chart.legendHeight() == 0)
+            return true;
+    }
+    return false;
 }
 
 void dress(FigureChart& chart, const Figure& figure, const FigureStyle& style) {
@@ -66,7 +88,10 @@ void dress(FigureChart& chart, const Figure& figure, const FigureStyle& style) {
     chart.setTransparent(style.look == FigureLook::Transparent);
     chart.setLineScale(style.lineScale());
     chart.resize(unitsOf(style) / scaleOf(style));
-    chart.setFigure(styled(figure, style), style.theme());
+    const Figure paper = styled(figure, style);
+    chart.setFigure(paper, style.theme());
+    if (chart.legendHeight() > 0 && !paper.series.empty() && !freeSpaceForLegend(chart, paper))
+        chart.setFigure(paper, style.theme());
 }
 
 /// Draws into a device whose unit is 1/96 inch.
@@ -84,10 +109,7 @@ void paintFigure(QPainter& painter, const Figure& figure, const FigureStyle& sty
 }
 
 QString descriptionOf(const Figure& figure, const FigureStyle& style) {
-    QStringList parts = figure.stamps;
-    if (!style.caption.isEmpty())
-        parts.prepend(style.caption);
-    return parts.join(QStringLiteral("; "));
+    return QStringLiteral("%1 %2").arg(style.caption, figureCaption(figure)).trimmed();
 }
 
 QByteArray sourceJson(const Figure& figure, const FigureStyle& style) {
@@ -182,8 +204,7 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words) {
     return svg.insert(inside, head);
 }
 
-QImage figureImage(const Figure& original, const FigureStyle& style) {
-    const Figure figure = withoutFolderNames(original);
+QImage figurePreview(const Figure& figure, const FigureStyle& style) {
     const double dotsPerUnit = style.dotsPerInch / unitsPerInch;
     const QSizeF dots = unitsOf(style) * dotsPerUnit;
     QImage image(int(std::lround(dots.width())), int(std::lround(dots.height())),
@@ -196,6 +217,14 @@ QImage figureImage(const Figure& original, const FigureStyle& style) {
     painter.scale(image.width() / unitsOf(style).width(), image.height() / unitsOf(style).height());
     paintFigure(painter, figure, style);
     painter.end();
+    return image;
+}
+
+QImage figureImage(const Figure& original, const FigureStyle& style) {
+    const Figure figure = withoutFolderNames(original);
+    QImage image = figurePreview(figure, style);
+    if (image.isNull())
+        return image;
     image.setDotsPerMeterX(int(std::lround(style.dotsPerInch / millimetresPerInch * 1000)));
     image.setDotsPerMeterY(image.dotsPerMeterX());
     image.setText(QStringLiteral("Title"), style.title.isEmpty() ? figure.title : style.title);
@@ -207,13 +236,29 @@ QImage figureImage(const Figure& original, const FigureStyle& style) {
                                                  : image.convertToFormat(QImage::Format_RGB32);
 }
 
-FigureStyle withRoomForKey(const Figure& figure, FigureStyle style) {
-    constexpr double usualRows = 2;
+FigureStyle withFittedHeight(const Figure& figure, FigureStyle style) {
+    constexpr double rowHeight = 1.3 * drawnTextPixels, maxMillimetres = 2000;
+    constexpr qsizetype maxNamedBars = 40;
+    if (style.millimetres == sizeFromText(QStringLiteral("slide")))
+        return style;
     FigureChart chart;
     dress(chart, figure, style);
-    style.millimetres.rheight() += FigureFrame(chart).keyHeight(usualRows) * scaleOf(style)
-        / unitsPerInch * millimetresPerInch;
+    const qsizetype rows = figure.bars.rows.size();
+    double missing = rows == 0 ? chart.legendHeight() - 2 * rowHeight : 0;
+    if (rows > 0 && (rows <= maxNamedBars || !figure.bars.spans.empty()))
+        missing = double(rows) * rowHeight - chart.plotArea().height();
+    const double added
+        = std::max(0.0, missing) * scaleOf(style) / unitsPerInch * millimetresPerInch;
+    style.millimetres.setHeight(
+        std::min(style.millimetres.height() + std::ceil(added), maxMillimetres));
     return style;
+}
+
+double plotShare(const Figure& figure, const FigureStyle& style) {
+    FigureChart chart;
+    dress(chart, figure, style);
+    const QSizeF plot = chart.plotArea().size(), page = chart.size();
+    return plot.width() * plot.height() / (page.width() * page.height());
 }
 
 QByteArray figurePng(const Figure& figure, const FigureStyle& style) {

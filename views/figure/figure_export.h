@@ -23,12 +23,16 @@ struct SvgWords {
 /// as text.
 QByteArray withSvgWords(QByteArray svg, const SvgWords& words);
 
-/// A figure for other programs: drawn off screen in the given style, with its title inside,
-/// whatever the window looks like. All of them need a QApplication and its thread.
+/// A figure for other programs: drawn off screen in the given style, whatever the window looks
+/// like. All of them need a QApplication and its thread.
 
-/// The style, higher by what the figure's key takes beyond two rows: the plot stays as high as it
-/// is.
-FigureStyle withRoomForKey(const Figure& figure, FigureStyle style);
+/// The style with a taller page if the figure's rows or a long legend need it. A slide keeps its
+/// size.
+FigureStyle withFittedHeight(const Figure& figure, FigureStyle style);
+/// The fraction of the page that the plot covers.
+double plotShare(const Figure& figure, const FigureStyle& style);
+/// figureImage() without the metadata.
+QImage figurePreview(const Figure& figure, const FigureStyle& style);
 QImage figureImage(const Figure& figure, const FigureStyle& style);
 /// With pHYs (dots a metre), title, description and source as texts.
 QByteArray figurePng(const Figure& figure, const FigureStyle& style);

@@ -136,6 +136,7 @@ void describe(Io& io, FigureAxis& axis) {
     io("format", axis.format);
     io("base", axis.base);
     io("names", axis.names);
+    io("label", axis.label);
 }
 
 template <typename Io>
@@ -161,8 +162,10 @@ template <typename Io>
 void describe(Io& io, FigureBarPart& part) {
     io("name", part.name);
     io("letter", part.letter);
-    io.choice("fill", part.fill, int(BarFill::Medium));
+    io.choice("fill", part.fill, int(BarFill::WeightGradient));
     io("values", part.values);
+    io("labels", part.labels);
+    io("short_labels", part.shortLabels);
 }
 
 template <typename Io>
@@ -172,7 +175,7 @@ void describe(Io& io, FigureSpan& span) {
     io("end", span.end);
     io("low", span.low);
     io("high", span.high);
-    io.choice("fill", span.fill, int(BarFill::Medium));
+    io.choice("fill", span.fill, int(BarFill::WeightGradient));
     io("name", span.name);
     io("label", span.label);
     io("underlined", span.underlined);
@@ -192,6 +195,9 @@ void describe(Io& io, FigureBars& bars) {
     io.list("spans", bars.spans);
     io("headings", bars.headings);
     io("span_value_title", bars.spanValueTitle);
+    io("whole", bars.whole);
+    io("stragglers", bars.stragglers);
+    io("lane_ends", bars.laneEnds);
 }
 
 template <typename Io>
@@ -219,7 +225,7 @@ void describe(Io& io, FigureLegend& entry) {
     bool filled = entry.fill.has_value();
     BarFill fill = entry.fill.value_or(BarFill::Solid);
     io("filled", filled);
-    io.choice("fill", fill, int(BarFill::Medium));
+    io.choice("fill", fill, int(BarFill::WeightGradient));
     if (filled)
         entry.fill = fill;
     io("letter", entry.letter);
@@ -242,6 +248,7 @@ void describe(Io& io, Figure& figure) {
     io.list("legend", figure.legend);
     io("marks_apart", figure.marksApart);
     io("keyed", figure.keyed);
+    io("columns", figure.columns);
 }
 
 /// A range with few ticks, and a format that prints one number and nothing else.

@@ -33,7 +33,7 @@ double lineX(const FigureChart& chart, double position, const QRectF& area) {
 std::vector<PlacedMark> placed(const FigureChart& chart, const QRectF& area) {
     std::vector<PlacedMark> marks;
     const Figure& figure = chart.figure();
-    if (figure.series.empty())
+    if (figure.series.empty() || chart.isSparkline())
         return marks;
     const QFontMetricsF metrics{chart.textFont()};
     const double gap = chart.textPixels();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/figure_notes.h"
 
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_chart.h"
-#include "views/figure/figure_end_labels.h"
 #include "views/figure/figure_spans.h"
 
 #include <QLocale>
@@ -62,6 +62,8 @@ QString barNote(const FigureChart& chart, const QPointF& position) {
                                        .arg(QLocale().toString(value, 'g', 4))
                                        .arg(chart.figure().matrix.unit);
     }
+    if (row < chart.figure().bars.notes.size())
+        return chart.figure().bars.notes[row];
     QStringList lines{rows[row]};
     for (const FigureBarPart& part : chart.figure().bars.parts)
         lines << QStringLiteral("%1: %2 %3")
@@ -131,10 +133,9 @@ std::optional<double> markerAt(const FigureChart& chart, const QPointF& position
 }
 
 std::optional<ArchitectureKind> curveAt(const FigureChart& chart, const QPointF& position) {
-    for (const PlacedEndLabel& label : placedEndLabels(chart))
-        if (label.series->architecture && position.x() >= label.at.x() - 2
-            && std::abs(position.y() - label.at.y()) <= 0.65 * chart.textPixels())
-            return label.series->architecture;
+    for (const LegendItem& item : chart.placedLegend())
+        if (item.rect.contains(position))
+            return item.architecture;
     double nearest = pointerReach;
     std::optional<ArchitectureKind> found;
     if (!chart.plotArea().adjusted(0, -2, 2, 2).contains(position))
@@ -159,6 +160,13 @@ QString noteAt(const FigureChart& chart, const QPointF& position) {
     QString note = pointNote(chart, position);
     if (note.isEmpty())
         note = barNote(chart, position);
+    if (note.isEmpty()
+        && (chart.legendRect().contains(position) || position.y() > chart.plotArea().bottom())) {
+        QStringList notes = QStringList{chart.note()} + figureNotes(chart.figure());
+        notes.removeAll(QString());
+        notes.removeDuplicates();
+        note = notes.join(QLatin1Char('\n'));
+    }
     return note.isEmpty() ? markNote(chart, position) : note;
 }
 

@@ -26,7 +26,7 @@ std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& 
 /// The x position of the marker under the pointer, if any.
 std::optional<double> markerAt(const FigureChart& chart, const QPointF& position);
 
-/// The architecture whose curve, or whose name at a curve's end, is under a position; none where
+/// The architecture whose curve, or whose legend entry, is under a position; none where
 /// nothing is near.
 std::optional<ArchitectureKind> curveAt(const FigureChart& chart, const QPointF& position);
 

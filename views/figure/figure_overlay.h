@@ -10,7 +10,7 @@ namespace ringside {
 class FigureChart;
 struct Theme;
 
-/// Points, whiskers, bars, cells, labels at line ends, axis units and frame of a FigureChart.
+/// Points, whiskers, bars, cells, legend and all texts of a FigureChart.
 class FigureOverlay : public QGraphicsItem {
 public:
     explicit FigureOverlay(FigureChart* chart);
@@ -19,8 +19,10 @@ public:
     void refresh();
 
 private:
-    void paintTicks(QPainter& painter) const;
-    void paintAxisTitles(QPainter& painter) const;
+    void paintXTicks(QPainter& painter) const;
+    void paintYAxis(QPainter& painter) const;
+    void paintXTitleAndNote(QPainter& painter) const;
+    void paintHeadline(QPainter& painter) const;
     void paintEmptyText(QPainter& painter) const;
 
     FigureChart* m_chart;

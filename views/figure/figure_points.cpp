@@ -2,6 +2,7 @@
 #include "views/figure/figure_points.h"
 
 #include "views/figure/figure_chart.h"
+#include "views/figure/figure_columns.h"
 #include "views/figure/marker_layout.h"
 
 #include <QPainterPath>
@@ -52,7 +53,7 @@ QPainterPath markerPath(Marker marker, QPointF centre, double radius) {
 }
 
 double markerRadius(const FigureChart& chart) {
-    return 0.46 * chart.textPixels();
+    return (chart.standalone() ? 0.27 : 0.32) * chart.textPixels();
 }
 
 namespace {
@@ -71,7 +72,9 @@ void paintBand(QPainter& painter, const FigureChart& chart, const FigureSeries& 
         return;
     QPolygonF edge;
     const auto add = [&](qsizetype i, double value) {
-        edge << chart.toScene(QPointF(series.points[i].x(), std::clamp(value, y.low, y.high)));
+        const FigureAxis& x = chart.figure().x;
+        if (series.points[i].x() <= x.high)
+            edge << chart.toScene(QPointF(series.points[i].x(), std::clamp(value, y.low, y.high)));
     };
     for (qsizetype i = 0; i < count; ++i)
         add(i, series.bandHigh[i]);
@@ -85,9 +88,9 @@ void paintBand(QPainter& painter, const FigureChart& chart, const FigureSeries& 
 }
 
 void paintSingles(QPainter& painter, const FigureChart& chart, const FigureSeries& series) {
-    if (chart.standalone())
+    if (chart.standalone() || chart.figure().columns)
         return;
-    const double radius = 0.22 * chart.textPixels();
+    const double radius = 0.16 * chart.textPixels();
     painter.setPen(Qt::NoPen);
     painter.setBrush(chart.theme().soft(chart.colourOf(series), 0.45));
     for (const QPointF& single : series.singles)
@@ -103,38 +106,35 @@ void paintWhiskers(QPainter& painter, const FigureChart& chart, const PlacedMark
     const QColor ink = chart.figure().marksApart ? chart.colourOf(series).darker(onLight ? 150 : 70)
         : series.strength < 0.5                  ? theme.soft(theme.text, 0.5)
                                                  : theme.text;
-    painter.setPen(QPen(ink, 0.1 * chart.textPixels(), Qt::SolidLine, Qt::FlatCap));
+    painter.setPen(QPen(chart.figure().columns ? theme.text : ink, 0.08 * chart.textPixels(),
+        Qt::SolidLine, Qt::FlatCap));
     const QPointF& point = series.points[marker.point];
     for (const QPointF& half : {QPointF(0, series.halfIntervals.value(marker.point, 0)),
              QPointF(series.halfWidths.value(marker.point, 0), 0)})
-        if (!half.isNull())
-            paintWhisker(painter, chart.toScene(point - half), chart.toScene(point + half),
-                boxOf(chart), 0.8 * marker.radius);
+        if (const QPointF reach = chart.toScene(point + half) - chart.toScene(point);
+            !half.isNull())
+            paintWhisker(painter, marker.centre - reach, marker.centre + reach, boxOf(chart),
+                0.8 * marker.radius);
 }
 
 } // namespace
 
-void paintMark(QPainter& painter, const FigureChart& chart, const FigureSeries& series,
-    const QPointF& centre, double radius) {
-    const QColor hue = chart.colourOf(series), &ground = chart.theme().panel;
-    painter.setPen(series.filling == MarkerFilling::Full ? QPen(ground, 0.8) : QPen(hue, 1.5));
-    painter.setBrush(hue);
-    paintMarker(painter, markerPath(series.marker, centre, radius), series.filling, ground);
-}
-
-void paintMarker(
-    QPainter& painter, const QPainterPath& marker, MarkerFilling filling, const QColor& ground) {
-    const QBrush brush = painter.brush();
-    if (filling != MarkerFilling::Full)
-        painter.setBrush(ground);
+void paintMarker(QPainter& painter, const FigureChart& chart, const QPainterPath& marker,
+    MarkerFilling filling, const QColor& colour) {
+    const bool solid = filling == MarkerFilling::Full
+        && std::ranges::count(chart.figure().series, MarkerFilling::None, &FigureSeries::filling)
+            > 0;
+    painter.setPen(
+        QPen(colour, 0.1 * chart.textPixels(), Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
+    painter.setBrush(solid ? colour : chart.theme().panel);
     painter.drawPath(marker);
-    painter.setBrush(brush);
+    painter.setBrush(Qt::NoBrush);
     if (filling != MarkerFilling::Half)
         return;
     QPainterPath half;
     const QRectF box = marker.boundingRect();
     half.addRect(QRectF(box.topLeft(), QSizeF(box.width() / 2, box.height())));
-    painter.drawPath(marker.intersected(half));
+    painter.fillPath(marker.intersected(half), colour);
 }
 
 void paintWhisker(
@@ -155,18 +155,23 @@ void paintWhisker(
 }
 
 void paintPoints(QPainter& painter, const FigureChart& chart) {
+    if (chart.isSparkline())
+        return;
     for (const auto paint : {paintBand, paintSingles})
         for (const FigureSeries& series : chart.figure().series)
             paint(painter, chart, series);
     const std::vector<PlacedMarker> markers = layOutMarkers(chart);
-    for (const PlacedMarker& marker : markers)
-        paintMark(painter, chart, *marker.series, marker.centre, marker.radius);
+    for (const PlacedMarker& marker : markers) {
+        const FigureSeries& series = *marker.series;
+        if (chart.figure().columns)
+            paintColumn(painter, columnRect(chart, series, marker.point), chart.colourOf(series),
+                series.filling);
+        else
+            paintMarker(painter, chart, markerPath(series.marker, marker.centre, marker.radius),
+                series.filling, chart.colourOf(series));
+    }
     for (const PlacedMarker& marker : markers)
         paintWhiskers(painter, chart, marker);
-    if (chart.standalone()) { // a mark's edge has cut the axis
-        painter.setPen(QPen(chart.axisColour(), 1));
-        painter.drawLine(chart.plotArea().bottomLeft(), chart.plotArea().bottomRight());
-    }
     painter.setBrush(Qt::NoBrush);
 }
 

@@ -13,12 +13,10 @@ class FigureChart;
 double markerRadius(const FigureChart& chart);
 /// Outline of a marker of the given radius around `centre`.
 QPainterPath markerPath(Marker marker, QPointF centre, double radius);
-/// Draws a marker with the painter's pen and, where it is filled, its brush.
-void paintMarker(
-    QPainter& painter, const QPainterPath& marker, MarkerFilling filling, const QColor& ground);
-/// The mark of a series around a point of the picture.
-void paintMark(QPainter& painter, const FigureChart& chart, const FigureSeries& series,
-    const QPointF& centre, double radius);
+/// Markers are open, unless the figure has hollow ones that they must differ from.
+void paintMarker(QPainter& painter, const FigureChart& chart, const QPainterPath& marker,
+    MarkerFilling filling, const QColor& colour);
+
 /// A line with a cap at either end, which reaches `cap` to both sides. Nothing stands outside the
 /// box; an end there has no cap, because the interval goes on.
 void paintWhisker(

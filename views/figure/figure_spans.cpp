@@ -34,10 +34,8 @@ QRectF spanRect(const FigureChart& chart, const FigureSpan& span) {
         QPointF(x(span.end), row.bottom() - span.low * row.height())};
 }
 
-void paintSpanLabel(
-    QPainter& painter, const FigureChart& chart, const FigureSpan& span, const QRectF& box) {
-    const Theme& theme = chart.theme();
-    const QColor ink = span.fill == BarFill::Solid ? theme.panel : theme.text;
+void paintSpanLabel(QPainter& painter, const FigureChart& chart, const FigureSpan& span,
+    const QRectF& box, const QColor& ink) {
     const double line = chart.textPixels();
     if (span.underlined)
         painter.fillRect(QRectF(box.left() + 0.15 * box.width(), box.bottom() - 0.2 * line,
@@ -68,15 +66,22 @@ QString headingAbove(const FigureBars& bars, qsizetype row) {
 void paintSpans(QPainter& painter, const FigureChart& chart) {
     const FigureBars& bars = chart.figure().bars;
     const Theme& theme = chart.theme();
-    const QColor hue = bars.architecture ? theme.hue(*bars.architecture) : theme.secondary;
     const double line = chart.textPixels();
+    for (qsizetype row = 0; row < bars.laneEnds.size(); ++row)
+        if (bars.laneEnds[row] > 0)
+            paintBarPiece(painter, spanRect(chart, {.row = double(row), .end = bars.laneEnds[row]}),
+                BarFill::Waiting, chart);
     for (const FigureSpan& span : bars.spans) {
         QRectF box = spanRect(chart, span);
-        if (!span.label.isEmpty()) // a gap separates consecutive boxes
+        if (!span.label.isEmpty()) { // a gap separates consecutive boxes
+            painter.fillRect(box.adjusted(0, -0.3, 0, 0.3), theme.panel);
             box.setWidth(box.width() - std::min(0.07 * line, box.width() / 4));
-        paintBarPiece(painter, box, span.fill, theme, hue, 0.6 * line);
+        } else if (!bars.spanValueTitle.isEmpty()) { // the steps of one area have no seams
+            box.adjust(0, 0, 0.4, 0);
+        }
+        const QColor fill = paintBarPiece(painter, box, span.fill, chart);
         if (!span.label.isEmpty())
-            paintSpanLabel(painter, chart, span, box);
+            paintSpanLabel(painter, chart, span, box, textOn(fill));
     }
     painter.setFont(chart.textFont(0, QFont::DemiBold));
     const QFontMetricsF metrics(painter.font());
@@ -87,8 +92,6 @@ void paintSpans(QPainter& painter, const FigureChart& chart) {
         if (text.isEmpty())
             continue;
         const QPointF left(box.left(), std::max(box.center().y(), box.bottom() - 0.7 * line));
-        if (!chart.transparent()) // no grid line through text
-            painter.fillRect(box.adjusted(-1, -0.06 * box.height(), 1, 0), theme.panel);
         painter.setPen(theme.text);
         drawTextAt(painter, left, text);
     }

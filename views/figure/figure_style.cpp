@@ -14,9 +14,9 @@ namespace {
 constexpr double leastMillimetres = 20, mostMillimetres = 2000;
 
 constexpr std::array<SizePreset, 3> presets{{
-    {"85mm", QT_TRANSLATE_NOOP("FigureStyle", "Single column, 85 mm"), {85, 62}, 8},
-    {"175mm", QT_TRANSLATE_NOOP("FigureStyle", "Page width, 175 mm"), {175, 105}, 9},
-    {"slide", QT_TRANSLATE_NOOP("FigureStyle", "Slide, 16:9"), {338.7, 190.5}, 18},
+    {"85mm", QT_TRANSLATE_NOOP("FigureStyle", "Single column, 85 mm"), {85, 62}, 8, false},
+    {"175mm", QT_TRANSLATE_NOOP("FigureStyle", "Page width, 175 mm"), {175, 105}, 9, false},
+    {"slide", QT_TRANSLATE_NOOP("FigureStyle", "Slide, 16:9"), {338.7, 190.5}, 18, true},
 }};
 
 struct LookName {
@@ -48,6 +48,17 @@ Theme FigureStyle::theme() const {
 
 std::span<const SizePreset> sizePresets() {
     return presets;
+}
+
+FigureStyle withPreset(const QString& id, FigureStyle style) {
+    for (const SizePreset& preset : presets)
+        if (id == QLatin1String(preset.id)) {
+            style.millimetres = preset.millimetres;
+            style.fontPoints = preset.fontPoints;
+            style.titled = preset.titled || !style.title.isEmpty();
+            style.stamped = false;
+        }
+    return style;
 }
 
 QString lookId(FigureLook look) {
@@ -121,8 +132,8 @@ FigureStyle styleFromJson(const QJsonObject& json, QString* fault) {
     style.dotsPerInch = json[QStringLiteral("dpi")].toInt(style.dotsPerInch);
     style.fontFamily = json[QStringLiteral("font")].toString();
     style.fontPoints = json[QStringLiteral("font_pt")].toDouble(style.fontPoints);
-    style.titled = json[QStringLiteral("titled")].toBool(true);
-    style.stamped = json[QStringLiteral("stamped")].toBool(true);
+    style.titled = json[QStringLiteral("titled")].toBool();
+    style.stamped = json[QStringLiteral("stamped")].toBool();
     style.title = json[QStringLiteral("title")].toString();
     style.caption = json[QStringLiteral("caption")].toString();
     const QString look = json[QStringLiteral("look")].toString(QStringLiteral("paper"));

@@ -24,8 +24,8 @@ struct FigureStyle {
     QString fontFamily; ///< empty = the program's
     double fontPoints = 8; ///< of axis labels, legend, stamps, exactly; titles are 3/11 larger
     FigureLook look = FigureLook::Paper;
-    bool titled = true;
-    bool stamped = true;
+    bool titled = false;
+    bool stamped = false; ///< the scenario and the notes stand below the plot
     QString title; ///< instead of the figure's own; empty = that
     QString caption;
     bool operator==(const FigureStyle&) const = default;
@@ -40,8 +40,11 @@ struct SizePreset {
     const char* title; ///< translate in the context FigureStyle
     QSizeF millimetres;
     double fontPoints; ///< suits the size
+    bool titled; ///< a paper has a caption instead
 };
 std::span<const SizePreset> sizePresets();
+/// `style` with the size, font size and title of the preset `id`; unchanged if there is none.
+FigureStyle withPreset(const QString& id, FigureStyle style = {});
 
 /// "paper", "slide", "dark", "transparent".
 QString lookId(FigureLook look);

@@ -230,7 +230,7 @@ void RunPanels::paintChart(QPainter& painter, const QRectF& area, double words) 
         style.dotsPerInch = int(dotsPerInch);
         style.fontPoints = words * 72 / dotsPerInch;
         style.look = m_theme.dark ? FigureLook::Dark : FigureLook::Slide;
-        style.stamped = false;
+        style.titled = true;
         m_painted = m_chart->figure();
         m_chartImage = figureImage(m_painted, style);
     }

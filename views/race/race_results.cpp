@@ -135,10 +135,21 @@ Figure raceWaitFigure(const std::vector<Racer>& racers) {
     if (figure.isEmpty())
         return figure;
     fitRaceAxes(figure, true, true);
-    figure.x.format = QStringLiteral("W%.0f");
+    QStringList workers;
+    for (FigureSeries& series : figure.series) {
+        series.line = Qt::NoPen;
+        series.marker = Marker::Square;
+        if (&series != &figure.series.front()) // also without colours, the bars differ
+            series.filling = MarkerFilling::None;
+        while (workers.size() < series.points.size())
+            workers << QStringLiteral("W%1").arg(workers.size());
+    }
+    figure.columns = true;
+    figure.x = namedAxis(workers);
     figure.x.title = RaceText::tr("worker");
     figure.y.format += QStringLiteral(" s");
     figure.y.title = RaceText::tr("seconds");
+    figure.y.label = RaceText::tr("Waiting time (s)");
     return figure;
 }
 
@@ -168,7 +179,8 @@ Figure raceQualityFigure(const std::vector<Racer>& racers, FinishLine line, doub
         fitRaceAxes(figure, loss, epochs);
     }
     figure.x.title = epochs ? RaceText::tr("epochs") : RaceText::tr("cluster time");
-    figure.x.format += QLatin1String(epochs ? "" : " s");
+    figure.x.label = epochs ? QString() : RaceText::tr("Cluster time (s)");
+    figure.y.label = loss ? QString() : RaceText::tr("Test accuracy (%)");
     figure.y.title = figure.title;
     figure.y.format += QLatin1String(loss ? "" : " %%");
     return figure;

@@ -8,6 +8,7 @@
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_figures.h"
 #include "views/explain/residual_figure.h"
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"
@@ -23,20 +24,11 @@ namespace ringside {
 namespace {
 
 FigureStyle styleOf(const char* preset, FigureLook look) {
-    FigureStyle style;
-    style.look = look;
-    style.dotsPerInch = 150; // only slides are pictures of dots
-    for (const SizePreset& size : sizePresets())
-        if (QLatin1String(size.id) == QLatin1String(preset)) {
-            style.millimetres = size.millimetres;
-            style.fontPoints = size.fontPoints;
-        }
-    return style;
+    return withPreset(QLatin1String(preset), {.dotsPerInch = 150, .look = look}); // for slides
 }
 
 QString captionOf(const ChartInfo& info, const Figure& figure) {
-    return QStringLiteral("%1. Scenario: %2.")
-        .arg(QString::fromUtf8(info.summary), figure.stamps.join(QStringLiteral("; ")));
+    return QStringLiteral("%1. %2").arg(QString::fromUtf8(info.summary), figureCaption(figure));
 }
 
 } // namespace
@@ -64,7 +56,8 @@ void ReportFolder::addFigure(ReportPage& page, const QString& name, const Figure
         endings << QStringLiteral("pdf") << QStringLiteral("png") << QStringLiteral("csv");
     for (const QString& ending : endings) {
         requireGoing();
-        const FigureStyle& style = ending == QStringLiteral("png") ? slide : paper;
+        const FigureStyle style
+            = withFittedHeight(figure, ending == QStringLiteral("png") ? slide : paper);
         const QString file = path(QStringLiteral("%1.%2").arg(name, ending));
         if (const QString fault = saveFigure(figure, style, file); !fault.isEmpty())
             throw FileError(fault.toStdString());

@@ -6,6 +6,7 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/record/throughput.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/sweep/deterministic_timing.h"
 #include "views/session/session.h"
 #include "views/widgets/background.h"
 
@@ -189,9 +190,13 @@ std::vector<MeasuredPoint> Measurements::pointsOf(
             byWorkers[run.workers].push_back(run.epochSeconds);
             throughputSums[run.workers] += run.samplesPerSecond;
         }
+    Scenario variant = scenario;
+    variant.architecture.kind = kind;
     std::vector<MeasuredPoint> points;
     for (const auto& [workers, seconds] : byWorkers) {
         points.push_back(pointOf(workers, seconds));
+        if (hasDeterministicTiming(variant)) // repeats differ only in their number of epochs
+            points.back().halfInterval = 0;
         points.back().samplesPerSecond = throughputSums[workers] / points.back().runs;
     }
     return points;

@@ -105,6 +105,12 @@ QString noteOf(const SweepPlan& plan, const SweepMean& mean, const std::string& 
         + SweepChartText::tr(", %n run(s)", nullptr, mean.runs());
 }
 
+/// Identical repeats have no interval; rounding leaves a tiny one.
+double drawnHalfWidth(const Estimate& estimate) {
+    const double half = estimate.halfWidth.value_or(0);
+    return half > 1e-9 * std::abs(estimate.mean) ? half : 0;
+}
+
 /// Points of one line of the chart, from left to right whatever order the values were written in.
 class LineSeries {
 public:
@@ -137,8 +143,7 @@ public:
         dots.marker = markerOf(line.kind);
         dots.filling = line.filling;
         dots.width = 1.5;
-        const bool alone
-            = !model.points.isEmpty() || !line.named || (m_scale && m_scale->isNamed());
+        const bool alone = !model.points.isEmpty() || !line.named || isCategorical();
         dots.line = alone ? Qt::NoPen : styles[place % styles.size()];
         if (dots.line == Qt::DotLine && m_results.plan.base.name == eagerPaperSweep)
             dots.line = Qt::DashDotLine; // dots stand for published values
@@ -151,17 +156,21 @@ public:
         figure.series.push_back(std::move(dots));
     }
 
+    bool isCategorical() const { return m_scale && m_scale->isNamed(); }
+
     std::optional<FigureAxis> axis() const {
         return m_scale ? std::optional(m_scale->axis()) : std::nullopt;
     }
 
 private:
-    /// Where the dashes tell published from corrected, lines of one architecture differ in shade.
+    /// Where the dashes tell published from corrected, and in bars, series of one architecture
+    /// differ in shade.
     double strengthOf(const Figure& figure, const SweepLine& line) const {
-        if (!showsPublishedEquations(m_results.plan))
+        if (!showsPublishedEquations(m_results.plan) && !isCategorical())
             return 1;
         const auto earlier = std::ranges::count_if(figure.series, [&](const FigureSeries& series) {
-            return series.marker != Marker::None && series.architecture == line.kind;
+            return series.marker != Marker::None && series.architecture == line.kind
+                && (!isCategorical() || series.name != line.name);
         });
         return std::max(0.4, 1 - 0.3 * double(earlier));
     }
@@ -176,10 +185,10 @@ private:
         const auto place
             = std::ranges::lower_bound(dots.points, left, {}, &QPointF::x) - dots.points.begin();
         dots.points.insert(place, QPointF(left, factor * y->second.mean));
-        dots.halfIntervals.insert(place, factor * y->second.halfWidth.value_or(0));
+        dots.halfIntervals.insert(place, factor * drawnHalfWidth(y->second));
         dots.notes.insert(place, noteOf(m_results.plan, mean, m_result, m_against));
         if (!m_scale) {
-            dots.halfWidths.insert(place, across * x->second.halfWidth.value_or(0));
+            dots.halfWidths.insert(place, across * drawnHalfWidth(x->second));
             dots.pointLabels.insert(place, variedValue(mean));
         }
         if (m_scale && mean.runs() > 1)
@@ -336,7 +345,11 @@ Figure sweepChart(
     figure.marksApart = true;
     figure.emptyText.clear();
     figure.x = series.axis().value_or(fittedAxis(figure, Qt::Horizontal, false));
-    figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result));
+    figure.columns = series.isCategorical();
+    if (against == kindPath && groupedBy(results.plan, against).empty())
+        for (FigureSeries& bars : figure.series)
+            bars.endLabel.clear(); // the axis names them
+    figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result) || figure.columns);
     figure.x.title = sweepColumnTitle(against);
     figure.y.title = sweepColumnTitle(result);
     explainMarks(figure, results);

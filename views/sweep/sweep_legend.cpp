@@ -74,7 +74,7 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
     for (const std::string& kind :
         variesKind ? axis->values : std::vector{results.cell(results.rows.begin()->second, "kind")})
         legend.push_back({.word = sweepValueText(path, kind),
-            .marker = Marker::Circle,
+            .marker = figure.columns && !variesKind ? Marker::None : Marker::Circle,
             .filling = variesKind ? fillingOfKind(kind) : MarkerFilling::Full});
     if (hasWhiskers(figure))
         legend.push_back({.word = SweepLegendText::tr("95 % CI, n = %1").arg(runsText(results)),
@@ -100,11 +100,19 @@ QString captionOf(const Figure& figure, const SweepResults& results) {
     QStringList sentences{
         QStringLiteral("%1: %2.").arg(figure.title, QLocale().createSeparatedList(names))};
     const QString runs = runsText(results);
-    sentences << (runs == QStringLiteral("1") ? SweepLegendText::tr("Each point is one run.")
-            : hasWhiskers(figure)             ? SweepLegendText::tr(
-                              "Points: means of %1 seeds; bars: 95 % confidence intervals (Student's t).")
-                                        .arg(runs)
-                                  : SweepLegendText::tr("Points: means of %1 seeds.").arg(runs));
+    if (figure.columns)
+        sentences << (hasWhiskers(figure)
+                ? SweepLegendText::tr(
+                    "Bars: means of %1 seeds; error bars: 95 % confidence intervals (Student's t).")
+                      .arg(runs)
+                : SweepLegendText::tr("Seeds per bar: %1.").arg(runs));
+    else
+        sentences << (runs == QStringLiteral("1") ? SweepLegendText::tr("Each point is one run.")
+                : hasWhiskers(figure)
+                ? SweepLegendText::tr(
+                    "Points: means of %1 seeds; bars: 95 % confidence intervals (Student's t).")
+                      .arg(runs)
+                : SweepLegendText::tr("Points: means of %1 seeds.").arg(runs));
     if (hasModel(figure, results))
         sentences << SweepLegendText::tr("Lines: %1.").arg(modelSourceText(results));
     if (const QString published = publishedText(figure, results); !published.isEmpty())

@@ -51,7 +51,7 @@ const std::vector<std::string>& sweepResultColumns();
 /// Means of a result against a varied field or against another result, with their 95 % intervals;
 /// a series for each combination of the other fields (against a result: for each architecture, or
 /// value of the first field). Hue is the architecture, the filling of a marker the kind of run.
-/// Times of epochs have the model's curve.
+/// Times of epochs have the model's curve. A field that is not numeric gets bars.
 Figure sweepChart(
     const SweepResults& results, const std::string& result, const std::string& against);
 /// Its legend, and a caption for a paper.

@@ -6,7 +6,6 @@
 #include "views/compare/compare_window.h"
 #include "views/export/data_export_form.h"
 #include "views/export/video_export_form.h"
-#include "views/figure/figure_export.h"
 #include "views/moment/stage_words.h"
 #include "views/page/page_export_form.h"
 #include "views/widgets/background.h"
@@ -141,20 +140,16 @@ ExportForm* Exports::createForm(ExportKind kind, WritingBox& box) {
 }
 
 ExportForm* Exports::createChartForm(WritingBox& box) {
-    // A figure with a caption is meant for a paper, whatever style was used last.
-    if (const Figure& figure = m_offered.front().figure; !figure.caption.isEmpty()) {
-        FigureStyle paper;
-        paper.millimetres = {85, 50};
-        paper.fontPoints = 8;
-        paper.titled = paper.stamped = false;
-        return new ChartExportForm(box, m_offered, withRoomForKey(figure, paper));
-    }
     QString error;
     FigureStyle style
         = styleFromJson(QJsonDocument::fromJson(m_bench.settings.figureStyle()).object(), &error);
     style.title.clear(); // these belong to one figure
     style.caption.clear();
-    auto* form = new ChartExportForm(box, m_offered, error.isEmpty() ? style : FigureStyle());
+    style.titled = style.millimetres == sizeFromText(QStringLiteral("slide"));
+    style.stamped = false;
+    if (!error.isEmpty() || m_bench.settings.figureStyle().isEmpty())
+        style = withPreset(QStringLiteral("85mm"));
+    auto* form = new ChartExportForm(box, m_offered, style);
     connect(form, &ChartExportForm::styleUsed, this, [this](const FigureStyle& used) {
         m_bench.settings.figureStyle
             = QJsonDocument(styleToJson(used)).toJson(QJsonDocument::Compact);

@@ -150,7 +150,7 @@ void MainWindow::makeParts() {
     new OrderMenus(m_bench, m_runPage->animation(), m_inspector, forks);
     m_bench.menus.view->addSeparator();
     m_bench.appearance.addMenu(m_bench.menus.view);
-    new Presentation(m_bench, m_runPage->animation());
+    new Presentation(m_bench, m_runPage);
     new RunPlace(m_bench, m_runPage->timeline());
     new Lessons(m_bench);
     new HelpMenu(m_bench, edit);

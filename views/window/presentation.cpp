@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/presentation.h"
 
+#include "views/charts/chart_column.h"
 #include "views/hall/hall_view.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/enlarged.h"
 #include "views/widgets/screen_room.h"
+#include "views/window/run_page.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
@@ -13,6 +15,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QScreen>
+#include <QToolButton>
 
 namespace ringside {
 
@@ -25,16 +28,36 @@ double presentationScale(const QSize& screen) {
 
 } // namespace
 
-Presentation::Presentation(Workbench& bench, const StageView* stage)
+Presentation::Presentation(Workbench& bench, RunPage* page)
     : QObject(bench.window)
     , m_bench(bench)
 
-    , m_stage(stage)
+    , m_page(page)
+    , m_showBars(new QToolButton)
     , m_action(bench.menus.view->addAction(tr("Prese&nt"), this, &Presentation::toggle)) {
     m_action->setShortcut(QKeySequence(Qt::Key_F11));
     m_action->setCheckable(true);
 
     connect(bench.navigator, &RunNavigator::grown, this, &Presentation::refreshAudience);
+    m_showBars->setObjectName(QStringLiteral("choice"));
+    m_showBars->setText(tr("Show tabs and setup"));
+    m_showBars->setCheckable(true);
+    page->charts()->addControl(m_showBars);
+    m_showBars->hide();
+    connect(m_showBars, &QToolButton::toggled, this, &Presentation::showBars);
+    connect(bench.tabs, &MainTabs::currentChanged, this, &Presentation::showBars);
+    connect(&bench.session, &Session::runReplaced, this, &Presentation::showBars);
+}
+
+/// Until there is a run, the setup bar stays: it starts one.
+void Presentation::showBars() {
+    const bool isRunTab = m_bench.tabs->current() == Tab::Run;
+    const bool hasRun = !m_bench.session.store().empty();
+    const bool shown = !m_on || !isRunTab || !hasRun || m_showBars->isChecked();
+    m_showBars->setVisible(m_on && hasRun);
+    m_bench.tabs->rail()->parentWidget()->setVisible(shown);
+    if (auto* bar = m_bench.tabs->findChild<QWidget*>(QStringLiteral("topBar")); bar && isRunTab)
+        bar->setVisible(shown);
 }
 
 void Presentation::toggle(bool on) {
@@ -53,6 +76,8 @@ void Presentation::set(bool on) {
     QMainWindow& window = *m_bench.window;
     // The menus' keys go on working: the window has their actions too.
     window.menuBar()->setVisible(!on);
+    m_page->charts()->setSingleChart(on);
+    showBars();
     m_bench.appearance.setScale(on ? presentationScale(window.screen()->size()) : 1);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // updates the minimum size
     window.setWindowState(on ? window.windowState() | Qt::WindowFullScreen
@@ -94,8 +119,9 @@ void Presentation::refreshAudience() {
         architectureName(scenario), workersText(scenario.cluster.workers));
     page.hue = m_bench.appearance.theme().hue(scenario.architecture.kind);
     page.picture = [this](QPainter& painter, const QRectF& area, double words) {
-        paintEnlarged(painter, area, 0.82 * words,
-            [this](QPainter& inner, const QRectF& room) { m_stage->paint(inner, room, true); });
+        paintEnlarged(painter, area, 0.82 * words, [this](QPainter& inner, const QRectF& room) {
+            m_page->animation()->paint(inner, room, true);
+        });
     };
     const auto& epochs = session.store().epochs();
     if (session.showsScenario() && !epochs.empty()) {

@@ -4,32 +4,35 @@
 #include "views/window/workbench.h"
 
 class QScreen;
+class QToolButton;
 
 namespace ringside {
 
 class HallView;
 
-class StageView;
+class RunPage;
 
-/// Presentation mode: full screen with a larger font. With a second screen, the Run tab shows its
-/// animation there instead.
+/// Presentation mode: full screen with a larger font. The Run tab then has one chart and hides the
+/// tabs and the setup bar. With a second screen, it shows its animation there instead.
 class Presentation : public QObject {
     Q_OBJECT
 public:
-    Presentation(Workbench& bench, const StageView* stage);
+    Presentation(Workbench& bench, RunPage* page);
 
     void set(bool on);
     bool isOn() const { return m_on; }
 
 private:
     void toggle(bool on);
+    void showBars();
     bool hasAudience() const;
     void showAudience(QScreen* screen);
     void refreshAudience();
 
     Workbench& m_bench;
 
-    const StageView* m_stage;
+    RunPage* m_page;
+    QToolButton* m_showBars;
     QAction* m_action;
 
     HallView* m_audience = nullptr; ///< of the run on screen

@@ -55,7 +55,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     row->setSpacing(2);
     row->addWidget(m_fewer);
     row->addWidget(m_more);
-    charts->addControl(control);
+    charts->setEpochTimeControl(control);
     connect(calibration, &AutoCalibration::finished, this, &ScalingRuns::advance);
     connect(&m_trials, &Trials::changed, this, &ScalingRuns::advance, Qt::QueuedConnection);
     connect(
@@ -159,7 +159,7 @@ void ScalingRuns::savePdf() {
                 = makeFigure(ChartKind::EpochTime, {m_base, RunStore(), m_bench.measurements},
                     {.architectures = m_kinds, .equation = false});
             const QString error = saveFigure(
-                figure, {.millimetres = {85, 60}, .titled = false, .stamped = false}, path);
+                figure, withFittedHeight(figure, withPreset(QStringLiteral("85mm"))), path);
             m_bench.say({error.isEmpty() ? tr("Saved %1.").arg(path) : error, !error.isEmpty()});
         });
 }

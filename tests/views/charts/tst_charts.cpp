@@ -117,7 +117,7 @@ private slots:
         const FigureSeries* dots = find(figure, "ring, emulated");
         QVERIFY(dots);
         QCOMPARE(dots->points, QList<QPointF>{QPointF(4, 2.1)});
-        QVERIFY(std::abs(dots->halfIntervals[0] - 12.706 * 0.1) < 1e-3);
+        QCOMPARE(dots->halfIntervals[0], 0.0); // this scenario takes the same time with any seed
         std::vector<Marker> markers;
         for (const FigureSeries& series : figure.series)
             if (series.line == Qt::NoPen && series.architecture) {
@@ -126,6 +126,17 @@ private slots:
             }
         QCOMPARE(markers.size(), std::size_t(2));
         QVERIFY(markers[0] != markers[1]); // told apart without colour
+    }
+
+    void onlyRandomTimesHaveAnInterval() {
+        Scenario scenario = firstRun();
+        scenario.cluster.jitterS = 1e-3;
+        Measurements measurements;
+        for (const double seconds : {2.0, 2.2})
+            measurements.add(measured(scenario, ArchitectureKind::Ring, 4, seconds));
+        const Figure figure = epochTimeFigure(scenario, measurements, {ArchitectureKind::Ring});
+        QVERIFY(std::abs(find(figure, "ring, emulated")->halfIntervals[0] - 12.706 * 0.1) < 1e-3);
+        QCOMPARE(figure.legend.front().word, "emulated, mean of 2 runs, 95 % CI");
     }
 
     /// An exported figure carries what its runs were, as the figures of a single run do.

@@ -143,6 +143,9 @@ private slots:
         QVERIFY(figureFromJson(figureToJson(figure), &error).bars == figure.bars);
         QCOMPARE(error, QString());
         QCOMPARE(figureTable(figure).rows.size(), 4U * 16);
+        QCOMPARE(figure.bars.spans.front().fill, BarFill::Forward);
+        QCOMPARE(figure.bars.spans.back().fill, BarFill::Computing);
+        QCOMPARE(figure.bars.laneEnds.back(), figure.x.high); // the bubble fills the gaps
     }
 
     void dataParallelRunsHaveNoSchedule() {

@@ -9,9 +9,11 @@
 #include "views/window/main_window.h"
 #include "views/window/what_if_tab.h"
 
+#include <QClipboard>
 #include <QComboBox>
 #include <QFile>
 #include <QListWidget>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTableView>
@@ -63,6 +65,10 @@ private slots:
         m_window.part<Exports>().exportFigure(figure);
         dialog()->form()->write(m_folder.filePath("sweep.svg"));
         QVERIFY(contents("sweep.svg").contains("source-marker"));
+        for (QPushButton* button : dialog()->findChildren<QPushButton*>())
+            if (button->text().remove('&') == "Copy caption")
+                button->click();
+        QCOMPARE(QGuiApplication::clipboard()->text(), "A sweep.");
     }
 
     void exportsChartsCreatedLater() {

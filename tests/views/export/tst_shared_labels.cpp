@@ -211,8 +211,8 @@ private slots:
         totals.waits.resize(4);
         totals.waits[0][std::size_t(WaitCause::Link)] = Time::fromSeconds(0.0762);
         const Figure figure = waitingFigure(run.store, &totals);
-        QCOMPARE(longestBar(figure.bars), 0.0762);
-        QVERIFY(figure.bars.endTexts[0].contains(durationText(0.0762)));
+        QCOMPARE(figure.bars.parts.back().values[0], 0.0762);
+        QCOMPARE(figure.bars.endTexts[0], "waits " + shareText(0.0762 / figure.bars.whole));
     }
 };
 

@@ -78,7 +78,7 @@ Figure twoBars() {
     figure.x = niceAxis(0, 3, 4);
     figure.bars.rows = QStringList{"W0", "W1"};
     figure.bars.parts
-        = {{"sent", "S", BarFill::Solid, {1, 2}}, {"waits", "L", BarFill::Upright, {1}}};
+        = {{"sent", "S", BarFill::Solid, {1, 2}}, {"waits", "L", BarFill::WaitLink, {1}}};
     figure.bars.marks = {2, NAN};
     figure.bars.markName = QStringLiteral("closed form");
     figure.bars.endTexts = QStringList{"link", "hub"};
@@ -190,23 +190,39 @@ private slots:
         QVERIFY(drawn > 100 && refused > 100);
     }
 
-    /// Whatever series are called, the plot is the same: what looks like a measured point there is
-    /// one. Names, lines and marks of the key stand above it.
-    void nothingButDataStandsInThePlot() {
-        const auto plotOf = [](const QStringList& names) {
-            Figure figure = manyLines(names);
-            FigureChart chart;
-            chart.setStandalone(true);
-            chart.resize(321, 189);
+    void theLegendCoversNoData() {
+        Figure falling = twoLines(), rising = twoLines(), full = twoLines();
+        for (FigureSeries& series : rising.series)
+            for (QPointF& point : series.points)
+                point.ry() = 8 - point.y();
+        full.series[0].points.clear();
+        for (int i = 0; i <= 60; ++i)
+            full.series[0].points << QPointF(1 + 0.05 * i, i % 2 * 8);
+        FigureChart chart;
+        chart.resize(430, 300);
+        const auto legendOf = [&chart](const Figure& figure) {
             chart.setFigure(figure, Theme::light());
-            const QRectF plot = chart.plotArea();
-            const double scale = 300 / 96.0;
-            return figureImage(figure, column())
-                .copy(QRectF(plot.topLeft() * scale, plot.size() * scale).toAlignedRect());
+            return chart.legendRect();
         };
-        const QImage plot = plotOf({"a", "b", "c", "d", "e", "f"});
-        QVERIFY(plot.height() > 200);
-        QCOMPARE(plot, plotOf({"u", "v", "w", "x", "y", "z"}));
+        const QRectF top = legendOf(falling), plot = chart.plotArea(), bottom = legendOf(rising);
+        QVERIFY(plot.contains(top) && plot.contains(bottom));
+        QVERIFY(top.left() > plot.center().x() && top.bottom() < plot.center().y());
+        QVERIFY(bottom.left() > plot.center().x() && bottom.top() > plot.center().y());
+        const QRectF outside = legendOf(full);
+        QCOMPARE(chart.placedLegend().size(), std::size_t(4));
+        QVERIFY(outside.bottom() < chart.plotArea().top());
+    }
+
+    void aLongLegendSaysWhatItOmits() {
+        QStringList names;
+        for (int i = 0; i < 30; ++i)
+            names << QStringLiteral("architecture %1").arg(i);
+        FigureChart chart;
+        chart.resize(330, 200);
+        chart.setFigure(manyLines(names), Theme::light());
+        const auto& items = chart.placedLegend();
+        QCOMPARE(items.back().entry.word, QStringLiteral("and %1 more").arg(33 - items.size()));
+        QVERIFY(QRectF(0, 0, 330, chart.plotArea().top()).contains(chart.legendRect()));
     }
 
     /// On paper without colours: six series of one architecture have marks of their own.

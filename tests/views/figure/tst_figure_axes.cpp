@@ -167,7 +167,7 @@ private slots:
         style.titled = false;
         const QByteArray svg = figureSvg(powers(), style);
         QCOMPARE(svg.count(">Epoch time<"), 1); // the file's title, not written in the picture
-        for (const char* title : {">workers<", ">seconds an epoch<"})
+        for (const char* title : {">Workers<", ">Seconds an epoch<"})
             QVERIFY2(svg.contains(title), title);
     }
 

@@ -135,6 +135,8 @@ private slots:
         // In each of 50 steps, the straggler computes for 120 ms and the others for 30 ms.
         const Figure waits = raceWaitFigure(racers);
         QCOMPARE(waits.series.size(), std::size_t(2));
+        QVERIFY(waits.columns);
+        QCOMPARE(waits.x.names, (QStringList{"W0", "W1", "W2", "W3"}));
         const QList<QPointF>& ring = waits.series[0].points;
         QVERIFY(qAbs(ring[0].y() - ring[3].y() - 50 * 0.09) < 0.05);
         QVERIFY(waits.series[1].points[0].y() < ring[0].y() / 10);

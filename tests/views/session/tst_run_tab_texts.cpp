@@ -95,7 +95,7 @@ struct RunTab {
 };
 
 QStringList chartTexts(const Figure& chart) {
-    QStringList texts = chart.bars.endTexts;
+    QStringList texts = chart.bars.endTexts + chart.bars.notes;
     for (const FigureBarPart& part : chart.bars.parts)
         texts << part.name;
     return texts << chart.subtitle;
@@ -157,7 +157,8 @@ QString defectOf(const QString& text, bool straggler) {
 double barSeconds(const Figure& chart, Rank node, const QString& cause = {}) {
     double seconds = 0;
     for (const FigureBarPart& part : chart.bars.parts)
-        seconds += cause.isEmpty() || part.name == cause ? part.values[node] : 0;
+        if (part.fill != BarFill::Computing && part.fill != BarFill::Sending)
+            seconds += cause.isEmpty() || part.name == cause ? part.values[node] : 0;
     return seconds;
 }
 
@@ -198,7 +199,9 @@ void verifyChart(const RunTab& tab, const Figure& chart, bool straggler) {
         QVERIFY(std::abs(barSeconds(chart, account.node) - account.wait.seconds()) < 1e-9);
         QVERIFY(account.wait <= tab.store.end().value_or(EndRow{}).cluster);
         QVERIFY(chart.bars.endTexts[account.node].contains(
-            durationText(barSeconds(chart, account.node))));
+            shareText(account.wait.seconds() / totals.elapsed.seconds())));
+        QCOMPARE(
+            chart.bars.stragglers.contains(account.node), straggler && account.node == slowWorker);
         QVERIFY(straggler || totals.waits[rank][std::size_t(WaitCause::Straggler)] == Time{});
         QCOMPARE(totals.waitedFor[rank][rank], 0.0);
     }

@@ -131,28 +131,27 @@ private slots:
     }
 
     void piecesOfBars() {
-        constexpr std::array fills{BarFill::Diagonal, BarFill::Upright, BarFill::Dotted,
-            BarFill::Crossed, BarFill::Level, BarFill::Empty, BarFill::Solid, BarFill::Striped};
+        using enum BarFill;
+        const std::vector<BarFill> sets[]{{Computing, Sending, Waiting},
+            {Forward, WeightGradient, Computing, Waiting}, {Hue, Medium, Pale}};
         for (const Theme& theme : bothThemes())
-            for (const Vision vision : visions) {
-                std::vector<QImage> looks;
-                for (const BarFill fill : fills)
-                    looks.push_back(seenAs(painted(theme, boxSize,
-                                               [&](QPainter& painter) {
-                                                   paintBarPiece(painter, QRectF({}, boxSize), fill,
-                                                       theme, theme.hue(ArchitectureKind::Ring),
-                                                       11);
-                                               }),
-                        vision));
-                for (std::size_t i = 0; i < looks.size(); ++i)
-                    for (std::size_t j = 0; j < i; ++j)
-                        QVERIFY2(apart(looks[i], looks[j]),
-                            qPrintable(QStringLiteral("fills %1 and %2, %3 %4")
-                                           .arg(i)
-                                           .arg(j)
-                                           .arg(QLatin1String(visionNames[std::size_t(vision)]),
-                                               theme.dark ? "dark" : "light")));
-            }
+            for (const Vision vision : visions)
+                for (const std::vector<BarFill>& fills : sets) {
+                    const auto look = [&](std::size_t index) {
+                        QImage image(boxSize, QImage::Format_RGB32);
+                        image.fill(
+                            barColour(fills[index], theme, theme.hue(ArchitectureKind::Ring)));
+                        return seenAs(image, vision);
+                    };
+                    for (std::size_t i = 0; i < fills.size(); ++i)
+                        for (std::size_t j = 0; j < i; ++j)
+                            QVERIFY2(apart(look(i), look(j)),
+                                qPrintable(QStringLiteral("fills %1 and %2, %3 %4")
+                                               .arg(int(fills[i]))
+                                               .arg(int(fills[j]))
+                                               .arg(QLatin1String(visionNames[std::size_t(vision)]),
+                                                   theme.dark ? "dark" : "light")));
+                }
     }
 
     void curvesOfCharts() {

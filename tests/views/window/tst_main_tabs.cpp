@@ -20,6 +20,10 @@
 #include <QApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSplitter>
 #include <QTest>
 
@@ -51,7 +55,7 @@ class MainTabsTest : public QObject {
     ChartPanel* chart(ChartKind kind) const { return find<ChartColumn>()->panel(kind); }
     QWidgetList panels() const {
         return {find<StageView>(), find<TimelineView>(), find<ContributionView>(),
-            chart(ChartKind::EpochTime), chart(ChartKind::Waiting)};
+            chart(ChartKind::EpochTime), chart(ChartKind::Waiting), chart(ChartKind::Accuracy)};
     }
     static bool fullyVisible(const QWidget* widget) {
         return widget->visibleRegion().boundingRect() == widget->rect();
@@ -87,6 +91,58 @@ private slots:
             QVERIFY2(rows.contains(QString("W%1 ").arg(worker)), qPrintable(rows));
     }
 
+    void causesAppearInTheEnlargedChart() {
+        openEagerRun();
+        ChartPanel* waiting = chart(ChartKind::Waiting);
+        QVERIFY(!paintedText(waiting).contains("link"));
+        QVERIFY(waiting->figure().bars.notes[0].contains("waiting, link"));
+        waiting->findChild<EnlargeButton*>()->click();
+        QTRY_VERIFY(paintedText(waiting).contains("waiting, link"));
+    }
+
+    void anAutomaticChartTakesThePlaceOfAnother_data() {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<int>("added");
+        QTest::addColumn<int>("replaced");
+        QTest::newRow("split") << "pipeline" << int(ChartKind::Schedule) << int(ChartKind::Waiting);
+        QTest::newRow("ZeRO") << "zero-adam" << int(ChartKind::Memory) << int(ChartKind::Waiting);
+        QTest::newRow("regression")
+            << "hyperplane" << int(ChartKind::Loss) << int(ChartKind::Accuracy);
+    }
+    void anAutomaticChartTakesThePlaceOfAnother() {
+        QFETCH(QString, name);
+        QFETCH(int, added);
+        QFETCH(int, replaced);
+        const QString file = m_folder.filePath(name + ".ringside");
+        for (const BuiltInScenario& builtIn : builtInScenarios())
+            if (const Scenario scenario = scenarioFromJson(builtIn.text);
+                scenario.name == name.toStdString())
+                simulate(
+                    withSetting(scenario, "training.steps=2"), {.recordPath = file.toStdString()});
+        start();
+        const QStringList chosen = find<ChartColumn>()->openCharts();
+        m_window->session().open(file);
+        QTRY_VERIFY(chart(ChartKind(added)) && !chart(ChartKind(added))->figure().isEmpty());
+        QVERIFY(!chart(ChartKind(replaced)));
+        QTRY_COMPARE(
+            find<ChartColumn>()->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
+        QCOMPARE(find<ChartColumn>()->openCharts(), chosen);
+        m_window->session().open(m_folder.filePath("eager.ringside"));
+        QTRY_VERIFY(chart(ChartKind(replaced)) && !chart(ChartKind(added)));
+    }
+
+    void theScalingButtonBelongsToTheEpochTimeChart() {
+        start();
+        const auto button
+            = [this] { return chart(ChartKind::EpochTime)->findChild<QPushButton*>(); };
+        const QPointer<QPushButton> first = button();
+        find<ChartColumn>()->setOpen(ChartKind::EpochTime, false);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QVERIFY(first && !first->isVisible());
+        find<ChartColumn>()->setOpen(ChartKind::EpochTime, true);
+        QVERIFY(button() == first && first->isVisible());
+    }
+
     void theMainChartStartsWithThreeCurves() {
         start();
         QTRY_COMPARE(chart(ChartKind::EpochTime)->figure().series.size(), 3U);
@@ -98,7 +154,7 @@ private slots:
         for (const bool presenting : {false, true}) {
             m_window->part<Presentation>().set(presenting);
             QTest::qWait(100);
-            for (QWidget* panel : panels()) {
+            for (QWidget* panel : panels().first(presenting ? 4 : 6)) {
                 const QSize before = panel->size();
                 panel->setFocus();
                 QTest::keyClick(panel, Qt::Key_M, Qt::ControlModifier);
@@ -118,15 +174,26 @@ private slots:
         QVERIFY(find<StageView>()->isVisible() && !chart(ChartKind::Waiting));
     }
 
-    void presentationKeepsEveryPanelAndEnlargesText() {
+    void presentationHasOneChartAndEnlargesText() {
         openEagerRun();
         const FigureChart& plot = chart(ChartKind::EpochTime)->chart();
         m_window->part<Presentation>().set(true);
         QTRY_VERIFY(plot.textPixels() > 12);
-        QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible) && fullyVisible(find<SetupBar>()));
+        QTRY_VERIFY(std::ranges::all_of(panels().first(4), fullyVisible));
+        QVERIFY(!chart(ChartKind::Waiting)->isVisible() && !find<SetupBar>()->isVisible());
+        for (QToolButton* button : find<ChartColumn>()->findChildren<QToolButton*>())
+            if (button->text() == "Show tabs and setup")
+                button->click();
+        QTRY_VERIFY(fullyVisible(find<SetupBar>()));
+        for (QAction* action : find<ChartColumn>()->chooser()->actions())
+            if (action->text() == "Time per worker")
+                action->trigger();
+        QVERIFY(
+            chart(ChartKind::Waiting)->isVisible() && !chart(ChartKind::EpochTime)->isVisible());
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
         m_window->part<Presentation>().set(false);
         QTRY_COMPARE(plot.textPixels(), 11.0);
+        QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible));
     }
 
     void savedSplitsScaleWithTheWindow() {

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Charts at the width of a column. RINGSIDE_LOOK=folder saves them as SVG files.
+#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/simulated/simulate.h"
+#include "views/charts/chart_catalog.h"
+#include "views/compare/comparison_figures.h"
+#include "views/explore/explore_curves.h"
+#include "views/explore/scaling_curves.h"
+#include "views/figure/figure_export.h"
+#include "views/figure/figure_fit.h"
+#include "views/race/race_results.h"
+#include "views/session/measurements.h"
+#include "views/session/run_store.h"
+#include "views/sweep/sweep_results.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringside;
+
+namespace {
+
+Scenario stragglerScenario(ArchitectureKind kind) {
+    Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
+    scenario.architecture.kind = kind;
+    scenario.cluster.stragglers = {{.worker = 3, .factor = 2}};
+    scenario.training.epochs = 3;
+    return scenario;
+}
+
+/// Two seeds of three architectures with 2 to 8 workers.
+SweepResults workerSweep() {
+    SweepPlan plan;
+    plan.base = scenarioFromJson(builtInScenarios().front().text);
+    plan.base.training.epochs = 1;
+    plan.axes = {sweepAxis("architecture.kind=ring,ps,p2p"), sweepAxis("cluster.workers=2,4,8")};
+    plan.simulate = true;
+    plan.repeats = 2;
+    SweepResults results;
+    results.setPlan(plan);
+    for (const SweepPoint& point : sweepPoints(plan))
+        results.rows[point.number] = sweepRow(plan, point, simulate(point.scenario, {}));
+    results.means = sweepMeans(plan, results.rows);
+    return results;
+}
+
+} // namespace
+
+class PaperFiguresTest : public QObject {
+    Q_OBJECT
+    QTemporaryDir m_folder;
+    std::map<QString, Figure> m_figures;
+    std::vector<Racer> m_racers;
+
+    std::string train(ArchitectureKind kind) {
+        const Scenario scenario = stragglerScenario(kind);
+        const std::string path = m_folder.filePath(QString::number(int(kind))).toStdString();
+        const RunResult result = simulate(scenario, {.train = true, .recordPath = path});
+        m_racers.push_back({.kind = kind,
+            .scenario = scenario,
+            .evaluations = result.evaluations,
+            .accounts = result.accounts});
+        return path;
+    }
+
+    void addRunCharts(const std::string& path) {
+        RunReader reader(path, RowsRead::All);
+        RunStore store;
+        store.begin(reader.scenario());
+        RunTally tally(reader.scenario());
+        readBatches(reader, [&](const RunBatch& batch) {
+            store.append(batch);
+            tally.add(batch);
+        });
+        const RunTotals totals = tally.totals();
+        for (const ChartInfo& info : charts())
+            m_figures[info.id] = makeFigure(
+                info.kind, {store.scenario(), store, Measurements(), &totals}, {.equation = false});
+    }
+
+    void addWhatIfCharts() {
+        const Scenario scenario = stragglerScenario(ArchitectureKind::Ring);
+        const auto curves = exploreCurves(scenario, 0.02);
+        for (const auto& [name, quantity] : {std::pair("time", ExploreQuantity::EpochTime),
+                 {"throughput", ExploreQuantity::Throughput}, {"traffic", ExploreQuantity::Traffic},
+                 {"parts", ExploreQuantity::Parts}})
+            m_figures[QString("explore-") + name] = exploreFigure(
+                quantity, scenario, curves, {}, Measurements(), {relevantArchitectures(scenario)});
+        const auto networks = compareNetworks({scenario, 0.02}, networkNamed("ethernet-10"));
+        for (const ScalingQuantity quantity : scalingQuantities)
+            m_figures[QString("scaling-%1").arg(int(quantity))] = scalingFigure(quantity, networks);
+    }
+
+private slots:
+    void initTestCase() {
+        const std::string ring = train(ArchitectureKind::Ring);
+        const std::string eager = train(ArchitectureKind::EagerMajority);
+        addRunCharts(eager);
+        addWhatIfCharts();
+        const RunComparison both = compareRuns(readComparedRun(ring), readComparedRun(eager));
+        m_figures["compare-epochs"] = comparedEpochs(both);
+        m_figures["compare-accuracy"]
+            = comparedLearning(both, LearningQuantity::Accuracy, LearningClock::Seconds);
+        m_figures["race-accuracy"] = raceQualityFigure(m_racers, FinishLine::TimeToTarget, 0.7);
+        m_figures["race-waiting"] = raceWaitFigure(m_racers);
+        const SweepResults sweep = workerSweep();
+        m_figures["sweep-workers"] = sweepChart(sweep, "whole_epoch_s", "cluster.workers");
+        m_figures["sweep-kinds"] = sweepChart(sweep, "whole_epoch_s", "architecture.kind");
+    }
+
+    void thePlotFillsMostOfThePage() {
+        const QString folder = qEnvironmentVariable("RINGSIDE_LOOK");
+        int checked = 0;
+        for (const auto& [name, figure] : m_figures) {
+            if (figure.series.empty())
+                continue;
+            const FigureStyle style = withFittedHeight(figure, withPreset("85mm"));
+            const double share = plotShare(figure, style);
+            qInfo("%s: %.0f %%", qPrintable(name), 100 * share);
+            QVERIFY2(share >= 0.55, qPrintable(name));
+            if (!folder.isEmpty())
+                QCOMPARE(saveFigure(figure, style, folder + '/' + name + ".svg"), QString());
+            ++checked;
+        }
+        QCOMPARE(checked, 21);
+    }
+
+    void categoriesGetBarsFromZero() {
+        QVERIFY(!m_figures["sweep-workers"].columns);
+        QVERIFY(m_figures["sweep-kinds"].columns);
+        QCOMPARE(m_figures["sweep-kinds"].y.low, 0.0);
+    }
+
+    void identicalRepeatsHaveNoInterval() {
+        const Figure& figure = m_figures["sweep-workers"];
+        QCOMPARE(figure.series.back().halfIntervals, (QList<double>{0, 0, 0}));
+        QVERIFY(std::ranges::none_of(figure.legend, &FigureLegend::whisker));
+    }
+
+    void axesEndAtTheData() {
+        Figure figure{.x = niceAxis(0, 17, 4), .y = niceAxis(0, 6.5, 4)};
+        figure.series.push_back({.points = {{0, 1}, {17, 6.5}}});
+        fitAxesToData(figure);
+        QCOMPARE(figure.x.high, 17.0);
+        QVERIFY(figure.y.high > 6.5 && figure.y.high < 7);
+    }
+};
+
+QTEST_MAIN(PaperFiguresTest)
+#include "tst_paper_figures.moc"

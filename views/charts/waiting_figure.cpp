@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/run_figures.h"
+#include "views/moment/stage_words.h"
+#include "views/session/run_store.h"
+#include "views/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+#include <ranges>
+#include <utility>
+
+namespace ringside {
+
+namespace {
+
+struct WaitingFigureText {
+    Q_DECLARE_TR_FUNCTIONS(TotalsFigures)
+};
+
+constexpr std::size_t busyParts = 2; ///< computing and sending; the causes of waits follow
+
+std::vector<FigureBarPart> stateParts(const RunTotals& totals) {
+    std::vector<FigureBarPart> parts{
+        {.name = WaitingFigureText::tr("computing"), .fill = BarFill::Computing},
+        {.name = WaitingFigureText::tr("sending"), .fill = BarFill::Sending}};
+    for (std::size_t rank = 0; rank < totals.waits.size(); ++rank) {
+        const NodeAccount account
+            = rank < totals.accounts.size() ? totals.accounts[rank] : NodeAccount{};
+        parts[0].values << (account.compute + account.update).seconds();
+        parts[1].values << account.exposedCommunication.seconds();
+    }
+    for (std::size_t cause = 0; cause < waitCauseCount; ++cause) {
+        FigureBarPart part{
+            .name = causeWord(WaitCause(cause)), .fill = causeFill(WaitCause(cause))};
+        for (const WaitSums& waits : totals.waits)
+            part.values << waits[cause].seconds();
+        if (std::ranges::max(part.values) > 0)
+            parts.push_back(std::move(part));
+    }
+    return parts;
+}
+
+double waitSeconds(const FigureBars& bars, qsizetype row) {
+    double seconds = 0;
+    for (const FigureBarPart& part : bars.parts | std::views::drop(busyParts))
+        seconds += part.values[row];
+    return seconds;
+}
+
+void addShareTexts(FigureBars& bars) {
+    for (qsizetype row = 0; row < bars.rows.size(); ++row) {
+        QStringList lines{bars.rows[row]};
+        for (std::size_t i = 0; i < bars.parts.size(); ++i) {
+            FigureBarPart& part = bars.parts[i];
+            const QString share = shareText(part.values[row] / bars.whole);
+            part.labels << QStringLiteral("%1 %2").arg(part.name, share);
+            part.shortLabels << (i < busyParts ? share : part.name);
+            if (part.values[row] > 0)
+                lines << QStringLiteral("%1: %2 (%3)")
+                             .arg(i < busyParts
+                                     ? part.name
+                                     : WaitingFigureText::tr("waiting, %1").arg(part.name),
+                                 durationText(part.values[row]), share);
+        }
+        bars.notes << lines.join(u'\n');
+        bars.endTexts << WaitingFigureText::tr("waits %1")
+                             .arg(shareText(waitSeconds(bars, row) / bars.whole));
+    }
+}
+
+} // namespace
+
+BarFill causeFill(WaitCause cause) {
+    constexpr std::array<BarFill, waitCauseCount> fills{BarFill::WaitStraggler, BarFill::WaitLink,
+        BarFill::WaitHub, BarFill::WaitBarrier, BarFill::WaitBubble, BarFill::WaitCompute,
+        BarFill::Empty};
+    return fills[std::size_t(cause)];
+}
+
+Figure waitingFigure(const RunStore& store, const RunTotals* totals) {
+    Figure figure;
+    figure.title = WaitingFigureText::tr("Time per worker");
+    figure.y.title = WaitingFigureText::tr("node");
+    if (!knowsTotals(totals)) {
+        figure.emptyText = WaitingFigureText::tr(
+            "Start a run to see how long each worker computes, sends and waits.");
+        return figure;
+    }
+    figure.subtitle
+        = store.end() ? WaitingFigureText::tr("whole run") : WaitingFigureText::tr("so far");
+    FigureBars& bars = figure.bars;
+    bars.rowTitle = figure.y.title;
+    bars.parts = stateParts(*totals);
+    QStringList stragglers;
+    for (std::size_t rank = 0; rank < totals->waits.size(); ++rank) {
+        bars.rows << shortName(Rank(rank), store.scenario().cluster.workers);
+        if (rank < totals->slowdowns.size() && totals->slowdowns[rank] >= stragglerThreshold) {
+            bars.stragglers << double(rank);
+            stragglers << bars.rows.back();
+        }
+    }
+    bars.whole = std::max({totals->elapsed.seconds(), longestBar(bars), 1e-12});
+    addShareTexts(bars);
+    for (std::size_t i = 0; i < bars.parts.size(); ++i)
+        figure.legend.push_back(
+            {.word = i < busyParts ? bars.parts[i].name
+                                   : WaitingFigureText::tr("waiting, %1").arg(bars.parts[i].name),
+                .fill = bars.parts[i].fill});
+    if (!stragglers.isEmpty())
+        figure.legend.push_back({WaitingFigureText::tr("marked as stragglers: %1")
+                                     .arg(stragglers.join(QStringLiteral(", ")))});
+    figure.x = niceAxis(0, 100, 5);
+    figure.x.title = WaitingFigureText::tr("seconds");
+    figure.x.label = WaitingFigureText::tr("Share of the run (%)");
+    return figure;
+}
+
+Figure withoutCauses(Figure waiting) {
+    FigureBars& bars = waiting.bars;
+    if (bars.rows.isEmpty())
+        return waiting;
+    FigureBarPart waits{.fill = BarFill::Waiting, .labels = std::exchange(bars.endTexts, {})};
+    for (qsizetype row = 0; row < bars.rows.size(); ++row) {
+        waits.values << waitSeconds(bars, row);
+        waits.shortLabels << shareText(waits.values.back() / bars.whole);
+    }
+    bars.parts.resize(busyParts);
+    bars.parts.push_back(std::move(waits));
+    waiting.legend.clear();
+    waiting.x.format.clear();
+    return waiting;
+}
+
+} // namespace ringside

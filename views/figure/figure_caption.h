@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/figure/figure.h"
+
+namespace ringside {
+
+/// The texts of the legend entries that have no symbol.
+QStringList figureNotes(const Figure& figure);
+/// The text for below the figure in a paper: what it shows, its notes and its scenario.
+QString figureCaption(const Figure& figure);
+
+} // namespace ringside

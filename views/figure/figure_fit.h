@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/figure/figure.h"
+
+namespace ringside {
+
+/// Where a row's bar or its mark ends, as a position on the x axis.
+double barEnd(const FigureBars& bars, qsizetype row);
+/// Shortens the axes to the data, with a margin for markers. Files use this; on screen, round
+/// limits keep a growing chart steady.
+void fitAxesToData(Figure& figure);
+
+} // namespace ringside

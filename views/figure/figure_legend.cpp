@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/figure/figure_legend.h"
+
+#include "views/figure/figure_bars.h"
+#include "views/figure/figure_chart.h"
+#include "views/figure/figure_columns.h"
+#include "views/figure/figure_overlay.h"
+#include "views/figure/figure_points.h"
+
+#include <QFontMetricsF>
+#include <QPainterPath>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+constexpr double legendRowHeight = 1.3, symbolGap = 0.45; ///< in font sizes
+
+/// A model curve and the markers of its runs are two series with one name between them.
+LegendItem seriesItem(const FigureChart& chart, std::size_t index) {
+    const std::vector<FigureSeries>& all = chart.figure().series;
+    const FigureSeries& named = all[index];
+    const auto isPartner = [&named](const FigureSeries& other) {
+        return other.endLabel.isEmpty() && other.architecture == named.architecture;
+    };
+    const FigureSeries *line = &named, *marks = &named;
+    if (named.line == Qt::NoPen && index > 0 && isPartner(all[index - 1]))
+        line = &all[index - 1];
+    if (named.marker == Marker::None && named.line == Qt::DashLine && named.strength == 1)
+        for (const FigureSeries& other : all)
+            if (isPartner(other) && other.line == Qt::NoPen && other.filling == MarkerFilling::Full)
+                marks = &other;
+    return {.entry = {.word = named.endLabel, .marker = marks->marker, .filling = marks->filling},
+        .colour = chart.colourOf(named),
+        .pen = chart.linePen(*line),
+        .architecture = named.architecture};
+}
+
+LegendItem styleItem(const FigureChart& chart, const FigureLegend& entry) {
+    return {.entry = entry,
+        .colour = chart.theme().secondary,
+        .pen = chart.linePen({.line = entry.line, .width = 1.6})};
+}
+
+double symbolWidthOf(const LegendItem& item) {
+    if (item.pen.style() != Qt::NoPen)
+        return 2.4 + symbolGap;
+    return item.entry.isNote() ? 0 : 1 + symbolGap;
+}
+
+void paintLegendSymbol(QPainter& painter, const FigureChart& chart, const LegendItem& item) {
+    const FigureLegend& entry = item.entry;
+    const double line = chart.textPixels(), half = (item.symbolWidth - symbolGap * line) / 2;
+    const QPointF centre(item.rect.left() + half, item.rect.center().y());
+    const QRectF box(centre - QPointF(0.5, 0.48) * line, QSizeF(line, 0.96 * line));
+    painter.setPen(item.pen);
+    if (item.pen.style() != Qt::NoPen)
+        painter.drawLine(centre - QPointF(half, 0), centre + QPointF(half, 0));
+    if (entry.fill) {
+        const QColor fill = paintBarPiece(painter, box, *entry.fill, chart);
+        painter.setFont(chart.textFont(-3, QFont::DemiBold));
+        painter.setPen(textOn(fill));
+        const double width = QFontMetricsF(painter.font()).horizontalAdvance(entry.letter);
+        drawTextAt(painter, centre - QPointF(width / 2, 0), entry.letter);
+    }
+    if (entry.marker != Marker::None && chart.figure().columns)
+        paintColumn(painter, box, item.colour, entry.filling);
+    else if (entry.marker != Marker::None)
+        paintMarker(painter, chart, markerPath(entry.marker, centre, markerRadius(chart)),
+            entry.filling, item.colour);
+    const QPointF reach(0, 0.55 * line);
+    painter.setPen(QPen(chart.theme().text, entry.tick ? 1.5 : 0.8, Qt::SolidLine, Qt::FlatCap));
+    if (entry.tick || entry.whisker)
+        paintWhisker(
+            painter, centre - reach, centre + reach, item.rect, entry.whisker ? 0.25 * line : 0);
+}
+
+} // namespace
+
+std::vector<LegendItem> legendItems(const FigureChart& chart) {
+    const Figure& figure = chart.figure();
+    std::vector<LegendItem> items;
+    if (chart.isSparkline())
+        return items;
+    for (std::size_t i = 0; i < figure.series.size(); ++i)
+        if (!figure.series[i].endLabel.isEmpty() && !figure.series[i].points.isEmpty())
+            items.push_back(seriesItem(chart, i));
+    const bool hasOneColour = figure.bars.parts.size() == 1 && !(figure.bars.whole > 0);
+    for (const FigureLegend& entry : figure.legend)
+        if (!entry.isNote() && !(entry.fill && hasOneColour))
+            items.push_back(styleItem(chart, entry));
+    if (chart.standalone() && !figure.matrix.rows.isEmpty() && figure.title.isEmpty())
+        items.push_back(styleItem(chart, {FigureAxis{figure.matrix.unit}.displayTitle()}));
+    const double line = chart.textPixels();
+    const QFontMetricsF metrics(chart.textFont());
+    double symbol = 0;
+    for (const LegendItem& item : items)
+        symbol = std::max(symbol, symbolWidthOf(item) * line);
+    for (LegendItem& item : items) {
+        item.symbolWidth = symbol;
+        item.entry.word = metrics.elidedText(
+            item.entry.word, Qt::ElideRight, chart.size().width() - symbol - 1.5 * line);
+        item.rect.setSize(
+            {symbol + metrics.horizontalAdvance(item.entry.word), legendRowHeight * line});
+    }
+    return items;
+}
+
+void paintLegend(QPainter& painter, const FigureChart& chart) {
+    if (const QRectF box = chart.legendRect();
+        !chart.transparent() && chart.plotArea().contains(box)) // no grid line through text
+        painter.fillRect(box.adjusted(-2, 0, 2, 0), chart.theme().panel);
+    for (const LegendItem& item : chart.placedLegend()) {
+        paintLegendSymbol(painter, chart, item);
+        painter.setFont(chart.textFont());
+        painter.setPen(chart.theme().text);
+        drawTextAt(painter, {item.rect.left() + item.symbolWidth, item.rect.center().y()},
+            item.entry.word);
+    }
+}
+
+} // namespace ringside
