@@ -20,6 +20,7 @@ BUDGETS = {
     "compare-stall": (1000, "tst_compare windowGoesOnWhileFilesAreRead"),
     "explore-redraw": (500, "tst_explore sliderMovesEveryCurve"),
     "epoch-time-figure": (500, "tst_charts forecastSumsItsPartsAndKnowsStragglers"),
+    "figure-preview": (50, "tst_paper_figures thePreviewIsThePictureOfTheFile"),
     "fuzzed-file-read": (10000, "tst_run_file_fuzz"),
     "damaged-file-read": (2000, "tst_damaged_record"),
     "recorder-cpu-per-second": (500, "tst_record_throughput fiftyThousandRowsASecond"),

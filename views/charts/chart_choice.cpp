@@ -113,7 +113,6 @@ void ChartColumn::closePanel(ChartPanel* panel) {
         m_clockButtons, [panel](const auto& pair) { return panel->isAncestorOf(pair.first); });
     if (m_epochTimeControl && panel->isAncestorOf(m_epochTimeControl)) {
         m_epochTimeControl->setParent(this);
-        m_epochTimeControl->hide();
     }
     panel->hide();
     panel->deleteLater(); // its own menu may have asked for it
@@ -150,6 +149,8 @@ void ChartColumn::fillColumn() {
         panel->setVisible(isShown(kind));
         m_due.insert(kind);
     }
+    if (m_epochTimeControl) // the larger font leaves no space for it
+        m_epochTimeControl->setVisible(panel(ChartKind::EpochTime) && !m_single);
     for (QAction* action : m_chooser->actions())
         if (action->isCheckable()) // the window adds others
             action->setChecked(isShown(ChartKind(action->data().toInt())));

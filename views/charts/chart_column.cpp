@@ -126,10 +126,8 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
         panel->addHeaderWidget(makeClockSwitch());
     if (kind == ChartKind::EpochTime)
         panel->addHeaderWidget(makeArchitectureChoice());
-    if (kind == ChartKind::EpochTime && m_epochTimeControl) {
+    if (kind == ChartKind::EpochTime && m_epochTimeControl)
         panel->addHeaderWidget(m_epochTimeControl);
-        m_epochTimeControl->show();
-    }
     if (kind == ChartKind::Throughput)
         panel->addHeaderWidget(makeThroughputSwitch());
 

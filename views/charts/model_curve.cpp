@@ -66,8 +66,7 @@ void explainModelCurves(Figure& figure) {
             return series.architecture && series.line == Qt::DotLine;
         }))
         figure.legend.push_back(
-            {QCoreApplication::translate("ModelCurve", "approximate: not covered by the formula"),
-                Qt::DotLine});
+            {QCoreApplication::translate("ModelCurve", "approximate"), Qt::DotLine});
 }
 
 } // namespace ringside

@@ -22,9 +22,10 @@ struct WaitingFigureText {
 constexpr std::size_t busyParts = 2; ///< computing and sending; the causes of waits follow
 
 std::vector<FigureBarPart> stateParts(const RunTotals& totals) {
-    std::vector<FigureBarPart> parts{
-        {.name = WaitingFigureText::tr("computing"), .fill = BarFill::Computing},
-        {.name = WaitingFigureText::tr("sending"), .fill = BarFill::Sending}};
+    const QString computing = WaitingFigureText::tr("computing");
+    const QString sending = WaitingFigureText::tr("sending");
+    std::vector<FigureBarPart> parts{{.name = computing, .fill = BarFill::Computing},
+        {.name = sending, .fill = BarFill::Sending}};
     for (std::size_t rank = 0; rank < totals.waits.size(); ++rank) {
         const NodeAccount account
             = rank < totals.accounts.size() ? totals.accounts[rank] : NodeAccount{};

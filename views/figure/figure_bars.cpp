@@ -178,9 +178,9 @@ QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
     case BarFill::Computing:
         return computing;
     case BarFill::Forward:
-        return blend(computing, QColor(0xC9D8E8), 0.7F);
+        return blend(computing, QColor(0xC9D8E8), 0.58F);
     case BarFill::WeightGradient:
-        return blend(computing, QColor(0xC9D8E8), 0.33F);
+        return blend(computing, QColor(0xC9D8E8), 0.28F);
     case BarFill::Sending:
         return theme.fill(NodeState::Send);
     case BarFill::Solid:
@@ -188,9 +188,9 @@ QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
     case BarFill::Hue:
         return hue;
     case BarFill::Medium:
-        return theme.soft(hue, 0.55);
+        return theme.soft(hue, theme.dark ? 0.64 : 0.55);
     case BarFill::Pale:
-        return theme.soft(hue, 0.22);
+        return theme.soft(hue, theme.dark ? 0.3 : 0.22);
     case BarFill::Empty:
         break;
     }

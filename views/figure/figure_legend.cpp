@@ -109,9 +109,15 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
 }
 
 void paintLegend(QPainter& painter, const FigureChart& chart) {
-    if (const QRectF box = chart.legendRect();
-        !chart.transparent() && chart.plotArea().contains(box)) // no grid line through text
-        painter.fillRect(box.adjusted(-2, 0, 2, 0), chart.theme().panel);
+    const auto looksLikeData = [&chart](const LegendItem& item) {
+        return item.architecture && item.pen.style() == Qt::NoPen && !chart.figure().columns;
+    };
+    if (const QRectF box = chart.legendRect(); chart.plotArea().contains(box)) {
+        const bool framed = std::ranges::any_of(chart.placedLegend(), looksLikeData);
+        painter.setPen(framed ? QPen(chart.theme().border, 0.8) : QPen(Qt::NoPen));
+        painter.setBrush(chart.transparent() ? QBrush() : chart.theme().panel); // hides the grid
+        painter.drawRect(box.adjusted(-2, 0, 2, 0));
+    }
     for (const LegendItem& item : chart.placedLegend()) {
         paintLegendSymbol(painter, chart, item);
         painter.setFont(chart.textFont());

@@ -72,25 +72,9 @@ std::array<QPointF, 8> legendAnchors(const Figure& figure) {
     return {{{1, first}, {1, 1 - first}, {0, 0}, {0, 1}, {0.5, 0}, {0.5, 1}, {1, 0.5}, {0, 0.5}}};
 }
 
-} // namespace
-
-std::vector<QRectF> dataRects(const FigureChart& chart) {
-    std::vector<QRectF> rects;
-    for (const FigureSeries& series : chart.figure().series) {
-        if (series.line != Qt::NoPen)
-            addLineRects(rects, chart, series);
-        if (series.marker != Marker::None)
-            addPointRects(rects, chart, series);
-    }
-    return rects;
-}
-
-bool placeLegendInPlot(std::vector<LegendItem>& items, const FigureChart& chart, QRectF plot) {
-    if (chart.figure().series.empty())
-        return false;
+bool placeAvoiding(const std::vector<QRectF>& data, std::vector<LegendItem>& items,
+    const FigureChart& chart, const QRectF& plot) {
     const double line = chart.textPixels();
-    plot.adjust(0.7 * line, 0.1 * line, -0.2 * line, -0.3 * line);
-    const std::vector<QRectF> data = dataRects(chart);
     for (std::size_t columns = 1; columns <= std::min<std::size_t>(items.size(), 4); ++columns) {
         const QSizeF size = arrangeInColumns(
             items, (items.size() + columns - 1) / columns, legendColumnGap * line);
@@ -110,6 +94,32 @@ bool placeLegendInPlot(std::vector<LegendItem>& items, const FigureChart& chart,
         }
     }
     return false;
+}
+
+} // namespace
+
+std::vector<QRectF> dataRects(const FigureChart& chart) {
+    std::vector<QRectF> rects;
+    for (const FigureSeries& series : chart.figure().series) {
+        if (series.line != Qt::NoPen)
+            addLineRects(rects, chart, series);
+        if (series.marker != Marker::None)
+            addPointRects(rects, chart, series);
+    }
+    return rects;
+}
+
+bool placeLegendInPlot(std::vector<LegendItem>& items, const FigureChart& chart, QRectF plot) {
+    if (chart.figure().series.empty())
+        return false;
+    const double line = chart.textPixels();
+    plot.adjust(0.7 * line, 0.1 * line, -0.2 * line, -0.3 * line);
+    const std::vector<QRectF> data = dataRects(chart);
+    std::vector<QRectF> withMarks = data; // the legend covers their lines only if it must
+    for (const FigureMark& mark : chart.figure().marks)
+        withMarks.emplace_back(chart.toScene({mark.x, 0}).x(), plot.top(), 1, plot.height());
+    return placeAvoiding(withMarks, items, chart, plot)
+        || (withMarks.size() > data.size() && placeAvoiding(data, items, chart, plot));
 }
 
 double placeLegendInRows(std::vector<LegendItem>& items, const FigureChart& chart, QRectF space) {

@@ -139,8 +139,7 @@ Figure raceWaitFigure(const std::vector<Racer>& racers) {
     for (FigureSeries& series : figure.series) {
         series.line = Qt::NoPen;
         series.marker = Marker::Square;
-        if (&series != &figure.series.front()) // also without colours, the bars differ
-            series.filling = MarkerFilling::None;
+        series.filling = MarkerFilling((&series - figure.series.data()) % 3); // for greyscale
         while (workers.size() < series.points.size())
             workers << QStringLiteral("W%1").arg(workers.size());
     }

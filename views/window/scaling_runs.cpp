@@ -44,6 +44,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
                              .arg(scalingEpochs));
     auto* button = new QPushButton;
     button->setObjectName(QStringLiteral("compact"));
+    button->setStyleSheet(QStringLiteral("padding: 1px 5px;")); // leaves space for the title
     button->setToolTip(m_action->toolTip());
     connect(button, &QPushButton::clicked, m_action, &QAction::trigger);
     connect(m_action, &QAction::changed, button,
@@ -52,7 +53,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     auto* row = new QHBoxLayout(control);
     row->setContentsMargins({});
     row->addWidget(button);
-    row->setSpacing(2);
+    row->setSpacing(0);
     row->addWidget(m_fewer);
     row->addWidget(m_more);
     charts->setEpochTimeControl(control);
@@ -74,6 +75,7 @@ QToolButton* ScalingRuns::makeStepButton(int step, const QString& name) {
     button->setToolTip(name);
     button->setAccessibleName(name);
     button->setAutoRepeat(true);
+    button->setFixedWidth(20);
     connect(button, &QToolButton::clicked, this, [this, step] {
         m_maxWorkers += step;
         showState();

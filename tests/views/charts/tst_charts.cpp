@@ -342,7 +342,7 @@ private slots:
         figure.series.push_back(series);
         FigureStyle style;
         style.dotsPerInch = 192;
-        const QSizeF size = style.millimetres / 25.4 * 96;
+        const QSizeF size = style.millimetres / 25.4 * 72 / 8 * 11; // 8 pt are drawn as 11 units
         const QByteArray svg = figureSvg(figure, style);
         const auto points = pathPoints(svg);
         QVERIFY(points.size() > 2);

@@ -14,6 +14,7 @@
 #include "views/session/run_store.h"
 #include "views/sweep/sweep_results.h"
 
+#include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -126,6 +127,20 @@ private slots:
         QCOMPARE(checked, 21);
     }
 
+    void thePreviewIsThePictureOfTheFile() {
+        const FigureStyle style = withPreset("85mm", {.dotsPerInch = 200});
+        qint64 longest = 0;
+        for (const auto& [name, figure] : m_figures) {
+            QElapsedTimer clock;
+            clock.start();
+            const QImage preview = figurePreview(figure, style);
+            longest = std::max(longest, clock.elapsed());
+            QVERIFY2(preview.convertToFormat(QImage::Format_RGB32) == figureImage(figure, style),
+                qPrintable(name));
+        }
+        reportTiming("figure-preview", double(longest));
+    }
+
     void categoriesGetBarsFromZero() {
         QVERIFY(!m_figures["sweep-workers"].columns);
         QVERIFY(m_figures["sweep-kinds"].columns);
@@ -148,4 +163,5 @@ private slots:
 };
 
 QTEST_MAIN(PaperFiguresTest)
+#include "tests/support/timing_report.h"
 #include "tst_paper_figures.moc"

@@ -152,6 +152,7 @@ private slots:
     void everyPanelEnlargesAndReturns() {
         openEagerRun();
         for (const bool presenting : {false, true}) {
+            chart(ChartKind::EpochTime)->setFocus(); // full screen keeps the focused chart
             m_window->part<Presentation>().set(presenting);
             QTest::qWait(100);
             for (QWidget* panel : panels().first(presenting ? 4 : 6)) {
