@@ -44,6 +44,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
                              .arg(scalingEpochs));
     auto* button = new QPushButton;
     button->setObjectName(QStringLiteral("compact"));
+    button->setStyleSheet(QStringLiteral("padding: 1px 5px;")); // leaves space for the title
     button->setToolTip(m_action->toolTip());
     connect(button, &QPushButton::clicked, m_action, &QAction::trigger);
     connect(m_action, &QAction::changed, button,
@@ -52,10 +53,10 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     auto* row = new QHBoxLayout(control);
     row->setContentsMargins({});
     row->addWidget(button);
-    row->setSpacing(2);
+    row->setSpacing(0);
     row->addWidget(m_fewer);
     row->addWidget(m_more);
-    charts->addControl(control);
+    charts->setEpochTimeControl(control);
     connect(calibration, &AutoCalibration::finished, this, &ScalingRuns::advance);
     connect(&m_trials, &Trials::changed, this, &ScalingRuns::advance, Qt::QueuedConnection);
     connect(
@@ -74,6 +75,7 @@ QToolButton* ScalingRuns::makeStepButton(int step, const QString& name) {
     button->setToolTip(name);
     button->setAccessibleName(name);
     button->setAutoRepeat(true);
+    button->setFixedWidth(20);
     connect(button, &QToolButton::clicked, this, [this, step] {
         m_maxWorkers += step;
         showState();
@@ -159,7 +161,7 @@ void ScalingRuns::savePdf() {
                 = makeFigure(ChartKind::EpochTime, {m_base, RunStore(), m_bench.measurements},
                     {.architectures = m_kinds, .equation = false});
             const QString error = saveFigure(
-                figure, {.millimetres = {85, 60}, .titled = false, .stamped = false}, path);
+                figure, withFittedHeight(figure, withPreset(QStringLiteral("85mm"))), path);
             m_bench.say({error.isEmpty() ? tr("Saved %1.").arg(path) : error, !error.isEmpty()});
         });
 }
