@@ -2,11 +2,11 @@
 #include "views/lesson/lesson_list.h"
 
 #include "views/lesson/answer_book.h"
-#include "views/lesson/disc_icon.h"
+#include "views/lesson/lesson_row.h"
+#include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
@@ -40,10 +40,21 @@ LessonList::LessonList(const AnswerBook& book, QWidget* parent)
     , m_progress(plainLabel({}, "panelTitle", this))
     , m_number(plainLabel({}, "secondary", this))
     , m_title(wrappedLabel({}, "hero", this))
+    , m_sentence(wrappedLabel({}, "plain", this))
     , m_student(wrappedLabel({}, "secondary", this)) {
     m_list->setAccessibleName(tr("Lessons"));
-    m_list->viewport()->installEventFilter(this);
-    m_list->addItems(QStringList(qsizetype(builtInLessons().size()), QString()));
+    m_list->setItemDelegate(new LessonRowDelegate(m_list, m_theme));
+    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    const std::vector<LessonChapter> chapters = lessonChapters();
+    for (const BuiltInLesson& lesson : builtInLessons()) {
+        const int index = int(m_rows.size());
+        if (const auto chapter = std::ranges::find(chapters, index, &LessonChapter::firstLesson);
+            chapter != chapters.end())
+            addHeading(chapter->title);
+        addRow(index, translatedTitle(lesson));
+    }
+    loadSummaries(m_rows);
     auto* panel = new QFrame;
     panel->setObjectName(QStringLiteral("panel"));
     auto* column = new QVBoxLayout(panel);
@@ -52,7 +63,7 @@ LessonList::LessonList(const AnswerBook& book, QWidget* parent)
     column->addWidget(m_list);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(6, 6, 6, 6);
-    row->addWidget(panel, 3);
+    row->addWidget(panel, 5);
     row->addWidget(makeActions(), 2);
     setFocusProxy(m_list);
 
@@ -81,6 +92,7 @@ QWidget* LessonList::makeActions() {
     };
     column->addWidget(m_number);
     column->addWidget(m_title);
+    column->addWidget(m_sentence);
     m_start = add({}, &LessonList::startRequested);
     m_start->setObjectName(QStringLiteral("run"));
     m_start->setProperty("primary", true);
@@ -100,46 +112,94 @@ QWidget* LessonList::makeActions() {
 
 void LessonList::setTheme(const Theme& theme) {
     m_theme = theme;
-    m_list->setStyleSheet(
-        QStringLiteral("QListWidget::item { padding: 0px 6px; border: 1px solid transparent; }"
-                       "QListWidget::item:focus { border-color: %1; }")
-            .arg(QColor(theme.text).name()));
-    showProgress();
+    m_list->viewport()->update();
+}
+
+void LessonList::addHeading(const QString& title) {
+    (new QListWidgetItem(title, m_list))->setFlags(Qt::NoItemFlags);
+}
+
+LessonRow* LessonList::addRow(const LessonSource& source, const QString& title) {
+    auto* row = new LessonRow(source);
+    row->summary.title = title;
+    row->setText(title);
+    m_list->addItem(row);
+    m_rows.push_back(row);
+    return row;
+}
+
+void LessonList::loadSummaries(const std::vector<LessonRow*>& rows) {
+    std::vector<LessonSource> sources(rows.size());
+    std::ranges::transform(rows, sources.begin(), &LessonRow::source);
+    const auto read = [sources] {
+        std::vector<LessonSummary> summaries(sources.size());
+        std::ranges::transform(sources, summaries.begin(), summarizeLesson);
+        return summaries;
+    };
+    inBackground(this, read, [this, rows](const std::vector<LessonSummary>& summaries) {
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            rows[i]->summary = summaries[i];
+            rows[i]->setText(summaries[i].title);
+            rows[i]->setData(Qt::AccessibleDescriptionRole,
+                summaries[i].sentence + u' ' + rows[i]->durationText());
+        }
+        showProgress();
+        loadThumbnails(rows);
+    });
+}
+
+/// One at a time, so that other background work and closing the window never wait long.
+void LessonList::loadThumbnails(std::vector<LessonRow*> rows) {
+    if (rows.empty())
+        return;
+    LessonRow* row = rows.front();
+    rows.erase(rows.begin());
+    inBackground(
+        this, [source = row->source] { return simulateThumbnail(source); },
+        [this, row, rows](LessonThumbnail thumbnail) {
+            row->thumbnail = std::move(thumbnail);
+            m_list->viewport()->update(m_list->visualItemRect(row));
+            loadThumbnails(rows);
+        });
 }
 
 LessonSource LessonList::selected() const {
-    const int row = std::max(0, m_list->currentRow());
-    const QString file = m_list->item(row)->data(Qt::UserRole).toString();
-    return file.isEmpty() ? LessonSource(row) : LessonSource(file);
+    const LessonRow* row = LessonRow::from(m_list->currentItem());
+    return row ? row->source : LessonSource(0);
 }
 
 void LessonList::select(const LessonSource& source) {
-    if (source.file.isEmpty())
-        return m_list->setCurrentRow(source.number);
-    for (int row = 0; row < m_list->count(); ++row)
-        if (m_list->item(row)->data(Qt::UserRole) == source.file)
-            return m_list->setCurrentRow(row);
-    auto* item = new QListWidgetItem(source.words(), m_list);
-    item->setData(Qt::UserRole, source.file);
-    fitRows();
-    m_list->setCurrentItem(item);
+    const auto listed = std::ranges::find_if(m_rows, [&](const LessonRow* row) {
+        return row->source.number == source.number && row->source.file == source.file;
+    });
+    LessonRow* row = listed == m_rows.end() ? nullptr : *listed;
+    if (!row && source.file.isEmpty())
+        return;
+    if (!row && m_rows.size() == builtInLessons().size())
+        addHeading(tr("Your lessons"));
+    if (!row)
+        row = addRow(source, source.words());
+    if (!source.file.isEmpty()) // it may have been edited
+        loadSummaries({row});
+    m_list->setCurrentItem(row);
 }
 
 void LessonList::showProgress() {
-    int done = 0, row = 0;
-    for (const BuiltInLesson& lesson : builtInLessons()) {
-        const LessonProgress progress = progressIn(m_book, lesson);
-        const bool isDone = progress == LessonProgress::Done;
-        done += isDone ? 1 : 0;
-        const QString title = translatedTitle(lesson);
-        QListWidgetItem* item = m_list->item(row++);
-        item->setText(progress == LessonProgress::New
-                ? title
-                : QStringLiteral("%1  ·  %2").arg(title, isDone ? tr("done") : tr("in progress")));
-        item->setIcon(discIcon(
-            QString::number(row), m_theme, isDone ? m_theme.ink : QColor(), devicePixelRatioF()));
+    int done = 0;
+    const auto& lessons = builtInLessons();
+    for (std::size_t index = 0; index < lessons.size(); ++index) {
+        const LessonProgress progress = progressIn(m_book, lessons[index]);
+        LessonRow& row = *m_rows[index];
+        row.done = progress == LessonProgress::Done;
+        done += row.done ? 1 : 0;
+        row.progress = progress == LessonProgress::New ? QString()
+            : row.done                                 ? tr("done")
+                                                       : tr("in progress");
+        row.setData(Qt::AccessibleTextRole,
+            QStringLiteral("%1. %2 %3").arg(QString::number(index + 1), row.text(), row.progress));
     }
-    m_progress->setText(tr("Lessons: %1 of %2 done").arg(done).arg(row));
+    m_list->viewport()->update();
+    m_progress->setText(tr("Lessons: %1 of %2 done").arg(done).arg(lessons.size()));
     m_student->setText(m_book.student().isEmpty()
             ? tr("Enter your student ID first: it sets the numbers in your questions.")
             : tr("Student ID: %1").arg(m_book.student()));
@@ -150,26 +210,17 @@ void LessonList::showSelection() {
     const LessonSource source = selected();
     const BuiltInLesson* lesson
         = source.file.isEmpty() ? &builtInLessons()[std::size_t(source.number)] : nullptr;
-    m_number->setText(lesson ? source.words() : QString());
-    m_title->setText(lesson ? translatedTitle(*lesson) : source.words());
+    if (const LessonRow* row = LessonRow::from(m_list->currentItem())) {
+        m_number->setText(row->summary.minutes > 0
+                ? QStringLiteral("%1 · %2").arg(source.words(), row->durationText())
+                : source.words());
+        m_title->setText(row->summary.title);
+        m_sentence->setText(row->summary.sentence);
+    }
+    if (source.number == 0) // keys cannot reach the heading above it
+        m_list->scrollToTop();
     m_start->setText(lesson && progressIn(m_book, *lesson) == LessonProgress::Begun ? tr("Continue")
                                                                                     : tr("Start"));
-}
-
-/// The rows share the list's height, so that none needs scrolling.
-void LessonList::fitRows() {
-    const int line = m_list->fontMetrics().height();
-    const int height = std::clamp(m_list->viewport()->height() / m_list->count(), line, 3 * line);
-    const int icon = std::min(discSize, height - 2);
-    m_list->setIconSize({icon, icon});
-    for (int row = 0; row < m_list->count(); ++row)
-        m_list->item(row)->setSizeHint({0, height});
-}
-
-bool LessonList::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Resize)
-        fitRows();
-    return false;
 }
 
 } // namespace ringside

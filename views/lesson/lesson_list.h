@@ -13,8 +13,9 @@ class QPushButton;
 namespace ringside {
 
 class AnswerBook;
+struct LessonRow;
 
-/// The list of lessons with the student's progress, and the actions on the selected lesson.
+/// The lessons by chapter with the student's progress, and the actions on the selected lesson.
 class LessonList : public QWidget {
     Q_OBJECT
 public:
@@ -35,19 +36,20 @@ signals:
     void studentRequested();
     void handInRequested();
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     QWidget* makeActions();
+    void addHeading(const QString& title);
+    LessonRow* addRow(const LessonSource& source, const QString& title);
+    void loadSummaries(const std::vector<LessonRow*>& rows);
+    void loadThumbnails(std::vector<LessonRow*> rows);
     void showProgress();
     void showSelection();
-    void fitRows();
 
     const AnswerBook& m_book;
     Theme m_theme = Theme::light();
     QListWidget* m_list;
-    QLabel *m_progress, *m_number, *m_title, *m_student;
+    std::vector<LessonRow*> m_rows; ///< the built-in lessons, then files; owned by m_list
+    QLabel *m_progress, *m_number, *m_title, *m_sentence, *m_student;
     QPushButton* m_start = nullptr;
 };
 

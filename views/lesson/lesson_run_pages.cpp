@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The run that answers the question, and what came of it.
 #include "views/lesson/answer_picture.h"
+#include "views/lesson/lesson_summary.h"
 #include "views/lesson/lesson_window.h"
 #include "views/lesson/prepared_lesson.h"
 #include "views/lesson/run_panels.h"
@@ -83,7 +84,7 @@ QWidget* comparisonTable(PreparedLesson& lesson, const LessonQuestion& question,
 
 /// All runs of a question together last about so long on the wall, and each of them at least the
 /// second.
-constexpr double wallSeconds = 12, leastWallSeconds = 4;
+constexpr double leastWallSeconds = 4;
 
 /// The column in which answer and run differ the most; none where nothing was answered.
 std::optional<std::size_t> widestGap(const AnswerPicture& picture) {
@@ -157,7 +158,7 @@ void LessonWindow::nextRun() {
     const auto runs = double(m_lesson->runs(Act::Question).size());
     m_panels->run(m_lesson->rehearsal().scenario(run),
         m_lesson->rehearsal().facts(run).clusterSeconds(),
-        std::max(wallSeconds / runs, leastWallSeconds));
+        std::max(runSecondsPerAct / runs, leastWallSeconds));
     keep("run", {}, run);
 }
 

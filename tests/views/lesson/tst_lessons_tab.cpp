@@ -4,6 +4,7 @@
 #include "tests/support/word_meter.h"
 #include "views/hall/console_window.h"
 #include "views/lesson/lesson_list.h"
+#include "views/lesson/lesson_row.h"
 #include "views/lesson/lesson_window.h"
 #include "views/window/lessons.h"
 #include "views/window/main_window.h"
@@ -65,9 +66,55 @@ private slots:
         QCOMPARE(list.selected().file, QString("own.md"));
     }
 
+    void everyLessonHasAChapterASummaryAndAThumbnail() {
+        auto* list = m_window.findChild<LessonList*>()->findChild<QListWidget*>();
+        QCOMPARE(std::size_t(list->count()), builtInLessons().size() + lessonChapters().size());
+        QVERIFY(!LessonRow::from(list->item(0)));
+        for (int index = 0, number = 0; index < list->count(); ++index)
+            if (const LessonRow* row = LessonRow::from(list->item(index))) {
+                QCOMPARE(row->source.number, number++);
+                QTRY_VERIFY_WITH_TIMEOUT(!row->thumbnail.intervals.empty(), 60000);
+                QVERIFY(row->summary.sentence.endsWith('.'));
+                QVERIFY(row->summary.minutes >= 4 && row->summary.minutes <= 15);
+            }
+        m_window.findChild<LessonList*>()->select(5);
+        press({Qt::Key_Down}); // across a heading
+        QCOMPARE(m_window.findChild<LessonList*>()->selected().number, 6);
+        m_window.findChild<LessonList*>()->select(0);
+    }
+
+    void durationsFollowTheText() {
+        Lesson lesson = LessonSource(0).read();
+        const double before = lessonSeconds(lesson);
+        const std::string words = QString("word ").repeated(130).toStdString();
+        lesson.acts[0].parts.push_back({LessonPart::Kind::Note, 1, words});
+        QCOMPARE(lessonSeconds(lesson), before);
+        lesson.acts[0].parts.back().kind = LessonPart::Kind::Text;
+        QCOMPARE(lessonSeconds(lesson), before + 60);
+    }
+
+    void theThumbnailOfAStragglerShowsTheOthersWaiting() {
+        double waiting = 0;
+        for (const auto& interval : simulateThumbnail(6).intervals)
+            if (interval.state == NodeState::Wait)
+                waiting += interval.rect.width() * interval.rect.height();
+        QVERIFY2(waiting > 0.2 && waiting < 0.8, qPrintable(QString::number(waiting)));
+    }
+
+    void lessonFilesGetTheirOwnChapter() {
+        const AnswerBook book(m_folder.filePath("no-answers"));
+        LessonList lessons(book);
+        const auto* list = lessons.findChild<QListWidget*>();
+        lessons.select(QString(sourcePath("resources/lessons/solo.md")));
+        QCOMPARE(list->item(list->count() - 2)->text(), "Your lessons");
+        QTRY_COMPARE_WITH_TIMEOUT(
+            list->currentItem()->text(), "Solo: training without waiting", 60000);
+        lessons.select(QString("missing.md"));
+        QTRY_VERIFY(LessonRow::from(list->currentItem())->summary.sentence.contains("missing.md"));
+    }
+
     void aLessonOpensInsideTheTab() {
         auto* list = m_window.findChild<LessonList*>()->findChild<QListWidget*>();
-        QTRY_VERIFY(list->rect().contains(list->visualItemRect(list->item(list->count() - 1))));
         for (int visit = 0; visit < 2; ++visit) {
             QVERIFY(list->hasFocus());
             press({Qt::Key_Return});
