@@ -333,6 +333,9 @@ void ExploreControls::showCluster() {
     m_interconnect->setVisible(cluster.gpusPerNode.has_value());
     m_localRate->setValue(cluster.bandwidthBitsPerS);
     m_localRate->setVisible(cluster.racks > 1);
+    const QString unlisted = unlistedNetworkName(scenario);
+    m_network->setItemText(
+        0, unlisted.isEmpty() ? m_network->accessibleName() + QStringLiteral(" …") : unlisted);
     m_network->setCurrentIndex(matching(networkChoices(), scenario) + 1);
     m_rate->setValue(networkSpeed(cluster).bandwidthBitsPerS);
     m_latency->setValue(networkSpeed(cluster).latencyS);

@@ -17,6 +17,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <array>
 
 namespace ringside {
 
@@ -108,15 +109,35 @@ std::vector<Choice> workloadChoices() {
     return presetChoices(workloads(), withWorkload);
 }
 
-std::vector<Choice> networkChoices() {
+static bool isListedNetwork(std::string_view id) {
+    constexpr std::array<std::string_view, 6> nearDuplicates{"10-gigabit", "data-centre",
+        "ethernet-1", "ethernet-40", "ethernet-100-nccl", "infiniband-200"};
+    return std::ranges::count(nearDuplicates, id) == 0;
+}
+
+static std::vector<Choice> presetNetworks(bool listed) {
     std::vector<Choice> choices;
     for (const NetworkPreset& preset : networkPresets())
-        choices.push_back(networkChoice(preset));
+        if (isListedNetwork(preset.id) == listed)
+            choices.push_back(networkChoice(preset));
+    const std::vector<Choice> cluster = clusterNetworkChoices();
+    for (std::size_t i = 0; i < cluster.size(); ++i)
+        if (isListedNetwork(clusterNetworks()[i].id) == listed)
+            choices.push_back(cluster[i]);
+    return choices;
+}
+
+std::vector<Choice> networkChoices() {
+    std::vector<Choice> choices = presetNetworks(true);
     choices.push_back({QCoreApplication::translate("Choices", "not emulated"),
         [](Scenario& scenario) { scenario.cluster.emulate = false; }});
-    for (Choice& choice : clusterNetworkChoices())
-        choices.push_back(std::move(choice));
     return choices;
+}
+
+QString unlistedNetworkName(const Scenario& scenario) {
+    const std::vector<Choice> unlisted = presetNetworks(false);
+    const int index = matching(unlisted, scenario);
+    return index < 0 ? QString() : unlisted[std::size_t(index)].text;
 }
 
 std::vector<Choice> stragglerChoices(const Scenario& scenario) {

@@ -17,9 +17,11 @@ struct Choice {
     QString source = {}; ///< of a preset's figures
 };
 
-/// Networks by name.
+/// The networks in the menus, from slow to fast. Presets that resemble one of them are left out.
 std::vector<Choice> networkChoices();
-/// Ethernet and InfiniBand, which networkChoices() includes.
+/// The name of the preset that the scenario uses, if networkChoices() leaves it out; else empty.
+QString unlistedNetworkName(const Scenario& scenario);
+/// All Ethernet and InfiniBand presets.
 std::vector<Choice> clusterNetworkChoices();
 std::vector<Choice> interconnectChoices();
 std::vector<Choice> workloadChoices();

@@ -155,7 +155,9 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     const bool isAsAdapted = scenario.cluster == m_adaptation.scenario.cluster;
     const bool hasOwnLinks = rackCount(scenario.cluster) == 1;
     const Scenario& linked = isAsAdapted && !hasOwnLinks ? request.scenario() : scenario;
-    fillChoices(m_network, selectableNetworks(scenario), linked, networkText(linked));
+    const QString preset = usesAllreduceTable(linked) ? QString() : unlistedNetworkName(linked);
+    fillChoices(m_network, selectableNetworks(scenario), linked,
+        preset.isEmpty() ? networkText(linked) : preset);
     fillChoices(
         m_stragglers, stragglerChoices(request.scenario()), scenario, stragglerText(scenario));
     for (QComboBox* list :

@@ -10,6 +10,7 @@
 #include "views/help/help_seeker.h"
 #include "views/help/manual_window.h"
 #include "views/machines/machines_window.h"
+#include "views/scenario/example_topics.h"
 #include "views/scenario/scenario_field.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
@@ -31,6 +32,7 @@
 #include <QMenu>
 #include <QMenuBar>
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -79,19 +81,23 @@ FileMenu::FileMenu(Workbench& bench, FileOpener* opener)
 
 void FileMenu::addExamples() {
     QMenu* examples = m_bench.menus.file->addMenu(tr("&Examples"));
-    examples->setToolTipsVisible(true);
-    for (const std::string_view name : {modelPaperSweep, eagerPaperSweep})
-        examples->addAction(questionText(std::string(name)), this,
-            [this, name] { m_bench.window->findChild<CompareTab*>()->runBuiltInSweep(name); });
-    examples->addSeparator();
-    for (const BuiltInScenario& built : builtInScenarios()) {
-        const Scenario scenario = scenarioFromJson(built.text);
-        const QString title = titleText(built);
-        examples
-            ->addAction(title, this,
-                [this, scenario, title] { m_bench.setup.loadExample(scenario, title); })
-            ->setToolTip(notesText(scenario));
+    for (const ExampleTopic& topic : exampleTopics()) {
+        QMenu* menu = examples->addMenu(topic.title);
+        menu->setToolTipsVisible(true);
+        for (const std::string_view name : topic.scenarios) {
+            const BuiltInScenario& built
+                = *std::ranges::find(builtInScenarios(), name, &BuiltInScenario::name);
+            const Scenario scenario = scenarioFromJson(built.text);
+            const QString title = titleText(built);
+            menu->addAction(title, this,
+                    [this, scenario, title] { m_bench.setup.loadExample(scenario, title); })
+                ->setToolTip(notesText(scenario));
+        }
     }
+    QMenu* papers = examples->actions().constLast()->menu();
+    for (const std::string_view name : {modelPaperSweep, eagerPaperSweep})
+        papers->addAction(questionText(std::string(name)), this,
+            [this, name] { m_bench.window->findChild<CompareTab*>()->runBuiltInSweep(name); });
 }
 
 void FileMenu::remember(const QString& path) {

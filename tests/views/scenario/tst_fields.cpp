@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The fields of a scenario in words and as orders, without the panel that shows them.
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/scenario_request.h"
 #include "views/scenario/architecture_options.h"
 #include "views/scenario/choices.h"
+#include "views/scenario/example_topics.h"
 #include "views/scenario/live_fields.h"
 #include "views/scenario/scenario_field.h"
 #include "views/scenario/setup_summary.h"
@@ -72,6 +75,32 @@ private slots:
         Scenario slow = first;
         stragglerChoices(first)[1].apply(slow);
         QCOMPARE(changeText(first, slow), "Stragglers: one straggler × 2");
+    }
+
+    void everyExampleHasOneTopic() {
+        std::vector<std::string_view> listed, builtIn;
+        for (const ExampleTopic& topic : exampleTopics())
+            listed.insert(listed.end(), topic.scenarios.begin(), topic.scenarios.end());
+        for (const BuiltInScenario& scenario : builtInScenarios())
+            builtIn.push_back(scenario.name);
+        QVERIFY(std::ranges::is_permutation(listed, builtIn));
+    }
+
+    void listedNetworksDifferAndTheOthersKeepTheirNames() {
+        const Scenario first = scenarioFromJson(builtInScenarios().front().text);
+        double slower = 0;
+        for (const Choice& choice : networkChoices()) {
+            Scenario changed = first;
+            choice.apply(changed);
+            const double rate = changed.cluster.bandwidthBitsPerS;
+            QVERIFY2(!changed.cluster.emulate || rate > slower, qPrintable(choice.text));
+            QVERIFY(unlistedNetworkName(changed).isEmpty());
+            slower = rate;
+        }
+        QCOMPARE(unlistedNetworkName(withNetwork(first, networkNamed("ethernet-40"))),
+            "Ethernet 40 Gbit/s");
+        QVERIFY(unlistedNetworkName(withPreset(first, networkPresets().back()))
+                    .startsWith("data centre"));
     }
 
     void everyChoiceIsValidAndFoundAgain() {
