@@ -62,7 +62,7 @@ void Trials::next() {
     if (!m_file->open() || m_file->write(text) != text.size() || !m_file->flush())
         return finish({}, m_file->errorString());
     QDir().mkpath(m_runs);
-    m_record = freeRecordName(QDir(m_runs), scenario);
+    m_record = freeRecordName(QDir(m_runs), scenario, m_filePrefix);
     m_call.start({QStringLiteral("run"), m_file->fileName(), QStringLiteral("--control"),
                      QStringLiteral("--record"), m_record},
         nicenessFor(scenario));

@@ -28,6 +28,8 @@ public:
     };
     /// Does nothing for one that is on its way already.
     void start(const Scenario&);
+    /// Puts `prefix` before the file names of the runs that start from now on.
+    void setFilePrefix(const QString& prefix) { m_filePrefix = prefix; }
     /// Interrupts the current run and drops those that wait.
     void stop();
     const Trial* of(const Scenario&) const;
@@ -46,6 +48,7 @@ private:
 
     CoordinatorCall m_call;
     QString m_runs;
+    QString m_filePrefix;
     std::vector<Trial> m_trials; ///< in order; those that went well are gone
     Scenario m_current; ///< while running()
     bool m_reading = false;

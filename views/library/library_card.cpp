@@ -4,6 +4,7 @@
 #include "views/library/library_model.h"
 #include "views/library/library_words.h"
 
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -18,6 +19,7 @@ constexpr int cardHeight = 86;
 constexpr int margin = 10;
 constexpr QSize thumbnail(104, 62);
 constexpr int lineHeight = 17;
+constexpr int seriesIndent = 20;
 
 QFont sized(QFont font, int pixels, bool bold = false) {
     font.setPixelSize(pixels);
@@ -106,20 +108,89 @@ void LibraryCard::paint(
     const QColor hue = m_theme.hue(entry.architecture);
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
-    const QRectF ground = QRectF(option.rect).adjusted(3.5, 2.5, -3.5, -2.5);
+    const RunSeries* series = filter->series(index);
+    const QRect card
+        = option.rect.adjusted(!series && filter->group(entry) ? seriesIndent : 0, 0, 0, 0);
+    const QRectF ground = QRectF(card).adjusted(3.5, 2.5, -3.5, -2.5);
     const bool selected = option.state.testFlag(QStyle::State_Selected);
     const bool focused = option.state.testFlag(QStyle::State_HasFocus);
     painter->setPen(QPen(selected || focused ? m_theme.legible(hue, 3) : m_theme.border,
         selected ? 2 : 1, focused && !selected ? Qt::DashLine : Qt::SolidLine));
     painter->setBrush(selected ? m_theme.soft(hue, 0.12) : m_theme.panel);
     painter->drawRoundedRect(ground, 6, 6);
-    const QPoint corner
-        = option.rect.topLeft() + QPoint(margin + 2, (cardHeight - thumbnail.height()) / 2);
-    paintThumbnail(*painter, QRectF(QPointF(corner), QSizeF(thumbnail)), entry);
-    const int left = corner.x() + thumbnail.width() + 12;
-    paintWords(*painter,
-        {left, option.rect.top() + 8, option.rect.right() - margin - left, cardHeight - 14}, entry);
+    const QRect picture(
+        card.topLeft() + QPoint(margin + 2, (cardHeight - thumbnail.height()) / 2), thumbnail);
+    const int left = picture.x() + thumbnail.width() + 12;
+    const QRect text(left, card.top() + 8, card.right() - margin - left, cardHeight - 14);
+    if (series) {
+        paintSeriesThumbnail(*painter, picture, *series);
+        paintSeriesText(*painter, text, *series, filter->isExpanded(*series));
+    } else {
+        paintThumbnail(*painter, picture, entry);
+        paintWords(*painter, text, entry);
+    }
     painter->restore();
+}
+
+bool LibraryCard::editorEvent(QEvent* event, QAbstractItemModel* model,
+    const QStyleOptionViewItem& option, const QModelIndex& index) {
+    const auto* filter = qobject_cast<const LibraryFilter*>(model);
+    if (event->type() != QEvent::MouseButtonRelease || !filter || !filter->series(index))
+        return false;
+    const auto* click = static_cast<const QMouseEvent*>(event);
+    const QRect lastLine
+        = option.rect.adjusted(margin + thumbnail.width(), cardHeight - lineHeight - margin, 0, 0);
+    if (click->button() != Qt::LeftButton || !lastLine.contains(click->pos()))
+        return false;
+    emit toggleRequested(index);
+    return true;
+}
+
+void LibraryCard::paintSeriesThumbnail(
+    QPainter& painter, const QRectF& box, const RunSeries& series) const {
+    painter.setPen(QPen(m_theme.grid, 1));
+    painter.setBrush(m_theme.window);
+    painter.drawRoundedRect(box, 4, 4);
+    double longest = 0;
+    for (const LibraryEntry& run : series.runs)
+        longest = std::fmax(longest, run.epochSeconds);
+    const QRectF plot = box.adjusted(7, 7, -7, -7);
+    const int fewest = series.runs.front().workers;
+    const int span = std::max(1, series.runs.back().workers - fewest);
+    std::map<ArchitectureKind, QPolygonF> curves;
+    for (const LibraryEntry& run : series.runs)
+        if (run.epochSeconds > 0)
+            curves[run.architecture]
+                << QPointF(plot.left() + plot.width() * (run.workers - fewest) / span,
+                       plot.bottom() - plot.height() * run.epochSeconds / longest);
+    for (const auto& [kind, curve] : curves) {
+        const QColor line = m_theme.legible(m_theme.hue(kind), 3);
+        painter.setPen(QPen(line, 1.5));
+        painter.drawPolyline(curve);
+        painter.setPen(QPen(line, 4, Qt::SolidLine, Qt::RoundCap));
+        painter.drawPoints(curve);
+    }
+    painter.setPen(m_theme.secondary);
+    painter.setFont(sized(painter.font(), 10));
+    painter.drawText(box.adjusted(0, 4, -6, 0), Qt::AlignRight | Qt::AlignTop, tr("epoch time"));
+}
+
+void LibraryCard::paintSeriesText(
+    QPainter& painter, const QRect& box, const RunSeries& series, bool expanded) const {
+    paintTitle(painter, box, seriesTitle(series), dateText(series.summary));
+    QRect line(box.left(), box.top() + lineHeight + 3, box.width(), lineHeight);
+    painter.setFont(sized(painter.font(), 12));
+    painter.setPen(m_theme.secondary);
+    for (const QString& text : {seriesArchitectures(series), seriesConditions(series)}) {
+        drawLine(painter, line, text);
+        line.translate(0, lineHeight);
+    }
+    const int count = int(series.runs.size());
+    painter.setFont(sized(painter.font(), 12, true));
+    painter.setPen(m_theme.text);
+    drawLine(painter, line,
+        expanded ? QStringLiteral("▾ ") + tr("Hide %1 runs").arg(count)
+                 : QStringLiteral("▸ ") + tr("Show %1 runs").arg(count));
 }
 
 void LibraryCard::paintThumbnail(
@@ -145,18 +216,20 @@ void LibraryCard::paintThumbnail(
     painter.drawText(box.adjusted(0, 4, -6, 0), Qt::AlignRight | Qt::AlignTop, tr("loss"));
 }
 
-void LibraryCard::paintWords(QPainter& painter, const QRect& box, const LibraryEntry& entry) const {
+void LibraryCard::paintTitle(
+    QPainter& painter, const QRect& box, const QString& title, const QString& when) const {
     const QRect date(box.left(), box.top(), box.width(), lineHeight + 2);
     painter.setFont(sized(painter.font(), 11));
     painter.setPen(m_theme.secondary);
-    const QString when = dateText(entry);
     painter.drawText(date, Qt::AlignRight | Qt::AlignVCenter, when);
     const int dateWidth = painter.fontMetrics().horizontalAdvance(when) + 10;
     painter.setFont(sized(painter.font(), 13, true));
     painter.setPen(m_theme.text);
-    drawLine(painter, date.adjusted(0, 0, -dateWidth, 0), QString::fromStdString(entry.title()),
-        Qt::ElideMiddle);
+    drawLine(painter, date.adjusted(0, 0, -dateWidth, 0), title, Qt::ElideMiddle);
+}
 
+void LibraryCard::paintWords(QPainter& painter, const QRect& box, const LibraryEntry& entry) const {
+    paintTitle(painter, box, QString::fromStdString(entry.title()), dateText(entry));
     QRect line(box.left(), box.top() + lineHeight + 3, box.width(), lineHeight);
     painter.setFont(sized(painter.font(), 12));
     painter.setPen(m_theme.secondary);

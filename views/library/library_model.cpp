@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/library/library_model.h"
 
+#include <QSet>
+
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 #include <unordered_map>
+#include <utility>
 
 namespace ringside {
 
@@ -31,21 +35,52 @@ QVariant LibraryModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid())
         return {};
     const LibraryEntry& shown = entry(index.row());
+    const RunSeries* series = isSeries(shown) ? seriesOf(shown) : nullptr;
     switch (role) {
     case Qt::DisplayRole:
-        return QString::fromStdString(shown.title());
+        return series ? seriesTitle(*series) : QString::fromStdString(shown.title());
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole:
-        return entryText(shown);
+        return series ? seriesText(*series) : entryText(shown);
     default:
         return {};
     }
 }
 
+std::vector<LibraryEntry> LibraryModel::runs() const {
+    std::vector<LibraryEntry> found;
+    std::ranges::remove_copy_if(m_entries, std::back_inserter(found), isSeries);
+    return found;
+}
+
+int LibraryModel::runCount() const {
+    return rowCount() - int(std::ranges::count_if(m_entries, isSeries));
+}
+
+const RunSeries* LibraryModel::seriesOf(const LibraryEntry& row) const {
+    const auto found = row.readable() ? m_series.find(seriesKey(row.path)) : m_series.end();
+    return found == m_series.end() ? nullptr : &found->second;
+}
+
 void LibraryModel::setEntries(const std::vector<LibraryEntry>& entries) {
-    std::unordered_map<std::string, const LibraryEntry*> found;
+    const auto before = std::exchange(m_series, seriesIn(entries));
+    std::vector<const LibraryEntry*> rows;
+    rows.reserve(entries.size() + m_series.size());
     for (const LibraryEntry& entry : entries)
-        found.emplace(entry.path, &entry);
+        rows.push_back(&entry);
+    for (const auto& [key, series] : m_series)
+        rows.push_back(&series.summary);
+    setRows(rows);
+    if (!std::ranges::equal(before, m_series, [](const auto& a, const auto& b) {
+            return a.first == b.first && sameFile(a.second.summary, b.second.summary);
+        }))
+        emit regrouped();
+}
+
+void LibraryModel::setRows(const std::vector<const LibraryEntry*>& rows) {
+    std::unordered_map<std::string, const LibraryEntry*> found;
+    for (const LibraryEntry* row : rows)
+        found.emplace(row->path, row);
     for (int row = rowCount() - 1; row >= 0; --row) {
         const auto at = found.find(entry(row).path);
         if (at == found.end()) {
@@ -63,9 +98,9 @@ void LibraryModel::setEntries(const std::vector<LibraryEntry>& entries) {
     if (found.empty())
         return;
     beginInsertRows({}, rowCount(), rowCount() + int(found.size()) - 1);
-    for (const LibraryEntry& entry : entries)
-        if (found.contains(entry.path))
-            m_entries.push_back(entry);
+    for (const LibraryEntry* row : rows)
+        if (found.contains(row->path))
+            m_entries.push_back(*row);
     endInsertRows();
 }
 
@@ -81,13 +116,13 @@ void LibraryModel::update(const LibraryEntry& fresh) {
     endInsertRows();
 }
 
-void LibraryModel::remove(const QString& path) {
-    const int row = find(path);
-    if (row < 0)
-        return;
-    beginRemoveRows({}, row, row);
-    m_entries.erase(m_entries.begin() + row);
-    endRemoveRows();
+void LibraryModel::remove(const QStringList& paths) {
+    const QSet<QString> removed(paths.begin(), paths.end());
+    std::vector<LibraryEntry> kept = runs();
+    std::erase_if(kept, [&](const LibraryEntry& run) {
+        return removed.contains(QString::fromStdString(run.path));
+    });
+    setEntries(kept);
 }
 
 LibraryFilter::LibraryFilter(LibraryModel& model, QObject* parent)
@@ -96,9 +131,14 @@ LibraryFilter::LibraryFilter(LibraryModel& model, QObject* parent)
     setSourceModel(&model);
     setDynamicSortFilter(true);
     sort(0);
+    connect(&model, &LibraryModel::regrouped, this, &LibraryFilter::invalidate);
 }
 
 void LibraryFilter::setQuery(const QString& text) {
+    if (LibraryQuery(text).isEmpty() != m_query.isEmpty()) { // grouping changes the order too
+        m_query = LibraryQuery(text);
+        return invalidate();
+    }
 #if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
     beginFilterChange();
     m_query = LibraryQuery(text);
@@ -118,14 +158,48 @@ const LibraryEntry& LibraryFilter::entry(const QModelIndex& index) const {
     return m_model.entry(mapToSource(index).row());
 }
 
+const RunSeries* LibraryFilter::series(const QModelIndex& index) const {
+    return LibraryModel::isSeries(entry(index)) ? m_model.seriesOf(entry(index)) : nullptr;
+}
+
+const RunSeries* LibraryFilter::group(const LibraryEntry& row) const {
+    return m_query.isEmpty() ? m_model.seriesOf(row) : nullptr;
+}
+
+void LibraryFilter::setExpanded(const RunSeries& series, bool expanded) {
+    if (expanded)
+        m_expanded.insert(series.summary.path);
+    else
+        m_expanded.erase(series.summary.path);
+    invalidate();
+}
+
+int LibraryFilter::matchingRuns() const {
+    return m_query.isEmpty() ? m_model.runCount() : rowCount();
+}
+
 bool LibraryFilter::filterAcceptsRow(int row, const QModelIndex&) const {
-    return m_query.matches(m_model.entry(row));
+    const LibraryEntry& shown = m_model.entry(row);
+    const RunSeries* series = group(shown);
+    if (LibraryModel::isSeries(shown))
+        return series != nullptr;
+    return series ? isExpanded(*series) : m_query.matches(shown);
+}
+
+bool LibraryFilter::lessThan(const QModelIndex& left, const QModelIndex& right) const {
+    const LibraryEntry &a = m_model.entry(left.row()), &b = m_model.entry(right.row());
+    const RunSeries *groupA = group(a), *groupB = group(b);
+    if (groupA && groupA == groupB)
+        return std::tuple(!LibraryModel::isSeries(a), a.workers, a.architecture)
+            < std::tuple(!LibraryModel::isSeries(b), b.workers, b.architecture);
+    const LibraryEntry &first = groupA ? groupA->summary : a,
+                       &second = groupB ? groupB->summary : b;
+    // Without a tie-break, another row could come between the runs of a series.
+    return precedes(first, second) || (!precedes(second, first) && first.path < second.path);
 }
 
 /// Runs without the number in question come last; equal ones by start, newest first.
-bool LibraryFilter::lessThan(const QModelIndex& left, const QModelIndex& right) const {
-    const LibraryEntry& a = m_model.entry(left.row());
-    const LibraryEntry& b = m_model.entry(right.row());
+bool LibraryFilter::precedes(const LibraryEntry& a, const LibraryEntry& b) const {
     const auto byNumber = [](double x, double y) {
         return std::isnan(x) || std::isnan(y) ? int(std::isnan(x)) - int(std::isnan(y))
                                               : int(x > y) - int(x < y);

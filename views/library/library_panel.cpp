@@ -95,6 +95,10 @@ void LibraryPanel::makeList() {
     m_list->setContextMenuPolicy(Qt::CustomContextMenu);
     m_list->setMinimumHeight(100);
     connect(m_list, &QListView::activated, this, [this] { openSelected(); });
+    connect(m_card, &LibraryCard::toggleRequested, this, [this](const QModelIndex& index) {
+        const RunSeries& series = *shown().series(index);
+        shown().setExpanded(series, !shown().isExpanded(series));
+    });
     connect(m_list, &QListView::customContextMenuRequested, this, [this](const QPoint& at) {
         if (m_list->indexAt(at).isValid())
             m_menu->popup(m_list->viewport()->mapToGlobal(at));
@@ -115,6 +119,7 @@ void LibraryPanel::makeList() {
         // is.
         connect(filter, &QAbstractItemModel::rowsRemoved, this, counts, Qt::QueuedConnection);
         connect(filter, &QAbstractItemModel::dataChanged, this, counts);
+        connect(filter, &QAbstractItemModel::layoutChanged, this, counts, Qt::QueuedConnection);
     }
     connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
         [this] { showSelection(); });
@@ -133,6 +138,9 @@ void LibraryPanel::makeActions() {
     m_menu = new QMenu(this);
     m_openAction = addAction(tr("&Open"), {}, &LibraryPanel::openSelected);
     m_compareAction = addAction(tr("&Compare selected"), {}, &LibraryPanel::compareSelected);
+    m_expandAction = addAction(tr("E&xpand series"), Qt::Key_Right, &LibraryPanel::expandSelected);
+    m_collapseAction
+        = addAction(tr("Co&llapse series"), Qt::Key_Left, &LibraryPanel::collapseSelected);
     m_marksAction = addAction(tr("&Name, tags and note..."), Qt::Key_F2, &LibraryPanel::editMarks);
     m_duplicateAction = addAction(tr("Reuse &scenario"), QKeySequence(), &LibraryPanel::duplicate);
     m_exportAction = addAction(tr("&Export..."), {}, &LibraryPanel::exportSelected);
@@ -190,10 +198,12 @@ void LibraryPanel::connectFolder() {
     connect(&m_folder, &LibraryFolder::moved, this,
         [this](const std::vector<MovedRun>& runs, bool toTrash) {
             m_undoable.clear();
+            QStringList paths;
             for (const MovedRun& run : runs) {
-                (toTrash ? m_model : m_trashModel)->remove(run.from);
+                paths << run.from;
                 m_undoable.push_back({run.to, run.from});
             }
+            (toTrash ? m_model : m_trashModel)->remove(paths);
             const auto count = int(runs.size());
             say(toTrash ? tr("%n run(s) moved to the trash.", nullptr, count)
                         : tr("%n run(s) restored.", nullptr, count),
@@ -211,34 +221,48 @@ void LibraryPanel::setQuery(const QString& text) {
 }
 
 int LibraryPanel::shownRuns() const {
-    return shown().rowCount();
+    return shown().matchingRuns();
 }
 
 int LibraryPanel::unfinishedRuns() const {
     int count = 0;
     for (int row = 0; row < m_model->rowCount(); ++row)
-        count += m_model->entry(row).standing == RunStanding::Unfinished ? 1 : 0;
+        if (const LibraryEntry& entry = m_model->entry(row); !LibraryModel::isSeries(entry))
+            count += entry.standing == RunStanding::Unfinished ? 1 : 0;
     return count;
 }
 
 QStringList LibraryPanel::selectedPaths() const {
     QStringList paths;
     for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes())
-        paths << QString::fromStdString(shown().entry(index).path);
+        if (const RunSeries* series = shown().series(index))
+            for (const LibraryEntry& run : series->runs)
+                paths << QString::fromStdString(run.path);
+        else
+            paths << QString::fromStdString(shown().entry(index).path);
+    paths.removeDuplicates();
     return paths;
 }
 
-int LibraryPanel::readableSelected() const {
-    int count = 0;
-    for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes())
-        count += shown().entry(index).readable() ? 1 : 0;
-    return count;
+const LibraryEntry& LibraryPanel::runAt(const QModelIndex& index) const {
+    const RunSeries* series = shown().series(index);
+    return series ? series->mainRun() : shown().entry(index);
+}
+
+QStringList LibraryPanel::comparedPaths() const {
+    const QModelIndexList chosen = m_list->selectionModel()->selectedIndexes();
+    const RunSeries* series = currentSeries();
+    if (!series && chosen.size() != 2)
+        return {};
+    const LibraryEntry& first = series ? series->baselineRun() : runAt(chosen.front());
+    const LibraryEntry& second = runAt(chosen.back());
+    if (!first.readable() || !second.readable() || first.path == second.path)
+        return {};
+    return {QString::fromStdString(first.path), QString::fromStdString(second.path)};
 }
 
 std::vector<LibraryEntry> LibraryPanel::runs() const {
-    std::vector<LibraryEntry> entries;
-    for (int row = 0; row < m_model->rowCount(); ++row)
-        entries.push_back(m_model->entry(row));
+    std::vector<LibraryEntry> entries = m_model->runs();
     std::stable_sort(entries.begin(), entries.end(),
         [](const LibraryEntry& a, const LibraryEntry& b) { return a.startedMs > b.startedMs; });
     return entries;
@@ -246,22 +270,31 @@ std::vector<LibraryEntry> LibraryPanel::runs() const {
 
 const LibraryEntry* LibraryPanel::current() const {
     const QModelIndexList chosen = m_list->selectionModel()->selectedIndexes();
-    return chosen.size() == 1 ? &shown().entry(chosen.front()) : nullptr;
+    return chosen.size() == 1 ? &runAt(chosen.front()) : nullptr;
+}
+
+const RunSeries* LibraryPanel::currentSeries() const {
+    const QModelIndexList chosen = m_list->selectionModel()->selectedIndexes();
+    return chosen.size() == 1 ? shown().series(chosen.front()) : nullptr;
 }
 
 void LibraryPanel::showSelection() {
-    const auto chosen = selectedPaths().size();
+    const auto chosen = m_list->selectionModel()->selectedIndexes().size();
+    const RunSeries* series = currentSeries();
     const LibraryEntry* one = current();
     const bool readable = one && one->readable();
     const bool comparing
         = !m_inTrash && isSignalConnected(QMetaMethod::fromSignal(&LibraryPanel::compareRequested));
-    const bool comparable = comparing && readableSelected() == 2 && chosen == 2;
+    const bool comparable = comparing && !comparedPaths().isEmpty();
+    const RunSeries* group = one ? shown().group(*one) : nullptr;
+    m_expandAction->setVisible(group && !shown().isExpanded(*group));
+    m_collapseAction->setVisible(group && shown().isExpanded(*group));
     m_openAction->setEnabled(chosen == 1 && !m_inTrash);
     m_compareAction->setVisible(comparing);
     m_compareAction->setEnabled(comparable);
-    m_marksAction->setEnabled(one && !m_inTrash);
+    m_marksAction->setEnabled(one && !series && !m_inTrash);
     m_duplicateAction->setEnabled(readable && !m_inTrash);
-    m_exportAction->setEnabled(readable);
+    m_exportAction->setEnabled(readable && !series);
     m_revealAction->setEnabled(chosen == 1);
     m_trashAction->setVisible(!m_inTrash);
     m_trashAction->setEnabled(chosen > 0);
@@ -270,8 +303,10 @@ void LibraryPanel::showSelection() {
     m_open->setEnabled(chosen == 1);
     m_compare->setVisible(comparing);
     m_compare->setEnabled(comparable);
-    m_compare->setToolTip(comparable ? tr("Show the two selected runs side by side")
-                                     : tr("Select two runs (Ctrl+click) to compare them"));
+    m_compare->setToolTip(series
+            ? tr("Compare the fastest run at the largest worker count with its baseline")
+            : comparable ? tr("Show the two selected runs side by side")
+                         : tr("Select two runs (Ctrl+click) to compare them"));
     m_back->setVisible(m_inTrash);
     m_back->setEnabled(chosen > 0);
     m_more->setEnabled(chosen > 0);
@@ -280,7 +315,7 @@ void LibraryPanel::showSelection() {
 }
 
 void LibraryPanel::showCounts() {
-    const int all = (m_inTrash ? m_trashModel : m_model)->rowCount();
+    const int all = (m_inTrash ? m_trashModel : m_model)->runCount();
     const int found = shownRuns();
     const int cut = m_inTrash ? 0 : unfinishedRuns();
     QString words
@@ -294,8 +329,8 @@ void LibraryPanel::showCounts() {
             : all > 0           ? tr("No run matches the search.")
             : m_inTrash         ? tr("The trash is empty.")
                                 : tr("Runs are saved here automatically. Press Run to start one."));
-    m_trash->setText(tr("Trash (%1)").arg(m_trashModel->rowCount()));
-    m_trash->setAccessibleName(tr("Show the trash (runs: %1)").arg(m_trashModel->rowCount()));
+    m_trash->setText(tr("Trash (%1)").arg(m_trashModel->runCount()));
+    m_trash->setAccessibleName(tr("Show the trash (runs: %1)").arg(m_trashModel->runCount()));
 }
 
 void LibraryPanel::showTrash(bool shown) {

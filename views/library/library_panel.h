@@ -34,6 +34,7 @@ public:
     LibraryFolder& folder() { return m_folder; }
     int shownRuns() const;
     int unfinishedRuns() const;
+    /// The selected run files; a series counts as all its runs.
     QStringList selectedPaths() const;
     /// All runs that are not in the trash, newest first.
     std::vector<LibraryEntry> runs() const;
@@ -61,6 +62,9 @@ private:
     void showCounts();
     void openSelected();
     void compareSelected();
+    void setSelectedExpanded(bool expanded);
+    void expandSelected() { setSelectedExpanded(true); }
+    void collapseSelected() { setSelectedExpanded(false); }
     void editMarks();
     void duplicate();
     void exportSelected();
@@ -71,8 +75,14 @@ private:
     void askToEmptyTrash();
     void say(const QString& sentence, bool undoable = false);
     LibraryFilter& shown() const { return m_inTrash ? *m_trashFilter : *m_filter; }
-    int readableSelected() const;
+    /// The run of a row; for a series, its main run.
+    const LibraryEntry& runAt(const QModelIndex& index) const;
+    /// The two runs that Compare would show; empty if the selection has no such pair.
+    QStringList comparedPaths() const;
+    /// The run of the only selected row, or null.
     const LibraryEntry* current() const;
+    /// The series that the only selected row stands for, or null.
+    const RunSeries* currentSeries() const;
 
     LibraryFolder m_folder;
     LibraryModel* m_model;
@@ -95,7 +105,7 @@ private:
     QToolButton* m_trash;
     QMenu* m_menu;
     QAction *m_openAction, *m_compareAction, *m_marksAction, *m_duplicateAction, *m_exportAction,
-        *m_revealAction, *m_trashAction, *m_backAction;
+        *m_revealAction, *m_trashAction, *m_backAction, *m_expandAction, *m_collapseAction;
     std::vector<MovedRun> m_undoable;
     QString m_openRun;
     bool m_inTrash = false;

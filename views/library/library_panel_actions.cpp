@@ -7,6 +7,7 @@
 
 #include <QDesktopServices>
 #include <QFileInfo>
+#include <QListView>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QUrl>
@@ -14,13 +15,25 @@
 namespace ringside {
 
 void LibraryPanel::openSelected() {
-    if (const QStringList paths = selectedPaths(); paths.size() == 1 && !m_inTrash)
-        emit openRequested(paths.front());
+    if (const LibraryEntry* run = current(); run && !m_inTrash)
+        emit openRequested(QString::fromStdString(run->path));
 }
 
 void LibraryPanel::compareSelected() {
-    if (const QStringList paths = selectedPaths(); paths.size() == 2)
+    if (const QStringList paths = comparedPaths(); !paths.isEmpty())
         emit compareRequested(paths[0], paths[1]);
+}
+
+void LibraryPanel::setSelectedExpanded(bool expanded) {
+    const LibraryEntry* run = current();
+    const RunSeries* series = run ? shown().group(*run) : nullptr;
+    if (!series)
+        return;
+    const LibraryModel* model = m_inTrash ? m_trashModel : m_model;
+    const int row = model->find(QString::fromStdString(series->summary.path));
+    m_list->setCurrentIndex(shown().mapFromSource(model->index(row)));
+    shown().setExpanded(*series, expanded);
+    showSelection();
 }
 
 void LibraryPanel::editMarks() {
@@ -65,7 +78,8 @@ void LibraryPanel::trashSelected() {
     QStringList paths = selectedPaths();
     if (m_inTrash || paths.isEmpty())
         return;
-    if (paths.removeAll(m_openRun) > 0 && paths.isEmpty())
+    // A series is not moved in part.
+    if (paths.removeAll(m_openRun) > 0 && (paths.isEmpty() || currentSeries()))
         return say(
             tr("This run is open and cannot be moved to the trash. Open another run first."));
     m_folder.moveToTrash(paths);
@@ -86,7 +100,7 @@ void LibraryPanel::undo() {
 void LibraryPanel::askToEmptyTrash() {
     auto* box = new QMessageBox(QMessageBox::NoIcon, tr("Empty trash"),
         tr("Permanently delete %n run(s)? This cannot be undone.", nullptr,
-            m_trashModel->rowCount()),
+            m_trashModel->runCount()),
         QMessageBox::Cancel, this);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);

@@ -168,6 +168,32 @@ QString entryText(const LibraryEntry& entry) {
     return lines.join(QLatin1Char('\n'));
 }
 
+QString seriesTitle(const RunSeries& series) {
+    return Library::tr("Scaling: %1 to %2 workers")
+        .arg(series.runs.front().workers)
+        .arg(series.runs.back().workers);
+}
+
+QString seriesArchitectures(const RunSeries& series) {
+    QStringList names;
+    for (const LibraryEntry& run : series.runs)
+        names << architectureShortName(run.architecture);
+    names.removeDuplicates();
+    return names.join(QStringLiteral(", "));
+}
+
+QString seriesConditions(const RunSeries& series) {
+    return (conditionWords(series.summary) << runKindText(series.summary.kind))
+        .join(QStringLiteral(", "));
+}
+
+QString seriesText(const RunSeries& series) {
+    return QStringList{seriesTitle(series), seriesArchitectures(series), seriesConditions(series),
+        Library::tr("%1, %2").arg(Library::tr("%n run(s)", nullptr, int(series.runs.size())),
+            QLocale().formattedDataSize(series.summary.bytes))}
+        .join(u'\n');
+}
+
 LibraryQuery::LibraryQuery(const QString& query) {
     const auto keep = [](const QString& word, const char* key, QStringList& values) {
         const QString prefix = QString::fromLatin1(key) + QLatin1Char(':');
@@ -181,6 +207,10 @@ LibraryQuery::LibraryQuery(const QString& query) {
         if (!keep(word, "tag", m_tags) && !keep(word, "kind", m_kinds)
             && !keep(word, "is", m_standings))
             m_words << word;
+}
+
+bool LibraryQuery::isEmpty() const {
+    return m_words.isEmpty() && m_tags.isEmpty() && m_kinds.isEmpty() && m_standings.isEmpty();
 }
 
 bool LibraryQuery::matches(const LibraryEntry& entry) const {

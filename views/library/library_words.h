@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/library/library_entry.h"
+#include "engine/library/run_series.h"
 
 #include <QString>
 #include <QStringList>
@@ -21,12 +21,22 @@ QString dateText(const LibraryEntry& entry);
 /// All of it in lines, for the tool tip and for screen readers.
 QString entryText(const LibraryEntry& entry);
 
+/// "Scaling: 1 to 8 workers".
+QString seriesTitle(const RunSeries& series);
+/// The short names of its architectures.
+QString seriesArchitectures(const RunSeries& series);
+/// Its stragglers, network and kind of run.
+QString seriesConditions(const RunSeries& series);
+/// All of it in lines, for the tool tip and for screen readers.
+QString seriesText(const RunSeries& series);
+
 /// What stands in the search field: words that must occur in title, note, tags, set-up or file
 /// name; tag:WORD, kind:WORD (of the architecture) and is:WORD (how it ended, measured, emulated,
 /// simulated).
 class LibraryQuery {
 public:
     explicit LibraryQuery(const QString& text = {});
+    bool isEmpty() const;
     bool matches(const LibraryEntry& entry) const;
 
 private:

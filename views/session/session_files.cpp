@@ -29,14 +29,14 @@ bool isGone(pid_t process) {
 
 } // namespace
 
-QString freeRecordName(const QDir& folder, const Scenario& scenario) {
+QString freeRecordName(const QDir& folder, const Scenario& scenario, const QString& prefix) {
     QString name = QString::fromStdString(runName(scenario));
     name.replace(QRegularExpression(QStringLiteral("[^A-Za-z0-9_-]+")), QStringLiteral("-"));
     name = name.left(40);
     if (name.isEmpty())
         name = QString::fromUtf8(wordOf(scenario.architecture.kind).data());
     const QString stem
-        = name + QDateTime::currentDateTime().toString(QStringLiteral("-yyyyMMdd-hhmmss"));
+        = prefix + name + QDateTime::currentDateTime().toString(QStringLiteral("-yyyyMMdd-hhmmss"));
     QString candidate = stem;
     for (int copy = 2; folder.exists(candidate + QStringLiteral(".ringside")); ++copy)
         candidate = QStringLiteral("%1-%2").arg(stem).arg(copy);

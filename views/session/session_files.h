@@ -10,7 +10,7 @@ class QDir;
 namespace ringside {
 
 /// A name for the record of a run of `scenario` that is not taken in `folder`.
-QString freeRecordName(const QDir& folder, const Scenario& scenario);
+QString freeRecordName(const QDir& folder, const Scenario& scenario, const QString& prefix = {});
 /// Where the scenario of this process's run number `generation` is handed to the coordinator:
 /// ringside-PID-N.json in RuntimeLocation, or in the folder for temporary files.
 QString scenarioFileName(int generation);

@@ -1,4 +1,4 @@
-ringside_depends(engine/advice engine/base engine/catalog engine/data engine/import engine/prediction
+ringside_depends(engine/advice engine/base engine/catalog engine/data engine/import engine/library engine/prediction
   engine/record engine/results engine/scenario engine/sweep views/advice views/charts views/code views/compare views/contributions
   views/explain views/explore views/export views/figure views/hall views/help views/inspector views/lesson
   views/lessonpage views/library views/machines views/moment views/page views/playback views/race

@@ -2,6 +2,7 @@
 #include "views/window/scaling_runs.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/library/run_series.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/sample_count.h"
@@ -98,6 +99,7 @@ void ScalingRuns::start() {
                 run && validate(*run).empty() && stepsPerEpoch(*run, assumedSampleCount(*run)) > 0)
                 m_remaining.push_back(*run);
     m_total = m_remaining.size();
+    m_trials.setFilePrefix(QString::fromStdString(newSeriesPrefix()));
     if (m_total == 0)
         m_bench.say({tr("The scenario is not valid with any of these worker counts.")});
     m_charts->setOpen(ChartKind::EpochTime, true);

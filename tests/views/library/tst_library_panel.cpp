@@ -2,6 +2,7 @@
 // The library as people use it: search, order, names, trash and undo; nothing blocks.
 #include "engine/library/library_catalogue.h"
 #include "engine/library/library_marks.h"
+#include "engine/library/run_series.h"
 #include "tests/library/many_runs.h"
 #include "tests/record/sample_rows.h"
 #include "views/library/library_panel.h"
@@ -31,6 +32,8 @@ private slots:
     void searches();
     void ordersByNumbers();
     void trashCanBeUndone();
+    void aSeriesIsOneEntry();
+    void aSeriesOpensComparesAndIsDeleted();
     void runOnScreenStays();
     void nameAndTagsAreKept();
     void opensAndDuplicates();
@@ -46,6 +49,7 @@ private:
     }
     void makeRun(const char* file, const char* name, ArchitectureKind kind, double accuracy,
         bool ended = true);
+    QStringList makeSeries();
     void choose(int row) {
         auto* list = m_panel->findChild<QListView*>();
         list->setCurrentIndex(list->model()->index(row, 0));
@@ -159,6 +163,76 @@ void LibraryPanelTest::trashCanBeUndone() {
     QTRY_COMPARE(m_panel->shownRuns(), 3);
     QVERIFY(QFile::exists(QString::fromStdString(path("1.ringside"))));
     QTRY_COMPARE(m_panel->unfinishedRuns(), 1); // with all it had
+}
+
+/// Rings of 1 to 3 workers. Returns their paths.
+QStringList LibraryPanelTest::makeSeries() {
+    const std::string prefix = newSeriesPrefix();
+    QStringList paths;
+    for (int workers = 1; workers <= 3; ++workers) {
+        Scenario scenario = sampleScenario();
+        scenario.architecture.kind = ArchitectureKind::Ring;
+        scenario.cluster.workers = workers;
+        scenario.cluster.stragglers.clear();
+        scenario.name = "ring of " + std::to_string(workers);
+        paths << QString::fromStdString(path((prefix + scenario.name + ".ringside").c_str()));
+        Recorder recorder(paths.back().toStdString(), scenario, sampleHost());
+        RunRow run = sampleRun();
+        run.startedAt = "2025-01-01T00:00:00Z";
+        recorder.run(run);
+        recorder.finish(sampleEnd());
+    }
+    m_panel->refresh();
+    return paths;
+}
+
+void LibraryPanelTest::aSeriesIsOneEntry() {
+    makeSeries();
+    QTRY_COMPARE(m_panel->shownRuns(), 6);
+    auto* list = m_panel->findChild<QListView*>();
+    QCOMPARE(list->model()->rowCount(), 4);
+    QCOMPARE(m_panel->runs().size(), std::size_t(6));
+    QCOMPARE(titleAt(0), QStringLiteral("Scaling: 1 to 3 workers"));
+    choose(0);
+    QTest::keyClick(list, Qt::Key_Right);
+    QCOMPARE(titleAt(1), QStringLiteral("ring of 1"));
+    QCOMPARE(titleAt(3), QStringLiteral("ring of 3"));
+    QCOMPARE(titleAt(4), QStringLiteral("Gamma peers"));
+    choose(2);
+    QTest::keyClick(list, Qt::Key_Left);
+    QCOMPARE(list->model()->rowCount(), 4);
+    QCOMPARE(list->currentIndex().row(), 0);
+    const QRect card = list->visualRect(list->currentIndex());
+    QTest::mouseClick(
+        list->viewport(), Qt::LeftButton, {}, {card.center().x(), card.bottom() - 15});
+    QCOMPARE(list->model()->rowCount(), 7);
+    m_panel->setQuery(QStringLiteral("kind:ring"));
+    QCOMPARE(list->model()->rowCount(), 4);
+    QVERIFY(titleAt(0).startsWith(QStringLiteral("ring of")));
+}
+
+void LibraryPanelTest::aSeriesOpensComparesAndIsDeleted() {
+    QStringList requested;
+    connect(m_panel.get(), &LibraryPanel::openRequested, this,
+        [&](const QString& run) { requested = {run}; });
+    connect(m_panel.get(), &LibraryPanel::compareRequested, this,
+        [&](const QString& first, const QString& second) {
+            requested = {first, second};
+        });
+    const QStringList paths = makeSeries();
+    QTRY_COMPARE(m_panel->shownRuns(), 6);
+    choose(0);
+    button(QStringLiteral("Open"))->click();
+    QCOMPARE(requested, QStringList{paths[2]});
+    button(QStringLiteral("Compare"))->click();
+    QCOMPARE(requested, (QStringList{paths[0], paths[2]}));
+    auto* list = m_panel->findChild<QListView*>();
+    QTest::keyClick(list, Qt::Key_Delete);
+    QTRY_COMPARE(m_panel->shownRuns(), 3);
+    QVERIFY(std::ranges::none_of(paths, [](const QString& run) { return QFile::exists(run); }));
+    button(QStringLiteral("Undo"))->click();
+    QTRY_COMPARE(m_panel->shownRuns(), 6);
+    QCOMPARE(list->model()->rowCount(), 4);
 }
 
 void LibraryPanelTest::runOnScreenStays() {
