@@ -115,8 +115,7 @@ int exportRun(const ExportArguments& arguments) {
         exportChart(arguments.what.substr(chartPrefix.size()), arguments.files, arguments.to,
             arguments.chart);
     else if (arguments.what == animationName)
-        return done(
-            exportAnimation(arguments.files.front(), arguments.to, arguments.chart), animationName);
+        return done(exportAnimation(arguments.files, arguments.to, arguments.chart), animationName);
     else if (arguments.what == pageName)
         return done(
             exportPage(arguments.files, arguments.to, arguments.chart, arguments.page), pageName);
@@ -191,7 +190,8 @@ void addExportCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "export",
         "Export data, weights, charts, animations or a web page from a run file", exportRun);
     addValue(command, "FILE", arguments.files,
-        "The run file to export. Charts and pages accept several files. For --what runs, pass a "
+        "The run file to export. Charts and pages accept several files, and an animation shows up "
+        "to four side by side. For --what runs, pass a "
         "folder of run files. For --what chart:study, pass a sweep folder. To redraw an exported "
         "figure (.pdf, .svg), pass the figure and omit --what")
         ->required();

@@ -51,9 +51,9 @@ void exportKeptFigure(const std::string& name, const std::vector<std::string>& r
 
 /// Writes rounds of a run as a film of the stage: .mp4 and .gif (with ffmpeg), or .png, one a
 /// frame. False when it was interrupted: then nothing of it is left. Throws FileError;
-/// ScenarioError for a wrong option.
+/// ScenarioError for a wrong option. Further runs appear beside the first, on its clock.
 bool exportAnimation(
-    const std::string& runFile, const std::string& path, const ChartOptions& options);
+    const std::vector<std::string>& runFiles, const std::string& path, const ChartOptions& options);
 
 /// What an author adds to a page, besides the title of ChartOptions.
 struct PageOptions {

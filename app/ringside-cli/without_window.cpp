@@ -43,7 +43,7 @@ void exportFigureAgain(const std::string&, const std::string&, const ChartOption
     needsWindow();
 }
 
-bool exportAnimation(const std::string&, const std::string&, const ChartOptions&) {
+bool exportAnimation(const std::vector<std::string>&, const std::string&, const ChartOptions&) {
     needsWindow();
 }
 

@@ -11,6 +11,7 @@
 #include <QGuiApplication>
 #include <QPainter>
 
+#include <algorithm>
 #include <cmath>
 
 namespace ringside {
@@ -54,6 +55,23 @@ void StageAnimation::addRound(RoundSlice slice) {
     m_rounds.push_back(std::move(round));
 }
 
+void StageAnimation::addBeside(const Scenario& scenario, std::vector<RoundSlice> rounds,
+    std::shared_ptr<const FrameAnnotator> annotator) {
+    StageAnimation other(scenario, std::move(rounds), std::move(annotator), m_style);
+    if (other.m_rounds.empty())
+        return;
+    other.m_moments = m_moments;
+    for (Moment& moment : other.m_moments) {
+        const auto round = std::find_if(other.m_rounds.begin(), other.m_rounds.end() - 1,
+            [&](const Round& candidate) { return candidate.slice.round.end > moment.at; });
+        const RoundRow& row = round->slice.round;
+        // Without a badge: the speed of the shared clock is shown once.
+        moment = {
+            std::size_t(round - other.m_rounds.begin()), std::clamp(moment.at, row.begin, row.end)};
+    }
+    m_beside.push_back(std::move(other));
+}
+
 QString StageAnimation::source() const {
     const std::string_view kind = architecture(m_scenario.architecture.kind).id;
     QString text
@@ -65,6 +83,8 @@ QString StageAnimation::source() const {
         text += QStringLiteral("; steps %1 to %2")
                     .arg(m_rounds.front().slice.round.step + 1) // counted as on screen
                     .arg(m_rounds.back().slice.round.step + 1);
+    for (const StageAnimation& other : m_beside)
+        text += QStringLiteral(" | ") + other.source();
     return text;
 }
 
@@ -80,16 +100,33 @@ StageFrame StageAnimation::content(qsizetype number) const {
 }
 
 QImage StageAnimation::frame(qsizetype number) const {
-    const Moment& moment = m_moments[std::size_t(number)];
-    const Round& round = m_rounds[moment.round];
+    if (m_beside.empty())
+        return panel(number, m_style.pixels);
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
+    const QSize size(m_style.pixels.width() / int(m_beside.size() + 1), m_style.pixels.height());
     QImage image(m_style.pixels, QImage::Format_RGB888);
     image.fill(theme.panel);
     QPainter painter(&image);
+    painter.drawImage(0, 0, panel(number, size));
+    for (int left = size.width(); const StageAnimation& other : m_beside) {
+        painter.drawImage(left, 0, other.panel(number, size));
+        painter.fillRect(left, 0, 1, size.height(), theme.border);
+        left += size.width();
+    }
+    return image;
+}
+
+QImage StageAnimation::panel(qsizetype number, QSize pixels) const {
+    const Moment& moment = m_moments[std::size_t(number)];
+    const Round& round = m_rounds[moment.round];
+    const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
+    QImage image(pixels, QImage::Format_RGB888);
+    image.fill(theme.panel);
+    QPainter painter(&image);
     // The stage's texts are made for some 750 pixels of width.
-    const double scale = std::max(1.0, m_style.pixels.width() / 960.0);
+    const double scale = std::max(1.0, pixels.width() / 960.0);
     painter.scale(scale, scale);
-    const QRectF area(QPointF(), QSizeF(m_style.pixels) / scale);
+    const QRectF area(QPointF(), QSizeF(pixels) / scale);
     const double titleHeight = std::clamp(area.width() / 28, 14.0, 34.0);
     QFont font = m_font;
     font.setPixelSize(int(titleHeight * 0.6));

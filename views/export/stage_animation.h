@@ -32,6 +32,11 @@ public:
     StageAnimation(const Scenario& scenario, std::vector<RoundSlice> rounds,
         std::shared_ptr<const FrameAnnotator> annotator, const AnimationStyle& style);
 
+    /// Adds a run to the right. Each frame shows it at the same cluster time as this run, so
+    /// `rounds` should cover that time. Does nothing without rounds.
+    void addBeside(const Scenario& scenario, std::vector<RoundSlice> rounds,
+        std::shared_ptr<const FrameAnnotator> annotator);
+
     qsizetype frames() const { return qsizetype(m_moments.size()); }
     double seconds() const { return double(frames()) / m_style.framesPerSecond; }
     const AnimationStyle& style() const { return m_style; }
@@ -58,6 +63,8 @@ private:
         std::vector<QString> labels; ///< of its messages
     };
     void addRound(RoundSlice slice);
+    /// This run's part of a frame.
+    QImage panel(qsizetype frame, QSize pixels) const;
 
     Scenario m_scenario;
     std::shared_ptr<const FrameAnnotator> m_annotator;
@@ -65,6 +72,7 @@ private:
     QFont m_font;
     std::vector<Round> m_rounds;
     std::vector<Moment> m_moments;
+    std::vector<StageAnimation> m_beside;
 };
 
 /// Reads what labels the frames of a run. Throws FileError.

@@ -6,6 +6,7 @@
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/run_figures.h"
 #include "views/contributions/contribution_view.h"
+#include "views/export/stage_animation.h"
 #include "views/export/video_export_form.h"
 #include "views/moment/epoch_starts.h"
 #include "views/page/page_facts.h"
@@ -93,6 +94,33 @@ Widget* named(const QWidget& parent, const QString& name) {
 class SharedLabelsTest : public QObject {
     Q_OBJECT
 private slots:
+    void aRunBesideFollowsTheClockOfTheFirst() {
+        const ShownRun ring(cluster(ArchitectureKind::Ring)),
+            fast(cluster(ArchitectureKind::Ring, 1));
+        const auto animate = [](const ShownRun& run, std::vector<RoundSlice> rounds, int width) {
+            return StageAnimation(run.store.scenario(), std::move(rounds),
+                readAnnotator(run.file.toStdString()), {.pixels = {width, 360}});
+        };
+        const StageAnimation alone = animate(ring, {ring.store.slice(10)}, 600);
+        const auto beside = [&](const ShownRun& run, Step first, Step last) {
+            std::vector<RoundSlice> rounds;
+            for (Step step = first; step <= last; ++step)
+                rounds.push_back(run.store.slice(step));
+            StageAnimation both = animate(ring, {ring.store.slice(10)}, 1200);
+            both.addBeside(run.store.scenario(), rounds, readAnnotator(run.file.toStdString()));
+            return both;
+        };
+        const StageAnimation wide = beside(fast, 5, 30), exact = beside(fast, 16, 20),
+                             early = beside(fast, 5, 6);
+        QCOMPARE(wide.frames(), alone.frames());
+        const qsizetype middle = alone.frames() / 2;
+        QCOMPARE(wide.frame(middle).copy(0, 0, 600, 360), alone.frame(middle));
+        QCOMPARE(wide.frame(middle), exact.frame(middle));
+        QVERIFY(wide.frame(middle) != early.frame(middle));
+        // A run that has ended stays at its last moment.
+        QCOMPARE(early.frame(0).copy(600, 0, 600, 360), early.frame(middle).copy(600, 0, 600, 360));
+    }
+
     void outputsAgreeAndMarkTheStraggler_data() {
         QTest::addColumn<int>("kind");
         for (const Architecture& row : catalog())
