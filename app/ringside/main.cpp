@@ -166,6 +166,7 @@ int main(int argc, char* argv[]) {
         window.part<FileOpener>().open({options.file});
     const Termination termination(window);
     window.show();
+    window.bench().preloader.start();
     if (options.present)
         window.part<Presentation>().set(true);
 

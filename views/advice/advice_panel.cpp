@@ -135,6 +135,16 @@ RemedyRow* AdvicePanel::rowAt(std::size_t index) {
     return m_rows[index];
 }
 
+bool AdvicePanel::preloadStep() {
+    constexpr std::size_t typicalRows = 14, rowsPerStep = 4;
+    for (std::size_t added = 0; added < rowsPerStep && m_rows.size() < typicalRows; ++added) {
+        RemedyRow* row = rowAt(m_rows.size());
+        row->hide();
+        row->ensurePolished();
+    }
+    return m_rows.size() < typicalRows;
+}
+
 void AdvicePanel::choose(Ranking ranking) {
     m_wanted = ranking;
     rankBy(m_advice, ranking);
@@ -192,6 +202,7 @@ void AdvicePanel::refresh() {
     longest = std::min(longest, 1.6 * m_advice.seconds());
     if (!(m_advice.epochSeconds > 0)) // the global batch exceeds the data set
         rows.clear();
+    m_list->setEnabled(false); // each row that appears would lay out all of them
     for (std::size_t i = 0; i < rows.size(); ++i) {
         RemedyRow* row = rowAt(i);
         row->setRow({int(i) + 1, *rows[i], longest}, m_advice, m_theme);
@@ -199,6 +210,8 @@ void AdvicePanel::refresh() {
     }
     for (std::size_t i = rows.size(); i < m_rows.size(); ++i)
         m_rows[i]->setVisible(false);
+    m_list->setEnabled(true);
+    m_list->activate();
     m_epoch->setText(
         m_advice.epochSeconds > 0 ? durationText(m_advice.epochSeconds) : QStringLiteral("–"));
     m_parts->setForecast(m_forecast, m_advice.setup.scenario.architecture.kind, m_theme);

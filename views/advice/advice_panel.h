@@ -32,6 +32,8 @@ public:
     void setTheme(const Theme& theme);
     /// Trials and kept runs are others.
     void refresh();
+    /// Creates a few hidden rows in advance. False when there are enough for typical advice.
+    bool preloadStep();
     const std::vector<RemedyRow*>& rows() const { return m_rows; }
     /// As it is ranked here: by the time to an accuracy once that is known, until somebody wants
     /// short epochs.

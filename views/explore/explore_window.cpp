@@ -104,6 +104,13 @@ ScalingPage& ExploreWindow::scalingPage() {
     return *m_scaling;
 }
 
+bool ExploreWindow::preloadStep() {
+    if (m_scaling)
+        return m_advice->preloadStep();
+    scalingPage().ensurePolished();
+    return true;
+}
+
 LayoutsPage& ExploreWindow::layoutsPage() {
     if (m_layouts)
         return *m_layouts;

@@ -43,6 +43,8 @@ public:
     void setScenario(const Scenario& scenario);
     const Scenario& scenario() const;
     void setPage(Page page);
+    /// Creates part of the advice list or the Scaling page in advance. False when both exist.
+    bool preloadStep();
     void setTheme(const Theme& theme);
     /// How long the last redrawing took, in ms: from the slider's move to the charts' new figures.
     double lastRedrawMilliseconds() const { return m_redrawMs; }

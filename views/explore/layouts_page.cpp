@@ -242,6 +242,7 @@ void LayoutsPage::showResult() {
     m_answer->setText(layoutsSentence(result));
     m_dropped->setText(droppedSettingsText(result.layouts));
     m_dropped->setHidden(m_dropped->text().isEmpty());
+    m_table->header()->setSectionResizeMode(QHeaderView::Fixed); // measures once, not per row
     m_table->clear();
     double slowest = 0;
     for (const Layout& layout : result.layouts)
@@ -263,6 +264,7 @@ void LayoutsPage::showResult() {
         for (int column = 0; !fits && column <= NoteColumn; ++column)
             item->setForeground(column, m_theme.secondary);
     }
+    m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->setCurrentItem(m_table->topLevelItem(0));
     showSelection();
 }

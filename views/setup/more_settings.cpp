@@ -19,21 +19,32 @@ MoreSettings::MoreSettings(QWidget* parent)
     column->setSpacing(7);
 
     column->addWidget(m_nothing);
-    QString section;
-    for (const ScenarioField& field : scenarioFields()) {
-        if (section != QLatin1String(field.section)) {
-            section = QLatin1String(field.section);
+}
+
+bool MoreSettings::addEditors(std::size_t count) {
+    const auto& fields = scenarioFields();
+    for (; count > 0 && m_editors.size() < fields.size(); --count) {
+        const ScenarioField& field = fields[m_editors.size()];
+        if (m_editors.empty() || qstrcmp(m_editors.back()->field().section, field.section) != 0) {
             auto* heading = new QLabel(field.sectionText(), this);
             heading->setObjectName(QStringLiteral("heading"));
             heading->setTextFormat(Qt::PlainText);
-            column->addWidget(heading);
+            layout()->addWidget(heading);
             m_headings.push_back(heading);
         }
         auto* editor = new FieldEditor(field, this);
         connect(editor, &FieldEditor::edited, this, &MoreSettings::edited);
-        column->addWidget(editor);
+        layout()->addWidget(editor);
+        editor->ensurePolished();
+        editor->sizeHint(); // fills the caches of the style sheet and the layouts
         m_editors.push_back(editor);
     }
+    return m_editors.size() < fields.size();
+}
+
+const std::vector<FieldEditor*>& MoreSettings::editors() {
+    addEditors(scenarioFields().size());
+    return m_editors;
 }
 
 void MoreSettings::show(const Scenario& scenario, const QString& lockReason, bool live) {
@@ -49,12 +60,12 @@ void MoreSettings::search(const QString& words) {
 }
 
 void MoreSettings::filter() {
-
+    layout()->setEnabled(false); // each editor that appears would lay out all of them
     const bool searching = !m_query.trimmed().isEmpty();
     std::size_t heading = 0;
     const char* section = nullptr;
     bool any = false;
-    for (FieldEditor* editor : m_editors) {
+    for (FieldEditor* editor : editors()) {
         const ScenarioField& field = editor->field();
         if (section && field.section != section)
             ++heading;
@@ -71,6 +82,8 @@ void MoreSettings::filter() {
         any = any || shown;
     }
     m_nothing->setVisible(!any);
+    layout()->setEnabled(true);
+    layout()->activate();
 }
 
 } // namespace ringside

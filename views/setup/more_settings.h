@@ -23,7 +23,9 @@ public:
     /// `lockReason` empty = free; `live`: what may change during a run is free all the same.
     void show(const Scenario& scenario, const QString& lockReason, bool live = false);
     void search(const QString& words);
-    const std::vector<FieldEditor*>& editors() const { return m_editors; }
+    const std::vector<FieldEditor*>& editors();
+    /// Creates up to `count` editors before they are needed. False when all exist.
+    bool addEditors(std::size_t count);
 
 signals:
     void edited(const ringside::Scenario& scenario);

@@ -168,16 +168,22 @@ void SetupPanel::makeMore(QVBoxLayout* column) {
 MoreSettings* SetupPanel::moreSettings() {
     if (m_more)
         return m_more;
-    m_more = new MoreSettings(this);
+    m_more = new MoreSettings(m_moreButton->parentWidget());
     m_more->hide();
     m_morePlace->addWidget(m_more);
     connect(m_more, &MoreSettings::edited, this, &SetupPanel::send);
     return m_more;
 }
 
+bool SetupPanel::preloadStep() {
+    constexpr std::size_t editorsPerStep = 8;
+    return moreSettings()->addEditors(editorsPerStep);
+}
+
 void SetupPanel::setMoreShown(bool shown) {
-    moreSettings()->setVisible(shown);
-    showMore();
+    MoreSettings* more = moreSettings();
+    showMore(); // while they are hidden, so that they are laid out only once
+    more->setVisible(shown);
     if (!shown)
         return;
     // They open below the fold of a low window: once they have their places, they come up.

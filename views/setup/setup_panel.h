@@ -40,6 +40,8 @@ public:
     /// Opens all settings with the cursor in their search, which looks for `words`.
     void openSearch(const QString& words = {});
     MoreSettings* moreSettings();
+    /// Creates a few editors of moreSettings() in advance. False when all exist.
+    bool preloadStep();
     /// Whether a run could start with what is set.
     bool runnable() const { return m_runnable; }
 

@@ -3,9 +3,11 @@
 
 #include "views/widgets/enlarge_area.h"
 
+#include <QLayout>
 #include <QScrollArea>
 
 #include <functional>
+#include <memory>
 
 namespace ringside {
 
@@ -22,13 +24,36 @@ public:
     }
 
     Content& content() {
-        if (!m_content) {
-            m_content = m_create();
-            setWidget(new EnlargeArea(m_content));
-        }
+        while (m_step < 2)
+            preloadStep();
         return *m_content;
     }
-    /// The content, or null if it has not been needed yet.
+    /// Does the next part of the work of showing the page for the first time: creating it, applying
+    /// the style sheet, polishing, layout, or filling the glyph caches. False if none is left.
+    bool preloadStep() {
+        switch (m_step++) {
+        case 0:
+            m_content = m_create();
+            m_detached.reset(m_content);
+            return true;
+        case 1:
+            setWidget(new EnlargeArea(m_detached.release()));
+            return true;
+        case 2:
+            m_content->ensurePolished();
+            return true;
+        case 3:
+            widget()->layout()->activate();
+            return true;
+        case 4:
+            if (!isVisible())
+                m_content->grab();
+            return false;
+        default:
+            return false;
+        }
+    }
+    /// The content, or null if it has not been created yet.
     Content* existing() const { return m_content; }
 
 protected:
@@ -40,6 +65,8 @@ protected:
 private:
     std::function<Content*()> m_create;
     Content* m_content = nullptr;
+    std::unique_ptr<QWidget> m_detached; ///< owns the content until the page does
+    int m_step = 0;
 };
 
 } // namespace ringside

@@ -71,7 +71,10 @@ void Appearance::refresh() {
     m_theme.ownHues = m_settings.hues();
     m_ready = true;
     QApplication::setPalette(paletteOf(m_theme));
-    m_window->setStyleSheet(windowStyleSheet(m_theme, accent(), m_scale));
+    // Setting a style sheet restyles every widget, even if it is the same.
+    if (const QString sheet = windowStyleSheet(m_theme, accent(), m_scale);
+        sheet != m_window->styleSheet())
+        m_window->setStyleSheet(sheet);
     emit changed();
 }
 

@@ -29,6 +29,8 @@ CompareTab::CompareTab(Workbench& bench, LibraryPanel* library)
     m_pages->addTab(m_comparison, tr("Saved runs"));
     m_pages->addTab(m_sweep, tr("Sweep"));
     bench.tabs->setPage(Tab::Compare, m_pages);
+    bench.preloader.addPage(m_race);
+    bench.preloader.addPage(m_sweep);
     m_studyPoints->scan(bench.dataFolder("sweeps"));
     QMenu* view = bench.menus.view;
     view->addAction(tr("&Side by side"), this, &CompareTab::showRace)

@@ -43,6 +43,7 @@ Lessons::Lessons(Workbench& bench)
     m_pages->addWidget(m_lesson);
     m_pages->addWidget(m_console);
     bench.tabs->setPage(Tab::Lessons, m_pages);
+    bench.preloader.addPage(m_list);
     QMenu* menu = bench.menus.lessons;
     menu->addAction(tr("All &lessons"), this, [this] { showPage(m_list); });
     menu->addAction(tr("Lesson &file..."), this, &Lessons::chooseFile);

@@ -77,7 +77,15 @@ void MainTabs::showPage(int index) {
     if (m_drawer->geometry().intersects(m_stack->geometry()))
         m_drawer->dismiss();
     QWidget* page = m_pages[std::size_t(index)];
+    // Neither page is resized for the bars of the other.
+    m_stack->layout()->setEnabled(false);
+    m_grid->setEnabled(false);
+    emit aboutToChange(Tab(index));
+    m_grid->setEnabled(true);
+    m_grid->activate();
+    page->setGeometry(m_stack->rect());
     m_stack->setCurrentWidget(page);
+    m_stack->layout()->setEnabled(true);
     emit currentChanged(Tab(index));
     if (browsingTabs)
         m_rail->setFocus();

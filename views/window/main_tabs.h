@@ -41,6 +41,8 @@ public:
     Drawer& drawer() const { return *m_drawer; }
 
 signals:
+    /// The place to show or hide the bars: the new page is then laid out only once.
+    void aboutToChange(ringside::Tab tab);
     void currentChanged(ringside::Tab tab);
 
 protected:

@@ -81,12 +81,14 @@ void MainWindow::arrange() {
     auto* row = new QHBoxLayout(topBar);
     row->setContentsMargins(8, 2, 10, 3);
     row->addWidget(m_setupBar);
-    m_runBar->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its text moves nothing
+    QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its text moves nothing
+    policy.setRetainSizeWhenHidden(true);
+    m_runBar->setSizePolicy(policy);
     m_setupBar->addToFirstRow(m_runBar);
     tabs().setBars(topBar, m_runPage->footer());
     tabs().setPage(Tab::Run, m_runPage);
     setCentralWidget(&tabs());
-    connect(&tabs(), &MainTabs::currentChanged, this, [this, topBar](Tab tab) {
+    connect(&tabs(), &MainTabs::aboutToChange, this, [this, topBar](Tab tab) {
         topBar->setVisible(tab == Tab::Run || tab == Tab::Compare);
         m_runBar->setVisible(tab == Tab::Run);
         m_runPage->footer()->setVisible(tab == Tab::Run);
@@ -154,6 +156,7 @@ void MainWindow::makeParts() {
     new RunPlace(m_bench, m_runPage->timeline());
     new Lessons(m_bench);
     new HelpMenu(m_bench, edit);
+    m_bench.preloader.addPage(m_setup);
     m_bench.menus.file->addSeparator();
     m_bench.menus.file->addAction(tr("&Quit"), this, &QWidget::close)
         ->setShortcut(QKeySequence::Quit);

@@ -37,6 +37,8 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     column->addWidget(m_tabs);
     column->addWidget(m_pages);
     bench.tabs->setPage(Tab::WhatIf, page);
+    bench.preloader.addPage(m_explorer);
+    bench.preloader.add([this] { return m_explorer->content().preloadStep(); });
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int index) {
         if (auto* area = qobject_cast<EnlargeArea*>(m_explorer->widget()))
             area->restore();

@@ -8,6 +8,7 @@
 #include "views/session/session.h"
 #include "views/window/appearance.h"
 #include "views/window/main_tabs.h"
+#include "views/window/preloader.h"
 #include "views/window/setup_edits.h"
 #include "views/window/window_notice.h"
 #include "views/window/window_settings.h"
@@ -41,6 +42,7 @@ struct Workbench {
     Selection selection; ///< what the user points at, in all views
     Appearance appearance;
     SetupEdits setup; ///< every edit of the set-up goes through it
+    Preloader preloader;
     MainTabs* const tabs;
     LensPlayer* const player;
     RunNavigator* const navigator;

@@ -131,7 +131,7 @@ private slots:
                     width = field->minimumSizeHint().width();
                     widest = field->accessibleName();
                 }
-            QVERIFY2(area->widget()->width() <= area->viewport()->width(),
+            QTRY_VERIFY2(area->widget()->width() <= area->viewport()->width(),
                 qPrintable(QString("%1: %2 in %3, widest %4")
                                .arg(QString::fromStdString(std::string(builtIn.name)))
                                .arg(area->widget()->width())

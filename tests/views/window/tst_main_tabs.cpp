@@ -179,6 +179,44 @@ private slots:
         QTRY_COMPARE(m_window->tabs().current(), Tab::Run);
     }
 
+    void switchingTabsResizesNoPanel() {
+        struct ResizeCounter : QObject {
+            int count = 0;
+            bool eventFilter(QObject*, QEvent* event) override {
+                count += event->type() == QEvent::Resize ? 1 : 0;
+                return false;
+            }
+        } resizes;
+        const auto visitAll = [this] {
+            for (const Tab tab : {Tab::Compare, Tab::WhatIf, Tab::Run, Tab::Lessons, Tab::Run}) {
+                m_window->tabs().select(tab);
+                QCoreApplication::processEvents();
+            }
+        };
+        start();
+        visitAll();
+        for (StageView* view : m_window->findChildren<StageView*>())
+            view->installEventFilter(&resizes);
+        visitAll();
+        QCOMPARE(resizes.count, 0);
+    }
+
+    void preloadingLeavesTheWindowAsItIs() {
+        start();
+        const QWidget* focused = m_window->focusWidget();
+        const QSize size = m_window->size();
+        const qsizetype animations = m_window->findChildren<StageView*>().size();
+        m_window->bench().preloader.start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->bench().preloader.isDone(), 60000);
+        QCOMPARE(m_window->focusWidget(), focused);
+        QCOMPARE(m_window->size(), size);
+        const QList<StageView*> preloaded = m_window->findChildren<StageView*>();
+        QVERIFY(preloaded.size() > animations);
+        m_window->tabs().select(Tab::Compare);
+        QCOMPARE(m_window->findChildren<StageView*>().size(), preloaded.size());
+        QCOMPARE(std::ranges::count_if(preloaded, &QWidget::isVisible), 2);
+    }
+
     void examplesShowTheirNotesBeforeARun() {
         start();
         for (const BuiltInScenario& example : builtInScenarios()) {
