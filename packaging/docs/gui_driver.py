@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Operates the GUI of any Ringside build through the plugin tests/tools/gui_driver.cpp, in a fresh home directory."""
+import contextlib
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+TIMEOUT_S = 120
+
+
+class Gui:
+    """Controls are named by their English text, their accessible name or their class."""
+
+    def __init__(self, process: subprocess.Popen[str]) -> None:
+        self.process = process
+
+    def ask(self, *command: str | float) -> Any:
+        assert self.process.stdin and self.process.stdout
+        self.process.stdin.write(json.dumps(command) + "\n")
+        self.process.stdin.flush()
+        answer = self.process.stdout.readline()
+        if not answer:
+            raise RuntimeError(f"The GUI exited during {command}.")
+        return json.loads(answer)[0]
+
+    def do(self, *command: str | float) -> None:
+        """Runs action, click, tab, choose, slide or grab, as soon as its control is available."""
+        deadline = time.monotonic() + TIMEOUT_S
+        while not self.ask(*command):
+            if time.monotonic() > deadline:
+                raise RuntimeError(f"No control for {command}. Visible: {self.ask('texts')}")
+            time.sleep(0.2)
+
+    def wait_for(self, text: str) -> None:
+        """Waits until a visible control contains the text."""
+        deadline = time.monotonic() + TIMEOUT_S
+        while not any(text in shown for shown in self.ask("texts")):
+            if time.monotonic() > deadline:
+                raise RuntimeError(f"Timed out on {text!r}. Visible: {self.ask('texts')}")
+            time.sleep(0.3)
+
+
+def program_environment(programs: Path, home: Path) -> dict[str, str]:
+    """Isolates the programs from the user's settings. A copied installation finds its own libraries."""
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("XDG_", "QT_"))}
+    environment.update(HOME=str(home), XDG_RUNTIME_DIR=str(home), LC_ALL="C.UTF-8")
+    if (libraries := programs.parent / "lib/ringside").is_dir():
+        environment["LD_LIBRARY_PATH"] = str(libraries)
+    return environment
+
+
+@contextlib.contextmanager
+def virtual_display() -> Iterator[str]:
+    """Starts Xvfb on a free display and yields its name."""
+    command = ["Xvfb", "-displayfd", "1", "-screen", "0", "1920x1080x24", "-nolisten", "tcp", "-noreset"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as server:
+        assert server.stdout
+        try:
+            yield ":" + server.stdout.readline().strip()
+        finally:
+            server.terminate()
+
+
+@contextlib.contextmanager
+def open_gui(programs: Path, build: Path, display: str, *arguments: str | Path) -> Iterator[Gui]:
+    """Starts `programs`/ringside at 1280x720 with the plugin from the build directory `build`."""
+    plugins = build.resolve() / "tests/plugins"
+    if not (plugins / "generic/libgui_driver.so").exists():
+        sys.exit(f"The plugin is missing. Run: cmake --build {build} --target gui_driver")
+    with tempfile.TemporaryDirectory(prefix="gui-") as home:
+        environment = program_environment(programs.resolve(), Path(home))
+        environment.update(DISPLAY=display, QT_QPA_PLATFORM="xcb", QT_PLUGIN_PATH=str(plugins))
+        command = [str(programs.resolve() / "ringside"), "-plugin", "gui_driver", "--size", "1280x720",
+                   "--theme", "light", "--lang", "en", *map(str, arguments)]
+        with subprocess.Popen(command, cwd=home, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                              text=True) as process:
+            try:
+                yield Gui(process)
+            finally:
+                process.terminate()  # the GUI stops its run and exits
