@@ -1,0 +1,251 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Regenerates the pictures in resources/screenshots from a build. Needs Xvfb, ffmpeg, NumPy and the target gui_driver.
+
+Each picture has a function of the same name below, which writes it to the path that it is given.
+"""
+import argparse
+import json
+import math
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from pathlib import Path
+
+from gui_driver import Gui, open_gui, program_environment, virtual_display
+
+ROOT = Path(__file__).resolve().parents[2]
+MAX_BYTES = {".gif": 1_500_000, ".png": 150_000}
+STRAGGLER = """--set 'cluster.stragglers=[{"kind":"fixed","worker":3,"factor":2}]'"""
+FIGURE = "--size 160x90mm --dpi 150 --plain"
+
+
+@dataclass
+class Workspace:
+    """The programs, a display and a temporary directory."""
+    build: Path
+    display: str
+    folder: Path
+
+    def cli(self, arguments: str, *paths: Path) -> str:
+        programs = self.build / "bin"
+        done = subprocess.run([programs / "ringside-cli", *shlex.split(arguments), *paths], cwd=self.folder, text=True,
+                              env=program_environment(programs, self.folder), capture_output=True,
+                              stdin=subprocess.DEVNULL, check=False)
+        if done.returncode != 0:
+            raise RuntimeError(f"ringside-cli {arguments}: {done.stderr}")
+        return done.stdout
+
+    def record(self, arguments: str) -> Path:
+        """Trains with real processes and returns the run file."""
+        self.cli(f"run {arguments} --record run.ringside")
+        return self.folder / "run.ringside"
+
+    def gui(self, *arguments: str | Path) -> AbstractContextManager[Gui]:
+        return open_gui(self.build / "bin", self.build, self.display, *arguments)
+
+
+def grab(gui: Gui, path: Path, widget: str = "MainWindow") -> None:
+    """Saves the widget as soon as it has stopped changing, or after 20 seconds."""
+    previous = b""
+    for _ in range(14):
+        time.sleep(1.5)
+        gui.do("grab", widget, str(path))
+        if previous == (previous := path.read_bytes()):
+            return
+
+
+def pause_at(gui: Gui, steps: int, messages: int) -> None:
+    """Rewinds the replay of a short run, and moves it forward by whole steps and then by messages."""
+    gui.wait_for("finished in")
+    gui.do("click", "Step back (Left)")
+    gui.ask("click", "Pause the replay (Space)")
+    back, forward = "Step back (Left)", "Step forward (Right)"
+    for stride, button, count in (("epoch", back, 12), ("step", forward, steps), ("message", forward, messages)):
+        gui.do("action", f"by {stride}")
+        for _ in range(count):
+            gui.ask("click", button)
+            time.sleep(0.1)
+
+
+def ring_and_eager(space: Workspace, path: Path) -> None:
+    for kind in ("ring", "eager-solo"):
+        space.cli(f"run first-run --architecture {kind} --set training.epochs=1 {STRAGGLER} --record {kind}.ringside")
+    for fps in (20, 12, 8):  # the smoothest that is small enough
+        space.cli(f"export ring.ringside eager-solo.ringside --what animation --rounds 5 --size 1200x440px --fps {fps} "
+                  "--to", path)
+        if path.stat().st_size <= MAX_BYTES[".gif"]:
+            return
+
+
+def window(space: Workspace, path: Path) -> None:
+    with space.gui(space.record(f"first-run --set training.epochs=3 {STRAGGLER}")) as gui:
+        pause_at(gui, 5, 6)
+        grab(gui, path)
+
+
+def eager_sgd(space: Workspace, path: Path) -> None:
+    with space.gui(space.record(f"first-run --architecture eager-solo --set training.epochs=3 {STRAGGLER}")) as gui:
+        pause_at(gui, 8, 6)
+        grab(gui, path)
+
+
+def faults(space: Workspace, path: Path) -> None:
+    kill = json.dumps([{"at": {"step": 6}, "node": "worker-3", "action": "kill"}])
+    with space.gui(space.record("first-run --architecture eager-solo --set training.epochs=2 "
+                                f"--set architecture.on_death=continue --set 'faults={kill}'")) as gui:
+        pause_at(gui, 7, 2)
+        grab(gui, path)
+
+
+def setup_bar(space: Workspace, path: Path) -> None:
+    with space.gui() as gui:
+        gui.do("choose", "Architecture", "Pipeline")
+        grab(gui, path, "SetupBar")
+
+
+def side_by_side(space: Workspace, path: Path) -> None:
+    scenario = space.folder / "short.json"
+    scenario.write_text(space.cli("scenario show first-run --set training.epochs=3"))
+    with space.gui(scenario) as gui:
+        gui.wait_for("Ready")
+        gui.do("action", "Side by side")
+        gui.do("click", "Start")
+        gui.wait_for("speedup")
+        gui.ask("click", "Pause")
+        gui.do("slide", "Cluster time", 0.05)
+        grab(gui, path)
+
+
+def library(space: Workspace, path: Path) -> None:
+    scenario = space.folder / "short.json"
+    scenario.write_text(space.cli("scenario show first-run --set training.epochs=1 --set training.batch=200"))
+    with space.gui(scenario, "--run") as gui:
+        gui.wait_for("finished in")
+        gui.do("action", "Run 1 to 8 workers")
+        gui.wait_for("runs finished")
+        gui.do("action", "Library")
+        grab(gui, path, "Drawer")
+
+
+def lessons(space: Workspace, path: Path) -> None:
+    with space.gui() as gui:
+        gui.do("action", "Lessons tab")
+        grab(gui, path)
+
+
+def what_if(space: Workspace, path: Path) -> None:
+    with space.gui("--scenario", "one-slow-worker") as gui:
+        gui.do("action", "What if tab")
+        gui.wait_for("The listed times are simulated")
+        grab(gui, path)
+
+
+def scaling(space: Workspace, path: Path) -> None:
+    with space.gui("--scenario", "resnet-50") as gui:
+        gui.do("action", "What if tab")
+        gui.do("tab", "Scaling")
+        gui.wait_for("Real clusters are usually slower")
+        grab(gui, path)
+
+
+def python(space: Workspace, path: Path) -> None:
+    shutil.copy(ROOT / "resources/python/ring_allreduce_solution.py", space.folder / "ring.py")
+    space.cli("simulate first-run --python ring.py --set training.epochs=1 --record run.ringside")
+    with space.gui(space.folder / "run.ringside") as gui:
+        pause_at(gui, 5, 3)
+        grab(gui, path)
+
+
+def table_preview(space: Workspace, path: Path) -> None:
+    points = [(math.sin(7 * i) / 2 + 0.5, math.cos(3 * i) / 2 + 0.5) for i in range(600)]
+    table = space.folder / "points.csv"
+    table.write_text("id,x,y,side\n" + "".join(f"{i + 1},{x:.3f},{y:.3f},{'below' if x > y else 'above'}\n"
+                                               for i, (x, y) in enumerate(points)))
+    with space.gui(table) as gui:
+        grab(gui, path, "TablePreview")
+
+
+def schedules(space: Workspace, path: Path) -> None:
+    names = ("gpipe", "1f1b", "interleaved", "zb-h1")
+    for name in names:
+        space.cli(f"simulate pipeline --set schedule={name} --set microbatches=4 --set steps=2 "
+                  f"--set bandwidth=100Gbit/s --set latency=1us --record {name}.ringside")
+    files = " ".join(f"{name}.ringside" for name in names)
+    space.cli(f"export {files} --what chart:schedule --size 160x120mm --dpi 150 --plain --to", path)
+
+
+def memory(space: Workspace, path: Path) -> None:
+    for stage in (1, 2, 3):
+        space.cli(f"simulate zero-adam --set architecture.zero_stage={stage} --set steps=2 --record {stage}.ringside")
+    space.cli(f"export 1.ringside 2.ringside 3.ringside --what chart:memory {FIGURE} --to", path)
+
+
+def epoch_time(space: Workspace, path: Path) -> None:
+    space.cli("sweep first-run --simulate --set training.epochs=1 --vary architecture.kind=ps,p2p,ring "
+              "--vary cluster.workers=1,2,3,4,5,6,7 --out sweep")
+    space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
+
+
+def paper_models(space: Workspace, path: Path) -> None:
+    space.cli("sweep paper-models --out sweep")
+    space.cli(f"export sweep --what chart:study --result samples_per_s {FIGURE} --to", path)
+
+
+def paper_eager(space: Workspace, path: Path) -> None:
+    space.cli("sweep paper-eager --out sweep")
+    space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
+
+
+PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": ring_and_eager} | {
+    make.__name__.replace("_", "-") + ".png": make
+    for make in (window, eager_sgd, faults, setup_bar, side_by_side, library, lessons, what_if, scaling, python,
+                 table_preview, schedules, memory, epoch_time, paper_models, paper_eager)}
+
+
+def reduce_colours(source: Path, target: Path) -> None:
+    """A palette of 256 colours makes a screenshot about a third as large. The manual is embedded in the GUI."""
+    subprocess.run(["ffmpeg", "-loglevel", "error", "-y", "-i", source, "-vf",
+                    "format=rgb24,split[a][b];[a]palettegen=reserve_transparent=0[p];[b][p]paletteuse=dither=none",
+                    "-compression_level", "9", target], check=True, stdin=subprocess.DEVNULL)
+
+
+def regenerate(name: str, build: Path, display: str, out: Path) -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        picture = Path(folder) / name
+        PICTURES[name](Workspace(build, display, Path(folder)), picture)
+        if picture.suffix == ".png":
+            reduce_colours(picture, picture := picture.with_stem("reduced"))
+        if (size := picture.stat().st_size) > MAX_BYTES[picture.suffix]:
+            raise RuntimeError(f"{size} bytes exceed the limit of {MAX_BYTES[picture.suffix]}.")
+        shutil.copyfile(picture, out / name)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path, help="the build directory")
+    parser.add_argument("--only", nargs="+", choices=PICTURES, default=PICTURES, metavar="FILE")
+    parser.add_argument("--out", type=Path, default=ROOT / "resources/screenshots")
+    arguments = parser.parse_args()
+    failed = 0
+    with virtual_display() as display:
+        for name in arguments.only:
+            start = time.monotonic()
+            try:
+                regenerate(name, arguments.build.resolve(), display, arguments.out)
+                size = (arguments.out / name).stat().st_size
+                print(f"{name}: {size / 1000:.0f} kB in {time.monotonic() - start:.0f} s", flush=True)
+            except RuntimeError as error:
+                failed += 1
+                print(f"{name} was not updated: {error}", file=sys.stderr)
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
