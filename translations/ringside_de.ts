@@ -1071,14 +1071,6 @@
         <translation>Loss</translation>
     </message>
     <message>
-        <source>Waiting by cause</source>
-        <translation>Warten nach Ursache</translation>
-    </message>
-    <message>
-        <source>How long each node was blocked, and why</source>
-        <translation>Wie lange jeder Knoten blockiert war, und warum</translation>
-    </message>
-    <message>
         <source>Bytes per node</source>
         <translation>Bytes pro Knoten</translation>
     </message>
@@ -1238,6 +1230,14 @@
         <source>ZeRO stage %1</source>
         <translation>ZeRO-Stufe %1</translation>
     </message>
+    <message>
+        <source>Time per worker</source>
+        <translation>Zeit pro Worker</translation>
+    </message>
+    <message>
+        <source>How long each node computes, sends and waits, and why it waits</source>
+        <translation>Wie lange jeder Knoten rechnet, sendet und wartet, und warum er wartet</translation>
+    </message>
 </context>
 <context>
     <name>Choices</name>
@@ -1375,10 +1375,6 @@
     <message>
         <source>waiting</source>
         <translation>Warten</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation> s</translation>
     </message>
     <message>
         <source>computing</source>
@@ -1692,6 +1688,22 @@
         <source>The runs use different models, which affects their traffic and accuracy.</source>
         <translation>Die Läufe nutzen verschiedene Modelle, was Datenverkehr und Genauigkeit beeinflusst.</translation>
     </message>
+    <message>
+        <source>Cluster time (s)</source>
+        <translation>Clusterzeit (s)</translation>
+    </message>
+    <message>
+        <source>Test accuracy (%)</source>
+        <translation>Testgenauigkeit (%)</translation>
+    </message>
+    <message>
+        <source>Time per step (ms)</source>
+        <translation>Zeit pro Schritt (ms)</translation>
+    </message>
+    <message>
+        <source>Epoch time (s)</source>
+        <translation>Epochenzeit (s)</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonTable</name>
@@ -1714,6 +1726,17 @@
     <message>
         <source>result</source>
         <translation>Ergebnis</translation>
+    </message>
+</context>
+<context>
+    <name>ComparisonText</name>
+    <message>
+        <source>computing</source>
+        <translation>Rechnen</translation>
+    </message>
+    <message>
+        <source>exposed communication</source>
+        <translation>nicht verdeckte Kommunikation</translation>
     </message>
 </context>
 <context>
@@ -1790,10 +1813,6 @@
         <translation>volle Runde</translation>
     </message>
     <message>
-        <source>both</source>
-        <translation>beides</translation>
-    </message>
-    <message>
         <source>counts: %1</source>
         <translation>Bilanz: %1</translation>
     </message>
@@ -1803,10 +1822,6 @@
     </message>
     <message>
         <source>on time</source>
-        <translation>rechtzeitig</translation>
-    </message>
-    <message>
-        <source>on time (fresh)</source>
         <translation>rechtzeitig</translation>
     </message>
     <message>
@@ -1869,14 +1884,6 @@
         <translation>Starten Sie Eager-SGD (Solo, Mehrheit oder Quorum), um die Beiträge pro Runde zu sehen.</translation>
     </message>
     <message>
-        <source>rounds late</source>
-        <translation>Runden zu spät</translation>
-    </message>
-    <message>
-        <source>late (number = staleness)</source>
-        <translation>spät (Zahl = Staleness)</translation>
-    </message>
-    <message>
         <source>fresh + stale (late by %1)</source>
         <translation>frisch + Staleness %1</translation>
     </message>
@@ -1887,10 +1894,6 @@
     <message>
         <source>convergence bound: ‖∇f‖² ≤ max(%1 L, %2 L²)</source>
         <translation>Konvergenzschranke: ‖∇f‖² ≤ max(%1 L, %2 L²)</translation>
-    </message>
-    <message>
-        <source>fresh and stale</source>
-        <translation>frisch und veraltet</translation>
     </message>
 </context>
 <context>
@@ -2083,8 +2086,16 @@
         <translation>Grenze: jede %1. Runde wartet auf alle</translation>
     </message>
     <message>
-        <source>mark on bar: predicted count if workers start together</source>
-        <translation>Strich: vorhergesagt, wenn alle zugleich beginnen</translation>
+        <source>Streak length (rounds)</source>
+        <translation>Länge der Serie (Runden)</translation>
+    </message>
+    <message>
+        <source>Longest streak (rounds)</source>
+        <translation>Längste Serie (Runden)</translation>
+    </message>
+    <message>
+        <source>predicted if workers start together</source>
+        <translation>vorhergesagt, wenn alle zugleich beginnen</translation>
     </message>
 </context>
 <context>
@@ -2171,6 +2182,14 @@
     <message>
         <source>shaded: prediction if compute time is off by ±%1 %</source>
         <translation>Band: Wirkung von ±%1 % Rechenzeit</translation>
+    </message>
+    <message>
+        <source>dotted grey line: equation of arXiv 1909.02061</source>
+        <translation>grau gepunktet: Gleichung aus arXiv 1909.02061</translation>
+    </message>
+    <message>
+        <source>Epoch time (s)</source>
+        <translation>Epochenzeit (s)</translation>
     </message>
 </context>
 <context>
@@ -2261,6 +2280,41 @@
     <message>
         <source>Replicas d = %1, pipeline stages p = %2, tensor ranks t = %3, micro-batches m = %4, virtual stages v = %5, layers L = %6. A is the size of one micro-batch&apos;s activations between two layers.</source>
         <translation>Replikate d = %1, Pipeline-Stufen p = %2, Tensor-Ränge t = %3, Mikro-Batches m = %4, virtuelle Stufen v = %5, Schichten L = %6. A ist die Größe der Aktivierungen eines Mikro-Batches zwischen zwei Schichten.</translation>
+    </message>
+</context>
+<context>
+    <name>Examples</name>
+    <message>
+        <source>First steps</source>
+        <translation>Erste Schritte</translation>
+    </message>
+    <message>
+        <source>Eager-SGD and stragglers</source>
+        <translation>Eager-SGD und Straggler</translation>
+    </message>
+    <message>
+        <source>Less communication</source>
+        <translation>Weniger Kommunikation</translation>
+    </message>
+    <message>
+        <source>Networks and topologies</source>
+        <translation>Netze und Topologien</translation>
+    </message>
+    <message>
+        <source>Sharding and model parallelism</source>
+        <translation>Sharding und Modellparallelität</translation>
+    </message>
+    <message>
+        <source>Data sets</source>
+        <translation>Datensätze</translation>
+    </message>
+    <message>
+        <source>Real models (timing studies)</source>
+        <translation>Echte Modelle (Zeitstudien)</translation>
+    </message>
+    <message>
+        <source>The two papers</source>
+        <translation>Die beiden Artikel</translation>
     </message>
 </context>
 <context>
@@ -2368,6 +2422,10 @@
     <message>
         <source>More workers split the model further (replicas: %1).</source>
         <translation>Mehr Worker teilen das Modell weiter auf (Replikate: %1).</translation>
+    </message>
+    <message>
+        <source>Epoch time (s)</source>
+        <translation>Epochenzeit (s)</translation>
     </message>
 </context>
 <context>
@@ -2885,10 +2943,6 @@
         <translation>Die SQLite-Datei, die ein Lauf beim Training schreibt. Jede Ansicht entsteht aus ihr.</translation>
     </message>
     <message>
-        <source>The animation slows communication down and skips through computation. Training is not affected.</source>
-        <translation>Die Animation verlangsamt die Kommunikation und rafft das Rechnen. Das Training bleibt davon unberührt.</translation>
-    </message>
-    <message>
         <source>The chain of dependent computations and messages that determines a run&apos;s duration.</source>
         <translation>Die Kette abhängiger Berechnungen und Nachrichten, die die Dauer eines Laufs bestimmt.</translation>
     </message>
@@ -3169,12 +3223,16 @@
         <translation>Als Warteursache: Wartezeit auf einen Worker, der mit normaler Geschwindigkeit rechnet. Ein Server wartet so in jedem Schritt; nur die Zeit über dem Median der Rechenzeiten zählt als Straggler.</translation>
     </message>
     <message>
-        <source>Time in which a node is blocked and not sending. The timeline marks the cause with a letter: straggler (S), link (L), server queue (H), barrier (B), pipeline bubble (P) or gradient computation (G). A wait counts as straggler only if compute times can differ.</source>
-        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Die Zeitleiste markiert die Ursache mit einem Buchstaben: Straggler (S), Link (L), Server-Queue (H), Barriere (B), Pipeline-Blase (P) oder Gradientenberechnung (G). Als Straggler zählt eine Wartezeit nur, wenn sich die Rechenzeiten unterscheiden können.</translation>
-    </message>
-    <message>
         <source>gradient computation</source>
         <translation>Gradientenberechnung</translation>
+    </message>
+    <message>
+        <source>The animation slows a step down, gives waiting its share of the time, and speeds up only while every worker computes. Training is not affected.</source>
+        <translation>Die Animation verlangsamt einen Schritt, gibt dem Warten seinen Anteil an der Zeit und beschleunigt nur, solange alle Worker rechnen. Das Training bleibt unberührt.</translation>
+    </message>
+    <message>
+        <source>Time in which a node is blocked and not sending. It is yellow in every view. Its cause is a straggler, a link, a server queue, a barrier, a pipeline bubble or another worker&apos;s gradient computation. A wait counts as straggler only if compute times can differ.</source>
+        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Sie ist in jeder Ansicht gelb. Ihre Ursache ist ein Straggler, ein Link, eine Server-Warteschlange, eine Barriere, eine Pipeline-Blase oder die Gradientenberechnung eines anderen Workers. Als Straggler zählt sie nur, wenn sich die Rechenzeiten unterscheiden können.</translation>
     </message>
 </context>
 <context>
@@ -3561,10 +3619,6 @@
         <translation>%1, Test-Loss</translation>
     </message>
     <message>
-        <source>training</source>
-        <translation>trainiert</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
     </message>
@@ -3621,8 +3675,20 @@
         <translation>Starten Sie einen Lauf, um den Trainings-Loss pro Schritt zu sehen.</translation>
     </message>
     <message>
-        <source>points: test loss; thin line: training loss</source>
-        <translation>Punkte: Test-Loss; dünn: Trainings-Loss</translation>
+        <source>training, per step</source>
+        <translation>Training, pro Schritt</translation>
+    </message>
+    <message>
+        <source>training, per epoch</source>
+        <translation>Training, pro Epoche</translation>
+    </message>
+    <message>
+        <source>Test accuracy (%)</source>
+        <translation>Testgenauigkeit (%)</translation>
+    </message>
+    <message>
+        <source>Cluster time (s)</source>
+        <translation>Clusterzeit (s)</translation>
     </message>
 </context>
 <context>
@@ -3719,6 +3785,30 @@
     <message>
         <source>Micro-batches stored at once</source>
         <translation>Gleichzeitig gespeicherte Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 Min.</translation>
+    </message>
+    <message>
+        <source>Data parallelism</source>
+        <translation>Datenparallelität</translation>
+    </message>
+    <message>
+        <source>Stragglers and eager-SGD</source>
+        <translation>Straggler und Eager-SGD</translation>
+    </message>
+    <message>
+        <source>Saving communication and memory</source>
+        <translation>Kommunikation und Speicher sparen</translation>
+    </message>
+    <message>
+        <source>Real networks and models</source>
+        <translation>Echte Netze und Modelle</translation>
+    </message>
+    <message>
+        <source>Model parallelism</source>
+        <translation>Modellparallelität</translation>
     </message>
 </context>
 <context>
@@ -3994,6 +4084,17 @@
         <source>changed during the run</source>
         <translation>geändert</translation>
     </message>
+    <message>
+        <source>Scaling: %1 to %2 workers</source>
+        <translation>Skalierung: %1 bis %2 Worker</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s)</source>
+        <translation>
+            <numerusform>%n Lauf</numerusform>
+            <numerusform>%n Läufe</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ListText</name>
@@ -4091,6 +4192,10 @@
     <message>
         <source>built-in</source>
         <translation>eingebaut</translation>
+    </message>
+    <message>
+        <source>Epoch time (s)</source>
+        <translation>Epochenzeit (s)</translation>
     </message>
 </context>
 <context>
@@ -4351,6 +4456,10 @@
         <source>unsharded</source>
         <translation>ohne Sharding</translation>
     </message>
+    <message>
+        <source>Memory (%1)</source>
+        <translation>Speicher (%1)</translation>
+    </message>
 </context>
 <context>
     <name>ModelCurve</name>
@@ -4359,12 +4468,12 @@
         <translation>%1, %2: %3 pro Epoche, %4. %5</translation>
     </message>
     <message>
-        <source>* simulated where no formula applies</source>
-        <translation>* simuliert, wo keine Formel gilt</translation>
+        <source>simulated where no formula applies: %1</source>
+        <translation>simuliert, wo keine Formel gilt: %1</translation>
     </message>
     <message>
-        <source>approximate: not covered by the formula</source>
-        <translation>genähert: von der Formel nicht abgedeckt</translation>
+        <source>approximate</source>
+        <translation>genähert</translation>
     </message>
 </context>
 <context>
@@ -5191,6 +5300,18 @@
         <source>%1 samples in %2</source>
         <translation>%1 Samples in %2</translation>
     </message>
+    <message>
+        <source>Waiting time (s)</source>
+        <translation>Wartezeit (s)</translation>
+    </message>
+    <message>
+        <source>Cluster time (s)</source>
+        <translation>Clusterzeit (s)</translation>
+    </message>
+    <message>
+        <source>Test accuracy (%)</source>
+        <translation>Testgenauigkeit (%)</translation>
+    </message>
 </context>
 <context>
     <name>RemarkText</name>
@@ -5467,6 +5588,10 @@
         <source>The prediction describes the built-in algorithm, not this Python code.</source>
         <translation>Die Vorhersage beschreibt den eingebauten Algorithmus, nicht diesen Python-Code.</translation>
     </message>
+    <message>
+        <source>Epoch time (s)</source>
+        <translation>Epochenzeit (s)</translation>
+    </message>
 </context>
 <context>
     <name>Scaling</name>
@@ -5533,6 +5658,18 @@
     <message>
         <source>batch size %1 per replica</source>
         <translation>Batchgröße %1 pro Replikat</translation>
+    </message>
+    <message>
+        <source>Throughput (samples/s)</source>
+        <translation>Durchsatz (Samples/s)</translation>
+    </message>
+    <message>
+        <source>Step time (s)</source>
+        <translation>Schrittzeit (s)</translation>
+    </message>
+    <message>
+        <source>Scaling efficiency (%)</source>
+        <translation>Skalierungseffizienz (%)</translation>
     </message>
 </context>
 <context>
@@ -7189,10 +7326,6 @@
         <translation>%1/s</translation>
     </message>
     <message>
-        <source>%1 to send</source>
-        <translation>%1 zu senden</translation>
-    </message>
-    <message>
         <source>complete</source>
         <translation>vollständig</translation>
     </message>
@@ -7231,18 +7364,6 @@
     <message>
         <source>last</source>
         <translation>Letzter</translation>
-    </message>
-    <message>
-        <source>compute</source>
-        <translation>Rechnen</translation>
-    </message>
-    <message>
-        <source>send, receive</source>
-        <translation>Senden, Empfangen</translation>
-    </message>
-    <message>
-        <source>wait</source>
-        <translation>Warten</translation>
     </message>
     <message>
         <source>ready</source>
@@ -7373,10 +7494,6 @@
         <translation>eingefroren</translation>
     </message>
     <message>
-        <source>slow × %1</source>
-        <translation>langsam × %1</translation>
-    </message>
-    <message>
         <source>%1 (ends this run)</source>
         <translation>%1 (beendet diesen Lauf)</translation>
     </message>
@@ -7423,14 +7540,6 @@
     <message>
         <source>epoch %1</source>
         <translation>Epoche %1</translation>
-    </message>
-    <message>
-        <source>change or fault</source>
-        <translation>Änderung oder Störung</translation>
-    </message>
-    <message>
-        <source>last to arrive</source>
-        <translation>zuletzt angekommen</translation>
     </message>
     <message>
         <source>control message</source>
@@ -7536,10 +7645,6 @@
         <translation>%1 durch %2</translation>
     </message>
     <message>
-        <source>gradient of one layer</source>
-        <translation>Gradient einer Schicht</translation>
-    </message>
-    <message>
         <source>weights</source>
         <translation>Gewichte</translation>
     </message>
@@ -7597,16 +7702,8 @@
         <translation>%1 langsamer</translation>
     </message>
     <message>
-        <source>send</source>
-        <translation>senden</translation>
-    </message>
-    <message>
         <source>message</source>
         <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>gradient ready</source>
-        <translation>Gradient fertig</translation>
     </message>
     <message>
         <source>rejoined</source>
@@ -7876,24 +7973,8 @@
         <translation>Diese Nachricht im nächsten Schritt verwerfen</translation>
     </message>
     <message>
-        <source>%1 ×</source>
-        <translation>%1 ×</translation>
-    </message>
-    <message>
-        <source>own shard, with momentum</source>
-        <translation>eigener Shard, mit Momentum</translation>
-    </message>
-    <message>
         <source>own shard</source>
         <translation>eigener Shard</translation>
-    </message>
-    <message>
-        <source>gathered weights of one layer</source>
-        <translation>gesammelte Gewichte einer Schicht</translation>
-    </message>
-    <message>
-        <source>peak memory</source>
-        <translation>Spitzenbedarf</translation>
     </message>
     <message>
         <source>Rerun %1 without this message</source>
@@ -7930,10 +8011,6 @@
     <message>
         <source>each server receives</source>
         <translation>Server empfängt</translation>
-    </message>
-    <message>
-        <source>Each worker sends %1 per step.</source>
-        <translation>Jeder Worker sendet %1 pro Schritt.</translation>
     </message>
     <message>
         <source>This step: sends %1, receives %2</source>
@@ -7976,28 +8053,8 @@
         <translation>hierarchisch</translation>
     </message>
     <message>
-        <source>allreduce starts</source>
-        <translation>Allreduce beginnt</translation>
-    </message>
-    <message>
-        <source>compressed (outline: full size)</source>
-        <translation>komprimiert (Umriss: volle Größe)</translation>
-    </message>
-    <message>
-        <source>sum in transit</source>
-        <translation>Summe unterwegs</translation>
-    </message>
-    <message>
         <source>cut link</source>
         <translation>getrennter Link</translation>
-    </message>
-    <message>
-        <source>Animation</source>
-        <translation>Animation</translation>
-    </message>
-    <message>
-        <source>%1 per step</source>
-        <translation>%1 pro Schritt</translation>
     </message>
     <message>
         <source>Late because this worker was still in an earlier round</source>
@@ -8010,10 +8067,6 @@
     <message>
         <source>What if this worker were not slow?</source>
         <translation>Was, wenn dieser Worker nicht langsam wäre?</translation>
-    </message>
-    <message>
-        <source>One layer holds %1 of all weights, which limits memory savings.</source>
-        <translation>Eine Schicht hat %1 aller Gewichte; das begrenzt die Speicherersparnis.</translation>
     </message>
     <message>
         <source>Messages queued at this node&apos;s network interface: %1</source>
@@ -8052,20 +8105,8 @@
         <translation>Zu spät, weil sein Gradient %1 länger dauerte als der von %2</translation>
     </message>
     <message>
-        <source>An outer optimizer (learning rate %1, momentum %2) applies the workers&apos; mean update.</source>
-        <translation>Ein äußerer Optimierer wendet das mittlere Update an (Lernrate %1, Momentum %2).</translation>
-    </message>
-    <message>
-        <source>%1 × model size (unsharded: %2×)</source>
-        <translation>%1 × Modellgröße, ohne Sharding %2 ×</translation>
-    </message>
-    <message>
         <source>per step (uncompressed: %1)</source>
         <translation>pro Schritt, unkomprimiert %1</translation>
-    </message>
-    <message>
-        <source>Error feedback adds what was not sent to the next gradient.</source>
-        <translation>Error Feedback addiert Ungesendetes zum nächsten Gradienten.</translation>
     </message>
     <message>
         <source>Straggler: takes %1 × as long to compute as the median worker</source>
@@ -8112,24 +8153,8 @@
         <translation>, summierte Gradienten: %1</translation>
     </message>
     <message>
-        <source>Without error feedback, what was not sent is discarded.</source>
-        <translation>Ohne Error Feedback wird nicht Gesendetes verworfen.</translation>
-    </message>
-    <message>
         <source>%1 workers share a rack&apos;s link: %2 each</source>
         <translation>%1 Worker pro Rack-Link: je %2</translation>
-    </message>
-    <message>
-        <source>fill: memory used</source>
-        <translation>gefüllt: belegt</translation>
-    </message>
-    <message>
-        <source>fill: residual</source>
-        <translation>gefüllt: Residuum</translation>
-    </message>
-    <message>
-        <source>fill: received</source>
-        <translation>gefüllt: empfangen</translation>
     </message>
     <message>
         <source>since t = %1</source>
@@ -8288,28 +8313,8 @@
         <translation>Gewichtsgradient steht aus</translation>
     </message>
     <message>
-        <source>one allreduce of the step</source>
-        <translation>ein Allreduce des Schritts</translation>
-    </message>
-    <message>
         <source>between racks</source>
         <translation>zwischen Racks</translation>
-    </message>
-    <message>
-        <source>own shard, with optimizer state</source>
-        <translation>eigener Shard, mit Optimiererzustand</translation>
-    </message>
-    <message>
-        <source>whole gradient</source>
-        <translation>ganzer Gradient</translation>
-    </message>
-    <message>
-        <source>gradient: own shard and one layer</source>
-        <translation>Gradient: eigener Shard und eine Schicht</translation>
-    </message>
-    <message>
-        <source>all other weights</source>
-        <translation>alle übrigen Gewichte</translation>
     </message>
     <message>
         <source>per step</source>
@@ -8318,10 +8323,6 @@
     <message>
         <source>Stored micro-batches: %1 (%2 of activations)</source>
         <translation>Gespeicherte Mikro-Batches: %1 (%2 Aktivierungen)</translation>
-    </message>
-    <message>
-        <source>fill: stored</source>
-        <translation>Füllung: gespeichert</translation>
     </message>
     <message>
         <source>line %1</source>
@@ -8442,8 +8443,156 @@
         <translation>zwischen Knoten</translation>
     </message>
     <message>
-        <source>peak, without activations</source>
-        <translation>Spitze, ohne Aktivierungen</translation>
+        <source>%1× slower</source>
+        <translation>%1× langsamer</translation>
+    </message>
+    <message>
+        <source>each worker sends its whole gradient to every other</source>
+        <translation>jeder Worker sendet allen anderen seinen ganzen Gradienten</translation>
+    </message>
+    <message>
+        <source>each worker collects and sums one chunk</source>
+        <translation>jeder Worker sammelt und summiert einen Chunk</translation>
+    </message>
+    <message>
+        <source>each worker sends its complete sum to all others</source>
+        <translation>jeder Worker sendet allen anderen seine fertige Summe</translation>
+    </message>
+    <message>
+        <source>partners swap their sums (%1)</source>
+        <translation>Partner tauschen ihre Summen (%1)</translation>
+    </message>
+    <message>
+        <source>each worker averages with its two neighbours only</source>
+        <translation>jeder Worker mittelt nur mit seinen zwei Nachbarn</translation>
+    </message>
+    <message>
+        <source>allreduce</source>
+        <translation>Allreduce</translation>
+    </message>
+    <message>
+        <source>bubble</source>
+        <translation>Blase</translation>
+    </message>
+    <message>
+        <source>each worker adds to a chunk and passes it on</source>
+        <translation>jeder Worker addiert zu einem Chunk und reicht ihn weiter</translation>
+    </message>
+    <message>
+        <source>the complete sums go round the ring</source>
+        <translation>die fertigen Summen wandern durch den Ring</translation>
+    </message>
+    <message>
+        <source>the workers average their weights</source>
+        <translation>die Worker mitteln ihre Gewichte</translation>
+    </message>
+    <message>
+        <source>all gradients must pass through the server&apos;s link</source>
+        <translation>alle Gradienten müssen durch den Link des Servers</translation>
+    </message>
+    <message>
+        <source>the server updates the weights</source>
+        <translation>der Server aktualisiert die Gewichte</translation>
+    </message>
+    <message>
+        <source>the server sends the new weights to each worker</source>
+        <translation>der Server sendet jedem Worker die neuen Gewichte</translation>
+    </message>
+    <message>
+        <source>in queue</source>
+        <translation>im Stau</translation>
+    </message>
+    <message>
+        <source>each worker steps at its own pace</source>
+        <translation>jeder Worker arbeitet in seinem eigenen Tempo</translation>
+    </message>
+    <message>
+        <source>all others wait for %1</source>
+        <translation>alle anderen warten auf %1</translation>
+    </message>
+    <message>
+        <source>%1 waits for %2</source>
+        <translation>%1 wartet auf %2</translation>
+    </message>
+    <message>
+        <source>%1 wait for %2</source>
+        <translation>%1 warten auf %2</translation>
+    </message>
+    <message>
+        <source>the worker computes its gradient</source>
+        <translation>der Worker berechnet seinen Gradienten</translation>
+    </message>
+    <message>
+        <source>the workers compute their gradients</source>
+        <translation>die Worker berechnen ihre Gradienten</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>noch offen</translation>
+    </message>
+    <message>
+        <source>1 round stale</source>
+        <translation>1 Runde alt</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>ausgelassen</translation>
+    </message>
+    <message>
+        <source>In this sum</source>
+        <translation>In dieser Summe</translation>
+    </message>
+    <message>
+        <source>Memory per worker</source>
+        <translation>Speicher pro Worker</translation>
+    </message>
+    <message>
+        <source>waited so far</source>
+        <translation>bisher gewartet</translation>
+    </message>
+    <message>
+        <source>unsharded: %1</source>
+        <translation>ohne Sharding: %1</translation>
+    </message>
+    <message>
+        <source>sharded: %1 at most</source>
+        <translation>mit Sharding: bis %1</translation>
+    </message>
+    <message>
+        <source>into the server, per step</source>
+        <translation>zum Server, pro Schritt</translation>
+    </message>
+    <message>
+        <source>per worker and step</source>
+        <translation>pro Worker und Schritt</translation>
+    </message>
+    <message>
+        <source>own slice of a layer</source>
+        <translation>eigener Teil einer Schicht</translation>
+    </message>
+    <message>
+        <source>one worker&apos;s weights</source>
+        <translation>Gewichte eines Workers</translation>
+    </message>
+    <message>
+        <source>complete sum</source>
+        <translation>fertige Summe</translation>
+    </message>
+    <message>
+        <source>other memory</source>
+        <translation>übriger Speicher</translation>
+    </message>
+    <message>
+        <source>partial sum</source>
+        <translation>Teilsumme</translation>
+    </message>
+    <message>
+        <source>one step</source>
+        <translation>ein Schritt</translation>
+    </message>
+    <message>
+        <source>compressed gradient</source>
+        <translation>komprimierter Gradient</translation>
     </message>
 </context>
 <context>
@@ -8694,6 +8843,14 @@
         <source>Passes of a step</source>
         <translation>Durchläufe eines Schritts</translation>
     </message>
+    <message>
+        <source>bubble</source>
+        <translation>Blase</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>Warten</translation>
+    </message>
 </context>
 <context>
     <name>StepTimeFigure</name>
@@ -8716,6 +8873,10 @@
     <message>
         <source>histogram; mean %1 ms</source>
         <translation>Histogramm; Mittel %1 ms</translation>
+    </message>
+    <message>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
     </message>
 </context>
 <context>
@@ -8999,6 +9160,14 @@
     <message>
         <source>corrected equations</source>
         <translation>korrigierte Gleichungen</translation>
+    </message>
+    <message>
+        <source>Bars: means of %1 seeds; error bars: 95 % confidence intervals (Student&apos;s t).</source>
+        <translation>Säulen: Mittel über %1 Seeds; Fehlerbalken: 95-%-Konfidenzintervalle (Student-t).</translation>
+    </message>
+    <message>
+        <source>Seeds per bar: %1.</source>
+        <translation>Seeds pro Säule: %1.</translation>
     </message>
 </context>
 <context>
@@ -10049,13 +10218,6 @@
         <source>moving average</source>
         <translation>gleitendes Mittel</translation>
     </message>
-    <message numerus="yes">
-        <source>thin: per step; thick: mean of %n step(s)</source>
-        <translation>
-            <numerusform>dünn: pro Schritt; dick: Mittel über %n Schritt</numerusform>
-            <numerusform>dünn: pro Schritt; dick: Mittel über %n Schritte</numerusform>
-        </translation>
-    </message>
     <message>
         <source>all workers, over time</source>
         <translation>alle Worker, über der Zeit</translation>
@@ -10063,6 +10225,18 @@
     <message>
         <source>Start a run to see its throughput.</source>
         <translation>Starten Sie einen Lauf, um seinen Durchsatz zu sehen.</translation>
+    </message>
+    <message>
+        <source>%1-step mean</source>
+        <translation>Mittel über %1 Schritte</translation>
+    </message>
+    <message>
+        <source>Cluster time (s)</source>
+        <translation>Clusterzeit (s)</translation>
+    </message>
+    <message>
+        <source>Throughput (%1)</source>
+        <translation>Durchsatz (%1)</translation>
     </message>
 </context>
 <context>
@@ -10154,22 +10328,6 @@ Beginn bei %2, Dauer %3</translation>
         <translation>%1, Schritte %L2 bis %L3</translation>
     </message>
     <message>
-        <source>The letter in a hatched box shows the cause of the wait:</source>
-        <translation>Der Buchstabe im schraffierten Kasten zeigt die Ursache der Wartezeit:</translation>
-    </message>
-    <message>
-        <source>a message was in transit</source>
-        <translation>eine Nachricht war unterwegs</translation>
-    </message>
-    <message>
-        <source>a server was serving other workers or applying an update</source>
-        <translation>ein Server bediente andere Worker oder wandte ein Update an</translation>
-    </message>
-    <message>
-        <source>not enough workers were ready</source>
-        <translation>es waren noch nicht genug Worker fertig</translation>
-    </message>
-    <message>
         <source>Dashed vertical line: a fault or setting change took effect.</source>
         <translation>Gestrichelte senkrechte Linie: eine Störung oder geänderte Einstellung begann zu wirken.</translation>
     </message>
@@ -10186,14 +10344,6 @@ Beginn bei %2, Dauer %3</translation>
 No single worker was last.</source>
         <translation>%1
 Kein einzelner Worker war Letzter.</translation>
-    </message>
-    <message>
-        <source>Ticks below the lanes show when each worker finished computing. The thick tick marks the last worker.</source>
-        <translation>Striche unter den Spuren zeigen, wann jeder Worker fertig gerechnet hat. Der dicke Strich markiert den letzten Worker.</translation>
-    </message>
-    <message>
-        <source>%1 lags by %2</source>
-        <translation>%1 %2 später</translation>
     </message>
     <message>
         <source>%1 until enough workers were ready; the last to finish computing was %2.</source>
@@ -10218,20 +10368,12 @@ Kein einzelner Worker war Letzter.</translation>
 %2 kam als Letzter, %3 nach %4.</translation>
     </message>
     <message>
-        <source>Solid: compute. Striped: send or receive. Dotted: update. Hatched: wait.</source>
-        <translation>Gefüllt: Rechnen. Gestreift: Senden oder Empfangen. Gepunktet: Update. Schraffiert: Warten.</translation>
-    </message>
-    <message>
         <source>Drag the cursor to move within a step.</source>
         <translation>Ziehen Sie den Cursor, um sich innerhalb eines Schritts zu bewegen.</translation>
     </message>
     <message>
         <source>%1 in the pipeline bubble, while %2 was computing in another stage.</source>
         <translation>%1 in der Pipeline-Blase, während %2 in einer anderen Stufe rechnete.</translation>
-    </message>
-    <message>
-        <source>another pipeline stage was still computing</source>
-        <translation>eine andere Pipeline-Stufe rechnete noch</translation>
     </message>
     <message>
         <source>%1 for %2, which started computing later because %3 served it later.</source>
@@ -10246,12 +10388,8 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>%1 auf %2, der mit normaler Geschwindigkeit rechnete.</translation>
     </message>
     <message>
-        <source>a slower worker was still computing</source>
-        <translation>ein langsamerer Worker rechnete noch</translation>
-    </message>
-    <message>
-        <source>a worker was computing at normal speed</source>
-        <translation>ein Worker rechnete mit normaler Geschwindigkeit</translation>
+        <source>Dark: computing. Blue: sending. Yellow: waiting.</source>
+        <translation>Dunkel: rechnet. Blau: sendet. Gelb: wartet.</translation>
     </message>
 </context>
 <context>
@@ -10269,16 +10407,8 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>gesendet</translation>
     </message>
     <message>
-        <source>waits %1, last to arrive</source>
-        <translation>wartet %1, kommt zuletzt</translation>
-    </message>
-    <message>
         <source>waits %1</source>
         <translation>wartet %1</translation>
-    </message>
-    <message>
-        <source>Waiting by cause</source>
-        <translation>Warten nach Ursache</translation>
     </message>
     <message>
         <source>seconds</source>
@@ -10333,16 +10463,8 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>%1 gewartet</translation>
     </message>
     <message>
-        <source>waits %1: %2</source>
-        <translation>wartet %1: %2</translation>
-    </message>
-    <message>
         <source>Start a run to see the payload sent by each node.</source>
         <translation>Starten Sie einen Lauf, um die gesendeten Nutzdaten pro Knoten zu sehen.</translation>
-    </message>
-    <message>
-        <source>Start a run to see how long each node waits, and why.</source>
-        <translation>Starten Sie einen Lauf, um zu sehen, wie lange und warum jeder Knoten wartet.</translation>
     </message>
     <message>
         <source>Start a run to see how long each node waits for each other node.</source>
@@ -10431,6 +10553,30 @@ Kein einzelner Worker war Letzter.</translation>
         <source>the formula omits faults</source>
         <translation>die Formel lässt Störungen aus</translation>
     </message>
+    <message>
+        <source>Payload sent (%1)</source>
+        <translation>Gesendete Nutzlast (%1)</translation>
+    </message>
+    <message>
+        <source>waiting, %1</source>
+        <translation>Warten, %1</translation>
+    </message>
+    <message>
+        <source>Time per worker</source>
+        <translation>Zeit pro Worker</translation>
+    </message>
+    <message>
+        <source>Start a run to see how long each worker computes, sends and waits.</source>
+        <translation>Starten Sie einen Lauf, um zu sehen, wie lange jeder Worker rechnet, sendet und wartet.</translation>
+    </message>
+    <message>
+        <source>marked as stragglers: %1</source>
+        <translation>als Straggler markiert: %1</translation>
+    </message>
+    <message>
+        <source>Share of the run (%)</source>
+        <translation>Anteil am Lauf (%)</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -10510,6 +10656,17 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>gradient computation</source>
         <translation>Gradientenberechnung</translation>
+    </message>
+</context>
+<context>
+    <name>WaitingFigureText</name>
+    <message>
+        <source>computing</source>
+        <translation>Rechnen</translation>
+    </message>
+    <message>
+        <source>sending</source>
+        <translation>Senden</translation>
     </message>
 </context>
 <context>
@@ -10840,10 +10997,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>&amp;Diagramm</translation>
     </message>
     <message>
-        <source>&amp;Copy</source>
-        <translation>&amp;Kopieren</translation>
-    </message>
-    <message>
         <source>Save figure</source>
         <translation>Abbildung speichern</translation>
     </message>
@@ -10928,10 +11081,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Mit Titel</translation>
     </message>
     <message>
-        <source>Include scenario and timing method</source>
-        <translation>Mit Szenario und Messmethode</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>keine</translation>
     </message>
@@ -10950,6 +11099,26 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Ca&amp;ption</source>
         <translation>Beschri&amp;ftung</translation>
+    </message>
+    <message>
+        <source>&amp;Copy figure</source>
+        <translation>Bild &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Copy capti&amp;on</source>
+        <translation>Beschriftung k&amp;opieren</translation>
+    </message>
+    <message>
+        <source>Copied the caption to the clipboard.</source>
+        <translation>Die Beschriftung wurde in die Zwischenablage kopiert.</translation>
+    </message>
+    <message>
+        <source>Include scenario and notes</source>
+        <translation>Mit Szenario und Hinweisen</translation>
+    </message>
+    <message>
+        <source>Foot&amp;note</source>
+        <translation>Fuß&amp;note</translation>
     </message>
 </context>
 <context>
@@ -12736,14 +12905,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Zeitraffer: %1 Rechnen</translation>
     </message>
     <message>
-        <source>%1 of update, sped up</source>
-        <translation>Zeitraffer: %1 Update</translation>
-    </message>
-    <message>
-        <source>%1 of waiting, sped up</source>
-        <translation>Zeitraffer: %1 Warten</translation>
-    </message>
-    <message>
         <source>frame %1 of %2</source>
         <translation>Frame %1 von %2</translation>
     </message>
@@ -12828,6 +12989,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Start</source>
         <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Your lessons</source>
+        <translation>Eigene Lektionen</translation>
     </message>
 </context>
 <context>
@@ -13156,6 +13321,18 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>no steps</source>
         <translation>0 Schritte</translation>
     </message>
+    <message>
+        <source>epoch time</source>
+        <translation>Epochenzeit</translation>
+    </message>
+    <message>
+        <source>Hide %1 runs</source>
+        <translation>%1 Läufe ausblenden</translation>
+    </message>
+    <message>
+        <source>Show %1 runs</source>
+        <translation>%1 Läufe anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>ringside::LibraryFolder</name>
@@ -13376,6 +13553,18 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Search, e.g. kind:ring</source>
         <translation>Suche, z. B. kind:ring</translation>
+    </message>
+    <message>
+        <source>E&amp;xpand series</source>
+        <translation>Serie ausk&amp;lappen</translation>
+    </message>
+    <message>
+        <source>Co&amp;llapse series</source>
+        <translation>Serie ein&amp;klappen</translation>
+    </message>
+    <message>
+        <source>Compare the fastest run at the largest worker count with its baseline</source>
+        <translation>Den schnellsten Lauf bei der größten Worker-Zahl mit seinem Referenzlauf vergleichen</translation>
     </message>
 </context>
 <context>
@@ -14005,6 +14194,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Epoch time</source>
         <translation>Epochenzeit</translation>
+    </message>
+    <message>
+        <source>Show tabs and setup</source>
+        <translation>Tabs und Einstellungen zeigen</translation>
     </message>
 </context>
 <context>

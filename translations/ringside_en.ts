@@ -102,6 +102,16 @@
     </message>
 </context>
 <context>
+    <name>Library</name>
+    <message numerus="yes">
+        <source>%n run(s)</source>
+        <translation>
+            <numerusform>%n run</numerusform>
+            <numerusform>%n runs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>MarkText</name>
     <message numerus="yes">
         <source>%1, and %n more</source>
@@ -227,16 +237,6 @@
         <translation>
             <numerusform>%n seed each</numerusform>
             <numerusform>%n seeds each</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ThroughputFigure</name>
-    <message numerus="yes">
-        <source>thin: per step; thick: mean of %n step(s)</source>
-        <translation>
-            <numerusform>thin: per step; thick: mean of %n step</numerusform>
-            <numerusform>thin: per step; thick: mean of %n steps</numerusform>
         </translation>
     </message>
 </context>
