@@ -120,7 +120,7 @@ QString quantityName(const ComparedQuantity& row, const std::optional<double>& t
             return ComparisonText::tr(named.name);
     for (std::size_t cause = 0; cause < waitShareIds.size(); ++cause)
         if (row.id == waitShareIds[cause])
-            return causeWithLetter(WaitCause(cause));
+            return causeWord(WaitCause(cause));
     return asText(row.name);
 }
 

@@ -88,16 +88,22 @@ void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const Sli
             continue; // it left the run in an earlier step
         if (state->state == NodeState::Compute && state->step <= slice.round.step)
             computing.insert(rank);
-        if (state->state == NodeState::Wait) {
+        if (state->state == NodeState::Wait && !frame.nodes[std::size_t(rank)].communicating) {
             waiting.insert(rank);
             since = std::min(since, state->at);
         }
     }
     if (computing.empty() || waiting.empty())
         return;
+    if (index.units > 0 || shardsState(index.kind)) // layer by layer, some workers are ahead
+        computing = {*std::ranges::max_element(computing, {}, [&](Rank rank) {
+            const std::vector<StateEvent>& states = slice.states[std::size_t(rank)];
+            const auto next = std::ranges::upper_bound(states, frame.at, {}, &StateEvent::at);
+            return next == states.end() ? Time::max() : next->at;
+        })};
     const QString cause = nodeNames(computing, index.workers);
     for (NodeFrame& node : frame.nodes)
-        if (node.state == NodeState::Wait)
+        if (node.state == NodeState::Wait && !node.communicating)
             node.note = StageText::tr("for %1").arg(cause);
     frame.sentence
         = waiting.size() > 2 && std::ssize(waiting) + std::ssize(computing) == index.workers

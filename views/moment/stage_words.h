@@ -50,10 +50,4 @@ QString contributionWord(Contribution);
 /// What a wait was for, in one word, the same in every view: "straggler" ... "unexplained".
 QString causeWord(WaitCause);
 
-/// "S" for a straggler, and so on; empty where the record explains nothing.
-QString waitLetter(WaitCause);
-
-/// "S: straggler"; without a letter the word alone.
-QString causeWithLetter(WaitCause);
-
 } // namespace ringside

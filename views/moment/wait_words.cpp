@@ -25,18 +25,4 @@ QString causeWord(WaitCause cause) {
         "WaitCause", collectedCauses[static_cast<std::size_t>(cause)]);
 }
 
-QString waitLetter(WaitCause cause) {
-    const auto index = static_cast<std::size_t>(cause);
-    if (index >= waitCauseLetters.size())
-        return {};
-    return QString::fromLatin1(
-        waitCauseLetters[index].data(), qsizetype(waitCauseLetters[index].size()));
-}
-
-QString causeWithLetter(WaitCause cause) {
-    const QString letter = waitLetter(cause);
-    return letter.isEmpty() ? causeWord(cause)
-                            : QStringLiteral("%1: %2").arg(letter, causeWord(cause));
-}
-
 } // namespace ringside

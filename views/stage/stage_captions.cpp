@@ -74,7 +74,7 @@ QString trayHeading() {
 }
 
 QString memoryHeading() {
-    return StageText::tr("Memory per worker");
+    return StageText::tr("Memory without activations");
 }
 
 QString waitedCaption() {

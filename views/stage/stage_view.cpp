@@ -160,14 +160,7 @@ void StageView::rebuild() {
     m_painter = std::make_unique<StagePainter>(m_scenario, m_theme, font(), QRectF(rect()));
     m_painter->reserveCorner(enlargeButtonWidth(*this));
     m_cards.clear();
-    const double ratio = devicePixelRatioF();
-    m_ground = QPixmap(size() * ratio);
-    m_ground.setDevicePixelRatio(ratio);
-    m_ground.fill(Qt::transparent);
-    if (!m_ground.isNull()) {
-        QPainter painter(&m_ground);
-        m_painter->paintGround(painter);
-    }
+    m_ground = {};
     update();
 }
 
@@ -180,8 +173,17 @@ void StageView::paint(QPainter& painter, const QRectF& area, bool plain) const {
 }
 
 void StageView::paintEvent(QPaintEvent*) {
-    if (!m_painter || m_ground.devicePixelRatio() != devicePixelRatioF())
+    if (!m_painter)
         rebuild();
+    if (const double ratio = devicePixelRatioF();
+        m_ground.isNull() || m_ground.devicePixelRatio() != ratio) {
+        m_cards.clear();
+        m_ground = QPixmap(size() * ratio);
+        m_ground.setDevicePixelRatio(ratio);
+        m_ground.fill(Qt::transparent);
+        QPainter ground(&m_ground);
+        m_painter->paintGround(ground);
+    }
     QPainter painter(this);
     painter.drawPixmap(0, 0, m_ground);
     m_painter->paintMoment(painter, m_frame, m_caption, &m_cards);
