@@ -3,7 +3,7 @@
 
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
-#include "views/figure/figure_redaction.h"
+#include "views/widgets/background.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -138,9 +138,16 @@ void ChartExportForm::drawPreview() {
     const QSizeF size = shown.millimetres / millimetresPerInch;
     shown.dotsPerInch = std::max(
         1, int(std::min(available.width() / size.width(), available.height() / size.height())));
-    QPixmap image = QPixmap::fromImage(figurePreview(withoutFolderNames(chart().figure), shown));
-    image.setDevicePixelRatio(ratio);
-    m_preview->setPixmap(image);
+    const QPicture picture = recordFigure(chart().figure, shown);
+    inBackground(
+        this, [picture, shown] { return rasterizeFigure(picture, shown); },
+        [this, ratio, request = ++m_previewRequests](const QImage& image) {
+            if (request != m_previewRequests)
+                return;
+            QPixmap pixmap = QPixmap::fromImage(image);
+            pixmap.setDevicePixelRatio(ratio);
+            m_preview->setPixmap(pixmap);
+        });
 }
 
 void ChartExportForm::resizeEvent(QResizeEvent* event) {

@@ -73,6 +73,7 @@ private:
     QLineEdit* m_caption = nullptr;
     QPlainTextEdit* m_description = nullptr;
     QTimer m_timer;
+    int m_previewRequests = 0; ///< only the newest preview is shown
     bool m_filling = false;
 };
 

@@ -26,6 +26,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 namespace ringside {
 
@@ -106,6 +107,22 @@ void paintFigure(QPainter& painter, const Figure& figure, const FigureStyle& sty
     painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
     scene.render(&painter, QRectF(QPointF(), unitsOf(style)), QRectF(QPointF(), size),
         Qt::IgnoreAspectRatio);
+}
+
+QImage paintedImage(const FigureStyle& style, const std::function<void(QPainter&)>& paint) {
+    const double dotsPerUnit = style.dotsPerInch / unitsPerInch;
+    const QSizeF dots = unitsOf(style) * dotsPerUnit;
+    QImage image(int(std::lround(dots.width())), int(std::lround(dots.height())),
+        QImage::Format_ARGB32_Premultiplied);
+    if (image.isNull())
+        return image;
+    image.fill(
+        style.look == FigureLook::Transparent ? QColor(Qt::transparent) : style.theme().panel);
+    QPainter painter(&image);
+    painter.scale(image.width() / unitsOf(style).width(), image.height() / unitsOf(style).height());
+    paint(painter);
+    painter.end();
+    return image;
 }
 
 QString descriptionOf(const Figure& figure, const FigureStyle& style) {
@@ -204,25 +221,22 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words) {
     return svg.insert(inside, head);
 }
 
-QImage figurePreview(const Figure& figure, const FigureStyle& style) {
-    const double dotsPerUnit = style.dotsPerInch / unitsPerInch;
-    const QSizeF dots = unitsOf(style) * dotsPerUnit;
-    QImage image(int(std::lround(dots.width())), int(std::lround(dots.height())),
-        QImage::Format_ARGB32_Premultiplied);
-    if (image.isNull())
-        return image;
-    image.fill(
-        style.look == FigureLook::Transparent ? QColor(Qt::transparent) : style.theme().panel);
-    QPainter painter(&image);
-    painter.scale(image.width() / unitsOf(style).width(), image.height() / unitsOf(style).height());
-    paintFigure(painter, figure, style);
+QPicture recordFigure(const Figure& figure, const FigureStyle& style) {
+    QPicture picture;
+    QPainter painter(&picture);
+    paintFigure(painter, withoutFolderNames(figure), style);
     painter.end();
-    return image;
+    return picture;
+}
+
+QImage rasterizeFigure(const QPicture& picture, const FigureStyle& style) {
+    return paintedImage(style, [&](QPainter& painter) { painter.drawPicture(0, 0, picture); });
 }
 
 QImage figureImage(const Figure& original, const FigureStyle& style) {
     const Figure figure = withoutFolderNames(original);
-    QImage image = figurePreview(figure, style);
+    QImage image
+        = paintedImage(style, [&](QPainter& painter) { paintFigure(painter, figure, style); });
     if (image.isNull())
         return image;
     image.setDotsPerMeterX(int(std::lround(style.dotsPerInch / millimetresPerInch * 1000)));

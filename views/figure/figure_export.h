@@ -5,6 +5,7 @@
 #include "views/figure/figure_style.h"
 
 #include <QImage>
+#include <QPicture>
 
 #include <memory>
 
@@ -31,8 +32,10 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words);
 FigureStyle withFittedHeight(const Figure& figure, FigureStyle style);
 /// The fraction of the page that the plot covers.
 double plotShare(const Figure& figure, const FigureStyle& style);
-/// figureImage() without the metadata.
-QImage figurePreview(const Figure& figure, const FigureStyle& style);
+/// The painting commands of a figure. Rasterizing them can take much longer than recording them.
+QPicture recordFigure(const Figure& figure, const FigureStyle& style);
+/// The image of a recorded figure, without metadata. Unlike the others, it may run on any thread.
+QImage rasterizeFigure(const QPicture& picture, const FigureStyle& style);
 QImage figureImage(const Figure& figure, const FigureStyle& style);
 /// With pHYs (dots a metre), title, description and source as texts.
 QByteArray figurePng(const Figure& figure, const FigureStyle& style);

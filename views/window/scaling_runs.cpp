@@ -75,7 +75,7 @@ QToolButton* ScalingRuns::makeStepButton(int step, const QString& name) {
     button->setToolTip(name);
     button->setAccessibleName(name);
     button->setAutoRepeat(true);
-    button->setFixedWidth(20);
+    button->setStyleSheet(QStringLiteral("padding: 1px 0px;"));
     connect(button, &QToolButton::clicked, this, [this, step] {
         m_maxWorkers += step;
         showState();
