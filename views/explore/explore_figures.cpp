@@ -67,6 +67,7 @@ FigureSeries simulatedSeries(ExploreQuantity quantity, const Scenario& scenario,
     series.architecture = kind;
     series.line = Qt::NoPen;
     series.strength = 0.55;
+    series.filling = MarkerFilling::None;
     series.marker = markerOf(kind);
     for (const auto& [key, seconds] : simulated)
         if (key.first == kind)
