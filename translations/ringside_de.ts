@@ -8543,10 +8543,6 @@
         <translation>In dieser Summe</translation>
     </message>
     <message>
-        <source>Memory per worker</source>
-        <translation>Speicher pro Worker</translation>
-    </message>
-    <message>
         <source>waited so far</source>
         <translation>bisher gewartet</translation>
     </message>
@@ -8593,6 +8589,10 @@
     <message>
         <source>compressed gradient</source>
         <translation>komprimierter Gradient</translation>
+    </message>
+    <message>
+        <source>Memory without activations</source>
+        <translation>Speicher ohne Aktivierungen</translation>
     </message>
 </context>
 <context>

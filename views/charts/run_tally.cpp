@@ -132,8 +132,16 @@ RunTotals RunTally::totals() const {
     totals.slowdowns = m_computes.meanFactors();
     totals.accounts = m_book.accounts();
     for (const NodeAccount& told : m_told)
-        if (told.node >= 0 && std::size_t(told.node) < totals.accounts.size())
-            totals.accounts[std::size_t(told.node)] = told;
+        if (told.node >= 0 && std::size_t(told.node) < totals.accounts.size()) {
+            NodeAccount& account = totals.accounts[std::size_t(told.node)];
+            const NodeAccount counted = std::exchange(account, told);
+            if (counted.compute > told.compute) { // nodes report only now and then during a run
+                account.compute = counted.compute;
+                account.update = counted.update;
+                account.exposedCommunication = counted.exposedCommunication;
+                account.wait = counted.wait;
+            }
+        }
     return totals;
 }
 

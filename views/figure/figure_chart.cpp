@@ -116,6 +116,20 @@ void FigureChart::showAxes() {
     m_y->setVisible(shown && isKnown(m_figure.y) && !bars);
     m_x->setGridLineVisible(bars && m_figure.bars.spans.empty());
     m_y->setLineVisible(m_standalone);
+
+    // A sparkline has no legend, so it shows only the headline's own series, at full size.
+    const bool alone = isSparkline() && !m_figure.series.empty();
+    const QRectF bounds
+        = alone ? QPolygonF(m_figure.series.back().points).boundingRect() : QRectF();
+    for (const Line& line : m_lines)
+        line.shown->setVisible(!alone || line.series + 1 == m_figure.series.size());
+    if (bounds.isEmpty()) {
+        m_x->setRange(m_figure.x.low, m_figure.x.high);
+        m_y->setRange(m_figure.y.low, m_figure.y.high);
+    } else {
+        m_x->setRange(bounds.left(), bounds.right());
+        m_y->setRange(bounds.top(), bounds.bottom());
+    }
 }
 
 void FigureChart::rebuild() {

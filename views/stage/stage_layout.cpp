@@ -195,18 +195,19 @@ void placeNodes(StageLayout& layout, const Scenario& scenario, double largest) {
 
 /// Marks as large as cards allow, but on a ring no larger than the gaps they travel through.
 void setMarkScale(StageLayout& layout) {
-    layout.markScale = std::min(layout.scale, 1.15 * layout.frameScale);
+    const CardStyle style = layout.cards.empty() ? CardStyle::Disc : layout.cards.front().style;
+    double scale
+        = std::min((style == CardStyle::Words ? 0.75 : 1) * layout.scale, 1.15 * layout.frameScale);
     if (layout.hasTrees())
-        layout.markScale = layout.discRadius / 19;
-    const bool rings = layout.topology == Topology::Ring || layout.topology == Topology::Racks;
-    if (!rings || layout.workers < 3 || layout.rackSize < 2)
-        return;
-    for (Rank rank = 0; rank < layout.workers; ++rank) {
-        const Rank first = rank / layout.rackSize * layout.rackSize;
-        const double gap
-            = layout.path({rank, first + (rank - first + 1) % layout.rackSize}).length();
-        layout.markScale = std::min(layout.markScale, gap / 32);
-    }
+        scale = layout.discRadius / 19;
+    else if (layout.trunks.empty() && layout.workers > 2 && layout.rackSize > 1)
+        for (Rank rank = 0; rank < layout.workers; ++rank) {
+            const Rank first = rank / layout.rackSize * layout.rackSize;
+            const double gap
+                = layout.path({rank, first + (rank - first + 1) % layout.rackSize}).length();
+            scale = std::min(scale, gap / (layout.twoWay ? 42 : 34));
+        }
+    layout.markScale = style == CardStyle::Disc ? scale : std::max(scale, 0.5); // keeps its stacks
 }
 
 /// Divides the area into header, body, inset and key.
