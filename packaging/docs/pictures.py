@@ -82,8 +82,8 @@ def ring_and_eager(space: Workspace, path: Path) -> None:
     for kind in ("ring", "eager-solo"):
         space.cli(f"run first-run --architecture {kind} --set training.epochs=1 {STRAGGLER} --record {kind}.ringside")
     for fps in (20, 12, 8):  # the smoothest that is small enough
-        space.cli(f"export ring.ringside eager-solo.ringside --what animation --rounds 5 --size 1200x440px --fps {fps} "
-                  "--to", path)
+        space.cli(f"export ring.ringside eager-solo.ringside --what animation --rounds 1..2 --speed 1.25 "
+                  f"--size 1200x440px --fps {fps} --to", path)
         if path.stat().st_size <= MAX_BYTES[".gif"]:
             return
 

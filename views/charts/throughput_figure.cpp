@@ -8,6 +8,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <numeric>
 
 namespace ringside {
 
@@ -34,10 +35,21 @@ QList<QPointF> slidingMean(const std::vector<RoundRow>& rounds, std::size_t span
 
 QList<QPointF> sliceRates(const RunTotals& totals, int workers) {
     QList<QPointF> points;
+    const std::vector<std::int64_t>& steps = totals.stepsBySlice;
+    // A window shorter than a few steps would show only whether a step happened to end in it.
+    constexpr double minSteps = 8, minWindows = 4;
+    const auto slices = double(steps.size());
+    const double perWorker
+        = std::max(1.0, double(std::reduce(steps.begin(), steps.end())) / workers);
+    const auto span = std::size_t(std::max(
+        {1.0, slices / windows, std::min(minSteps * slices / perWorker, slices / minWindows)}));
+    const double seconds = double(span) * totals.sliceSeconds;
     // The last slice is not full yet.
-    for (std::size_t i = 0; i + 1 < totals.stepsBySlice.size(); ++i)
-        points << QPointF((double(i) + 0.5) * totals.sliceSeconds,
-            double(totals.stepsBySlice[i]) / totals.sliceSeconds / workers);
+    for (std::size_t i = 0; i + span < steps.size(); i += span) {
+        const auto first = steps.begin() + std::ptrdiff_t(i);
+        points << QPointF(double(i) * totals.sliceSeconds + seconds / 2,
+            double(std::reduce(first, first + std::ptrdiff_t(span))) / seconds / workers);
+    }
     return points;
 }
 

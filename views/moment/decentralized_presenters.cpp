@@ -21,6 +21,12 @@ QString eagerPhase(StageFrame& frame, const RoundSlice& slice) {
     return StageText::tr("partial allreduce");
 }
 
+/// In a ring, the part counts the sender's earlier messages.
+int eagerChunkOf(const MessageEvent& message, const SliceIndex& index) {
+    const int workers = std::max(1, index.workers);
+    return (message.from - partOf(message) % workers + workers) % workers;
+}
+
 /// tellEagerRound() adds what depends on earlier rounds.
 class EagerPresenter : public Presenter {
 public:
@@ -28,10 +34,30 @@ public:
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
         if (message.kind != MessageKind::Partial || !index.sumsGoRound || handsOverResult(message))
             return Presenter::label(message, index);
-        // In a ring, the part counts the sender's earlier messages.
-        const int workers = std::max(1, index.workers);
-        return QStringLiteral("c%1").arg(
-            (message.from - partOf(message) % workers + workers) % workers);
+        return QStringLiteral("c%1").arg(eagerChunkOf(message, index));
+    }
+    bool hasStacks() const override { return true; }
+    /// A slice is a worker's turn in the ring, even if it had no gradient to add.
+    std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
+        Time t) const override {
+        std::vector<int> counts(std::size_t(index.workers), 1);
+        bool known = false;
+        for (const std::size_t i : index.incoming[std::size_t(node.rank)]) {
+            const MessageEvent& message = slice.messages[i];
+            const int slices = message.step == slice.round.step ? slicesIn(i, slice, index) : 0;
+            known = known || slices > 0;
+            if (slices > 0 && message.delivered <= t)
+                counts[std::size_t(eagerChunkOf(message, index))]
+                    = std::min(slices + 1, index.workers);
+        }
+        return known && node.state != NodeState::Compute ? counts : std::vector<int>();
+    }
+    int slicesIn(
+        std::size_t message, const RoundSlice& slice, const SliceIndex& index) const override {
+        const MessageEvent& sent = slice.messages[message];
+        const bool inFullRing = sent.kind == MessageKind::Partial && index.sumsGoRound
+            && sent.part < index.ringSteps();
+        return inFullRing ? std::min(sent.part + 1, index.workers) : 0;
     }
     QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
         return eagerPhase(frame, slice);

@@ -293,6 +293,8 @@ public:
             node.detail = bubble ? StageText::tr("step done") : StageText::tr("ready");
             node.note = bubble ? StageText::tr("bubble") : QString();
         }
+        if (node.state == NodeState::Send && node.activations)
+            node.note = activityWord(Activity::Sending);
     }
 
     QString phase(

@@ -72,7 +72,7 @@ NodeFrame nodeAt(Rank rank, const RoundSlice& slice, const SliceIndex& index, Ti
     node.communicating = isCommunicating(node, traffic, slice);
     index.presenter->describeNode(node, traffic, slice, index, t);
     if (node.track && node.state == NodeState::Compute)
-        node.note = node.action; // the track shows which step it is
+        node.note = roundText(node.track->step);
     return node;
 }
 
@@ -81,6 +81,7 @@ NodeFrame nodeAt(Rank rank, const RoundSlice& slice, const SliceIndex& index, Ti
 void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
     std::set<Rank> computing, waiting;
     Time since = frame.at;
+    const bool layerwise = index.units > 0 || shardsState(index.kind);
     for (Rank rank = 0; rank < std::min(index.workers, int(slice.states.size())); ++rank) {
         const std::vector<StateEvent>& states = slice.states[std::size_t(rank)];
         const StateEvent* state = stateAt(states, frame.at);
@@ -88,14 +89,18 @@ void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const Sli
             continue; // it left the run in an earlier step
         if (state->state == NodeState::Compute && state->step <= slice.round.step)
             computing.insert(rank);
-        if (state->state == NodeState::Wait && !frame.nodes[std::size_t(rank)].communicating) {
+        // A worker without its own gradient still waits for the previous step's result.
+        const bool inStep = layerwise || index.partition ? state->step >= slice.round.step
+                                                         : hasGradient(rank, index, frame.at);
+        if (state->state == NodeState::Wait && inStep
+            && !frame.nodes[std::size_t(rank)].communicating) {
             waiting.insert(rank);
             since = std::min(since, state->at);
         }
     }
     if (computing.empty() || waiting.empty())
         return;
-    if (index.units > 0 || shardsState(index.kind)) // layer by layer, some workers are ahead
+    if (layerwise) // some workers are ahead
         computing = {*std::ranges::max_element(computing, {}, [&](Rank rank) {
             const std::vector<StateEvent>& states = slice.states[std::size_t(rank)];
             const auto next = std::ranges::upper_bound(states, frame.at, {}, &StateEvent::at);
@@ -103,7 +108,8 @@ void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const Sli
         })};
     const QString cause = nodeNames(computing, index.workers);
     for (NodeFrame& node : frame.nodes)
-        if (node.state == NodeState::Wait && !node.communicating)
+        if (node.server ? node.state == NodeState::Wait && !node.communicating
+                        : waiting.contains(node.rank))
             node.note = StageText::tr("for %1").arg(cause);
     frame.sentence
         = waiting.size() > 2 && std::ssize(waiting) + std::ssize(computing) == index.workers

@@ -80,7 +80,8 @@ KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
         key = insetKey(scenario);
     if (isEager(kind))
         key.insert(key.end(),
-            {plainMessageEntry(StageText::tr("partial sum")),
+            {{messageSymbol(scenario.architecture.collective == Collective::Ring ? 2 : 0, 4),
+                 StageText::tr("partial sum")},
                 {controlMessageSymbol(), StageText::tr("trigger")}});
     if (shardsState(kind))
         key.insert(key.end(),

@@ -8,6 +8,7 @@
 #include "views/moment/lens_clock.h"
 #include "views/stage/stage_painter.h"
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -128,6 +129,14 @@ private slots:
         QVERIFY(frame != replay.frames.end());
         for (const std::size_t worker : {0, 1, 2})
             QCOMPARE(frame->nodes[worker].shownNote(), "for W3");
+    }
+
+    void nobodyIsBlamedForBeingAhead() {
+        for (const ArchitectureKind kind : {ArchitectureKind::Ring, ArchitectureKind::Ps})
+            for (const StageFrame& frame : Replay(stragglerScenario(kind), 60).frames)
+                QVERIFY2(!frame.waitingSince
+                        || titleOf(frame).contains(QRegularExpression("for .*W3|for 3 workers")),
+                    qPrintable(titleOf(frame)));
     }
 
     void stacksGrowUntilComplete_data() {
