@@ -1238,6 +1238,14 @@
         <source>How long each node computes, sends and waits, and why it waits</source>
         <translation>Wie lange jeder Knoten rechnet, sendet und wartet, und warum er wartet</translation>
     </message>
+    <message>
+        <source>compute time %1 per batch</source>
+        <translation>Rechenzeit %1 pro Batch</translation>
+    </message>
+    <message>
+        <source>batch %1 per worker</source>
+        <translation>Batch %1 pro Worker</translation>
+    </message>
 </context>
 <context>
     <name>Choices</name>
@@ -7929,10 +7937,6 @@
         <translation>erfordert Emulation</translation>
     </message>
     <message>
-        <source>already at normal speed</source>
-        <translation>bereits normales Tempo</translation>
-    </message>
-    <message>
         <source>already at this speed</source>
         <translation>bereits dieses Tempo</translation>
     </message>
@@ -8593,6 +8597,31 @@
     <message>
         <source>Memory without activations</source>
         <translation>Speicher ohne Aktivierungen</translation>
+    </message>
+    <message>
+        <source>the allreduce %1</source>
+        <comment>begins when ...</comment>
+        <translation>das Allreduce %1</translation>
+    </message>
+    <message>
+        <source>each server collects its shard of the gradients</source>
+        <translation>jeder Server sammelt seinen Shard der Gradienten</translation>
+    </message>
+    <message>
+        <source>the servers update the weights</source>
+        <translation>die Server aktualisieren die Gewichte</translation>
+    </message>
+    <message>
+        <source>the servers send the new weights to each worker</source>
+        <translation>die Server senden jedem Worker die neuen Gewichte</translation>
+    </message>
+    <message>
+        <source>several workers wait for %1</source>
+        <translation>mehrere Worker warten auf %1</translation>
+    </message>
+    <message>
+        <source>not slowed down during this run</source>
+        <translation>in diesem Lauf nicht verlangsamt</translation>
     </message>
 </context>
 <context>

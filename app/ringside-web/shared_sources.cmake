@@ -23,8 +23,8 @@ shared_files(views/lesson answer_columns compared_runs prepared_lesson)
 shared_files(views/lessonpage lesson_chart lesson_phrases lesson_tries lesson_words played_runs)
 shared_files(views/page page_choice page_colors page_data page_diagrams page_rounds page_run page_symbols
   page_text)
-shared_files(views/scenario architecture_options choices editor_words field_editors policies_field scenario_field
-  setup_summary source_text)
+shared_files(views/scenario architecture_options choices editor_words example_topics field_editors policies_field
+  scenario_field setup_summary source_text)
 shared_files(views/session run_store)
 shared_files(views/stage grid_layout inset_layout rack_grid rack_layout stage_captions stage_facts stage_key
   stage_layout star_layout tree_layout)

@@ -197,6 +197,15 @@ def table_preview(space: Workspace, path: Path) -> None:
         grab(gui, path, "TablePreview")
 
 
+def playground(space: Workspace, path: Path) -> None:
+    page = ROOT / "build/dist/playground.html"
+    if not page.exists() or not shutil.which("chromium"):
+        raise RuntimeError(f"It needs Chromium and {page}, which packaging/playground.sh builds.")
+    subprocess.run(["chromium", "--headless", "--no-sandbox", "--hide-scrollbars", "--window-size=1280,900",
+                    f"--user-data-dir={space.folder}", "--timeout=8000", f"--screenshot={path}",
+                    page.as_uri() + "#one-slow-worker"], check=True, capture_output=True)
+
+
 def schedules(space: Workspace, path: Path) -> None:
     names = ("gpipe", "1f1b", "interleaved", "zb-h1")
     for name in names:
@@ -232,7 +241,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
     make.__name__.replace("_", "-") + ".png": make
     for make in (window, eager_sgd, faults, setup_bar, side_by_side, library, lessons, what_if, scaling, python,
                  table_preview, schedules, memory, epoch_time, paper_models, paper_eager, animation_ring,
-                 animation_families)}
+                 animation_families, playground)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

@@ -3,8 +3,11 @@
 
 /** @typedef {{pen: Pen, look: NodeLook, k: number, text: string, unsharded: number, rect: number[]}} CardArea */
 
-/** @param {number[]} rect */
-const barOf = ([x, y, w, h]) => [x, y + 0.17 * h, w, 0.66 * h];
+/**
+ * @param {number[]} rect
+ * @param {number} [margin] above and below, as a part of the height
+ */
+const barOf = ([x, y, w, h], margin = 0.17) => [x, y + margin * h, w, (1 - 2 * margin) * h];
 
 /**
  * @param {CardArea} area
@@ -111,7 +114,7 @@ const DIAGRAMS = {
   c: ({ pen, k, text, look, rect: [x, y, w, h] }) => paintFitted(pen, look.action, [x, y + h / 2, 0.36 * h + 4 * k, w], text),
   l: paintSlices,
   m: ({ pen, text, look, rect, unsharded }) => paintMemoryBar(pen, barOf(rect), look.numbers, unsharded, text),
-  p: area => paintProgress(area, barOf(area.rect), area.look.done),
+  p: area => paintProgress(area, barOf(area.rect, 0.3), area.look.done),
   r: paintResidual,
   s: paintStacks,
   t: paintTrack,

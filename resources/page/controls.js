@@ -114,8 +114,11 @@ function saveText(name, text, type) {
   setTimeout(() => URL.revokeObjectURL(link.href), 10000);
 }
 
-/** Begins with a picture that says something: most messages on their way. */
+/** Begins with a picture that says something: a long wait, or else most messages on their way. */
 function openingMoment() {
+  const { heads, length } = lead.roundAt(0), until = i => i + 1 < heads.length ? heads[i + 1].at : length;
+  const wait = heads.findIndex((head, i) => head.since !== undefined && until(i) - head.at > 0.15 * length);
+  if (wait >= 0) return (heads[wait].at + until(wait)) / 2;
   const round = lead.roundAt(0), crowd = t => round.messages.filter(message => message.start <= t && t < message.end).length;
   const busy = clockOf(round).instants.slice(0, 200).reduce((best, t) => crowd(t) > crowd(best) ? t : best, 0);
   return busy + round.typical * 0.45;

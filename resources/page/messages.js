@@ -109,10 +109,10 @@ function paintMessage(pen, { message, x, y, radius, width }, round, labelled) {
 function paintMarks(pen, round, t, layout, paused) {
   const { marks, crowd } = marksAt(round, t, layout), { k } = layout;
   for (const mark of marks) {
-    const { x, y, dx, dy, radius, count } = mark, reach = reachAlong(mark, mark) + 3 * k, a = x + dx * reach, b = y + dy * reach;
+    const { x, y, dx, dy, radius, count } = mark, reach = reachAlong(mark, mark) + 4 * k, a = x + dx * reach, b = y + dy * reach;
     if (crowd) { pen.fill(disc(x, y, radius), ink('sending')); continue; }
     if (paused && !layout.trunks.length)
-      pen.fill(poly([[a - dy * 7 * k, b + dx * 7 * k], [a + dy * 7 * k, b - dx * 7 * k], [a + dx * 9 * k, b + dy * 9 * k]]) + 'z', ink('sending'));
+      pen.stroke(poly([[a - dy * 5 * k, b + dx * 5 * k], [a + dx * 5 * k, b + dy * 5 * k], [a + dy * 5 * k, b - dx * 5 * k]]), ink('text'), 2 * k);
     paintMessage(pen, mark, round, layout.labels);
     if (count > 1) pen.text('×' + count, x + radius, y - 9 * k, 9.5 * k, ink('text'), true);
   }

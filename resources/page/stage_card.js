@@ -43,7 +43,7 @@ class Stage {
     colour = this.run.colours;
     this.legend.textContent = '';
     this.transient = new Map([DEAD, 4, 3].map(activity => [activity, keyElement(symbols.activities[activity].entry)]));
-    this.legend.append(...this.layout.key.map(keyElement), ...this.transient.values());
+    this.legend.append(...[...symbols.activities.slice(0, 3).map(style => style.entry), ...this.layout.key].map(keyElement), ...this.transient.values());
     if (this.run.rounds.some(({ row }) => row[8].length)) this.legend.append(keyElement(symbols.cut));
     const [who, number] = this.run.traffic;
     if (this.layout.inMiddle || !number) return;

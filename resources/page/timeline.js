@@ -75,7 +75,7 @@ function paintRowName(pen, name, y, straggler) {
 }
 
 function paintLanes(pen, run, view, top) {
-  const lane = laneHeight(), high = top - laneTop(run), bottom = top + run.names.length * lane, every = Math.ceil(11 / lane);
+  const lane = laneHeight(), high = top - laneTop(run), bottom = top + run.names.length * lane, every = Math.ceil(12.5 / lane);
   const shown = run.rounds.slice(run.indexAt(view.begin), run.indexAt(view.end - run.unit * 2) + 1);
   run.names.forEach((name, node) => {
     const slow = isStraggler(shown, node);
@@ -86,7 +86,8 @@ function paintLanes(pen, run, view, top) {
     const round = run.roundAt(i), left = view.x(round.begin), right = Math.min(view.x(round.begin + round.length), view.width - 1);
     if (right <= laneLeft) continue;
     if (left >= laneLeft - 0.5) pen.stroke(line(left, high + 4, left, bottom), soft('secondary', 0.5));
-    const room = right - Math.max(left, laneLeft) - 8, name = fill(say.round, counted(round.number + 1));
+    const room = right - Math.max(left, laneLeft) - 8, step = fill(say.round, counted(round.number + 1));
+    const name = runs.length > 1 && widthOf(`${run.short}: ${step}`, 11, false) <= room ? `${run.short}: ${step}` : step;
     if (widthOf(name, 11, false) <= room) pen.text(name, Math.max(left, laneLeft) + 5, high + 9, 11, colour.secondary);
     round.states.forEach((states, node) => paintLane(pen, round, states, view, top + node * lane + lane * 0.1, lane * 0.8));
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The engine's answers (views/playground), and what boot.js hands to the two kinds of page.
 
-interface Control { id: string; label: string; slider: boolean; hidden: boolean; options: string[]; index: number; text: string }
+interface Control { id: string; label: string; slider: boolean; hidden: boolean; options: string[]; groups: string[]; index: number; text: string }
 interface EditedScenario { link: string; choices: string; file: string; name: string; notes: string; trainable: boolean; controls: Control[] }
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {

@@ -170,7 +170,14 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
             : stragglerText(scenario));
     if (changed)
         stamps << changedText(data.store.changes(), scenario.cluster.workers);
-    stamps << modelText(scenario) << ChartCatalogText::tr("batch %1").arg(scenario.training.batch)
+    if (scenario.cluster.compute.kind == ComputeKind::Fixed)
+        stamps << ChartCatalogText::tr("compute time %1 per batch")
+                      .arg(durationText(scenario.cluster.compute.seconds));
+    stamps << modelText(scenario)
+           << (splitsModel(scenario.architecture.kind)
+                      ? ChartCatalogText::tr("batch %1")
+                      : ChartCatalogText::tr("batch %1 per worker"))
+                  .arg(scenario.training.batch)
            << optimizerStamps(scenario, data.otherRuns.empty()) << dataText(scenario);
     if (shown)
         stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);

@@ -204,18 +204,19 @@ void RunPanels::look(const Place& place, const QString& record) {
 }
 
 void RunPanels::paint(QPainter& painter, const QRectF& area, double words) const {
-    constexpr double share = 0.62; // of the size of the slide's text
+    constexpr double onStage = 0.7, onOthers = 0.62; // of the size of the slide's text
     const QWidget* page = m_pages->currentWidget();
     if (page == m_chart)
-        return paintChart(painter, area, share * words);
-    paintEnlarged(painter, area, share * words, [&](QPainter& inner, const QRectF& room) {
-        if (page == m_stage)
-            m_stage->paint(inner, room, true);
-        else if (page == m_timeline)
-            m_timeline->paint(inner, room);
-        else
-            m_contributions->view()->paint(inner, room);
-    });
+        return paintChart(painter, area, onOthers * words);
+    paintEnlarged(painter, area, (page == m_stage ? onStage : onOthers) * words,
+        [&](QPainter& inner, const QRectF& room) {
+            if (page == m_stage)
+                m_stage->paint(inner, room, true);
+            else if (page == m_timeline)
+                m_timeline->paint(inner, room);
+            else
+                m_contributions->view()->paint(inner, room);
+        });
 }
 
 /// Drawing a chart takes longer than a moment of the slow motion lasts, so it is kept.

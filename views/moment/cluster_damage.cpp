@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/moment/cluster_damage.h"
 
+#include "views/moment/message_progress.h"
 #include "views/moment/stage_words.h"
 #include "views/words/number_text.h"
 
@@ -121,6 +122,30 @@ void showDead(NodeFrame& node, Time since) {
 }
 
 } // namespace
+
+void showBlocked(StageFrame& frame, int workers) {
+    std::set<Rank> causes;
+    for (const NodeFrame& node : frame.nodes)
+        if (node.frozen || node.dead)
+            causes.insert(node.rank);
+    if (causes.empty())
+        return;
+    const QString names = nodeNames(causes, workers);
+    for (NodeFrame& node : frame.nodes) {
+        NodeFrame blocked{.rank = node.rank, .server = node.server};
+        blocked.action = activityWord(Activity::Waiting);
+        blocked.detail = StageText::tr("for %1").arg(names);
+        blocked.machine = node.machine;
+        if (!causes.contains(node.rank))
+            node = blocked;
+        node.idle = node.frozen;
+    }
+    frame.sentence = StageText::tr("all others wait for %1").arg(names);
+    frame.messages.clear();
+    frame.links.clear();
+    frame.hop.clear();
+    frame.waitingSince.reset();
+}
 
 void showDamage(StageFrame& frame, const ClusterDamage& damage) {
     for (NodeFrame& node : frame.nodes) {

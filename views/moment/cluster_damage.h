@@ -40,4 +40,8 @@ std::vector<Absence> absencesIn(std::span<const ChangeEvent>);
 /// Marks the cards and links of a frame; marks of an earlier call are replaced.
 void showDamage(StageFrame&, const ClusterDamage&);
 
+/// Makes every other node wait for those that are frozen or dead, as they do in a synchronous step.
+/// Does nothing if there are none.
+void showBlocked(StageFrame&, int workers);
+
 } // namespace ringside

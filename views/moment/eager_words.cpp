@@ -39,8 +39,10 @@ public:
         for (NodeFrame& node : m_frame.nodes)
             if (!node.server)
                 tell(node);
-        m_frame.sentence = heading();
-        m_frame.headline = QStringLiteral("%1: %2").arg(roundText(m_round), m_frame.sentence);
+        m_frame.headline = QStringLiteral("%1: %2").arg(roundText(m_round), heading());
+        m_frame.sentence = begun() || isFull()
+            ? heading()
+            : StageText::tr("the allreduce %1", "begins when ...").arg(heading());
     }
 
 private:

@@ -48,6 +48,7 @@ void FrameAnnotator::add(const RunBatch& batch) {
     if (!batch.rounds.empty())
         m_lastRoundEnd = batch.rounds.back().end;
     m_ended = m_ended || batch.end.has_value();
+    m_failed = m_failed || (batch.end && batch.end->outcome == Outcome::Failed);
 }
 
 void FrameAnnotator::setChanges(std::vector<ChangeEvent> changes) {
@@ -72,6 +73,8 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
         else
             explainMissedRound(node, slice, frame.at);
     }
+    if (m_failed && frame.at >= m_lastRoundEnd)
+        showBlocked(frame, m_workers);
     return frame;
 }
 

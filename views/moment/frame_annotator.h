@@ -46,6 +46,7 @@ private:
     std::vector<ChangeEvent> m_changes; ///< by time
     std::vector<MachineRow> m_machines;
     Time m_lastRoundEnd;
+    bool m_failed = false;
     bool m_ended = false;
 };
 

@@ -60,7 +60,7 @@ NodeFrame nodeOf(Rank rank, const LiveState& live, const Scenario& scenario) {
     node.progress = node.server ? std::nullopt : std::optional(from.shares[1]);
     node.action = activityWord(node.activity());
     node.detail = StageText::tr("%1 % of time").arg(std::lround(*largest * 100));
-    node.note = StageText::tr("%1 %").arg(std::lround(*largest * 100));
+
     node.culprit = live.slow == rank;
     if (node.culprit)
         node.tag = StageText::tr("slow");

@@ -37,6 +37,22 @@ void ringParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index
         node.parts[i % w] += sums[i] / static_cast<double>(w * buckets);
 }
 
+/// With overlap, the stacks of the latest bucket that the worker has begun to exchange.
+std::vector<int> bucketStacks(Rank rank, const RoundSlice& slice, const SliceIndex& index, Time t) {
+    const int w = std::max(1, index.members);
+    int bucket = -1;
+    for (const std::size_t i : index.outgoing[std::size_t(rank)])
+        if (isRingPart(slice.messages[i]) && slice.messages[i].queued <= t)
+            bucket = std::max(bucket, partOf(slice.messages[i]) / (2 * w));
+    std::vector<int> counts(std::size_t(w), bucket >= 0 ? 1 : 0);
+    for (const std::size_t i : index.incoming[std::size_t(rank)])
+        if (const MessageEvent& message = slice.messages[i];
+            isRingPart(message) && message.delivered <= t && partOf(message) / (2 * w) == bucket)
+            counts[std::size_t(partOf(message) % w)] = std::min(index.sequence[i] + 2, w);
+    const bool moreToCompute = !hasGradient(rank, index, t);
+    return moreToCompute ? std::vector<int>() : counts;
+}
+
 void describeHop(StageFrame& frame, int hop, const SliceIndex& index) {
     const bool sums = hop < index.members - 1;
     frame.hop = StageText::tr("hop %1 of %2").arg(hop + 1).arg(index.ringSteps());
@@ -106,6 +122,7 @@ public:
     std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
         Time t) const override {
         return index.compressed ? stackOfWholeGradients(node)
+            : index.buckets > 1 ? bucketStacks(node.rank, slice, index, t)
                                 : Presenter::stacks(node, slice, index, t);
     }
     void fillCard(
@@ -254,6 +271,11 @@ std::optional<PhaseBar> rackPhaseBar(const RoundSlice& slice, const SliceIndex& 
 class HierarchicalPresenter : public Presenter {
 public:
     bool hasStacks() const override { return true; }
+    /// With overlap, the parts are means over the buckets and not sums that exist.
+    std::vector<int> stacks(const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index,
+        Time t) const override {
+        return index.buckets > 1 ? std::vector<int>() : Presenter::stacks(node, slice, index, t);
+    }
     int ringSize(const RoundSlice&, const Scenario& scenario) const override {
         return rackSize(scenario);
     }

@@ -45,12 +45,14 @@ void shardParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& inde
             raise(slice.messages[i], 1);
 }
 
-QString starPhase(StageFrame& frame, const RoundSlice& slice) {
+QString starPhase(StageFrame& frame, const RoundSlice& slice, bool oneServer) {
     const MessageCount pushes = countMessages(slice, MessageKind::Push, frame.at);
     if (pushes.started == 0)
         return StageText::tr("computing");
     if (pushes.delivered < pushes.total) {
-        frame.sentence = StageText::tr("all gradients must pass through the server's link");
+        frame.sentence = !oneServer
+            ? StageText::tr("each server collects its shard of the gradients")
+            : StageText::tr("all gradients must pass through the server's link");
         frame.step = StageText::tr("%1 of %2 pushes").arg(pushes.delivered).arg(pushes.total);
         return StageText::tr("push, %1 of %2 gradients at the servers")
             .arg(pushes.delivered)
@@ -59,7 +61,8 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice) {
     const bool updating = std::any_of(frame.nodes.begin(), frame.nodes.end(),
         [](const NodeFrame& node) { return node.server && node.state == NodeState::Update; });
     if (updating) {
-        frame.sentence = StageText::tr("the server updates the weights");
+        frame.sentence = !oneServer ? StageText::tr("the servers update the weights")
+                                    : StageText::tr("the server updates the weights");
         return frame.step = StageText::tr("update");
     }
     MessageCount weights;
@@ -70,7 +73,8 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice) {
         }
     if (weights.delivered == weights.total)
         return StageText::tr("complete");
-    frame.sentence = StageText::tr("the server sends the new weights to each worker");
+    frame.sentence = !oneServer ? StageText::tr("the servers send the new weights to each worker")
+                                : StageText::tr("the server sends the new weights to each worker");
     frame.step = StageText::tr("%1 of %2 pulls").arg(weights.delivered).arg(weights.total);
     return StageText::tr("pull, %1 of %2 weight messages delivered")
         .arg(weights.delivered)
@@ -138,8 +142,9 @@ public:
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
         (node.server ? serverParts : shardParts)(node, slice, index, t);
     }
-    QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
-        return starPhase(frame, slice);
+    QString phase(
+        StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) const override {
+        return starPhase(frame, slice, index.servers == 1);
     }
     void describeNode(NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice,
         const SliceIndex& index, Time t) const override {

@@ -111,9 +111,11 @@ void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const Sli
         if (node.server ? node.state == NodeState::Wait && !node.communicating
                         : waiting.contains(node.rank))
             node.note = StageText::tr("for %1").arg(cause);
-    frame.sentence
-        = waiting.size() > 2 && std::ssize(waiting) + std::ssize(computing) == index.workers
-        ? StageText::tr("all others wait for %1").arg(cause)
+    const bool all = std::ssize(waiting) + std::ssize(computing) == index.workers;
+    frame.sentence = waiting.size() > 2
+        ? (all ? StageText::tr("all others wait for %1")
+               : StageText::tr("several workers wait for %1"))
+              .arg(cause)
         : (waiting.size() == 1 ? StageText::tr("%1 waits for %2") : StageText::tr("%1 wait for %2"))
               .arg(nodeNames(waiting, index.workers), cause);
     frame.waitingSince = since;
@@ -201,7 +203,9 @@ StageFrame cardsAt(const RoundSlice& slice, const SliceIndex& index, Time t) {
         frame.sentence = phase != StageText::tr("computing") ? phase
             : index.workers == 1 ? StageText::tr("the worker computes its gradient")
                                  : StageText::tr("the workers compute their gradients");
-    if (index.presenter->waitsForAll(index))
+    const bool linkIsBusy = std::ranges::any_of(
+        frame.nodes, [](const NodeFrame& node) { return !node.queue.empty(); });
+    if (index.presenter->waitsForAll(index) && !linkIsBusy)
         blameComputingWorkers(frame, slice, index);
     frame.phases = phasesAt(slice, index, frame.at);
     return frame;

@@ -2,6 +2,7 @@
 #include "views/page/page_symbols.h"
 
 #include <cmath>
+#include <ranges>
 
 namespace ringside {
 
@@ -36,7 +37,7 @@ nlohmann::json entryData(const KeyEntry& entry) {
 
 nlohmann::json keyData(const std::vector<KeyEntry>& entries) {
     nlohmann::json list = nlohmann::json::array();
-    for (const KeyEntry& entry : entries)
+    for (const KeyEntry& entry : entries | std::views::drop(3))
         list.push_back(entryData(entry));
     return list;
 }

@@ -6,7 +6,7 @@
 
 namespace ringside {
 
-/// The entries of a key, for resources/page/symbols.js.
+/// The entries of a key after the three states, which all keys share.
 nlohmann::json keyData(const std::vector<KeyEntry>&);
 /// The colours' names, and the icons and key entries that do not depend on a scenario.
 nlohmann::json sharedSymbols();

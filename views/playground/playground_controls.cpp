@@ -10,6 +10,7 @@
 #include "views/playground/playground_scenario.h"
 #include "views/scenario/architecture_options.h"
 #include "views/scenario/choices.h"
+#include "views/scenario/example_topics.h"
 #include "views/words/catalog_words.h"
 #include "views/words/number_text.h"
 
@@ -28,6 +29,7 @@ struct Control {
     int index = -1;
     bool slider = false;
     bool hidden = false; ///< does not apply to the scenario
+    std::vector<std::string> groups = {}; ///< the heading of each choice, or none
 };
 
 /// The built-in scenarios that the playground can run.
@@ -50,12 +52,16 @@ Control presetControl(const Scenario& scenario) {
     Control control{
         "preset", PlaygroundText::tr("Preset"), {}, PlaygroundText::tr("Your scenario")};
     const std::string link = scenarioLink(scenario);
-    for (const BuiltInScenario* preset : playablePresets()) {
-        if (preset->name == link)
-            control.index = int(control.choices.size());
-        control.choices.push_back({titleText(*preset),
-            [preset](Scenario& changed) { changed = scenarioFromJson(preset->text); }});
-    }
+    for (const ExampleTopic& topic : exampleTopics())
+        for (const BuiltInScenario* preset : playablePresets()) {
+            if (std::ranges::count(topic.scenarios, preset->name) == 0)
+                continue;
+            if (preset->name == link)
+                control.index = int(control.choices.size());
+            control.groups.push_back(topic.title.toStdString());
+            control.choices.push_back({titleText(*preset),
+                [preset](Scenario& changed) { changed = scenarioFromJson(preset->text); }});
+        }
     return control;
 }
 
@@ -154,9 +160,10 @@ nlohmann::json controlsJson(const Scenario& scenario) {
         nlohmann::json options;
         for (const Choice& choice : control.choices)
             options.push_back(choice.text.toStdString());
-        all.push_back({{"id", control.id}, {"label", control.label.toStdString()},
-            {"slider", control.slider}, {"hidden", control.hidden}, {"options", options},
-            {"index", control.index}, {"text", control.text.toStdString()}});
+        all.push_back(
+            {{"id", control.id}, {"label", control.label.toStdString()}, {"slider", control.slider},
+                {"hidden", control.hidden}, {"options", options}, {"groups", control.groups},
+                {"index", control.index}, {"text", control.text.toStdString()}});
     }
     return all;
 }

@@ -9,6 +9,7 @@
 #include "engine/scenario/equal_work.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/moment/change_words.h"
+#include "views/scenario/scenario_name.h"
 #include "views/widgets/background.h"
 
 #include <QDateTime>
@@ -77,7 +78,7 @@ void RaceRunner::start(
         clearPlans(unplanned); // faults and changes belong to one run alone
         const Adaptation adapted = adapt(unplanned, kind, {.scope = AdaptationScope::Comparison});
         if (adapted.errors.empty() && globalBatch(adapted.scenario) == globalBatch(scenario)) {
-            racer.scenario = withEqualSamples(adapted.scenario);
+            racer.scenario = namedAsVariant(scenario, withEqualSamples(adapted.scenario));
         } else {
             racer.scenario = scenario;
             racer.state = RacerState::Failed;

@@ -49,7 +49,7 @@ public:
         else if (node.track)
             paintTrack(*node.track);
         else if (node.showsProgress())
-            paintBar(barBox(), node.progress.value_or(0));
+            paintBar(barBox(0.3), node.progress.value_or(0)); // thin, so that the card stays dark
         else if (node.leftOver)
             paintResidual(*node.leftOver);
         else if (!node.stacks.empty())
@@ -60,8 +60,8 @@ public:
     }
 
 private:
-    QRectF barBox() const {
-        const double margin = 0.17 * m_box.height();
+    QRectF barBox(double marginShare = 0.17) const {
+        const double margin = marginShare * m_box.height();
         return m_box.adjusted(0, margin, 0, -margin);
     }
 

@@ -69,7 +69,7 @@ QString speedRefusal(
     if (!scenario.cluster.emulate)
         return StageText::tr("requires emulation");
     if (damage.factorOf(node) == factor)
-        return factor == 1 ? StageText::tr("already at normal speed")
+        return factor == 1 ? StageText::tr("not slowed down during this run")
                            : StageText::tr("already at this speed");
     return {};
 }

@@ -73,10 +73,9 @@ PlacedMark placed(
 void paintArrow(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
     const QPointF d = mark.direction, n(-d.y(), d.x());
     const double k = style.scale;
-    const QPointF base = mark.centre + d * (reachAlong(mark, {{}, d}) + 3 * k);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(style.theme.sending);
-    painter.drawPolygon(QPolygonF({base + n * 7 * k, base - n * 7 * k, base + d * 9 * k}));
+    const QPointF base = mark.centre + d * (reachAlong(mark, {{}, d}) + 4 * k);
+    painter.setPen(QPen(style.theme.text, 2 * k, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.drawPolyline(QPolygonF({base + n * 5 * k, base + d * 5 * k, base - n * 5 * k}));
 }
 
 void paintCount(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {

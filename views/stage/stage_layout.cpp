@@ -160,10 +160,10 @@ bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, doubl
     // On a ring the messages travel between neighbours: the gap is their stage.
     const bool ring = layout.topology == Topology::Ring;
     const bool small = style >= CardStyle::Words;
-    const double gap = small  ? (ring ? 14 : 6)
-        : layout.workers == 2 ? 90
-        : layout.workers <= 5 ? 56
-                              : 34;
+    const double gap = small                              ? (ring ? 14 : 6)
+        : layout.workers == 2                             ? 90
+        : layout.workers <= 5 && style == CardStyle::Full ? 56
+                                                          : 34;
     const bool needsCentre = layout.traffic == TrafficPlace::Middle && layout.workers > 3
         && layout.body.height() > 200 * layout.frameScale && !small;
     return fits(layout.cards, layout.body, gap * layout.scale)
@@ -214,7 +214,8 @@ void setMarkScale(StageLayout& layout) {
 void placeFrame(StageLayout& layout, const Scenario& scenario, double words) {
     const QRectF& area = layout.area;
     const double k = layout.frameScale
-        = std::clamp(std::min(area.width() / 748, area.height() / 360), 0.92, 2.6) * words;
+        = std::max(std::clamp(std::min(area.width() / 748, area.height() / 360), 0.92, 2.6),
+            std::min(words, area.height() / 330));
     const double margin = 14 * k, header = layout.plain ? 0 : 34 * k;
     layout.keyRows = keyRows(stageKey(scenario, CardStyle::Full), area.width() / k - 28);
     const double key = (6 + keyRowHeight * layout.keyRows) * k;

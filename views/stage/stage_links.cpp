@@ -28,8 +28,10 @@ void rate(QPainter& painter, const StageStyle& style, const QLineF& path, const 
     const double width = metrics.horizontalAdvance(words) + 8 * style.scale;
     if (path.length() < 60 * style.scale)
         return;
-    const QRectF box(path.center().x() - width / 2, path.center().y() - 8 * style.scale, width,
-        16 * style.scale);
+    const QPointF outward = QPointF(path.dy(), -path.dx()) / path.length();
+    QRectF box(0, 0, width, 16 * style.scale);
+    box.moveCenter(
+        path.center() + QPointF(outward.x() * 0.7 * width, outward.y() * 18 * style.scale));
     painter.setPen(Qt::NoPen);
     painter.setBrush(style.theme.panel);
     painter.drawRoundedRect(box, 4, 4);

@@ -31,6 +31,8 @@ public:
     StagePainter(
         const Scenario&, const Theme&, const QFont&, const QRectF& area, bool plain = false);
 
+    /// The data-rate view has no chunks or messages, so its key has only the states.
+    void showStatesOnly() { m_key.resize(3); }
     /// Leaves the right end of the header free for a button.
     void reserveCorner(double width) { m_cornerWidth = width; }
     void paintGround(QPainter&) const;

@@ -132,6 +132,8 @@ void StageView::setSlice(const RoundSlice& slice) {
 
 /// Whether the lens stands still, and what is pointed at, outlive what is shown.
 void StageView::clearCaption() {
+    if (m_painter && (m_plane == Plane::Live) != m_keyIsLive)
+        rebuild();
     StageCaption kept;
     kept.paused = m_caption.paused;
     kept.pointedAt = m_caption.pointedAt;
@@ -158,6 +160,9 @@ void StageView::setPaused(bool paused) {
 
 void StageView::rebuild() {
     m_painter = std::make_unique<StagePainter>(m_scenario, m_theme, font(), QRectF(rect()));
+    m_keyIsLive = m_plane == Plane::Live;
+    if (m_keyIsLive)
+        m_painter->showStatesOnly();
     m_painter->reserveCorner(enlargeButtonWidth(*this));
     m_cards.clear();
     m_ground = {};

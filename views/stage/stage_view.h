@@ -114,6 +114,7 @@ private:
     Scenario m_scenario;
     bool m_starting = false;
     bool m_asks = true;
+    bool m_following = false; ///< shows the newest step of a run that goes on
     Plane m_plane = Plane::Idle;
     LiveState m_live;
     RoundSlice m_slice;
@@ -121,6 +122,7 @@ private:
     StageFrame m_frame;
     StageCaption m_caption;
     std::unique_ptr<StagePainter> m_painter;
+    bool m_keyIsLive = false;
     QPixmap m_ground;
     CardPictures m_cards;
     Selection* m_selection = nullptr;

@@ -27,6 +27,14 @@ void StageView::updateFrame(Time moment) {
     else
         for (NodeFrame& node : m_frame.nodes)
             node.machine = Crew(workers(), m_annotator.machines()).machineOf(node.rank);
+    if (!m_following || m_plane == Plane::Idle || !hasCommonRounds(m_scenario.architecture.kind))
+        return;
+    // No further step completes while a node is frozen, so the replay would never reach it.
+    StageFrame now = m_annotator.annotatedLive(m_frame);
+    if (std::ranges::any_of(now.nodes, &NodeFrame::frozen)) {
+        showBlocked(now, workers());
+        m_frame = std::move(now);
+    }
 }
 
 Selected StageView::thingAt(const QPointF& point) const {

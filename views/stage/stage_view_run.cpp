@@ -54,6 +54,12 @@ void StageView::follow(RunNavigator* navigator) {
         if (navigator->isShown()) // also relabels a paused frame with the new rows
             setMachines(store.machines());
     });
+    const auto noteFollowing = [this, navigator, &store] {
+        const LensMode mode = navigator->player()->mode();
+        m_following = !store.end() && (mode == LensMode::Follow || mode == LensMode::Live);
+    };
+    connect(navigator, &RunNavigator::grown, this, noteFollowing);
+    connect(navigator->player(), &LensPlayer::modeChanged, this, noteFollowing);
     connect(navigator->player(), &LensPlayer::modeChanged, this, showLive);
 }
 

@@ -25,9 +25,13 @@ struct StarAxes {
     }
 };
 
+bool runsDown(const StageLayout& layout) {
+    return layout.body.height() > 0.9 * layout.body.width();
+}
+
 /// Places the workers in `rowsPerSide` rows on each side of a channel that their links run through.
 bool placeRows(StageLayout& layout, int servers, CardStyle style, int rowsPerSide) {
-    const StarAxes axes{layout.body, layout.body.height() > 0.9 * layout.body.width()};
+    const StarAxes axes{layout.body, runsDown(layout)};
     const double k = layout.scale, frame = layout.frameScale;
     const bool dots = style == CardStyle::Disc;
     const double margin = dots ? 10 * k : 22 * k, gap = (dots ? 7 : 18) * k;
@@ -61,12 +65,12 @@ bool placeRows(StageLayout& layout, int servers, CardStyle style, int rowsPerSid
         layout.cards.push_back({axes.rect(along, across, size), style, k});
     }
     const double pitch = std::min(room.height() / servers, 1.6 * server.height());
-    const double end = start + block + trunk, junction = start + block + (servers > 1) * trunk / 3;
+    const double end = start + block + trunk, junction = start + block;
     for (int i = 0; i < servers; ++i) {
         const double across = (i - (servers - 1) / 2.0) * pitch;
         layout.cards.push_back(
             {axes.rect(end + server.width() / 2, across, serverSize), serverStyle, serverScale});
-        layout.trunks.emplace_back(axes.point(junction, across), axes.point(end, across));
+        layout.trunks.emplace_back(axes.point(junction, 0), axes.point(end, across));
     }
     const double above = (room.height() - server.height()) / 2;
     layout.middle = servers > 1 || axes.down || above < 60 * frame
@@ -93,9 +97,8 @@ QLineF pathInStar(const StageLayout& layout, Link link) {
     const QLineF& trunk = layout.trunks[std::size_t(server - layout.workers)];
     // A link leaves its card towards the channel, so that it crosses no other card of that row.
     const QPointF centre = card.rect.center();
-    const QPointF inChannel = trunk.y1() == trunk.y2()
-        ? QPointF(centre.x(), layout.body.center().y())
-        : QPointF(layout.body.center().x(), centre.y());
+    const QPointF inChannel = !runsDown(layout) ? QPointF(centre.x(), layout.body.center().y())
+                                                : QPointF(layout.body.center().x(), centre.y());
     const QPointF edge = cardEdge(card, centre, layout.workers == 1 ? trunk.p1() : inChannel);
     return link.from == worker ? QLineF(edge, trunk.p1()) : QLineF(trunk.p1(), edge);
 }

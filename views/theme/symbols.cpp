@@ -17,7 +17,7 @@ QPointF polarPoint(double radius, double turns) {
 }
 
 Polygon circlePolygon(double radius) {
-    constexpr int corners = 32;
+    constexpr int corners = 28;
     Polygon points;
     for (int i = 0; i < corners; ++i)
         points.push_back(polarPoint(radius, double(i) / corners));

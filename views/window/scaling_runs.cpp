@@ -8,6 +8,7 @@
 #include "engine/scenario/sample_count.h"
 #include "views/charts/chart_column.h"
 #include "views/figure/figure_export.h"
+#include "views/scenario/scenario_name.h"
 #include "views/session/short_simulation.h"
 #include "views/widgets/save_dialog.h"
 #include "views/window/auto_calibration.h"
@@ -99,7 +100,7 @@ void ScalingRuns::start() {
         for (const ArchitectureKind kind : m_kinds)
             if (const auto run = scalingVariant(brief, kind, workers, AdaptationScope::Comparison);
                 run && validate(*run).empty() && stepsPerEpoch(*run, assumedSampleCount(*run)) > 0)
-                m_remaining.push_back(*run);
+                m_remaining.push_back(namedAsVariant(m_base, *run));
     m_total = m_remaining.size();
     m_trials.setFilePrefix(QString::fromStdString(newSeriesPrefix()));
     if (m_total == 0)

@@ -5,6 +5,7 @@
 #include "views/scenario/choices.h"
 #include "views/scenario/live_fields.h"
 #include "views/scenario/scenario_field.h"
+#include "views/scenario/scenario_name.h"
 #include "views/session/session.h"
 #include "views/window/window_settings.h"
 #include "views/words/catalog_words.h"
@@ -22,12 +23,6 @@ namespace ringside {
 namespace {
 
 constexpr qint64 sameMoveMs = 1000;
-
-std::string ownName(const Scenario& scenario) {
-    return QStringLiteral("%1, %2")
-        .arg(architectureName(scenario), workersText(scenario.cluster.workers))
-        .toStdString();
-}
 
 bool isExample(const Scenario& scenario) {
     const auto& examples = builtInScenarios();
@@ -227,8 +222,8 @@ Scenario namedAnew(const Scenario& before, Scenario after) {
         return after;
     if (isExample(before))
         after.notes.clear();
-    if (isExample(before) || before.name.empty() || before.name == ownName(before))
-        after.name = ownName(after);
+    if (isExample(before) || before.name.empty() || before.name == defaultName(before))
+        after.name = defaultName(after);
     return after;
 }
 

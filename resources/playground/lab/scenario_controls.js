@@ -31,7 +31,7 @@ class ScenarioControls {
 
   /** @param {Control[]} controls */
   show(controls) {
-    for (const { id, options, index: selected, text, hidden } of controls) {
+    for (const { id, options, groups, index: selected, text, hidden } of controls) {
       const control = this.#controls.get(id);
       if (!control) continue;
       const { input, output } = control;
@@ -39,7 +39,13 @@ class ScenarioControls {
       input.parentElement?.toggleAttribute('hidden', hidden);
       if (input instanceof HTMLSelectElement) {
         const own = selected < 0 ? [Object.assign(new Option(text, '-1'), { disabled: true })] : [];
-        input.replaceChildren(...own, ...options.map((option, i) => new Option(option, String(i))));
+        const items = options.map((option, i) => new Option(option, String(i)));
+        const grouped = [...new Set(groups)].map(label => {
+          const group = Object.assign(document.createElement('optgroup'), { label });
+          group.append(...items.filter((_, i) => groups[i] === label));
+          return group;
+        });
+        input.replaceChildren(...own, ...(groups.length ? grouped : items));
       } else {
         input.max = String(options.length - 1);
         input.style.setProperty('--done', `${100 * selected / (options.length - 1)}%`);

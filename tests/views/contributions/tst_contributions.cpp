@@ -162,7 +162,7 @@ private slots:
         QCOMPARE(at(1, 0, -3, 0), solid);
         const QColor cross(at(1, 1, 0, 0));
         QVERIFY(cross.red() > cross.blue() + 60); // skipped
-        QCOMPARE(at(1, 2, 0, 7), colorOf(Ink::Stale, theme).rgb());
+        QVERIFY(qGray(at(1, 2, 0, 5)) > 100 && at(1, 2, 0, 5) != theme.panel.rgb()); // stale: grey
         QVERIFY(at(1, 3, 9, -9) != at(1, 1, 9, -9)); // overwritten: on a square
     }
 

@@ -5,6 +5,7 @@
 #include "tests/support/colour_vision.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/export/stage_animation.h"
+#include "views/moment/cluster_damage.h"
 #include "views/moment/lens_clock.h"
 #include "views/stage/stage_painter.h"
 
@@ -22,6 +23,7 @@ Scenario stragglerScenario(ArchitectureKind kind, int workers = 4) {
     scenario.cluster.gradientBytes = 53032;
     scenario.cluster.bandwidthBitsPerS = 1e8;
     scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.02};
+    scenario.training.batch = 10;
     scenario.cluster.stragglers = {{.worker = workers - 1, .factor = 2}};
     if (splitsModel(kind)) {
         scenario.cluster.gradientBytes.reset();
@@ -187,6 +189,32 @@ private slots:
         const StageFrame frame = Replay(stragglerScenario(ArchitectureKind::PsAsync), 1).frames[1];
         QVERIFY(frame.nodes[0].track.value_or(StepTrack()).done
             > frame.nodes[3].track.value_or(StepTrack()).done + 1);
+    }
+
+    void aBusyServerLinkIsNotBlamedOnTheStraggler() {
+        for (const StageFrame& frame :
+            Replay(stragglerScenario(ArchitectureKind::Ps, 8), 10).frames)
+            QVERIFY(frame.nodes[8].queue.empty() || !frame.waitingSince);
+    }
+
+    void withOverlapStacksShowOneBucket() {
+        Scenario scenario = stragglerScenario(ArchitectureKind::Ring);
+        scenario.cluster.gradientBytes.reset();
+        scenario.architecture.overlap = Overlap::WithinStep;
+        const Replay replay(scenario, 20);
+        const auto last = std::ranges::find_if(replay.frames.rbegin(), replay.frames.rend(),
+            [](const StageFrame& frame) { return frame.waitingSince.has_value(); });
+        QVERIFY(last != replay.frames.rend());
+        QCOMPARE(last->nodes[0].stacks, std::vector(4, 1)); // W3 has not sent its last bucket
+    }
+
+    void aFrozenWorkerBlocksTheOthers() {
+        StageFrame frame = Replay(stragglerScenario(ArchitectureKind::Ring), 1).frames[1];
+        showDamage(frame, {.frozen = {1}});
+        showBlocked(frame, 4);
+        QVERIFY(frame.nodes[1].activity() == Activity::Frozen);
+        QVERIFY(frame.nodes[3].activity() == Activity::Waiting);
+        QCOMPARE(titleOf(frame), "Step 4: all others wait for W1");
     }
 
     void theKeyListsWhatIsDrawn() {
