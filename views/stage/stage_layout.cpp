@@ -38,7 +38,7 @@ CardMetrics cardMetrics(const CardPlace& card) {
         return {10, 18, 37, titled ? 48.0 : 35.0, 19, 12.5, 11, 20, 9};
     if (card.style == CardStyle::Compact)
         return {7, 12, 26, titled ? 35.0 : 23.0, 14, 10.5, 9.5, 14, 6};
-    return {6, titled ? 11.5 : 12.5, 26.5, 0, 14, titled ? 10.5 : 0.0, 9.5, 13, 5};
+    return {6, titled ? 11.5 : 12.5, 26.5, 0, 14, titled ? 10.5 : 0.0, 9.5, 12, 3.5};
 }
 
 namespace {

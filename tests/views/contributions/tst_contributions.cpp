@@ -163,7 +163,7 @@ private slots:
         const QColor cross(at(1, 1, 0, 0));
         QVERIFY(cross.red() > cross.blue() + 60); // skipped
         QVERIFY(qGray(at(1, 2, 0, 5)) > 100 && at(1, 2, 0, 5) != theme.panel.rgb()); // stale: grey
-        QVERIFY(at(1, 3, 9, -9) != at(1, 1, 9, -9)); // overwritten: on a square
+        QVERIFY(at(1, 3, 6, -6) != at(1, 1, 6, -6)); // overwritten: on a square
     }
 
     void theDeadAreCalledDead() {

@@ -52,10 +52,19 @@ struct Replay {
 
 /// As if seen from the back row.
 QRgb meanColour(const QImage& image, const CardPlace& card) {
-    const double inset = card.style == CardStyle::Disc ? 0.15 * card.rect.width() : 1;
-    return image.copy(card.rect.adjusted(inset, inset, -inset, -inset).toRect())
-        .scaled(1, 1, Qt::IgnoreAspectRatio, Qt::SmoothTransformation)
-        .pixel(0, 0);
+    const QRect rect = card.rect.toRect();
+    std::array<int, 3> sum{};
+    int count = 0;
+    for (int y = rect.top(); y <= rect.bottom(); ++y)
+        for (int x = rect.left(); x <= rect.right(); ++x) {
+            const double distance = QLineF(card.rect.center(), QPointF(x + 0.5, y + 0.5)).length();
+            if (card.style == CardStyle::Disc && distance > card.rect.width() / 2 - 0.5)
+                continue;
+            const QRgb pixel = image.pixel(x, y);
+            sum = {sum[0] + qRed(pixel), sum[1] + qGreen(pixel), sum[2] + qBlue(pixel)};
+            ++count;
+        }
+    return qRgb(sum[0] / count, sum[1] / count, sum[2] / count);
 }
 
 Activity nearestState(QRgb colour, const Theme& theme, Vision vision) {
@@ -172,7 +181,7 @@ private slots:
     void gradientsQueueOnTheServersLink() {
         Scenario scenario = stragglerScenario(ArchitectureKind::Ps);
         scenario.cluster.stragglers.clear();
-        scenario.cluster.sharing = Sharing::Fifo;
+        scenario.cluster.segmentBytes = 4096;
         const StageLayout layout = layoutStage(scenario, QRectF(0, 0, 748, 350));
         std::size_t longest = 0;
         for (const StageFrame& frame : Replay(scenario, 10).frames) {

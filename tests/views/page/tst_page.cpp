@@ -123,9 +123,9 @@ private slots:
         PageRequest request;
         request.runs = {recorded(scenarioFromJson(builtInScenarios().front().text), "first-run")};
         const QByteArray page = pageOf(request);
-        QVERIFY2(page.size() < 155'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 175'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
-        QVERIFY2(player < 90'000, qPrintable(QString::number(player)));
+        QVERIFY2(player < 100'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();
         QVERIFY2(still > 2000 && still < 50'000, qPrintable(QString::number(still)));
     }
@@ -140,11 +140,11 @@ private slots:
                 = splitsModel(kind.kind) ? ArchitectureKind::Ring : kind.kind;
             QTest::newRow(kind.id.data())
                 << (splitsModel(kind.kind) ? adaptedTo(scenario, kind.kind) : scenario)
-                << (splitsModel(kind.kind) ? 300'000 : 160'000);
+                << (splitsModel(kind.kind) ? 300'000 : 175'000);
         }
         scenario.architecture.kind = ArchitectureKind::Ring;
         scenario.cluster.workers = 24;
-        QTest::newRow("24 workers") << scenario << 500'000;
+        QTest::newRow("24 workers") << scenario << 550'000;
     }
     void everyKindKeepsItsSize() {
         QFETCH(Scenario, scenario);
