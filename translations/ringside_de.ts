@@ -7319,7 +7319,7 @@
     </message>
     <message>
         <source>waiting</source>
-        <translation>Warten</translation>
+        <translation>wartet</translation>
     </message>
     <message>
         <source>%1 % of time</source>
@@ -8126,7 +8126,7 @@
     </message>
     <message>
         <source>trigger</source>
-        <translation>löste aus</translation>
+        <translation>Auslöser</translation>
     </message>
     <message>
         <source>late: prior round</source>

@@ -90,6 +90,9 @@ def measure(programs: Path, arguments: argparse.Namespace, display: str, folder:
             figures[f"{architecture}: frame time, p95"] = (percentile_95(found["frames_ms"]),
                                                            percentile_95(found["frames_cpu_ms"]))
             time_steps(gui, tab_steps(architecture), figures)
+            gui.do("action", "Show data rates instead of messages")
+            found = watch(gui, arguments.seconds / 2)
+            figures[f"{architecture}: longest stall, data rates"] = found["stall_ms"], found["stall_cpu_ms"]
     return figures
 
 

@@ -22,8 +22,8 @@ struct WaitingFigureText {
 constexpr std::size_t busyParts = 2; ///< computing and sending; the causes of waits follow
 
 std::vector<FigureBarPart> stateParts(const RunTotals& totals) {
-    const QString computing = WaitingFigureText::tr("computing");
-    const QString sending = WaitingFigureText::tr("sending");
+    const QString computing = activityWord(Activity::Computing);
+    const QString sending = activityWord(Activity::Sending);
     std::vector<FigureBarPart> parts{{.name = computing, .fill = BarFill::Computing},
         {.name = sending, .fill = BarFill::Sending}};
     for (std::size_t rank = 0; rank < totals.waits.size(); ++rank) {

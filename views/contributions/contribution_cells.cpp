@@ -140,9 +140,10 @@ void ContributionPainter::paintStreaks(QPainter& painter) const {
         painter.setFont(sized(std::min(fontSize, 11.0), slowdown > 0));
         painter.setPen(
             slowdown > 0 ? m_theme.legible(m_theme.culprit, 4.5) : QColor(m_theme.secondary));
-        painter.drawText(QRectF(after, row.center().y() - 9, room.right() + 10 - after, 18),
-            Qt::AlignLeft | Qt::AlignVCenter,
-            slowdown > 0 ? slowdownText(slowdown) : streakWord(streak));
+        const QString word = slowdown > 0 ? slowdownText(slowdown) : streakWord(streak);
+        const QRectF place(after, row.center().y() - 9, room.right() + 10 - after, 18);
+        if (QFontMetricsF(painter.font()).horizontalAdvance(word) <= place.width())
+            painter.drawText(place, Qt::AlignLeft | Qt::AlignVCenter, word);
     }
 }
 

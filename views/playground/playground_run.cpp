@@ -204,9 +204,10 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
     const RunResult result = simulate(shortened, simulation);
     const PageRun run = readPageRun(simulation.recordPath, [] { return true; });
     if (run.empty())
-        throw Error(PlaygroundText::tr("The run ended before its first step: %1")
-                        .arg(QString::fromStdString(reasonOf(result)))
-                        .toStdString());
+        throw Error(
+            QCoreApplication::translate("Playground", "The run ended before its first step: %1")
+                .arg(QString::fromStdString(reasonOf(result)))
+                .toStdString());
     const EpochEstimate model = formulaEstimate(modelInput(scenario, samples, 0));
     Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
         {"summary", runSummary(result, model).toStdString()},

@@ -109,7 +109,7 @@ void paintDot(QPainter& painter, const StageStyle& shared, const QRectF& rect,
         painter.setFont(style.sized(18, true));
         paintFitted(painter, rect, Qt::AlignHCenter, name);
     } else if (rect.width() >= 12) {
-        paintSymbol(painter, activity.icon, rect.center(), 0.52 * rect.width(), style.theme);
+        paintSymbol(painter, activity.icon, rect.center(), 0.46 * rect.width(), style.theme);
     }
 }
 
