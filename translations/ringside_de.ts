@@ -5207,9 +5207,6 @@
         <source>Only pipeline and tensor parallelism have a schedule.</source>
         <translation>Nur Pipeline- und Tensor-Parallelität haben einen Schedule.</translation>
     </message>
-</context>
-<context>
-    <name>PlaygroundText</name>
     <message>
         <source>The run ended before its first step: %1</source>
         <translation>Der Lauf endete vor dem ersten Schritt: %1</translation>
@@ -10685,17 +10682,6 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>gradient computation</source>
         <translation>Gradientenberechnung</translation>
-    </message>
-</context>
-<context>
-    <name>WaitingFigureText</name>
-    <message>
-        <source>computing</source>
-        <translation>Rechnen</translation>
-    </message>
-    <message>
-        <source>sending</source>
-        <translation>Senden</translation>
     </message>
 </context>
 <context>

@@ -29,7 +29,7 @@ struct Control {
     int index = -1;
     bool slider = false;
     bool hidden = false; ///< does not apply to the scenario
-    std::vector<std::string> groups = {}; ///< the heading of each choice, or none
+    std::vector<std::string> groups; ///< the heading of each choice, or none
 };
 
 /// The built-in scenarios that the playground can run.
