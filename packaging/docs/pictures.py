@@ -203,7 +203,7 @@ def playground(space: Workspace, path: Path) -> None:
         raise RuntimeError(f"It needs Chromium and {page}, which packaging/playground.sh builds.")
     subprocess.run(["chromium", "--headless", "--no-sandbox", "--hide-scrollbars", "--window-size=1280,900",
                     f"--user-data-dir={space.folder}", "--timeout=8000", f"--screenshot={path}",
-                    page.as_uri() + "#one-slow-worker"], check=True, capture_output=True)
+                    page.as_uri() + "#scenario=one-slow-worker"], check=True, capture_output=True)
 
 
 def schedules(space: Workspace, path: Path) -> None:

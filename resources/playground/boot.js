@@ -117,7 +117,7 @@ async function boot(runLab, runLesson) {
     },
   };
   try {
-    const { text, lessons, version } = await engine.ask({ op: 'frame' }), lesson = pageAddress.get('lesson');
+    const { text, lessons, version, symbols } = await engine.ask({ op: 'frame' }), lesson = pageAddress.get('lesson');
     EngineWorker.crashText = text.crashed;
     text['about-playground'] = text['about-playground'].replace('%1', version);
     addTemplate('page-header', text);
@@ -125,7 +125,7 @@ async function boot(runLab, runLesson) {
     connectNavigation(lessons, language);
     const page = await (lesson ? loadLesson(shell, text, lesson) : loadLab(shell, text));
     element('loading').hidden = true;
-    (lesson ? runLesson : runLab)(page, shell);
+    (lesson ? runLesson : runLab)({ ...page, symbols }, shell);
     requestAnimationFrame(() => performance.mark('first-picture'));
   } catch (error) {
     element('loading').hidden = true;

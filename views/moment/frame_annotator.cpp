@@ -65,6 +65,8 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
     tellEagerRound(frame, m_buffers, slice);
     m_residuals.tell(frame);
     markStragglers(frame, frame.at);
+    std::vector<QString> roles(frame.nodes.size());
+    std::ranges::transform(frame.nodes, roles.begin(), &NodeFrame::role);
     for (NodeFrame& node : frame.nodes) {
         if (node.dead || node.slowdown > 0 || m_computes.secondsAt(node.rank, frame.at) <= 0)
             continue;
@@ -73,6 +75,11 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
         else
             explainMissedRound(node, slice, frame.at);
     }
+    constexpr int maxLabels = 2; // more would cover the picture; the tooltips keep the reasons
+    const auto isLate = [](const NodeFrame& node) { return !node.lateReason.isEmpty(); };
+    if (std::ranges::count_if(frame.nodes, isLate) > maxLabels)
+        for (std::size_t i = 0; i < frame.nodes.size(); ++i)
+            frame.nodes[i].role = roles[i];
     if (m_failed && frame.at >= m_lastRoundEnd)
         showBlocked(frame, m_workers);
     return frame;

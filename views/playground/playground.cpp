@@ -4,6 +4,7 @@
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
 #include "views/page/page_colors.h"
+#include "views/page/page_symbols.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
@@ -22,6 +23,7 @@ using Json = nlohmann::json;
 
 Json frameJson() {
     Json frame{{"version", QCoreApplication::applicationVersion().toStdString()}};
+    frame["symbols"] = sharedSymbols();
     for (const auto& [name, phrase] : playgroundPhrases())
         frame["text"][name] = phrase.toStdString();
     for (const BuiltInLesson& lesson : builtInLessons())

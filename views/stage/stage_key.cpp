@@ -83,6 +83,8 @@ KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
             {{messageSymbol(scenario.architecture.collective == Collective::Ring ? 2 : 0, 4),
                  StageText::tr("partial sum")},
                 {controlMessageSymbol(), StageText::tr("trigger")}});
+    if (isEager(kind) && scenario.architecture.collective == Collective::Ring)
+        key.insert(key.end() - 1, stackEntry(1, 1, StageText::tr("complete sum")));
     if (shardsState(kind))
         key.insert(key.end(),
             {plainMessageEntry(StageText::tr("weights"), "w"),
