@@ -7,6 +7,7 @@ Each picture has a function of the same name below, which writes it to the path 
 import argparse
 import json
 import math
+import os
 import shlex
 import shutil
 import subprocess
@@ -111,7 +112,7 @@ def animation_families(space: Workspace, path: Path) -> None:
 
 def window(space: Workspace, path: Path) -> None:
     with space.gui(space.record(f"first-run --set training.epochs=3 {STRAGGLER}")) as gui:
-        pause_at(gui, 5, 6)
+        pause_at(gui, 5, 12)
         grab(gui, path)
 
 
@@ -198,12 +199,17 @@ def table_preview(space: Workspace, path: Path) -> None:
 
 
 def playground(space: Workspace, path: Path) -> None:
-    page = ROOT / "build/dist/playground.html"
-    if not page.exists() or not shutil.which("chromium"):
-        raise RuntimeError(f"It needs Chromium and {page}, which packaging/playground.sh builds.")
-    subprocess.run(["chromium", "--headless", "--no-sandbox", "--hide-scrollbars", "--window-size=1280,900",
-                    f"--user-data-dir={space.folder}", "--timeout=8000", f"--screenshot={path}",
-                    page.as_uri() + "#scenario=one-slow-worker"], check=True, capture_output=True)
+    page, tests = ROOT / "build/dist/playground.html", ROOT / "tests/playground"
+    if not page.exists() or not (tests / "node_modules").exists():
+        raise RuntimeError(f"Run packaging/playground.sh and packaging/test_playground.sh on {page} first.")
+    script = f"""import {{ launch, Tab }} from './browser.mjs';
+        const browser = await launch();
+        const {{ page }} = await Tab.open(browser, 'scenario=one-slow-worker', {{ width: 1280, height: 900 }});
+        await new Promise(done => setTimeout(done, 1000));
+        await page.screenshot({{ path: {json.dumps(str(path))} }});
+        await browser.close();"""
+    subprocess.run(["node", "--input-type=module", "-e", script], cwd=tests, check=True,
+                   env=os.environ | {"RINGSIDE_PLAYGROUND": str(page)})
 
 
 def schedules(space: Workspace, path: Path) -> None:
