@@ -143,10 +143,12 @@ void placeOnCurve(StageLayout& layout, int count, CardStyle style, double expone
 
 /// The two lines of text in the centre of a ring.
 bool centreIsFree(const StageLayout& layout) {
-    const QRectF text = around(layout.middle.center(), QSizeF(150, 58) * layout.frameScale);
+    const QRectF text = around(layout.middle.center(), QSizeF(150, 52) * layout.frameScale);
     return !layout.middle.isEmpty()
         && std::ranges::none_of(
-            layout.cards, [&](const CardPlace& card) { return card.rect.intersects(text); });
+            layout.cards, [&](const CardPlace& card) { // with a straggler's badge
+                return card.rect.adjusted(0, -9 * card.scale, 0, 0).intersects(text);
+            });
 }
 
 bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, double exponent) {
