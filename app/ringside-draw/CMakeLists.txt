@@ -1,4 +1,5 @@
 ringside_depends(app/ringside-cli engine/base engine/export engine/record engine/sweep views/charts views/export
-  views/figure views/lessonpage views/page views/report views/scenario views/session views/sweep views/words)
+  views/figure views/lessonpage views/page views/portable views/report views/scenario views/session views/sweep
+  views/words)
 ringside_program(LINK ringside-commands)
 ringside_share_headers(ringside-draw views-widgets)

@@ -11,8 +11,8 @@
 #include "views/export/figure_recipe.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
+#include "views/portable/moment/run_store.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 

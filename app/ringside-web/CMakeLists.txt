@@ -9,8 +9,8 @@ set(PROJECT_SOURCE_DIR ${root}) # for the scripts that embed scenarios and lesso
 # Read by tests/house/tst_include_rules.cpp.
 function(ringside_depends)
 endfunction()
-ringside_depends(engine/base engine/data engine/nn engine/prediction engine/record engine/results views/page
-  views/playground)
+ringside_depends(engine/base engine/data engine/nn engine/prediction engine/record engine/results views/playground
+  views/portable)
 
 # Only these headers of the build machine are visible, not its C library.
 set(headers ${CMAKE_CURRENT_BINARY_DIR}/include)

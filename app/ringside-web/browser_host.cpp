@@ -10,7 +10,7 @@
 #include "engine/prediction/calibration_cache.h"
 #include "engine/results/data_check.h"
 #include "engine/results/host.h"
-#include "views/page/page_packing.h"
+#include "views/portable/page/page_packing.h"
 
 #include <algorithm>
 #include <cctype>

@@ -105,7 +105,7 @@ function paintResidual(area) {
 }
 
 /**
- * By the letter that diagramText() in views/page/page_rounds.cpp writes.
+ * By the letter that diagramText() in views/portable/page/page_rounds.cpp writes.
  * @type {Record<string, (area: CardArea) => void>}
  */
 const DIAGRAMS = {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
-// Seconds on screen to time in a step, as views/moment/lens_clock.cpp maps them.
+// Seconds on screen to time in a step, as views/portable/moment/lens_clock.cpp maps them.
 
 /**
  * @typedef {{at: number, state: number, left: boolean}} StateRow

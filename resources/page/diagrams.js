@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
-// The pipeline schedule and the memory of the step on screen; see views/page/page_diagrams.h.
+// The pipeline schedule and the memory of the step on screen; see views/portable/page/page_diagrams.h.
 
 /**
  * @typedef {{name: string, note: string, boxes: number[][]}} DiagramLane

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
 // The recorded runs of the page. Nothing here knows an architecture: places, words and rounds come
-// from the program that wrote the page (views/page/page_rounds.h); the player moves and draws them.
+// from the program that wrote the page (views/portable/page/page_rounds.h); the player moves and draws them.
 
 const $ = id => document.getElementById(id);
 const clamp = (value, low, high) => Math.min(high, Math.max(low, value));

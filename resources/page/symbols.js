@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
-// Icons and key entries, which come as data from views/theme/symbols.h and views/stage/stage_key.h.
+// Icons and key entries, which come as data from views/portable/theme/symbols.h and views/portable/stage/stage_key.h.
 
 /**
  * @typedef {CanvasPen | SvgPen} Pen
@@ -53,7 +53,7 @@ function paintContribution(pen, kind, staleness, [x, y, size]) {
 }
 
 /**
- * A chunk with one slice for each summed gradient, as stackSymbol() in views/theme/symbols.h.
+ * A chunk with one slice for each summed gradient, as stackSymbol() in views/portable/theme/symbols.h.
  * @param {Pen} pen
  * @param {number} count
  * @param {number} all slices of a complete sum

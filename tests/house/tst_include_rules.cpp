@@ -198,7 +198,7 @@ void IncludeRules::rejects_data() {
                            << "#include \"engine/base/time.h\"" << true;
     QTest::newRow("standard library") << "engine/base/x.cpp"
                                       << "#include <vector>" << true;
-    QTest::newRow("catalog in views") << "views/stage/x.cpp"
+    QTest::newRow("catalog in views") << "views/portable/stage/x.cpp"
                                       << "#include \"engine/catalog/catalog.h\"" << true;
     QTest::newRow("Qt in views") << "views/a/x.cpp"
                                  << "#include <QWidget>" << true;

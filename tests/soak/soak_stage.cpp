@@ -3,9 +3,9 @@
 //   soak_stage FOLDER 900x560 light|dark en|de RUN.ringside...
 // Needs no display. `montage` of ImageMagick makes sheets of the pictures.
 #include "engine/record/round_reader.h"
-#include "views/moment/lens_clock.h"
-#include "views/moment/stage_words.h"
-#include "views/page/page_run.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/page/page_run.h"
 #include "views/stage/stage_painter.h"
 #include "views/theme/window_style.h"
 #include "views/words/window_language.h"

@@ -7,12 +7,12 @@
 #include "views/charts/run_figures.h"
 #include "views/explain/residual_figure.h"
 #include "views/explore/explore_curves.h"
-#include "views/page/page_data.h"
+#include "views/portable/page/page_data.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/setup/prediction_box.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -4,10 +4,10 @@
 #include "views/advice/epoch_parts.h"
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/choice_button.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/number_text.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>

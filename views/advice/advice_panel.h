@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/advice/advice.h"
+#include "views/portable/theme/theme.h"
 #include "views/scenario/forecast.h"
-#include "views/theme/theme.h"
 
 #include <QFrame>
 

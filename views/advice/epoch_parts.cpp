@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/epoch_parts.h"
 
-#include "views/words/number_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <QPainter>
 

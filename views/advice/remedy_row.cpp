@@ -3,9 +3,9 @@
 
 #include "views/advice/remedy_words.h"
 #include "views/advice/trials.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -5,9 +5,9 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/sample_count.h"
-#include "views/moment/stage_words.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

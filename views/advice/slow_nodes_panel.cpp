@@ -2,8 +2,8 @@
 #include "views/advice/slow_nodes_panel.h"
 
 #include "views/advice/remedy_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/number_text.h"
 
 #include <QLabel>
 #include <QPainter>

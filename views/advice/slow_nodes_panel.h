@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/advice/advice.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QFrame>
 

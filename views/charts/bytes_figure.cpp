@@ -4,8 +4,8 @@
 #include "engine/scenario/topology.h"
 #include "engine/theory/model.h"
 #include "views/charts/run_figures.h"
-#include "views/moment/stage_words.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/epoch_index.h"
 #include "views/charts/run_figures.h"
-#include "views/moment/change_words.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/run_store.h"
 
 #include <algorithm>
 

@@ -7,13 +7,13 @@
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/step_figures.h"
-#include "views/moment/change_words.h"
-#include "views/moment/split_text.h"
-#include "views/scenario/choices.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/split_text.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -3,10 +3,10 @@
 
 #include "views/charts/live_epoch.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
-#include "views/words/number_text.h"
 
 #include <QApplication>
 #include <QMenu>

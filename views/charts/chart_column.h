@@ -3,7 +3,7 @@
 
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_tally.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QTimer>
 #include <QWidget>

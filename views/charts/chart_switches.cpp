@@ -2,10 +2,10 @@
 // The small switches in the headers of charts: seconds or epochs, samples or rounds.
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/scenario/architecture_box.h"
 #include "views/session/session.h"
 #include "views/widgets/choice_button.h"
-#include "views/words/catalog_words.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>

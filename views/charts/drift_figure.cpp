@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/trace/drift.h"
 #include "views/charts/run_figures.h"
-#include "views/moment/change_words.h"
-#include "views/moment/stage_words.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -2,7 +2,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/theory/streaks.h"
 #include "views/charts/run_figures.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -3,10 +3,10 @@
 #include "engine/record/epoch_index.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_markers.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

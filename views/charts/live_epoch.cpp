@@ -6,11 +6,11 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -5,10 +5,10 @@
 #include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/parallel_grid.h"
 #include "views/charts/run_figures.h"
-#include "views/moment/stage_words.h"
-#include "views/session/run_store.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 
 #include "engine/record/record.h"
 #include "engine/trace/statistics.h"
-#include "views/moment/compute_history.h"
+#include "views/portable/moment/compute_history.h"
 #include "views/session/run_totals.h"
 
 #include <QObject>

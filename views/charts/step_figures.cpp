@@ -2,8 +2,8 @@
 #include "views/charts/step_figures.h"
 
 #include "engine/theory/pipeline_bubble.h"
-#include "views/moment/step_diagrams.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/step_diagrams.h"
 
 #include <QCoreApplication>
 

@@ -2,8 +2,8 @@
 #include "engine/scenario/architectures.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_fit.h"
-#include "views/moment/stage_words.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QCoreApplication>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_figures.h"
-#include "views/moment/stage_words.h"
-#include "views/session/run_store.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

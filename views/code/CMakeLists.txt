@@ -1,2 +1,2 @@
-ringside_depends(engine/base engine/scenario engine/trace views/moment views/theme)
+ringside_depends(engine/base engine/scenario engine/trace views/portable)
 ringside_room(LINK Qt6::Widgets)

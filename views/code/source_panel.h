@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/trace/wait_cycle.h"
-#include "views/moment/round_slice.h"
-#include "views/theme/theme.h"
+#include "views/portable/moment/round_slice.h"
+#include "views/portable/theme/theme.h"
 
 #include <QWidget>
 

@@ -3,7 +3,7 @@
 
 #include "engine/record/round_reader.h"
 #include "views/compare/comparison_words.h"
-#include "views/moment/round_slice.h"
+#include "views/portable/moment/round_slice.h"
 
 #include <QCoreApplication>
 

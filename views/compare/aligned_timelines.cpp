@@ -3,9 +3,9 @@
 
 #include "engine/base/export_file.h"
 #include "views/figure/figure_export.h"
+#include "views/portable/words/number_text.h"
 #include "views/timeline/timeline_painter.h"
 #include "views/timeline/timeline_words.h"
-#include "views/words/number_text.h"
 
 #include <QBuffer>
 #include <QHelpEvent>

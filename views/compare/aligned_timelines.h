@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/compare/aligned_rounds.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QWidget>
 

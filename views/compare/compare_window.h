@@ -5,7 +5,7 @@
 #include "views/charts/run_figures.h"
 #include "views/compare/aligned_rounds.h"
 #include "views/figure/export_item.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QTimer>
 #include <QWidget>

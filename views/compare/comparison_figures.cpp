@@ -6,10 +6,10 @@
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"
-#include "views/moment/change_words.h"
-#include "views/moment/stage_words.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -4,10 +4,10 @@
 #include "engine/base/chance.h"
 #include "engine/scenario/test_samples.h"
 #include "views/library/library_words.h"
-#include "views/moment/stage_words.h"
-#include "views/scenario/scenario_field.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/fields.h"
 #include "views/compare/comparison_words.h"
-#include "views/moment/stage_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -2,7 +2,7 @@
 #include "views/contributions/contribution_painter.h"
 
 #include "views/contributions/contribution_words.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/theme/straggler_mark.h"
 #include "views/theme/symbol_painter.h"
 

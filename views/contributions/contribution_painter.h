@@ -2,8 +2,8 @@
 #pragma once
 
 #include "views/contributions/contribution_layout.h"
-#include "views/contributions/contribution_rows.h"
-#include "views/theme/theme.h"
+#include "views/portable/moment/contribution_rows.h"
+#include "views/portable/theme/theme.h"
 
 #include <QFont>
 #include <QPainter>

@@ -3,7 +3,7 @@
 
 #include "views/contributions/contribution_view.h"
 #include "views/contributions/contribution_words.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/widgets/choice_button.h"
 #include "views/widgets/panel_scale.h"
 

@@ -2,7 +2,7 @@
 #include "views/contributions/contribution_words.h"
 
 #include "engine/theory/convergence.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QLocale>
 

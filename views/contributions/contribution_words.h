@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/contributions/contribution_rows.h"
+#include "views/portable/moment/contribution_rows.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -2,9 +2,9 @@
 #include "views/explain/residual_figure.h"
 
 #include "engine/catalog/catalog.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -6,10 +6,10 @@
 #include "views/explain/calibration_list.h"
 #include "views/explain/residual_figure.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/session/measurements.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_texts.h"
-#include "views/words/catalog_words.h"
 
 #include <QComboBox>
 #include <QDateTime>

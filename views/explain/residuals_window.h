@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/explain/residuals.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 #include "views/widgets/coordinator_call.h"
 
 #include <QWidget>

@@ -5,9 +5,9 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/sample_count.h"
-#include "views/scenario/setup_summary.h"
-#include "views/words/fault_text.h"
-#include "views/words/number_text.h"
+#include "views/portable/scenario/setup_summary.h"
+#include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

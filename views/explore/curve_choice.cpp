@@ -3,9 +3,9 @@
 
 #include "engine/catalog/catalog.h"
 #include "views/figure/figure.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/scenario/architecture_box.h"
 #include "views/widgets/choice_button.h"
-#include "views/words/catalog_words.h"
 
 #include <QEvent>
 #include <QPainter>

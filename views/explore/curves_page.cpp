@@ -6,8 +6,8 @@
 #include "views/charts/run_figures.h"
 #include "views/explore/curve_choice.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/number_text.h"
 
 #include <QGridLayout>
 #include <algorithm>

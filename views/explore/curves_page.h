@@ -3,7 +3,7 @@
 
 #include "views/explore/chart_grid.h"
 #include "views/explore/explore_curves.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 class QLabel;
 

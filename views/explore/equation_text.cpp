@@ -7,10 +7,10 @@
 #include "engine/scenario/whole_epoch.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/units.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

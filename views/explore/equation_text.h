@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/theory/model.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QString>
 

@@ -9,8 +9,8 @@
 #include "engine/scenario/settings.h"
 #include "engine/scenario/workloads.h"
 #include "views/explore/quantity_slider.h"
+#include "views/portable/scenario/choices.h"
 #include "views/scenario/choice_list.h"
-#include "views/scenario/choices.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>

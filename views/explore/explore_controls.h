@@ -3,8 +3,8 @@
 
 #include "engine/scenario/cluster_links.h"
 #include "views/explore/adjusted_setup.h"
+#include "views/portable/scenario/choices.h"
 #include "views/scenario/architecture_box.h"
-#include "views/scenario/choices.h"
 
 #include <QWidget>
 

@@ -4,8 +4,8 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

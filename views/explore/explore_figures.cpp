@@ -4,10 +4,10 @@
 #include "views/charts/model_curve.h"
 #include "views/charts/run_figures.h"
 #include "views/explore/explore_curves.h"
-#include "views/scenario/choices.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 

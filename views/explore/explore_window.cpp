@@ -11,11 +11,11 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/plain_texts.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QLabel>
 #include <QStackedWidget>

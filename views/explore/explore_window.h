@@ -5,7 +5,7 @@
 #include "views/advice/trials.h"
 #include "views/explore/curves_page.h"
 #include "views/explore/explore_simulations.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QElapsedTimer>
 #include <QWidget>

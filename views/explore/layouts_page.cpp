@@ -3,10 +3,10 @@
 
 #include "engine/scenario/settings.h"
 #include "views/explore/quantity_slider.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/fault_text.h"
-#include "views/words/number_text.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/explore/layout_search.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QWidget>
 

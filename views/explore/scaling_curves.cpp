@@ -8,10 +8,10 @@
 #include "engine/scenario/split_validation.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/explore/explore_curves.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
-#include "views/scenario/choices.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

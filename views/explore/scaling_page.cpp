@@ -5,11 +5,11 @@
 #include "engine/simulated/epoch_time.h"
 #include "views/explore/explore_curves.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/choice_list.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>

@@ -2,11 +2,11 @@
 #include "views/export/stage_animation.h"
 
 #include "engine/catalog/catalog.h"
-#include "views/moment/stage_words.h"
 #include "views/playback/lens_player.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/stage/stage_painter.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QGuiApplication>
 #include <QPainter>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/frame_annotator.h"
-#include "views/moment/round_slice.h"
-#include "views/moment/stage_index.h"
-#include "views/theme/theme.h"
+#include "views/portable/moment/frame_annotator.h"
+#include "views/portable/moment/round_slice.h"
+#include "views/portable/moment/stage_index.h"
+#include "views/portable/theme/theme.h"
 
 #include <QFont>
 #include <QImage>

@@ -2,8 +2,8 @@
 #include "views/export/video_export_form.h"
 
 #include "engine/record/round_reader.h"
-#include "views/moment/lens_clock.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/run_store.h"
 #include "views/widgets/background.h"
 
 #include <QComboBox>

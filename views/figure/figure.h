@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
-#include "views/figure/figure_axis.h"
+#include "views/portable/figure/figure_axis.h"
 
 #include <QByteArray>
 #include <QList>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/figure/figure.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QPainter>
 

@@ -3,7 +3,7 @@
 
 #include "views/figure/figure.h"
 #include "views/figure/figure_legend.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QChart>
 #include <QFont>

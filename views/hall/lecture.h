@@ -4,8 +4,8 @@
 #include "views/hall/hall_view.h"
 #include "views/hall/recordings.h"
 #include "views/hall/talk_place.h"
-#include "views/lesson/answer_columns.h"
-#include "views/lesson/compared_runs.h"
+#include "views/portable/lesson/answer_columns.h"
+#include "views/portable/lesson/compared_runs.h"
 #include "views/session/session.h"
 
 #include <QElapsedTimer>

@@ -1,2 +1,2 @@
-ringside_depends(engine/scenario views/moment views/playback views/session views/timeline views/words)
+ringside_depends(engine/scenario views/playback views/portable views/session views/timeline)
 ringside_room(LINK Qt6::Widgets)

@@ -3,11 +3,11 @@
 
 #include "engine/scenario/architectures.h"
 #include "views/inspector/inspector_rows.h"
-#include "views/moment/change_words.h"
-#include "views/moment/cluster_damage.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/timeline/timeline_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

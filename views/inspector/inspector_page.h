@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/round_slice.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/round_slice.h"
+#include "views/portable/moment/run_store.h"
 #include "views/session/selection.h"
 
 #include <QCoreApplication>

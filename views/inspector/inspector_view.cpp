@@ -2,7 +2,7 @@
 #include "views/inspector/inspector_view.h"
 
 #include "views/inspector/inspector_page.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QAbstractTableModel>
 #include <QApplication>

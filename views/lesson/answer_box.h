@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/lesson/answers.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QStringList>
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/lesson/answer_picture.h"
 
-#include "views/lesson/prepared_lesson.h"
+#include "views/portable/lesson/prepared_lesson.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>

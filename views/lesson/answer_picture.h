@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/figure/figure.h"
-#include "views/lesson/answer_data.h"
+#include "views/portable/lesson/answer_data.h"
 
 #include <QFont>
 #include <QPainter>

@@ -2,10 +2,10 @@
 #include "views/lesson/lesson_controls.h"
 
 #include "engine/catalog/catalog.h"
-#include "views/scenario/choices.h"
-#include "views/scenario/scenario_field.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/setup/field_editor.h"
-#include "views/words/catalog_words.h"
 
 #include <QComboBox>
 #include <QVBoxLayout>

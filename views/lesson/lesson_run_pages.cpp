@@ -3,8 +3,8 @@
 #include "views/lesson/answer_picture.h"
 #include "views/lesson/lesson_summary.h"
 #include "views/lesson/lesson_window.h"
-#include "views/lesson/prepared_lesson.h"
 #include "views/lesson/run_panels.h"
+#include "views/portable/lesson/prepared_lesson.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 

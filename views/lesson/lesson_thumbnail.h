@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/lesson/prepared_lesson.h"
-#include "views/theme/theme.h"
+#include "views/portable/lesson/prepared_lesson.h"
+#include "views/portable/theme/theme.h"
 
 #include <QRectF>
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "views/lesson/answer_chart.h"
-#include "views/lesson/answer_columns.h"
-#include "views/lesson/compared_runs.h"
 #include "views/lesson/lesson_place.h"
+#include "views/portable/lesson/answer_columns.h"
+#include "views/portable/lesson/compared_runs.h"
 #include "views/session/session.h"
 
 #include <QWidget>

@@ -3,10 +3,10 @@
 
 #include "engine/lesson/lesson.h"
 #include "views/figure/figure.h"
+#include "views/portable/theme/theme.h"
 #include "views/session/measurements.h"
 #include "views/session/selection.h"
 #include "views/session/session.h"
-#include "views/theme/theme.h"
 #include "views/timeline/wait_finder.h"
 
 #include <QImage>

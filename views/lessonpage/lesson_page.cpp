@@ -3,11 +3,12 @@
 
 #include "engine/base/export_file.h"
 #include "engine/scenario/json_text.h"
-#include "views/lessonpage/lesson_parts.h"
 #include "views/page/page_facts.h"
-#include "views/page/page_packing.h"
+#include "views/page/page_form.h"
 #include "views/page/page_still.h"
-#include "views/page/page_text.h"
+#include "views/portable/lesson/lesson_parts.h"
+#include "views/portable/page/page_packing.h"
+#include "views/portable/page/page_text.h"
 
 namespace ringside {
 

@@ -3,7 +3,7 @@
 
 #include "views/library/library_folder.h"
 #include "views/library/library_model.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QWidget>
 

@@ -2,10 +2,10 @@
 #include "views/library/library_words.h"
 
 #include "engine/catalog/catalog.h"
-#include "views/moment/change_words.h"
-#include "views/scenario/choices.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -1,3 +1,2 @@
-ringside_depends(engine/base engine/scenario engine/simulated views/moment views/session views/theme
-  views/widgets views/words)
+ringside_depends(engine/base engine/scenario engine/simulated views/portable views/session views/theme views/widgets)
 ringside_room(LINK Qt6::Widgets)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/page/page_request.h"
+#include "views/portable/page/page_request.h"
 #include "views/widgets/export_form.h"
 #include "views/widgets/plain_texts.h"
 

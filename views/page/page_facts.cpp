@@ -3,14 +3,14 @@
 
 #include "engine/trace/setting_changes.h"
 #include "views/charts/run_tally.h"
-#include "views/moment/change_words.h"
-#include "views/moment/stage_words.h"
-#include "views/page/page_request.h"
-#include "views/page/page_text.h"
-#include "views/scenario/choices.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/page/page_request.h"
+#include "views/portable/page/page_text.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/status_sentence.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -2,8 +2,8 @@
 #include "views/page/page_form.h"
 
 #include "engine/base/error.h"
-#include "views/page/page_colors.h"
-#include "views/page/page_text.h"
+#include "views/portable/page/page_colors.h"
+#include "views/portable/page/page_text.h"
 
 #include <QCryptographicHash>
 #include <QFile>

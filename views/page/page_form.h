@@ -2,19 +2,14 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "views/portable/page/page_text.h"
 
 #include <QString>
 
-#include <map>
 #include <string>
 #include <vector>
 
 namespace ringside {
-
-/// Markup and texts by the names that stand in {{ }}.
-using PageValues = std::map<std::string, std::string>;
-/// The page's words by the names that its markup and its scripts use.
-using PagePhrases = std::map<std::string, QString>;
 
 /// What makes one kind of page of the player in resources/page.
 struct PageForm {

@@ -3,11 +3,11 @@
 
 #include "engine/record/round_reader.h"
 #include "engine/scenario/topology.h"
-#include "views/moment/lens_clock.h"
-#include "views/moment/stage_words.h"
-#include "views/page/page_text.h"
-#include "views/stage/stage_layout.h"
-#include "views/words/catalog_words.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/page/page_text.h"
+#include "views/portable/stage/stage_layout.h"
+#include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
 

@@ -4,13 +4,13 @@
 #include "engine/base/export_file.h"
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/scenario_json.h"
-#include "views/page/page_data.h"
 #include "views/page/page_facts.h"
 #include "views/page/page_form.h"
-#include "views/page/page_packing.h"
 #include "views/page/page_still.h"
-#include "views/page/page_text.h"
-#include "views/words/catalog_words.h"
+#include "views/portable/page/page_data.h"
+#include "views/portable/page/page_packing.h"
+#include "views/portable/page/page_text.h"
+#include "views/portable/words/catalog_words.h"
 
 namespace ringside {
 

@@ -1,2 +1,2 @@
-ringside_depends(views/moment views/session views/theme views/widgets views/words)
+ringside_depends(views/portable views/session views/widgets)
 ringside_room(LINK Qt6::Widgets)

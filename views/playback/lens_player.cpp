@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/lens_player.h"
 
-#include "views/moment/stage_frame.h"
-#include "views/moment/stage_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/stage_frame.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/lens_clock.h"
-#include "views/moment/stage_index.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/stage_index.h"
 
 #include <QElapsedTimer>
 #include <QObject>

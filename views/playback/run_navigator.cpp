@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/run_navigator.h"
 
-#include "views/moment/cluster_damage.h"
-#include "views/moment/epoch_starts.h"
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/epoch_starts.h"
 
 #include <algorithm>
 #include <cmath>

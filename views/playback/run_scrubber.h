@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/playback/run_navigator.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QWidget>
 

@@ -3,14 +3,14 @@
 
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
-#include "views/page/page_colors.h"
-#include "views/page/page_symbols.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/scenario/setup_summary.h"
-#include "views/words/catalog_words.h"
-#include "views/words/fault_text.h"
+#include "views/portable/page/page_colors.h"
+#include "views/portable/page/page_symbols.h"
+#include "views/portable/scenario/setup_summary.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
 
 #include <new>
 #include <utility>

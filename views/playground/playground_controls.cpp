@@ -8,11 +8,11 @@
 #include "engine/scenario/scenario_json.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/scenario/architecture_options.h"
-#include "views/scenario/choices.h"
-#include "views/scenario/example_topics.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/scenario/architecture_options.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/example_topics.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

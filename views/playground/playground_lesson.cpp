@@ -2,9 +2,9 @@
 #include "views/playground/playground_lesson.h"
 
 #include "engine/scenario/scenario_json.h"
-#include "views/lessonpage/lesson_parts.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
+#include "views/portable/lesson/lesson_parts.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/lesson/prepared_lesson.h"
+#include "views/portable/lesson/prepared_lesson.h"
 
 #include <string>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground_phrases.h"
 
-#include "views/lessonpage/lesson_parts.h"
-#include "views/page/page_text.h"
+#include "views/portable/lesson/lesson_parts.h"
+#include "views/portable/page/page_text.h"
 
 namespace ringside {
 

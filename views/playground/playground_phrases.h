@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/page/page_form.h"
+#include "views/portable/page/page_text.h"
 
 #include <QCoreApplication>
 

@@ -8,10 +8,10 @@
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
-#include "views/page/page_data.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/words/number_text.h"
+#include "views/portable/page/page_data.h"
+#include "views/portable/words/number_text.h"
 
 #include <QDir>
 #include <QStringList>

@@ -7,7 +7,7 @@
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/playground/playground_phrases.h"
-#include "views/words/number_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/race/race_details.h"
 
+#include "views/portable/words/catalog_words.h"
 #include "views/race/race_results.h"
-#include "views/words/catalog_words.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

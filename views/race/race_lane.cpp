@@ -3,12 +3,12 @@
 
 #include "views/charts/run_tally.h"
 #include "views/playback/run_navigator.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/race/race_results.h"
 #include "views/scenario/architecture_box.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
 
 #include <QBoxLayout>
 

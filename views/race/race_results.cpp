@@ -3,9 +3,9 @@
 
 #include "engine/scenario/equal_work.h"
 #include "views/charts/run_figures.h"
-#include "views/scenario/choices.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -8,7 +8,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equal_work.h"
 #include "engine/scenario/scenario_json.h"
-#include "views/moment/change_words.h"
+#include "views/portable/moment/change_words.h"
 #include "views/scenario/scenario_name.h"
 #include "views/widgets/background.h"
 

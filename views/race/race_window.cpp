@@ -6,6 +6,7 @@
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/run_kind.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/race/race_clock.h"
 #include "views/race/race_details.h"
 #include "views/race/race_lane.h"
@@ -15,7 +16,6 @@
 #include "views/session/short_simulation.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/theme/theme.h"
 #include "views/race/race_runner.h"
-#include "views/theme/theme.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -3,10 +3,10 @@
 
 #include "engine/explain/residuals.h"
 #include "views/charts/chart_catalog.h"
+#include "views/portable/moment/run_store.h"
 #include "views/report/report_page.h"
 #include "views/report/report_writer.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
 #include "views/sweep/sweep_results.h"
 
 #include <QFileInfo>

@@ -1,2 +1,3 @@
-ringside_depends(engine/base engine/catalog engine/prediction engine/scenario views/moment views/session views/theme views/widgets views/words)
+ringside_depends(engine/base engine/catalog engine/prediction engine/scenario views/portable views/session views/theme
+  views/widgets)
 ringside_room(LINK Qt6::Widgets nlohmann_json::nlohmann_json)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
-#include "views/theme/theme.h"
+#include "views/portable/theme/theme.h"
 
 #include <QComboBox>
 

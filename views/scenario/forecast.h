@@ -6,7 +6,7 @@
 #include "engine/scenario/scenario.h"
 
 #include "engine/scenario/adaptation.h"
-#include "views/scenario/source_text.h"
+#include "views/portable/scenario/source_text.h"
 #include <optional>
 #include <vector>
 

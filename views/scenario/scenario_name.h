@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 namespace ringside {
 

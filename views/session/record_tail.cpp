@@ -5,7 +5,7 @@
 #include "engine/data/table_scenario.h"
 #include "engine/library/library_entry.h"
 #include "engine/scenario/scenario_json.h"
-#include "views/moment/round_slice.h"
+#include "views/portable/moment/round_slice.h"
 
 #include <QFile>
 #include <QTimer>

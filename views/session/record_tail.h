@@ -4,7 +4,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/record/record.h"
 #include "engine/record/round_reader.h"
-#include "views/moment/round_slice.h"
+#include "views/portable/moment/round_slice.h"
 
 #include <QObject>
 #include <QString>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QString>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/session.h"
 
-#include "views/moment/change_words.h"
-#include "views/moment/python_presenter.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/python_presenter.h"
 #include "views/session/session_files.h"
 #include "views/widgets/background.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/moment/run_store.h"
 #include "views/session/joined_machines.h"
 #include "views/session/record_tail.h"
 #include "views/session/run_process.h"
-#include "views/session/run_store.h"
 #include "views/session/run_watch.h"
 
 #include <QObject>

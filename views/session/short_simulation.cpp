@@ -6,7 +6,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workloads.h"
 #include "engine/simulated/epoch_time.h"
-#include "views/words/number_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>

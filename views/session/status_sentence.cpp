@@ -3,12 +3,12 @@
 
 #include "engine/scenario/parallel_grid.h"
 #include "engine/scenario/topology.h"
-#include "views/moment/change_words.h"
-#include "views/moment/compute_history.h"
-#include "views/moment/stage_words.h"
-#include "views/words/catalog_words.h"
-#include "views/words/fault_text.h"
-#include "views/words/number_text.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/compute_history.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 #include <QStringList>

@@ -3,12 +3,12 @@
 
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QGridLayout>

@@ -4,16 +4,16 @@
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/scenario_json.h"
+#include "views/portable/scenario/architecture_options.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/scenario/setup_summary.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/architecture_box.h"
-#include "views/scenario/architecture_options.h"
 #include "views/scenario/choice_list.h"
-#include "views/scenario/scenario_field.h"
-#include "views/scenario/setup_summary.h"
 #include "views/setup/fixed_width_box.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/fault_text.h"
-#include "views/words/number_text.h"
 
 #include <QBoxLayout>
 #include <QPushButton>

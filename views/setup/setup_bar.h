@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/scenario/scenario_request.h"
-#include "views/scenario/choices.h"
-#include "views/theme/theme.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/theme/theme.h"
 
 #include <QWidget>
 

@@ -4,7 +4,10 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
-#include "views/moment/split_text.h"
+#include "views/portable/moment/split_text.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"
@@ -12,9 +15,6 @@
 #include "views/setup/tried_list.h"
 #include "views/setup/value_slider.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/fault_text.h"
-#include "views/words/number_text.h"
 
 #include <QApplication>
 #include <QComboBox>

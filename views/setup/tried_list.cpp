@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/tried_list.h"
 
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

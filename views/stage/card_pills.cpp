@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/card_pills.h"
 
-#include "views/moment/stage_words.h"
-#include "views/stage/stage_captions.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/stage/stage_captions.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/cluster_damage.h"
+#include "views/portable/moment/cluster_damage.h"
 
 #include <QJsonObject>
 

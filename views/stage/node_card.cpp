@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/node_card.h"
 
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/stage/card_diagram.h"
 
 #include <QPainterPath>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/stage_frame.h"
-#include "views/stage/stage_layout.h"
+#include "views/portable/moment/stage_frame.h"
+#include "views/portable/stage/stage_layout.h"
 #include "views/theme/symbol_painter.h"
 
 #include <QFont>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/order_menu.h"
 
-#include "views/moment/stage_words.h"
-#include "views/words/catalog_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
 
 #include <QApplication>
 #include <QInputDialog>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_accessible.h"
 
-#include "views/moment/stage_words.h"
-#include "views/stage/stage_facts.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/stage/stage_facts.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/stage/stage_view.h"
-#include "views/words/catalog_words.h"
 
 #include <QPointer>
 #include <QWindow>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_inset.h"
 
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/stage/inset_layout.h"
 #include "views/stage/card_diagram.h"
-#include "views/stage/inset_layout.h"
 
 #include <algorithm>
 

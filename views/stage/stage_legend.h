@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/stage/stage_key.h"
 #include "views/stage/node_card.h"
-#include "views/stage/stage_key.h"
 
 namespace ringside {
 

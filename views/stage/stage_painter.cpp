@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_painter.h"
 
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/stage/card_pills.h"
 #include "views/stage/grid_painter.h"
 #include "views/stage/node_card.h"
 #include "views/stage/stage_inset.h"
 #include "views/stage/stage_legend.h"
 #include "views/stage/stage_links.h"
-#include "views/words/number_text.h"
 
 #include <QFontMetricsF>
 #include <QPolygonF>

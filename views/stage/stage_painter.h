@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/stage/stage_captions.h"
+#include "views/portable/stage/stage_facts.h"
+#include "views/portable/stage/stage_key.h"
 #include "views/stage/card_pictures.h"
 #include "views/stage/message_marks.h"
-#include "views/stage/stage_captions.h"
-#include "views/stage/stage_facts.h"
-#include "views/stage/stage_key.h"
 
 #include <array>
 #include <optional>

@@ -2,12 +2,12 @@
 #include "views/stage/stage_view.h"
 
 #include "engine/scenario/topology.h"
-#include "views/moment/python_presenter.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/python_presenter.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
 #include "views/stage/stage_accessible.h"
 #include "views/widgets/panel_scale.h"
-#include "views/words/catalog_words.h"
-#include "views/words/fault_text.h"
 #include "views/words/glossary.h"
 
 #include <QMouseEvent>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/cluster_damage.h"
-#include "views/moment/frame_annotator.h"
-#include "views/moment/lens_clock.h"
-#include "views/moment/live_state.h"
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/frame_annotator.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/live_state.h"
 #include "views/session/selection.h"
 #include "views/stage/stage_painter.h"
 #include "views/widgets/telling_widget.h"

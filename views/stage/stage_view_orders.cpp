@@ -2,7 +2,7 @@
 // The part of the stage for doing something to the cluster: what is broken, and the menu's place.
 #include "views/stage/stage_view.h"
 
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QContextMenuEvent>
 #include <QFocusEvent>

@@ -3,10 +3,10 @@
 
 #include "engine/scenario/test_samples.h"
 
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/theme/theme.h"
 #include "views/sweep/study_answers.h"
-#include "views/theme/theme.h"
 
 #include <QFrame>
 

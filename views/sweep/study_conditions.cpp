@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/study_conditions.h"
 
+#include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
 #include "views/sweep/sweep_words.h"
-#include "views/words/fault_text.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -3,10 +3,10 @@
 #include "engine/catalog/architecture_words.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "views/figure/figure_markers.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/sweep/field_scale.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
-#include "views/words/catalog_words.h"
 
 #include <QCoreApplication>
 

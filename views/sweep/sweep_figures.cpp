@@ -2,9 +2,9 @@
 #include "views/sweep/sweep_results.h"
 
 #include "engine/sweep/sweep_figure.h"
-#include "views/scenario/choices.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/sweep/sweep_words.h"
-#include "views/words/catalog_words.h"
 
 #include <QCoreApplication>
 

@@ -5,7 +5,7 @@
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_time.h"
 #include "views/figure/figure_frame.h"
-#include "views/scenario/scenario_field.h"
+#include "views/portable/scenario/scenario_field.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"

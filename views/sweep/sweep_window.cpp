@@ -4,6 +4,8 @@
 
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/sweep/study_chance.h"
 #include "views/sweep/study_notes.h"
 #include "views/sweep/study_runs.h"
@@ -12,8 +14,6 @@
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QAction>
 #include <QDateTime>

@@ -3,8 +3,8 @@
 
 #include "engine/sweep/sweep_figure.h"
 #include "engine/sweep/sweep_time.h"
+#include "views/portable/theme/theme.h"
 #include "views/sweep/sweep_results.h"
-#include "views/theme/theme.h"
 #include "views/widgets/coordinator_call.h"
 
 #include <QElapsedTimer>

@@ -4,6 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/sweep/study_chance.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/study_notes.h"
@@ -14,7 +15,6 @@
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/save_dialog.h"
-#include "views/words/catalog_words.h"
 
 #include <QClipboard>
 #include <QComboBox>

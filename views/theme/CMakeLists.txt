@@ -1,4 +1,4 @@
-ringside_depends(engine/scenario engine/trace)
+ringside_depends(engine/scenario views/portable)
 ringside_room(LINK Qt6::DBus Qt6::Widgets)
 set(icons ${PROJECT_SOURCE_DIR}/resources/icons)
 qt_add_resources(views-theme window-icons PREFIX /ringside BASE ${PROJECT_SOURCE_DIR}/resources

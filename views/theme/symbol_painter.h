@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/theme/symbols.h"
+#include "views/portable/theme/symbols.h"
 
 #include <QPainter>
 #include <QRectF>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
-#include "views/moment/compute_history.h"
+#include "views/portable/moment/compute_history.h"
 
 #include <array>
 #include <optional>

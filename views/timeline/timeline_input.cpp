@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "views/moment/change_words.h"
-#include "views/moment/epoch_starts.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/epoch_starts.h"
 #include "views/timeline/lane_boxes.h"
 #include "views/timeline/timeline_painter.h"
 #include "views/timeline/timeline_view.h"

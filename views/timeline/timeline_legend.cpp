@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the colours of the timeline mean.
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/timeline/timeline_painter.h"
 
 namespace ringside {

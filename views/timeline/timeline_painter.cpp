@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/timeline/timeline_painter.h"
 
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/theme/straggler_mark.h"
 
 #include <QFontMetricsF>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/cluster_damage.h"
-#include "views/theme/theme.h"
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/theme/theme.h"
 #include "views/timeline/lane_boxes.h"
 #include "views/timeline/timeline_layout.h"
 #include "views/timeline/wait_finder.h"

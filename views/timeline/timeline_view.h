@@ -2,8 +2,8 @@
 #pragma once
 
 #include "views/playback/run_navigator.h"
+#include "views/portable/theme/theme.h"
 #include "views/session/selection.h"
-#include "views/theme/theme.h"
 #include "views/timeline/lanes.h"
 #include "views/timeline/timeline_axis.h"
 #include "views/timeline/timeline_layout.h"

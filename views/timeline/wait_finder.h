@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/trace/waits.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
 #include "views/timeline/lanes.h"
 
 #include <functional>

@@ -6,10 +6,10 @@
 #include "views/compare/compare_window.h"
 #include "views/export/data_export_form.h"
 #include "views/export/video_export_form.h"
-#include "views/moment/stage_words.h"
 #include "views/page/page_export_form.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/widgets/background.h"
-#include "views/words/catalog_words.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -3,7 +3,7 @@
 
 #include "engine/scenario/scenario_json.h"
 #include "views/compare/comparison_words.h"
-#include "views/words/catalog_words.h"
+#include "views/portable/words/catalog_words.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

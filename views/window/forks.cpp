@@ -2,8 +2,8 @@
 #include "views/window/forks.h"
 
 #include "engine/scenario/scenario_json.h"
+#include "views/portable/scenario/scenario_field.h"
 #include "views/scenario/live_fields.h"
-#include "views/scenario/scenario_field.h"
 #include "views/window/fork_dialog.h"
 #include "views/window/kept_runs.h"
 

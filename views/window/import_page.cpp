@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/import_page.h"
 
+#include "views/portable/words/number_text.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/number_text.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/live_changes.h"
 
-#include "views/scenario/choices.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/fault_text.h"
 #include "views/scenario/live_fields.h"
-#include "views/scenario/scenario_field.h"
-#include "views/words/fault_text.h"
 
 #include <QJsonObject>
 #include <QMainWindow>

@@ -4,6 +4,8 @@
 #include "views/charts/chart_column.h"
 #include "views/inspector/inspector_view.h"
 #include "views/library/library_panel.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
 #include "views/setup/tried_list.h"
@@ -31,8 +33,6 @@
 #include "views/window/tab_rail.h"
 #include "views/window/table_import.h"
 #include "views/window/what_if_tab.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QApplication>
 #include <QCloseEvent>

@@ -10,8 +10,9 @@
 #include "views/help/help_seeker.h"
 #include "views/help/manual_window.h"
 #include "views/machines/machines_window.h"
-#include "views/scenario/example_topics.h"
-#include "views/scenario/scenario_field.h"
+#include "views/portable/scenario/example_topics.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
 #include "views/sweep/sweep_words.h"
@@ -23,7 +24,6 @@
 #include "views/window/focus_order.h"
 #include "views/window/live_changes.h"
 #include "views/window/settings_dialog.h"
-#include "views/words/catalog_words.h"
 
 #include <QApplication>
 #include <QFileDialog>

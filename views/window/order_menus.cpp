@@ -3,15 +3,15 @@
 
 #include "engine/advice/what_if.h"
 #include "views/inspector/inspector_view.h"
-#include "views/moment/change_words.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/live_fields.h"
 #include "views/stage/order_menu.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/background.h"
 #include "views/window/forks.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

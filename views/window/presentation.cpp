@@ -3,12 +3,12 @@
 
 #include "views/charts/chart_column.h"
 #include "views/hall/hall_view.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/enlarged.h"
 #include "views/widgets/screen_room.h"
 #include "views/window/run_page.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QApplication>
 #include <QMainWindow>

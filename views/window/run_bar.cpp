@@ -2,11 +2,11 @@
 #include "views/window/run_bar.h"
 
 #include "engine/record/epoch_index.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/number_text.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

@@ -8,12 +8,12 @@
 #include "engine/scenario/sample_count.h"
 #include "views/charts/chart_column.h"
 #include "views/figure/figure_export.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/scenario_name.h"
 #include "views/session/short_simulation.h"
 #include "views/widgets/save_dialog.h"
 #include "views/window/auto_calibration.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QHBoxLayout>
 #include <QMainWindow>

@@ -2,9 +2,9 @@
 #include "views/window/settings_dialog.h"
 
 #include "engine/catalog/catalog.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/setup/number_box.h"
 #include "views/theme/window_style.h"
-#include "views/words/catalog_words.h"
 #include "views/words/window_language.h"
 
 #include <QCheckBox>

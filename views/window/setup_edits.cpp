@@ -2,14 +2,14 @@
 #include "views/window/setup_edits.h"
 
 #include "engine/scenario/scenario_json.h"
-#include "views/scenario/choices.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/live_fields.h"
-#include "views/scenario/scenario_field.h"
 #include "views/scenario/scenario_name.h"
 #include "views/session/session.h"
 #include "views/window/window_settings.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QElapsedTimer>
 #include <QUndoCommand>

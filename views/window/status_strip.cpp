@@ -2,11 +2,11 @@
 #include "views/window/status_strip.h"
 
 #include "views/charts/chart_column.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/session/short_simulation.h"
 #include "views/session/status_sentence.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
-#include "views/words/catalog_words.h"
 
 #include <QEvent>
 #include <QFileInfo>

@@ -1,4 +1,4 @@
-ringside_depends(engine/catalog engine/scenario)
+ringside_depends()
 ringside_room(LINK Qt6::Widgets)
 # Texts of the window by language: translations/*.ts are sources, `cmake --build build --target update-translations`
 # brings them up to date with the texts in the code.

@@ -7,9 +7,9 @@
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_export.h"
+#include "views/portable/moment/run_store.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
 
 #include <QAbstractScrollArea>
 #include <QDrag>

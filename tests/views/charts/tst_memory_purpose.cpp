@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/memory_purpose_figure.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
 
 #include <QTest>
 

@@ -5,8 +5,8 @@
 #include "views/charts/run_tally.h"
 #include "views/charts/step_figures.h"
 #include "views/figure/figure_json.h"
-#include "views/moment/step_diagrams.h"
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
+#include "views/portable/moment/step_diagrams.h"
 
 #include <QJsonObject>
 #include <QTemporaryDir>

@@ -13,8 +13,8 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/stage/stage_layout.h"
 #include "views/session/short_simulation.h"
-#include "views/stage/stage_layout.h"
 #include "views/window/main_window.h"
 #include "views/window/what_if_tab.h"
 

@@ -9,9 +9,9 @@
 #include "views/explore/scaling_curves.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_fit.h"
+#include "views/portable/moment/run_store.h"
 #include "views/race/race_results.h"
 #include "views/session/measurements.h"
-#include "views/session/run_store.h"
 #include "views/sweep/sweep_results.h"
 
 #include <QElapsedTimer>

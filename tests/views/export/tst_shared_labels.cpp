@@ -8,16 +8,16 @@
 #include "views/contributions/contribution_view.h"
 #include "views/export/stage_animation.h"
 #include "views/export/video_export_form.h"
-#include "views/moment/epoch_starts.h"
 #include "views/page/page_facts.h"
-#include "views/page/page_rounds.h"
+#include "views/portable/moment/epoch_starts.h"
+#include "views/portable/page/page_rounds.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
 #include "views/setup/setup_panel.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 #include "views/timeline/timeline_words.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QComboBox>
 #include <QDialog>

@@ -5,8 +5,8 @@
 #include "tests/support/colour_vision.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/export/stage_animation.h"
-#include "views/moment/cluster_damage.h"
-#include "views/moment/lens_clock.h"
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/lens_clock.h"
 #include "views/stage/stage_painter.h"
 
 #include <QRegularExpression>

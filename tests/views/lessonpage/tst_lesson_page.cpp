@@ -6,7 +6,7 @@
 #include "tests/support/browser.h"
 #include "tests/support/window_texts.h"
 #include "views/lessonpage/lesson_page.h"
-#include "views/lessonpage/lesson_parts.h"
+#include "views/portable/lesson/lesson_parts.h"
 
 #include <QFile>
 #include <QLocale>

@@ -4,7 +4,7 @@
 #include "engine/simulated/played_speed.h"
 #include "views/machines/machine_table.h"
 #include "views/machines/speed_panel.h"
-#include "views/words/number_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

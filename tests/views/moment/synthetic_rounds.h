@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/moment/round_slice.h"
+#include "views/portable/moment/round_slice.h"
 
 namespace ringside {
 

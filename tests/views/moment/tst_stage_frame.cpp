@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/group.h"
 #include "tests/views/moment/synthetic_rounds.h"
-#include "views/moment/cluster_damage.h"
-#include "views/moment/live_state.h"
-#include "views/moment/stage_words.h"
-#include "views/stage/stage_facts.h"
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/live_state.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/stage/stage_facts.h"
+#include "views/portable/words/number_text.h"
 #include "views/stage/stage_painter.h"
-#include "views/words/number_text.h"
 
 #include <QTest>
 
@@ -320,5 +320,5 @@ private slots:
 
 QTEST_GUILESS_MAIN(TestStageFrame)
 #include "tst_stage_frame.moc"
-#include "views/stage/stage_captions.h"
-#include "views/words/catalog_words.h"
+#include "views/portable/stage/stage_captions.h"
+#include "views/portable/words/catalog_words.h"

@@ -4,9 +4,9 @@
 #include "engine/scenario/scenario_json.h"
 #include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/page/page_choice.h"
 #include "views/page/page_export_form.h"
 #include "views/page/page_writer.h"
+#include "views/portable/page/page_choice.h"
 #include "views/words/window_language.h"
 
 #include <QCryptographicHash>

@@ -5,10 +5,10 @@
 #include "engine/scenario/scenario_json.h"
 #include "tests/support/browser.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/moment/lens_clock.h"
 #include "views/page/page_writer.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/stage/stage_view.h"
-#include "views/words/catalog_words.h"
 
 #include <QJsonArray>
 #include <QTemporaryDir>

@@ -2,7 +2,7 @@
 #include "tests/views/moment/synthetic_rounds.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
-#include "views/words/number_text.h"
+#include "views/portable/words/number_text.h"
 
 #include <QComboBox>
 #include <QPushButton>

@@ -6,12 +6,12 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/scenario_request.h"
-#include "views/scenario/architecture_options.h"
-#include "views/scenario/choices.h"
-#include "views/scenario/example_topics.h"
+#include "views/portable/scenario/architecture_options.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/example_topics.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/scenario/setup_summary.h"
 #include "views/scenario/live_fields.h"
-#include "views/scenario/scenario_field.h"
-#include "views/scenario/setup_summary.h"
 
 #include <nlohmann/json.hpp>
 

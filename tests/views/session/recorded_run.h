@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/session/run_store.h"
+#include "views/portable/moment/run_store.h"
 
 #include <QString>
 

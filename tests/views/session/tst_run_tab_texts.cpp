@@ -7,13 +7,13 @@
 #include "views/charts/run_figures.h"
 #include "views/contributions/contribution_view.h"
 #include "views/contributions/contribution_words.h"
-#include "views/moment/epoch_starts.h"
 #include "views/playback/run_scrubber.h"
+#include "views/portable/moment/epoch_starts.h"
+#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
 #include "views/stage/stage_view.h"
 #include "views/window/run_bar.h"
 #include "views/window/status_strip.h"
-#include "views/words/number_text.h"
 
 #include <QLabel>
 #include <QProgressBar>

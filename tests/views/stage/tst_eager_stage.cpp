@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the stage tells of a round of partial allreduce: send buffers, who begins it, who is late.
 #include "tests/views/session/recorded_run.h"
-#include "views/moment/eager_words.h"
-#include "views/moment/send_buffers.h"
+#include "views/portable/moment/eager_words.h"
+#include "views/portable/moment/send_buffers.h"
 
 #include <QTest>
 

@@ -3,10 +3,10 @@
 #include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/split_validation.h"
 #include "tests/views/stage/simulated_stage.h"
-#include "views/moment/compute_history.h"
-#include "views/moment/lens_clock.h"
-#include "views/moment/presenters.h"
-#include "views/moment/stage_words.h"
+#include "views/portable/moment/compute_history.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/presenters.h"
+#include "views/portable/moment/stage_words.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/theme/symbols.h"
 #include "views/theme/palette.h"
-#include "views/theme/symbols.h"
 
 #include <QTest>
 

@@ -2,8 +2,8 @@
 // Alt and a letter do one thing in each window, dialog and menu, in every language.
 #include "tests/support/window_texts.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/lesson/prepared_lesson.h"
 #include "views/library/marks_dialog.h"
+#include "views/portable/lesson/prepared_lesson.h"
 #include "views/window/compare_tab.h"
 #include "views/window/exports.h"
 #include "views/window/fork_dialog.h"

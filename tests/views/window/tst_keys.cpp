@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The keys of the menus work wherever the focus is, on every page.
-#include "views/lesson/prepared_lesson.h"
+#include "views/portable/lesson/prepared_lesson.h"
 #include "views/window/compare_tab.h"
 #include "views/window/lessons.h"
 #include "views/window/main_window.h"

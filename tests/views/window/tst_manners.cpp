@@ -3,13 +3,13 @@
 #include "tests/support/paths.h"
 #include "views/help/help_dialogs.h"
 #include "views/playback/playback_bar.h"
+#include "views/portable/words/number_text.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/setup_panel.h"
 #include "views/window/command_palette.h"
 #include "views/window/main_window.h"
 #include "views/window/menus.h"
 #include "views/window/settings_dialog.h"
-#include "views/words/number_text.h"
 #include "views/words/window_language.h"
 
 #include <QAbstractButton>

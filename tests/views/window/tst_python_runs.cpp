@@ -8,7 +8,7 @@
 #include "views/code/consent_dialog.h"
 #include "views/code/source_panel.h"
 #include "views/code/source_view.h"
-#include "views/lesson/prepared_lesson.h"
+#include "views/portable/lesson/prepared_lesson.h"
 #include "views/stage/stage_view.h"
 #include "views/window/file_opener.h"
 #include "views/window/lessons.h"

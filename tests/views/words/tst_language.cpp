@@ -4,11 +4,11 @@
 #include "tests/support/paths.h"
 #include "tests/support/window_texts.h"
 #include "views/figure/figure.h"
-#include "views/scenario/scenario_field.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/window/main_window.h"
 #include "views/window/presentation.h"
-#include "views/words/catalog_words.h"
-#include "views/words/number_text.h"
 
 #include <QApplication>
 #include <QLabel>
@@ -176,7 +176,8 @@ private slots:
             if (theoryText(text) == QString::fromStdString(text))
                 missing << QString::fromStdString(text);
         QVERIFY2(missing.isEmpty(),
-            qPrintable("views/words/catalog_words.cpp lacks:\n" + missing.join(QLatin1Char('\n'))));
+            qPrintable("views/portable/words/catalog_words.cpp lacks:\n"
+                + missing.join(QLatin1Char('\n'))));
     }
 
     void aTextWithoutTranslationStays() {

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/figure/figure_axis.h"
+
+#include <QLocale>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+struct Prefix {
+    double factor;
+    const char* letters;
+};
+constexpr std::array<Prefix, 7> prefixes{
+    {{1e12, "T"}, {1e9, "G"}, {1e6, "M"}, {1e3, "k"}, {1e-3, "m"}, {1e-6, "\u00b5"}, {1e-9, "n"}}};
+
+/// Position behind the conversion of a printf format, "%.0f" of "%.0f B".
+qsizetype conversionEnd(const QString& format) {
+    qsizetype i = format.indexOf(QLatin1Char('%'));
+    while (i >= 0 && i + 1 < format.size() && format[i + 1] == QLatin1Char('%'))
+        i = format.indexOf(QLatin1Char('%'), i + 2);
+    while (i >= 0 && i < format.size() && !format[i].isLetter())
+        ++i;
+    return i < 0 ? format.size() : std::min(i + 1, format.size());
+}
+
+QString printed(const QString& format, double value) {
+    return QString::asprintf(format.toUtf8().constData(), value)
+        .replace(QLatin1Char('.'), QLocale().decimalPoint());
+}
+
+/// A number without a unit takes no SI prefix: 10 with a raised exponent.
+QString powerOfTen(int exponent) {
+    static const QString raised
+        = QString::fromUtf8("\u2070\u00b9\u00b2\u00b3\u2074\u2075\u2076\u2077\u2078\u2079");
+    QString label = QStringLiteral("10");
+    for (const QChar digit : QString::number(exponent))
+        label += digit == QLatin1Char('-') ? QChar(0x207b) : raised[digit.digitValue()];
+    return label;
+}
+
+} // namespace
+
+QString FigureAxis::displayTitle() const {
+    if (!label.isEmpty())
+        return label;
+    const bool startsWithUnit = title.section(u' ', 0, 0).size() <= 2; // "ms", "kB"
+    return startsWithUnit ? title : title.left(1).toUpper() + title.mid(1);
+}
+
+QString FigureAxis::numberAt(double position) const {
+    return label.isEmpty() || base > 1 || !names.isEmpty()
+        ? labelAt(position)
+        : printed(format.left(conversionEnd(format)), position);
+}
+
+double FigureAxis::valueAt(double position) const {
+    return base > 1 ? std::pow(base, position) : position;
+}
+
+QString FigureAxis::labelAt(double position) const {
+    if (!names.isEmpty())
+        return names.value(qsizetype(std::lround(position)));
+    const double value = valueAt(position);
+    if (!(base > 1) || (value >= 1e-3 && value < 1e4))
+        return printed(format, value);
+    if (const double exponent = std::log10(value); base == 10
+        && conversionEnd(format) == format.size()
+        && std::abs(exponent - std::round(exponent)) < 1e-9)
+        return powerOfTen(static_cast<int>(std::round(exponent)));
+    const auto prefix = std::find_if(prefixes.begin(), prefixes.end(),
+        [&](const Prefix& row) { return value >= row.factor * (1 - 1e-9); });
+    if (prefix == prefixes.end())
+        return printed(QStringLiteral("%.3g"), value) + format.mid(conversionEnd(format));
+    QString unit = format.mid(conversionEnd(format));
+    const bool spaced = unit.startsWith(QLatin1Char(' '));
+    unit.insert(spaced ? 1 : 0, QString::fromUtf8(prefix->letters));
+    return printed(QStringLiteral("%.3g") + unit, value / prefix->factor);
+}
+
+} // namespace ringside

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/lesson/compared_runs.h"
+
+#include "engine/base/error.h"
+#include "engine/simulated/simulate.h"
+#include "views/portable/lesson/answer_columns.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/catalog_words.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+constexpr std::size_t mostTries = 3; ///< bars behind those of the lesson
+
+/// Whether the act tells the fact, "equal-one.epoch_s", before it asks.
+bool tells(const LessonAct& act, const std::string& fact) {
+    for (const LessonPart& part : act.parts) {
+        if (part.kind == LessonPart::Kind::Question)
+            return false;
+        if (part.kind != LessonPart::Kind::Text)
+            continue;
+        for (const Formula& formula : formulasIn(part.text))
+            for (const std::string& name : formula.names())
+                if (name == fact)
+                    return true;
+    }
+    return true; // it asks nothing
+}
+
+} // namespace
+
+ComparedRuns::ComparedRuns(PreparedLesson& lesson, Act act, bool answered) {
+    m_picture.bars = true;
+    if (const Place place = lesson.comparison(act); !place.run.empty())
+        addRuns(lesson, place, answered);
+    for (const LessonRun& run : lesson.lesson().runs)
+        if (run.act == act && !run.controls.empty()) {
+            m_scenario = lesson.rehearsal().scenario(run.name);
+            m_controls = run.controls;
+            if (m_fact.empty())
+                compareEpochs(lesson, run.name);
+        }
+}
+
+/// Where the act has no such picture: what is changed beside the question's run.
+void ComparedRuns::compareEpochs(PreparedLesson& lesson, const std::string& changed) {
+    m_fact = "epoch_s";
+    m_picture.title = factTitle(m_fact);
+    std::vector<std::string> runs = lesson.runs(Act::Question);
+    runs.resize(std::min<std::size_t>(runs.size(), 1));
+    runs.push_back(changed);
+    for (const std::string& run : runs)
+        add(lesson.rehearsal().scenario(run), lesson.rehearsal().facts(run), false);
+}
+
+/// The picture's words are "Title: name, name".
+void ComparedRuns::addRuns(PreparedLesson& lesson, const Place& place, bool answered) {
+    m_fact = place.panel;
+    m_runs = runsOf(place);
+    m_picture.unit = factUnit(m_fact);
+    const QString words = lesson.plain(place.words);
+    m_picture.title = words.section(QStringLiteral(": "), 0, 0);
+    const QStringList names = words.section(QStringLiteral(": "), 1).split(QStringLiteral(", "));
+    for (std::size_t i = 0; i < m_runs.size(); ++i) {
+        const double value
+            = lesson.rehearsal().facts(m_runs[i], needsTraining(m_fact)).fact(m_fact).value;
+        const LessonRun& run = *lesson.lesson().run(m_runs[i]);
+        AnswerColumn column;
+        column.label = unbroken(names.value(qsizetype(i)));
+        if (answered || run.act != Act::Transfer
+            || tells(lesson.lesson().act(Act::Transfer), run.name + '.' + m_fact))
+            (lesson.isReal(run.name) ? column.result : column.known) = value;
+        m_picture.columns.push_back(column);
+        // The scale must not tell the answer: leave room up to the next power of two.
+        const bool hidden = !column.result && !column.known && value > 0;
+        raise(hidden ? std::exp2(std::ceil(std::log2(1.2 * value))) : value);
+    }
+}
+
+void ComparedRuns::raise(double value) {
+    if (std::isfinite(value))
+        m_highest = std::max(m_highest, value);
+    m_picture.axis.high = std::max(m_highest, 1e-9);
+}
+
+std::optional<std::size_t> ComparedRuns::asked(const LessonQuestion& question) const {
+    std::string right;
+    if (question.kind == QuestionKind::Number)
+        right = question.values.front().right.text();
+    for (const Answer& answer : question.answers)
+        if (answer.place == 1 && question.kind == QuestionKind::Choice)
+            if (const auto formulas = formulasIn(answer.text); !formulas.empty())
+                right = formulas.front().text();
+    const auto run = std::ranges::find_if(
+        m_runs, [&](const std::string& name) { return name + '.' + m_fact == right; });
+    return run == m_runs.end() ? std::nullopt : std::optional(std::size_t(run - m_runs.begin()));
+}
+
+void ComparedRuns::add(const Scenario& scenario, const RunFacts& facts, bool real) {
+    const QString label = controlWords(scenario, m_controls);
+    auto& columns = m_picture.columns;
+    const std::size_t own = m_runs.size(); // of the lesson
+    if (columns.size() == own || columns.back().label != label)
+        columns.push_back({label, {}, {}, {}, {}, false});
+    const double value = facts.fact(m_fact).value;
+    (real ? columns.back().result : columns.back().known) = value;
+    if (columns.size() > own + mostTries)
+        columns.erase(columns.begin() + std::ptrdiff_t(own));
+    raise(value);
+}
+
+QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths) {
+    QStringList words;
+    for (const std::string& path : paths)
+        if (path == "architecture.kind")
+            words += architectureShortName(scenario.architecture.kind);
+        else if (path == "cluster.stragglers")
+            words += stragglerText(scenario);
+        else if (const ScenarioField* field = scenarioField(QString::fromStdString(path)))
+            words += field->valueText(scenario);
+    return words.join('\n');
+}
+
+Try simulatedTry(const Scenario& scenario, bool train, const QString& record) {
+    try {
+        SimulateOptions options;
+        options.recordPath = record.toStdString();
+        options.train = train;
+        return {RunFacts(simulate(scenario, options)), {}};
+    } catch (const Error& error) {
+        return {{}, QString::fromUtf8(error.what())};
+    }
+}
+
+} // namespace ringside

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/lesson/answer_data.h"
+#include "views/portable/lesson/prepared_lesson.h"
+
+namespace ringside {
+
+/// Runs side by side, a bar each: those that an act's picture names, then what people have tried
+/// with the settings that the act opens.
+class ComparedRuns {
+public:
+    /// The act may have none. Of an act that asks, runs of which it has not told before its
+    /// question are unknown until it is `answered`.
+    ComparedRuns(PreparedLesson& lesson, Act act, bool answered = true);
+
+    /// One bar alone says nothing.
+    bool empty() const { return m_picture.columns.size() < 2; }
+    const AnswerPicture& picture() const { return m_picture; }
+    /// The bar that the answer to this question is about; none: it is about something else.
+    std::optional<std::size_t> asked(const LessonQuestion& question) const;
+    /// What is compared: "epoch_s".
+    const std::string& fact() const { return m_fact; }
+    /// Paths of the settings that are open.
+    const std::vector<std::string>& controls() const { return m_controls; }
+    /// The scenario from which changes begin.
+    const Scenario& scenario() const { return m_scenario; }
+    /// Whether the model must be trained to know what a try comes to.
+    bool trains() const { return needsTraining(m_fact); }
+    /// The same settings once more give their bar another value, or the real one.
+    void add(const Scenario& scenario, const RunFacts& facts, bool real);
+
+private:
+    void addRuns(PreparedLesson& lesson, const Place& place, bool answered);
+    void compareEpochs(PreparedLesson& lesson, const std::string& changed);
+    void raise(double value);
+
+    std::string m_fact;
+    std::vector<std::string> m_runs; ///< of the first bars
+    std::vector<std::string> m_controls;
+    Scenario m_scenario;
+    AnswerPicture m_picture;
+    double m_highest = 0;
+};
+
+/// The values of these settings, a line each.
+QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths);
+
+/// The simulator's answer to a try.
+struct Try {
+    RunFacts facts;
+    QString fault; ///< why there are none; empty: there are
+};
+/// Writes a run file if `record` is not empty.
+Try simulatedTry(const Scenario& scenario, bool train, const QString& record = {});
+
+} // namespace ringside

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/lesson/answer_columns.h"
+#include "views/portable/lesson/lesson_parts.h"
+
+#include <QCoreApplication>
+
+#include <limits>
+
+namespace ringside {
+
+namespace {
+
+using Json = nlohmann::json;
+
+constexpr std::size_t shownRounds = 5; ///< the first three and the last two
+constexpr std::array<const char*, 4> questionKinds{"choice", "order", "number", "curve"};
+
+Json textsJson(const QStringList& texts) {
+    Json list = Json::array();
+    for (const QString& text : texts)
+        list.push_back(unbroken(text).toStdString());
+    return list;
+}
+
+Json placeJson(const Place& place) {
+    return {{"words", place.words}, {"run", place.run}, {"panel", place.panel}, {"key", place.key},
+        {"value", place.value}};
+}
+
+Json actJson(PreparedLesson& lesson, Act act) {
+    Json clues = Json::array();
+    for (const Clue& clue : lesson.clues(act))
+        clues.push_back(
+            {{"place", placeJson(clue.place)}, {"text", unbroken(clue.explanation).toStdString()}});
+    return {{"texts", textsJson(lesson.paragraphs(act))},
+        {"after", textsJson(lesson.paragraphs(act, true))},
+        {"picture", placeJson(lesson.picture(act))}, {"clues", clues}};
+}
+
+Json givenJson(const GivenAnswer& answer) {
+    return std::visit([](const auto& value) { return Json(value); }, answer);
+}
+
+Json answersJson(PreparedLesson& lesson, const LessonQuestion& question) {
+    Json answers = Json::array();
+    for (const Answer& answer : question.answers)
+        answers.push_back({{"text", unbroken(lesson.plain(answer.text)).toStdString()},
+            {"tag", answer.tag}, {"thought", answer.thought},
+            {"time", answer.run.empty() ? "" : lesson.epochWords(answer.run).toStdString()}});
+    return answers;
+}
+
+Json thoughtsJson(PreparedLesson& lesson, const LessonQuestion& question) {
+    Json thoughts = Json::array();
+    for (const Thought& thought : question.thoughts) {
+        Json values = Json::array();
+        for (const Formula& value : thought.values)
+            values.push_back(lesson.rehearsal().value(value).value);
+        thoughts.push_back(
+            {{"values", values}, {"tag", thought.tag}, {"thought", thought.sentence}});
+    }
+    return thoughts;
+}
+
+Json chartOf(PreparedLesson& lesson, const LessonQuestion& question) {
+    const AnswerColumns columns = columnsOf(lesson, question);
+    std::vector<std::optional<double>> results;
+    for (const Formula& result : columns.results)
+        results.push_back(result.names().empty()
+                ? std::nullopt
+                : std::optional(lesson.rehearsal().value(result).value));
+    return columns.empty() ? Json() : chartJson(columns.picture, results);
+}
+
+Json questionJson(PreparedLesson& lesson, const LessonQuestion& question) {
+    Json tolerances = Json::array();
+    for (const AskedValue& value : question.values)
+        if (value.tolerance)
+            tolerances.push_back(Json::array({value.tolerance->size, value.tolerance->isShare}));
+    return {{"kind", questionKinds.at(std::size_t(question.kind))},
+        {"before", lesson.plain(question.before).toStdString()},
+        {"after", lesson.plain(question.after).toStdString()},
+        {"answers", answersJson(lesson, question)}, {"thoughts", thoughtsJson(lesson, question)},
+        {"tolerances", tolerances}, {"right", givenJson(rightAnswer(question, lesson.rehearsal()))},
+        {"chart", chartOf(lesson, question)}};
+}
+
+/// Runs that the lesson shows, and how many of their rounds: all where each of them is spoken of.
+std::map<std::string, std::size_t> shownRuns(PreparedLesson& lesson) {
+    std::map<std::string, std::size_t> shown;
+    const auto show = [&](const std::string& run, const std::string& panel) {
+        if (run.empty())
+            return;
+        std::size_t& rounds = shown.try_emplace(run, shownRounds).first->second;
+        if (panel == "contributions")
+            rounds = std::numeric_limits<std::size_t>::max();
+    };
+    for (std::size_t i = 0; i < actNames.size(); ++i) {
+        const Act act = Act(i);
+        show(lesson.picture(act).run, lesson.picture(act).panel);
+        for (const Clue& clue : lesson.clues(act))
+            show(clue.place.run, clue.place.panel);
+    }
+    for (const std::string& run : lesson.runs(Act::Question))
+        show(run, {});
+    return shown;
+}
+
+} // namespace
+
+Json lessonJson(const Lesson& lesson) {
+    Json drawn = Json::array();
+    for (const DrawnValue& value : lesson.drawn)
+        drawn.push_back({{"name", value.name}, {"count", value.values.size()}});
+    return {{"name", lesson.name}, {"sha256", lesson.sha256}, {"drawn", drawn},
+        {"version", QCoreApplication::applicationVersion().toStdString()}};
+}
+
+Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs, TryResults results) {
+    Json acts = Json::object(), numbers = Json::object();
+    const std::map<std::string, std::size_t> shown = shownRuns(lesson);
+    for (const LessonRun& run : lesson.lesson().runs) // the first one gives the page its hue
+        if (const auto rounds = shown.find(run.name); rounds != shown.end())
+            numbers[run.name] = runs.add(lesson.rehearsal().scenario(run.name),
+                lesson.record(run.name).toStdString(), rounds->second);
+    for (const Act act : {Act::Situation, Act::Question, Act::Why, Act::Flip, Act::Transfer}) {
+        Json json = actJson(lesson, act);
+        if (const auto& question = lesson.lesson().act(act).question)
+            json["question"] = questionJson(lesson, *question);
+        if (Json tries = triesOf(lesson, act, runs, results); !tries.is_null())
+            json["tries"] = std::move(tries);
+        acts[std::string(actNames.at(std::size_t(act)))] = std::move(json);
+    }
+    return {{"runs", numbers}, {"asked", lesson.runs(Act::Question)}, {"acts", acts}};
+}
+
+} // namespace ringside

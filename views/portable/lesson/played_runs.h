@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/lesson/run_facts.h"
+#include "views/portable/page/page_data.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+
+#include <map>
+
+namespace ringside {
+
+/// The runs that a page plays, each once, however many students' numbers lead to it.
+class PlayedRuns {
+public:
+    /// `goesOn` false: PageStopped.
+    explicit PlayedRuns(std::function<bool()> goesOn)
+        : m_goesOn(std::move(goesOn)) { }
+
+    /// Number of the scenario's run in this file, of which at most `rounds` are kept.
+    int add(const Scenario& scenario, const std::string& record, std::size_t rounds);
+
+    struct Try {
+        int number = -1;
+        RunFacts facts;
+        QString fault; ///< why there is no such run; empty: there is
+    };
+    /// What comes of a scenario that somebody may try; only its first round is kept.
+    const Try& tried(const Scenario& scenario, bool train);
+
+    /// Puts all into the page, those that are alike beside each other: so they pack to a third.
+    /// Gives the place of each by its number.
+    std::vector<std::size_t> addTo(PageContent& page) const;
+    /// The scenario of each run as JSON text, by number.
+    std::vector<std::string> scenarios() const;
+    /// In the order of the page's hues.
+    const std::vector<ArchitectureKind>& architectures() const { return m_architectures; }
+
+private:
+    std::size_t hueOf(ArchitectureKind);
+
+    struct Run {
+        std::size_t hue;
+        std::string data;
+    };
+    std::function<bool()> m_goesOn;
+    QTemporaryDir m_folder{QDir::temp().filePath("ringside-page-XXXXXX")};
+    std::vector<Run> m_runs;
+    std::vector<ArchitectureKind> m_architectures;
+    std::map<std::pair<std::string, std::size_t>, int> m_numbers; ///< by scenario and rounds
+    std::map<std::string, Try> m_tries;
+};
+
+} // namespace ringside

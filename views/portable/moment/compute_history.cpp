@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/moment/compute_history.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/model_partition.h"
+#include "engine/scenario/split_validation.h"
+#include "views/portable/moment/stage_words.h"
+
+#include <QLocale>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+double lowerMedian(std::vector<double> values) {
+    if (values.empty())
+        return 0;
+    const auto middle = values.begin() + (std::ssize(values) - 1) / 2;
+    std::ranges::nth_element(values, middle);
+    return *middle;
+}
+
+/// Zeros are unknown values and stay 0.
+std::vector<double> relativeToMedian(std::vector<double> values) {
+    std::vector<double> known = values;
+    std::erase(known, 0.0);
+    const double median = lowerMedian(std::move(known));
+    for (double& value : values)
+        value = median > 0 ? value / median : 0;
+    return values;
+}
+
+} // namespace
+
+QString slowdownText(double factor) {
+    return StageText::tr("%1× slower").arg(QLocale().toString(std::round(factor * 10) / 10));
+}
+
+ComputeHistory::ComputeHistory(int workers)
+    : m_workers(std::size_t(std::max(workers, 0))) { }
+
+ComputeHistory::ComputeHistory(const Scenario& scenario)
+    : ComputeHistory(scenario.cluster.workers) {
+    if (!splitsModel(scenario.architecture.kind) || !hasValidSplit(scenario))
+        return;
+    const ModelPartition partition(scenario);
+    for (std::size_t rank = 0; rank < m_workers.size(); ++rank) {
+        const GridPosition at = partition.grid().positionOf(Rank(rank));
+        double load = 0;
+        for (const PipelinePass& pass : stageSchedule(partition.grid(), at.stage))
+            load += partition.chunkTime(pass.kind, pass.chunk, at.tensorRank);
+        m_workers[rank].load = load > 0 ? load : 1;
+    }
+}
+
+void ComputeHistory::add(const StateEvent& event) {
+    if (std::size_t(event.node) >= m_workers.size())
+        return;
+    Worker& worker = m_workers[std::size_t(event.node)];
+    std::optional<Gradient>& current = worker.current;
+    const bool computes = event.state == NodeState::Compute;
+    if (current) {
+        Gradient& gradient = *current;
+        const bool wasComputing = worker.last.state == NodeState::Compute;
+        if (wasComputing)
+            gradient.duration += event.at - worker.last.at;
+        // The end of a run can interrupt a gradient, whose duration is then unknown.
+        const bool finished = event.state == NodeState::Finished && !wasComputing;
+        if (finished || (computes && event.step != worker.currentStep)) {
+            if (worker.gradients.empty() || worker.gradients.back().duration != gradient.duration)
+                worker.gradients.push_back(gradient);
+            worker.totalDuration += gradient.duration;
+            ++worker.finished;
+            current.reset();
+        }
+    }
+    if (computes && !current) {
+        current = Gradient{event.at, {}};
+        worker.currentStep = event.step;
+    }
+    worker.last = event;
+}
+
+void ComputeHistory::forgetBefore(Time moment) {
+    for (Worker& worker : m_workers) {
+        const auto next = std::ranges::upper_bound(worker.gradients, moment, {}, &Gradient::begin);
+        if (next != worker.gradients.begin())
+            worker.gradients.erase(worker.gradients.begin(), next - 1);
+    }
+}
+
+double ComputeHistory::secondsAt(Rank worker, Time moment) const {
+    if (std::size_t(worker) >= m_workers.size())
+        return 0;
+    const std::vector<Gradient>& gradients = m_workers[std::size_t(worker)].gradients;
+    if (gradients.empty())
+        return 0;
+    const auto next = std::ranges::upper_bound(gradients, moment, {}, &Gradient::begin);
+    return (next == gradients.begin() ? next : next - 1)->duration.seconds();
+}
+
+std::vector<double> ComputeHistory::factorsAt(Time moment) const {
+    std::vector<double> factors(m_workers.size());
+    for (std::size_t worker = 0; worker < factors.size(); ++worker)
+        factors[worker] = secondsAt(Rank(worker), moment) / m_workers[worker].load;
+    return relativeToMedian(std::move(factors));
+}
+
+std::vector<double> ComputeHistory::meanFactors() const {
+    std::vector<double> means;
+    means.reserve(m_workers.size());
+    for (const Worker& worker : m_workers)
+        means.push_back(worker.totalDuration.seconds() / worker.load
+            / double(std::max<std::int64_t>(1, worker.finished)));
+    return relativeToMedian(std::move(means));
+}
+
+std::vector<Slowdown> ComputeHistory::stragglers(Time from, Time to) const {
+    const std::int64_t samples = to > from ? 15 : 1;
+    std::vector<std::vector<double>> byWorker(m_workers.size());
+    for (std::int64_t i = 0; i < samples; ++i) {
+        const auto factors = factorsAt(from + Time{(to - from).ps / (2 * samples) * (2 * i + 1)});
+        for (std::size_t worker = 0; worker < factors.size(); ++worker)
+            byWorker[worker].push_back(factors[worker]);
+    }
+    std::vector<Slowdown> found;
+    for (std::size_t worker = 0; worker < byWorker.size(); ++worker)
+        if (const double factor = lowerMedian(byWorker[worker]); factor >= stragglerThreshold)
+            found.push_back({Rank(worker), factor});
+    return found;
+}
+
+} // namespace ringside

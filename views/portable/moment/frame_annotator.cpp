@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/moment/frame_annotator.h"
+
+#include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/eager_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+/// When the worker started its gradient for the slice's round; Time::max() if it did not.
+Time gradientStart(const RoundSlice& slice, Rank worker) {
+    if (std::size_t(worker) < slice.states.size())
+        for (const StateEvent& state : slice.states[std::size_t(worker)])
+            if (state.state == NodeState::Compute && state.step == slice.round.step)
+                return state.at;
+    return Time::max();
+}
+
+/// The label shares the card's upper edge with others, which take precedence.
+void setLateReason(NodeFrame& node, const QString& label, const QString& sentence) {
+    node.lateReason = sentence;
+    if (node.role.isEmpty() && node.damage.isEmpty() && node.machine.isEmpty())
+        node.role = label;
+}
+
+} // namespace
+
+FrameAnnotator::FrameAnnotator(const Scenario& scenario)
+    : m_workers(scenario.cluster.workers)
+    , m_buffers(scenario)
+    , m_residuals(scenario)
+    , m_computes(scenario) { }
+
+void FrameAnnotator::add(const RunBatch& batch) {
+    m_buffers.add(batch);
+    m_residuals.add(batch);
+    for (const StateEvent& state : batch.states)
+        m_computes.add(state);
+    for (const ChangeEvent& change : batch.changes)
+        m_changes.insert(
+            std::ranges::upper_bound(m_changes, change.at, {}, &ChangeEvent::at), change);
+    m_machines.insert(m_machines.end(), batch.machines.begin(), batch.machines.end());
+    if (!batch.rounds.empty())
+        m_lastRoundEnd = batch.rounds.back().end;
+    m_ended = m_ended || batch.end.has_value();
+    m_failed = m_failed || (batch.end && batch.end->outcome == Outcome::Failed);
+}
+
+void FrameAnnotator::setChanges(std::vector<ChangeEvent> changes) {
+    m_changes = std::move(changes);
+    std::ranges::stable_sort(m_changes, {}, &ChangeEvent::at);
+}
+
+StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) const {
+    // A fatal fault follows the last complete round, so that round's final frame shows it.
+    markFaults(frame, m_ended && frame.at >= m_lastRoundEnd ? Time::max() : frame.at);
+    for (NodeFrame& node : frame.nodes)
+        if (node.state == NodeState::Compute && !node.progress)
+            node.progress = progressBeyondSlice(node.rank, slice, frame.at);
+    tellEagerRound(frame, m_buffers, slice);
+    m_residuals.tell(frame);
+    markStragglers(frame, frame.at);
+    std::vector<QString> roles(frame.nodes.size());
+    std::ranges::transform(frame.nodes, roles.begin(), &NodeFrame::role);
+    for (NodeFrame& node : frame.nodes) {
+        if (node.dead || node.slowdown > 0 || m_computes.secondsAt(node.rank, frame.at) <= 0)
+            continue;
+        if (node.culprit)
+            explainLastArrival(node, slice);
+        else
+            explainMissedRound(node, slice, frame.at);
+    }
+    constexpr int maxLabels = 2; // more would cover the picture; the tooltips keep the reasons
+    const auto isLate = [](const NodeFrame& node) { return !node.lateReason.isEmpty(); };
+    if (std::ranges::count_if(frame.nodes, isLate) > maxLabels)
+        for (std::size_t i = 0; i < frame.nodes.size(); ++i)
+            frame.nodes[i].role = roles[i];
+    if (m_failed && frame.at >= m_lastRoundEnd)
+        showBlocked(frame, m_workers);
+    return frame;
+}
+
+StageFrame FrameAnnotator::annotatedLive(StageFrame frame) const {
+    markFaults(frame, Time::max());
+    markStragglers(frame, m_lastRoundEnd);
+    return frame;
+}
+
+std::optional<double> FrameAnnotator::progressBeyondSlice(
+    Rank worker, const RoundSlice& slice, Time moment) const {
+    const StateEvent* state = stateAt(slice.states[std::size_t(worker)], moment);
+    const double seconds = state ? m_computes.secondsAt(worker, state->at) : 0;
+    if (!state || seconds <= 0)
+        return std::nullopt;
+    return std::min(1.0, (moment - state->at).seconds() / seconds);
+}
+
+void FrameAnnotator::markFaults(StageFrame& frame, Time moment) const {
+    showDamage(frame, damageAt(m_changes, moment));
+    for (NodeFrame& node : frame.nodes)
+        node.machine = Crew(m_workers, m_machines).machineOf(node.rank);
+}
+
+void FrameAnnotator::markStragglers(StageFrame& frame, Time moment) const {
+    for (const Slowdown& straggler : m_computes.stragglers(moment, moment)) {
+        const auto node = std::ranges::find(frame.nodes, straggler.worker, &NodeFrame::rank);
+        if (node == frame.nodes.end() || node->dead)
+            continue;
+        node->culprit = true;
+        node->slowdown = straggler.factor;
+        const bool labelledByFault = damageAt(m_changes, moment).factorOf(node->rank) > 1;
+        node->tag = labelledByFault ? QString() : slowdownText(straggler.factor);
+    }
+}
+
+void FrameAnnotator::explainLastArrival(NodeFrame& node, const RoundSlice& slice) const {
+    const auto arrival = [&](Rank worker) {
+        const Time start = gradientStart(slice, worker);
+        return start.seconds() + m_computes.secondsAt(worker, start);
+    };
+    Rank first = 0;
+    for (Rank worker = 1; worker < m_workers; ++worker)
+        if (arrival(worker) < arrival(first))
+            first = worker;
+    node.culprit = false;
+    node.tag.clear();
+    explainDelay(node, gradientStart(slice, node.rank), first, gradientStart(slice, first));
+}
+
+void FrameAnnotator::explainMissedRound(
+    NodeFrame& node, const RoundSlice& slice, Time moment) const {
+    const SendBuffers::Taken* taken = m_buffers.takenBy(slice.round.step, node.rank);
+    if (!taken || taken->fresh || moment < taken->snapshot)
+        return;
+    const Rank initiator = slice.round.lastWorker;
+    const Time start = gradientStart(slice, node.rank);
+    const Time initiatorStart = gradientStart(slice, initiator);
+    if (start > taken->snapshot)
+        setLateReason(node, StageText::tr("late: prior round"),
+            StageText::tr("Late because this worker was still in an earlier round"));
+    else if (initiatorStart > taken->snapshot)
+        setLateReason(node,
+            StageText::tr("late: %1 was first").arg(shortName(initiator, m_workers)),
+            StageText::tr("Late because %1 already had a gradient from an earlier round and "
+                          "started this round without computing a new one")
+                .arg(shortName(initiator, m_workers)));
+    else
+        explainDelay(node, start, initiator, initiatorStart);
+}
+
+/// Names the larger part of the delay relative to `other`: a later start or a longer computation.
+void FrameAnnotator::explainDelay(NodeFrame& node, Time start, Rank other, Time otherStart) const {
+    if (start == Time::max() || otherStart == Time::max())
+        return;
+    const double later = (start - otherStart).seconds();
+    const double longer
+        = m_computes.secondsAt(node.rank, start) - m_computes.secondsAt(other, otherStart);
+    const QString delay = durationText(std::max({later, longer, 0.0}));
+    const QString name = shortName(other, m_workers);
+    if (later <= 0 && longer <= 0)
+        setLateReason(node, StageText::tr("late: %1 was first").arg(name),
+            StageText::tr("Late because %1 started the round first").arg(name));
+    else if (later > 0 && longer <= 0)
+        setLateReason(node, StageText::tr("not slow: %1 behind").arg(delay),
+            StageText::tr("Not a straggler: this worker computes at least as fast as %2, but "
+                          "started %1 later because the previous result reached it later")
+                .arg(delay, name));
+    else if (later >= longer)
+        setLateReason(node, StageText::tr("started %1 later").arg(delay),
+            StageText::tr("Late because this worker started computing %1 later than %2")
+                .arg(delay, name));
+    else
+        setLateReason(node, StageText::tr("took %1 longer").arg(delay),
+            StageText::tr("Late because this worker took %1 longer than %2 to compute its gradient")
+                .arg(delay, name));
+}
+
+} // namespace ringside

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/moment/compute_history.h"
+#include "views/portable/moment/left_overs.h"
+#include "views/portable/moment/send_buffers.h"
+
+namespace ringside {
+
+/// Adds the labels that depend on the whole run to a frame: faults, stragglers, reasons for being
+/// late, eager-SGD contributions and compression residuals. The GUI, videos and web pages all label
+/// their frames with it.
+class FrameAnnotator {
+public:
+    FrameAnnotator() = default;
+    explicit FrameAnnotator(const Scenario& scenario);
+
+    /// Takes the rows of a run file in order. Messages are not needed.
+    void add(const RunBatch& batch);
+    /// Replaces the changes collected by add(), for callers that have read further ahead.
+    void setChanges(std::vector<ChangeEvent> changes);
+    void setMachines(const std::vector<MachineRow>& machines) { m_machines = machines; }
+
+    /// Labels a frame of `slice`, as returned by frameAt() or cardsAt().
+    StageFrame annotated(StageFrame frame, const RoundSlice& slice) const;
+    /// Labels a frame that shows the latest state of the run.
+    StageFrame annotatedLive(StageFrame frame) const;
+
+    const std::vector<MachineRow>& machines() const { return m_machines; }
+    const SendBuffers& buffers() const { return m_buffers; }
+    const ComputeHistory& computes() const { return m_computes; }
+
+private:
+    /// Of a gradient that is still being computed when the slice ends.
+    std::optional<double> progressBeyondSlice(Rank, const RoundSlice&, Time) const;
+    void markFaults(StageFrame& frame, Time moment) const;
+    void markStragglers(StageFrame& frame, Time moment) const;
+    void explainLastArrival(NodeFrame& node, const RoundSlice& slice) const;
+    void explainMissedRound(NodeFrame& node, const RoundSlice& slice, Time moment) const;
+    void explainDelay(NodeFrame& node, Time start, Rank other, Time otherStart) const;
+
+    int m_workers = 0;
+    SendBuffers m_buffers;
+    LeftOvers m_residuals;
+    ComputeHistory m_computes;
+    std::vector<ChangeEvent> m_changes; ///< by time
+    std::vector<MachineRow> m_machines;
+    Time m_lastRoundEnd;
+    bool m_failed = false;
+    bool m_ended = false;
+};
+
+} // namespace ringside

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/moment/presenters.h"
+
+namespace ringside {
+
+namespace {
+
+const Presenter& allreducePresenter(const ArchitectureSettings& settings) {
+    using enum ArchitectureKind;
+    static constexpr std::pair<ArchitectureKind, const Presenter& (*)()> registry[]{
+        {Ring, ringPresenter},
+        {Hierarchical, hierarchicalPresenter},
+        {P2p, peerToPeerPresenter},
+        {P2pSharded, shardedPeerPresenter},
+        {RecursiveDoubling, hypercubePresenter},
+        {HalvingDoubling, hypercubePresenter},
+        {Tree, treePresenter},
+    };
+    for (const auto& [kind, presenter] : registry)
+        if (kind == settings.kind)
+            return stepsOverlap(settings) ? overlappingStepsPresenter() : presenter();
+    return genericAllreducePresenter();
+}
+
+} // namespace
+
+const Presenter& presenterOf(const Scenario& scenario) {
+    if (scenario.python)
+        return pythonPresenter();
+    switch (familyOf(scenario.architecture.kind)) {
+    case Family::ParameterServer:
+        return serverPresenter();
+    case Family::AsyncServer:
+        return asyncServerPresenter();
+    case Family::Sharded:
+        return shardedPresenter();
+    case Family::Eager:
+        return eagerPresenter();
+    case Family::Gossip:
+        return gossipPresenter();
+    case Family::LocalSgd:
+        return localSgdPresenter();
+    case Family::ModelParallel:
+        return modelParallelPresenter();
+    case Family::Allreduce:
+        break;
+    }
+    return allreducePresenter(scenario.architecture);
+}
+
+} // namespace ringside

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/topology.h"
+#include "views/portable/moment/stage_index.h"
+#include "views/portable/theme/symbols.h"
+
+#include <QString>
+
+#include <array>
+#include <optional>
+#include <vector>
+
+namespace ringside {
+
+/// Compression: the size of a worker's latest gradient, and of all that it has not sent of its
+/// gradients so far; shares of the largest of the run.
+struct LeftOver {
+    double gradient = 0, rest = 0;
+    bool lost = false; ///< it does not come back
+    bool operator==(const LeftOver&) const = default;
+};
+
+/// What a worker of a sharded model holds, in units of W.
+struct Holding {
+    double own = 0; ///< its shares, with their momentum
+    double weights = 0; ///< gathered beside them
+    double coming = 0; ///< of those: not here yet
+    double gradient = 0;
+    double most = 0; ///< all together, the most at any moment of this round
+    double all() const { return own + weights + gradient; }
+    bool operator==(const Holding&) const = default;
+};
+
+/// The activations of one micro-batch in one virtual stage, kept for its backward pass.
+struct ActivationSlot {
+    enum class Use : std::uint8_t { Stored, Computing, AwaitsWeightGradient };
+    int microbatch = 0; ///< from 0
+    Use use = Use::Stored;
+    bool operator==(const ActivationSlot&) const = default;
+};
+
+/// What a pipeline stage stores at one moment.
+struct StoredActivations {
+    std::vector<ActivationSlot> microbatches; ///< oldest first
+    int capacity = 0; ///< the most that any worker stores in this step
+    double bytes = 0;
+    bool operator==(const StoredActivations&) const = default;
+};
+
+/// The micro-batch that a pipeline stage is computing.
+struct PassFrame {
+    int microbatch = 0; ///< from 0
+    bool forward = true;
+    bool operator==(const PassFrame&) const = default;
+};
+
+/// A tensor rank's part of every layer.
+struct LayerSlices {
+    int layers = 0, ranks = 1, rank = 0;
+    int firstActive = 0, endActive = 0; ///< the layers that it is working on
+    bool operator==(const LayerSlices&) const = default;
+};
+
+/// How far a worker has come where workers are at different steps, with one cell per step.
+struct StepTrack {
+    Step step = 0; ///< its own latest, from 0
+    std::int64_t cells = 1, done = 0;
+    bool operator==(const StepTrack&) const = default;
+};
+
+/// One node as the stage shows it at one moment.
+struct NodeFrame {
+    Rank rank = noRank;
+    bool server = false;
+    NodeState state = NodeState::Wait;
+    std::optional<double> progress; ///< of the compute, 0..1; nullopt = its end is not in the slice
+    QString action; ///< "computing", "sending c3"
+    QString detail; ///< "58 %", "sum of 3"
+    QString note; ///< beside the name, in place of `detail`: "for W3"
+    QString call; ///< of Python code, in place of the card's diagram: "recv from W1"
+    QString tag; ///< culprit only: "2× slower", "slow" or "last"; otherwise empty
+    QString buffer; ///< eager kinds: what it holds or has handed in, with ages; otherwise empty
+    std::optional<LeftOver> leftOver; ///< where gradients are compressed
+    std::optional<Holding> holding; ///< where the model is sharded
+    std::optional<StoredActivations> activations; ///< in a pipeline
+    std::optional<PassFrame> pass;
+    std::optional<LayerSlices> slices; ///< with tensor parallelism alone
+    std::optional<StepTrack> track;
+    std::optional<Contribution> contribution; ///< to this round of eager-SGD
+    int staleness = 0; ///< of the oldest gradient in that contribution
+    QString role; ///< "drawn", "began it", "started 100 µs later"; otherwise empty
+    QString damage; ///< done on purpose: "2× slower", "frozen", "killed"; otherwise empty
+    QString machine; ///< of a run over several
+    QString lateReason; ///< why a worker that is no straggler is late in this round
+    double slowdown = 0; ///< stragglers: compute time relative to the median worker; otherwise 0
+    bool culprit = false;
+    bool dead = false; ///< its process has ended while the run goes on
+    bool frozen = false;
+    bool idle = false; ///< before the first run
+    bool communicating = false; ///< data flows in or out although its state is not Send
+    /// One value per part of the node's work, 0 = nothing yet, 1 = finished: chunks of a ring
+    /// worker, gradients in hand of a p2p worker, shards of a ps worker, pushes in of a server.
+    std::vector<double> parts;
+    /// For each chunk, how many gradients its sum has here; complete at `stackHeight`.
+    std::vector<int> stacks;
+    int stackHeight = 0;
+    std::vector<std::size_t>
+        queue; ///< at the ingress: first bit is here, last one is not (servers)
+    std::array<double, 5> shares{}; ///< live only: shares of recent time per NodeState
+
+    Activity activity() const;
+    /// A computing node shows a progress bar, unless it has just received the complete sum.
+    bool showsProgress() const;
+    const QString& shownNote() const { return note.isEmpty() ? detail : note; }
+    bool operator==(const NodeFrame&) const = default;
+};
+
+/// One message on its way.
+struct MessageFrame {
+    std::size_t index = 0; ///< into RoundSlice::messages
+    Link link;
+    double position = 0; ///< 0 = leaves the sender, 1 = delivered
+    double size = 1; ///< bytes relative to the largest message of the round (area of the mark)
+    Mark mark = Mark::Circle;
+    bool compressed = false; ///< the mark stands within the size of the whole
+    QString label; ///< "c3", "g0", "w"
+    int tree = 0; ///< of a double tree: in which of the two it travels
+    int slices = 0; ///< gradients in the sum that it carries; 0 if it is not drawn as a stack
+    int stackHeight = 0;
+    double share = 1; ///< of the whole gradient
+    double unqueued = 1; ///< the part of its time in transit that it would need on an idle link
+    Time delivered = {};
+};
+
+/// Where it is not told in which tree of a double tree something happened.
+inline constexpr int eitherTree = -1;
+
+/// A link that carries a message. Live, `heat` is its rate relative to the busiest link.
+struct LinkFrame {
+    Link link;
+    int tree = eitherTree;
+    double heat = 0;
+    QString rate; ///< live only: "118 MB/s"
+};
+
+/// A hierarchical exchange: how long each of its three phases takes, and how far it is.
+struct PhaseBar {
+    Time begin; ///< of the first
+    std::array<double, 3> seconds{};
+    double now = 0; ///< seconds since the first phase began
+    double total() const { return seconds[0] + seconds[1] + seconds[2]; }
+};
+
+struct StageFrame {
+    Time at;
+    std::vector<NodeFrame> nodes;
+    std::vector<MessageFrame> messages;
+    std::vector<LinkFrame> links;
+    std::vector<Link> cuts; ///< cut both ways; from the lower rank to the higher
+    std::vector<Link> waits; ///< in a deadlock: from a waiting worker to the one it waits for
+    QString headline; ///< "round 813, reduce-scatter, step 3 of 6"
+    QString sentence; ///< for the title, where `headline` is not one: "all others wait for W3"
+    Step number = 0; ///< of the step
+    QString step; ///< for the badge: "ring step 3 of 6"
+    QString hop, hopPhase; ///< for the centre of a ring: "hop 3 of 6", "reduce-scatter"
+    std::optional<Time> waitingSince; ///< while workers wait for others that still compute
+    std::optional<PhaseBar> phases;
+};
+
+/// What is happening, in one sentence: "Step 3: all others wait for W3".
+QString titleOf(const StageFrame&);
+
+/// The picture of a moment: a function of the slice and the time alone. Moments outside the round
+/// show its first and last state. The index must belong to the slice.
+StageFrame frameAt(const RoundSlice&, const SliceIndex&, Time);
+StageFrame frameAt(const RoundSlice&, const Scenario&, Time);
+/// The same without messages and links, for who asks at thousands of moments what is said.
+StageFrame cardsAt(const RoundSlice&, const SliceIndex&, Time);
+
+/// Of a hierarchical allreduce in several racks.
+std::optional<PhaseBar> phasesAt(const RoundSlice&, const SliceIndex&, Time);
+/// The state in force at `t`, or nullptr before the first.
+const StateEvent* stateAt(const std::vector<StateEvent>&, Time t);
+
+} // namespace ringside

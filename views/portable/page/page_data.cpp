@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/page/page_data.h"
+
+#include "engine/library/measurement.h"
+#include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/json_text.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/topology.h"
+#include "engine/scenario/whole_epoch.h"
+#include "views/portable/moment/change_words.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/page/page_choice.h"
+#include "views/portable/page/page_packing.h"
+#include "views/portable/page/page_symbols.h"
+#include "views/portable/scenario/source_text.h"
+#include "views/portable/stage/inset_layout.h"
+#include "views/portable/stage/stage_captions.h"
+#include "views/portable/stage/stage_facts.h"
+#include "views/portable/stage/stage_layout.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace ringside {
+
+namespace {
+
+using Json = nlohmann::json;
+
+constexpr double mostPackedBytes = 1.5e6, mostBytes = 10e6;
+constexpr std::size_t slowRounds = 10;
+/// Wide, middling and narrow; the player takes the one that suits its screen.
+constexpr QSizeF stageSizes[]{{960, 440}, {640, 460}, {400, 470}};
+
+double tenth(double value) {
+    return std::round(value * 10) / 10;
+}
+
+Json boxOf(const QRectF& box, const QPointF& origin) {
+    return Json::array({tenth(box.x() - origin.x()), tenth(box.y() - origin.y()),
+        tenth(box.width()), tenth(box.height())});
+}
+
+/// Seconds by state, to a hundredth of a millisecond.
+Json secondsData(std::vector<std::array<double, 5>> rows) {
+    for (auto& row : rows)
+        for (double& seconds : row)
+            seconds = std::round(seconds * 1e5) / 1e5;
+    return rows;
+}
+
+Json lineData(const QLineF& line, const QPointF& origin) {
+    const QLineF moved = line.translated(-origin);
+    return Json::array(
+        {tenth(moved.x1()), tenth(moved.y1()), tenth(moved.x2()), tenth(moved.y2())});
+}
+
+Json racksData(const StageLayout& layout, const QPointF& origin) {
+    Json racks = Json::array();
+    for (const RackPlace& rack : layout.racks)
+        racks.push_back(Json::array({boxOf(rack.box, origin), tenth(rack.head)}));
+    return racks;
+}
+
+/// Where each worker stands in either tree.
+Json treesData(const StageLayout& layout, const QPointF& origin) {
+    Json trees = Json::array();
+    for (const std::vector<QPointF>& discs : layout.trees) {
+        Json places = Json::array();
+        for (const QPointF& disc : discs)
+            places.push_back(
+                Json::array({tenth(disc.x() - origin.x()), tenth(disc.y() - origin.y())}));
+        if (!discs.empty())
+            trees.push_back(places);
+    }
+    return trees;
+}
+
+/// Of a split model: the cards' titles, the groups, and the lines from cards to outer lanes.
+Json gridData(const StageLayout& layout, const QPointF& origin) {
+    if (!layout.isGrid())
+        return nullptr;
+    Json titles = Json::array(), groups = Json::array(), connectors = Json::array();
+    for (const CardPlace& card : layout.cards)
+        titles.push_back(card.title.toStdString());
+    for (const GridPlaces::Group& group : layout.grid.groups)
+        groups.push_back(
+            Json::array({boxOf(group.box, origin), group.name.toStdString(), tenth(group.indent)}));
+    for (const QLineF& connector : layout.grid.connectors)
+        connectors.push_back(lineData(connector, origin));
+    return {{"titles", titles}, {"groups", groups}, {"connectors", connectors}};
+}
+
+/// The tray of eager-SGD, or the two memory bars of a sharded model.
+Json insetData(const StageLayout& layout, const Scenario& scenario, const QPointF& origin) {
+    if (layout.inset.isEmpty())
+        return nullptr;
+    Json inset{{"box", boxOf(layout.inset, origin)}};
+    if (const MemoryComparison memory = memoryComparison(scenario); memory.unsharded > 0) {
+        const auto bars = layoutMemoryBars(layout.inset, layout.frameScale);
+        inset["heading"] = memoryHeading().toStdString();
+        inset["bars"] = Json::array({boxOf(bars[0], origin), boxOf(bars[1], origin)});
+        inset["texts"]
+            = Json::array({memory.unshardedText.toStdString(), memory.peakText.toStdString()});
+        return inset;
+    }
+    const TrayLayout tray = layoutTray(layout.inset, layout.workers, layout.frameScale);
+    inset["heading"] = trayHeading().toStdString();
+    inset["size"] = tenth(tray.size);
+    inset["named"] = tray.named;
+    for (const QPointF& centre : tray.centres)
+        inset["centres"].push_back(
+            Json::array({tenth(centre.x() - origin.x()), tenth(centre.y() - origin.y())}));
+    return inset;
+}
+
+Json metricsData(const CardMetrics& card) {
+    return Json::array({card.padding, card.nameLine, card.titleLine, card.diagramTop, card.name,
+        card.note, card.title, card.icon, card.band});
+}
+
+/// Places of everything on the stage, counted from its body's corner.
+Json layoutData(const PageRun& run, const QSizeF& size) {
+    const Scenario& scenario = run.scenario();
+    const StageLayout layout = layoutStage(scenario, QRectF(QPointF(), size));
+    const QPointF origin = layout.body.topLeft();
+    QRectF all = layout.body;
+    all |= layout.inset;
+    Json cards = Json::array(), links = Json::array(), trunks = Json::array();
+    for (const CardPlace& card : layout.cards)
+        cards.push_back(Json::array({boxOf(card.rect, origin), int(card.style),
+            std::round(card.scale * 100) / 100, metricsData(cardMetrics(card))}));
+    for (const QLineF& trunk : layout.trunks)
+        trunks.push_back(lineData(trunk, origin));
+    for (const Link& link : run.links)
+        for (const int tree : {0, 1}) {
+            const QLineF path = layout.path(link, tree).translated(-origin);
+            const bool there = layout.hasTrees() ? !layout.path(link, tree).isNull() : tree == 0;
+            if (there)
+                links.push_back(Json::array({link.from, link.to, tenth(path.x1()), tenth(path.y1()),
+                    tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link))}));
+        }
+    return {{"w", all.width()}, {"h", all.height()}, {"cards", cards}, {"links", links},
+        {"middle", boxOf(layout.middle, origin)}, {"markScale", layout.markScale},
+        {"frameScale", layout.frameScale}, {"ring", layout.topology == Topology::Ring},
+        {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
+        {"racks", racksData(layout, origin)}, {"trees", treesData(layout, origin)},
+        {"disc", tenth(layout.discRadius)}, {"phases", boxOf(layout.phases, origin)},
+        {"grid", gridData(layout, origin)}, {"trunks", trunks},
+        {"inset", insetData(layout, scenario, origin)}, {"labels", layout.labelsMessages},
+        {"key", keyData(stageKey(scenario, layout.cards.front().style))}};
+}
+
+template <typename Texts>
+Json textsData(const Texts& texts) {
+    Json list = Json::array();
+    for (const QString& text : texts)
+        list.push_back(text.toStdString());
+    return list;
+}
+
+/// How much has been kept, packed and not. Pieces are packed by themselves to count them: what one
+/// could share with those before it lies out of deflate's sight.
+class PageRoom {
+public:
+    explicit PageRoom(double share)
+        : m_share(share) { }
+    void add(const std::string& text) {
+        m_bytes += double(text.size());
+        m_pending += text;
+        if (m_pending.size() > 400'000)
+            count();
+    }
+    double used() const {
+        return std::max(m_bytes / mostBytes, m_packed / mostPackedBytes) / m_share;
+    }
+
+private:
+    void count() {
+        m_packed += double(packedText(m_pending).size());
+        m_pending.clear();
+    }
+    double m_share, m_bytes = 0, m_packed = 0;
+    std::string m_pending;
+};
+
+/// Index of the round that goes on at a moment.
+std::size_t roundAt(const std::vector<RoundRow>& rounds, Time moment) {
+    const auto after = std::partition_point(
+        rounds.begin(), rounds.end(), [&](const RoundRow& round) { return round.end <= moment; });
+    return std::min(std::size_t(after - rounds.begin()), rounds.size() - 1);
+}
+
+std::vector<std::size_t> slowestRounds(const std::vector<RoundRow>& rounds) {
+    std::vector<std::size_t> order(rounds.size());
+    std::iota(order.begin(), order.end(), 0);
+    const auto middle = order.begin() + std::ptrdiff_t(std::min(order.size(), slowRounds));
+    std::partial_sort(order.begin(), middle, order.end(), [&](std::size_t a, std::size_t b) {
+        return rounds[a].end - rounds[a].begin > rounds[b].end - rounds[b].begin;
+    });
+    return {order.begin(), middle};
+}
+
+std::vector<std::size_t> wantedRounds(const PageRun& run, const PageRequest& request) {
+    const std::vector<RoundRow>& rounds = run.store.rounds();
+    std::vector<std::size_t> order;
+    if (request.rounds) {
+        for (std::size_t i = 0; i < rounds.size(); ++i)
+            if (rounds[i].step >= request.rounds->first && rounds[i].step <= request.rounds->second)
+                order.push_back(i);
+        return order;
+    }
+    RoundChoice choice{rounds.size(), {}, slowestRounds(rounds)};
+    for (const PageMoment& moment : request.moments)
+        choice.wanted.push_back(std::size_t(std::max<Step>(0, moment.round)));
+    for (const ChangeEvent& change : run.store.changes())
+        choice.wanted.push_back(roundAt(rounds, change.at));
+    order = mostTellingFirst(choice);
+    order.resize(std::min(order.size(), request.mostRounds));
+    return order;
+}
+
+/// The texts of the rounds by their place in the run.
+std::map<std::size_t, std::string> keptRounds(PageRounds& encoder,
+    const std::vector<std::size_t>& order, double share,
+    const std::function<bool(double)>& goesOn) {
+    std::map<std::size_t, std::string> kept;
+    PageRoom room(share);
+    for (const std::size_t index : order) {
+        if (!goesOn(std::max(room.used(), double(kept.size()) / double(order.size()))))
+            throw PageStopped();
+        if (room.used() >= 1)
+            break;
+        std::string text = encoder.encode(index);
+        if (text.empty())
+            continue;
+        room.add(text);
+        kept.emplace(index, std::move(text));
+    }
+    return kept;
+}
+
+/// Test accuracy, or loss where there is none, over cluster time.
+Json learningData(const PageRun& run, const PageRounds& rounds) {
+    Json points = Json::array();
+    for (const EvaluationRow& row : run.store.evaluations())
+        points.push_back(Json::array({rounds.units(row.at),
+            isRegression(run.scenario()) ? row.testLoss : row.testAccuracy}));
+    return points;
+}
+
+/// Seconds by NodeState, as in epochStates.
+Json totalsData(const PageRun& run) {
+    std::vector<std::array<double, 5>> totals(std::size_t(run.nodes()));
+    for (const NodeAccount& node : run.store.accounts())
+        if (std::size_t(node.node) < totals.size())
+            totals[std::size_t(node.node)] = {node.wait.seconds(), node.compute.seconds(),
+                node.exposedCommunication.seconds(), node.update.seconds(), 0};
+    return secondsData(totals);
+}
+
+/// The round in which it happened, when, and the window's words for it.
+Json changeData(const PageRun& run, const PageRounds& rounds) {
+    Json marks = Json::array();
+    for (const ChangeEvent& change : run.store.changes())
+        if (const QString words = changeWords(change, run.workers()); !words.isEmpty())
+            marks.push_back(
+                Json::array({run.store.rounds()[roundAt(run.store.rounds(), change.at)].step,
+                    rounds.units(change.at), words.toStdString()}));
+    return marks;
+}
+
+/// The first round of each epoch but the first, and the end.
+Json epochEnds(const PageRun& run) {
+    Json ends = Json::array();
+    const std::vector<RoundRow>& rounds = run.store.rounds();
+    for (const EpochRow& epoch : run.store.epochs()) {
+        const auto after = std::partition_point(rounds.begin(), rounds.end(),
+            [&](const RoundRow& round) { return round.end <= epoch.end; });
+        ends.push_back(after == rounds.end() ? rounds.back().step + 1 : after->step);
+    }
+    return ends;
+}
+
+/// The model's epoch; 0 seconds if there is none, or the run was changed by hand.
+EpochEstimate estimateOf(const PageRun& run) {
+    const RunStore& store = run.store;
+    const auto input = store.run() && !changedByHand(run.scenario(), store.changes())
+        ? modelInputOfRun(run.scenario(), *store.run(), store.host())
+        : std::nullopt;
+    if (input && store.run()->kind == RunKind::Simulated
+        && formulaEstimate(*input).source != EstimateSource::Formula)
+        return {}; // it would be compared with itself
+    return input ? estimateEpoch(*input) : EpochEstimate();
+}
+
+Json nodeNames(const PageRun& run) {
+    Json names = Json::array();
+    for (Rank rank = 0; rank < run.nodes(); ++rank)
+        names.push_back(shortName(rank, run.workers()).toStdString());
+    return names;
+}
+
+Json factsOf(const PageRun& run, const PageRounds& rounds) {
+    const RackWords links = rackWords(run.scenario());
+    const TrafficSentence traffic = trafficSentence(run.scenario());
+    Json layouts = Json::array();
+    for (const QSizeF& size : stageSizes)
+        layouts.push_back(layoutData(run, size));
+    const EpochEstimate model = estimateOf(run);
+    return {{"name", architectureName(run.scenario()).toStdString()},
+        {"short", capital(architectureShortName(run.scenario())).toStdString()},
+        {"workers", run.workers()}, {"names", nodeNames(run)}, {"layouts", layouts},
+        {"traffic",
+            {traffic.before.toStdString(), traffic.number.toStdString(),
+                trafficCaption(traffic).toStdString()}},
+        {"links", textsData(std::array{links.inside, links.between, links.note})},
+        {"rackName", rackNamePattern(run.scenario()).toStdString()},
+        {"phases", textsData(phaseWords(run.scenario()))}, {"headings", textsData(treeHeadings())},
+        {"flatRing", {links.flatRing, durationText(links.flatRing).toStdString()}},
+        {"unsharded", memoryComparison(run.scenario()).unsharded},
+        {"gradientBytes", gradientBytes(run.scenario())},
+        {"secondsPerByte", SliceIndex({}, run.scenario()).secondsPerByte},
+        {"words", rounds.words()}, {"looks", rounds.looks()}, {"unit", rounds.unit()},
+        {"count", run.store.rounds().back().step + 1}, {"ends", epochEnds(run)},
+        {"marks", changeData(run, rounds)}, {"length", rounds.units(run.length())},
+        {"learning", learningData(run, rounds)}, {"accuracy", !isRegression(run.scenario())},
+        {"epochs", secondsData(run.epochStates)}, {"totals", totalsData(run)},
+        {"predicted", model.epoch.epochSeconds},
+        {"predictedBy", sourceText(model.source).toStdString()}};
+}
+
+} // namespace
+
+PageData pageData(const PageRun& run, const PageRequest& request, double share,
+    const std::function<bool(double)>& goesOn) {
+    PageRounds encoder(run);
+    const auto kept = keptRounds(encoder, wantedRounds(run, request), share, goesOn);
+    PageData data{jsonText(factsOf(run, encoder)), kept.size()};
+    data.json.pop_back(); // the closing brace
+    data.json += ",\"rounds\":[";
+    for (const auto& [index, text] : kept)
+        data.json += text + ',';
+    if (!kept.empty())
+        data.json.pop_back();
+    data.json += "]}";
+    return data;
+}
+
+PageContent::PageContent(const PagePhrases& phrases) {
+    Json text;
+    for (const auto& [name, phrase] : phrases)
+        text[name] = phrase.toStdString();
+    m_text = jsonText(text);
+}
+
+void PageContent::add(const std::string& run, std::size_t hue) {
+    const char* const comma = m_runs.empty() ? "" : ",";
+    m_hues += comma + std::to_string(hue);
+    m_runs += comma + run;
+}
+
+std::string PageContent::json(const std::string& more) const {
+    return "{\"text\":" + m_text + ",\"symbols\":" + jsonText(sharedSymbols()) + ",\"hues\":["
+        + m_hues + "],\"runs\":[" + m_runs + ']' + more + '}';
+}
+
+} // namespace ringside

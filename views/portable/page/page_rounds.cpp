@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/page/page_rounds.h"
+
+#include "engine/scenario/json_text.h"
+#include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/presenter.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/page/page_diagrams.h"
+#include "views/portable/stage/stage_captions.h"
+#include "views/portable/words/number_text.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace ringside {
+
+namespace {
+
+using Json = nlohmann::json;
+
+/// Every moment of the round at which something may change.
+std::vector<Time> changesIn(const PageRun& run, const RoundSlice& slice) {
+    std::vector<Time> times = updateTimes(slice);
+    times.insert(times.end(), {slice.round.begin, slice.round.end});
+    for (const MessageEvent& message : slice.messages)
+        times.insert(times.end(), {message.start, message.firstBit, message.delivered});
+    for (const auto& node : slice.states)
+        for (const StateEvent& state : node)
+            times.push_back(state.at);
+    const auto inside = [&](Time t) { return t >= slice.round.begin && t <= slice.round.end; };
+    for (const auto& worker : slice.memory)
+        for (const MemoryEvent& row : worker)
+            if (inside(row.at))
+                times.push_back(row.at);
+    for (const ChangeEvent& change : run.store.changes())
+        if (inside(change.at))
+            times.push_back(change.at);
+    for (Rank worker = 0; worker < run.workers() && !run.annotator.buffers().empty(); ++worker)
+        if (const auto* taken = run.annotator.buffers().takenBy(slice.round.step, worker))
+            for (const Time t : {taken->snapshot, taken->delivered})
+                if (inside(t))
+                    times.push_back(t);
+    std::sort(times.begin(), times.end());
+    times.erase(std::unique(times.begin(), times.end()), times.end());
+    return times;
+}
+
+/// A power of ten picoseconds of which a usual message (without messages: the round) lasts at least
+/// 500: then places are exact to a tenth of a pixel.
+std::int64_t unitFor(const RoundSlice& slice) {
+    std::vector<std::int64_t> lengths;
+    for (const MessageEvent& message : slice.messages)
+        lengths.push_back((message.delivered - message.start).ps);
+    std::sort(lengths.begin(), lengths.end());
+    const std::int64_t usual
+        = lengths.empty() ? (slice.round.end - slice.round.begin).ps : lengths[lengths.size() / 2];
+    std::int64_t unit = 1;
+    while (unit * 5000 <= usual)
+        unit *= 10;
+    return unit;
+}
+
+/// Each number as its difference from the one before: small numbers, which pack well.
+template <typename Numbers>
+Json gaps(const Numbers& numbers) {
+    Json result = Json::array();
+    typename Numbers::value_type last = 0;
+    for (const auto number : numbers)
+        result.push_back(number - std::exchange(last, number));
+    return result;
+}
+
+/// What a card shows below its name, as a letter and numbers; see DIAGRAMS in card_diagrams.js.
+/// Fractions are in thousandths.
+QString diagramText(const NodeFrame& node) {
+    QStringList fields;
+    const auto add = [&](const char* letter, std::initializer_list<std::int64_t> numbers) {
+        if (*letter)
+            fields << QString::fromUtf8(letter);
+        for (const std::int64_t number : numbers)
+            fields << QString::number(number);
+    };
+    const auto milli = [](double value) { return std::llround(1000 * value); };
+    if (node.dead)
+        return {};
+    if (const auto& stored = node.activations) {
+        add("a",
+            {stored->capacity, node.pass ? node.pass->microbatch + 1 : 0,
+                node.pass && node.pass->forward});
+        for (const ActivationSlot& slot : stored->microbatches)
+            add("", {3 * slot.microbatch + int(slot.use)});
+    } else if (!node.call.isEmpty()) {
+        add("c", {});
+    } else if (const auto& own = node.slices) {
+        add("l", {own->layers, own->ranks, own->rank, own->firstActive, own->endActive});
+    } else if (const auto& held = node.holding) {
+        add("m", {milli(held->own), milli(held->all() - held->coming), milli(held->most)});
+    } else if (const auto& track = node.track) {
+        add("t", {track->step + 1, track->cells, track->done});
+    } else if (node.showsProgress()) {
+        add("p", {});
+    } else if (const auto& rest = node.leftOver) {
+        add("r", {milli(rest->gradient), milli(rest->rest), rest->lost});
+    } else if (!node.stacks.empty()) {
+        add("s", {node.stackHeight});
+        for (const int slices : node.stacks)
+            add("", {slices});
+    } else if (!node.parts.empty() && node.stackHeight == 0) {
+        const double sum = std::reduce(node.parts.begin(), node.parts.end());
+        add("b", {50 * std::llround(20 * sum / double(node.parts.size()))});
+    }
+    return fields.join(u' ');
+}
+
+/// A percentage grows while the page plays, so the player fills it in.
+QString withoutPercentage(QString detail) {
+    static const QRegularExpression percentage(QStringLiteral("\\d+ %"));
+    return detail.contains(u'%') ? detail.replace(percentage, QStringLiteral("# %")) : detail;
+}
+
+/// Two letters a cell of the window's contributions: what it is, and its age ("z" = 35 or more).
+std::string cellText(const ContributionRows& rows, Rank worker, Step round) {
+    const ContributionCell& cell = rows.cell(worker, round);
+    const char what = rows.isDead(worker, round) ? 'D' : "NOL"[std::size_t(cell.what)];
+    const char age = "0123456789abcdefghijklmnopqrstuvwxyz"[std::clamp(cell.age, 0, 35)];
+    return {what, age};
+}
+
+} // namespace
+
+struct PageRounds::Round {
+    Round(const PageRun& run, RoundSlice&& cut)
+        : slice(std::move(cut))
+        , index(slice, run.scenario())
+        , times(changesIn(run, slice)) { }
+    int at(Time t) const {
+        return int(std::lower_bound(times.begin(), times.end(), t) - times.begin());
+    }
+
+    RoundSlice slice;
+    SliceIndex index;
+    std::vector<Time> times;
+};
+
+PageRounds::PageRounds(const PageRun& run)
+    : m_run(run)
+    , m_reader(run.file, run.scenario()) {
+    word({});
+}
+
+std::int64_t PageRounds::units(Time time) const {
+    return std::llround(double(time.ps) / double(std::max<std::int64_t>(1, m_unit)));
+}
+
+std::string PageRounds::encode(std::size_t index) {
+    const Step step = m_run.store.rounds()[index].step;
+    RoundSlice slice = roundFromFile(m_reader, m_run.scenario(), step);
+    if (slice.empty())
+        return {};
+    if (m_unit == 0)
+        m_unit = unitFor(slice);
+    const Round round(m_run, std::move(slice));
+    const Time begin = round.slice.round.begin;
+    std::vector<std::int64_t> times;
+    for (const Time time : round.times)
+        times.push_back(units(time - begin));
+    Json row = Json::array({step, units(begin), units(round.slice.round.end - begin), gaps(times),
+        messages(round), states(round)});
+    addFrames(round, row);
+    Json updates = Json::array();
+    for (const Time update : updateTimes(round.slice))
+        updates.push_back(round.at(update));
+    row.insert(row.end(),
+        {updates, m_words.of(contributions(round.slice.round.step)), phases(round),
+            stragglers(round), pageDiagrams(m_run.scenario(), round.slice)});
+    if (const double seconds = scheduleSeconds(round.slice); seconds > 0)
+        row.push_back(seconds);
+    return jsonText(row);
+}
+
+/// From, to, mark (+ 4: control, 8: in the second tree, 16: compressed), label, bytes, slices;
+/// start, and from there to the end and to the first bit's arrival; the height of a stack.
+Json PageRounds::messages(const Round& round) {
+    std::array<Json, 6> columns;
+    columns.fill(Json::array());
+    std::vector<int> starts;
+    Json ends = Json::array(), firstBits = Json::array();
+    for (std::size_t i = 0; i < round.slice.messages.size(); ++i) {
+        const MessageEvent& message = round.slice.messages[i];
+        const MessageKindInfo& kind = info(message.kind);
+        const int mark = int(kind.mark) + 4 * int(kind.control) + 8 * treeOf(message)
+            + 16 * int(round.index.isCompressed(message));
+        const std::int64_t row[]{message.from, message.to, mark,
+            word(messageLabel(message, round.index)), std::llround(message.bytes.value),
+            round.index.presenter->slicesIn(i, round.slice, round.index)};
+        for (std::size_t column = 0; column < columns.size(); ++column)
+            columns[column].push_back(row[column]);
+        starts.push_back(round.at(message.start));
+        ends.push_back(round.at(message.delivered) - starts.back());
+        firstBits.push_back(round.at(message.firstBit) - starts.back());
+    }
+    Json result(columns);
+    result.insert(result.end(),
+        {gaps(starts), ends, firstBits, round.index.presenter->stackHeight(round.index)});
+    return result;
+}
+
+/// Node, time, state (+ 8: the node left the run in an earlier step); for each node, the length of
+/// a computation that outlasts the round.
+Json PageRounds::states(const Round& round) const {
+    Json nodes = Json::array(), times = Json::array(), states = Json::array();
+    for (std::size_t node = 0; node < round.slice.states.size(); ++node)
+        for (const StateEvent& state : round.slice.states[node]) {
+            const bool left
+                = &state == &round.slice.states[node].back() && state.step < round.slice.round.step;
+            nodes.push_back(node);
+            times.push_back(round.at(state.at));
+            states.push_back(int(state.state) + 8 * int(left));
+        }
+    Json lastComputes = Json::array();
+    for (const std::vector<StateEvent>& rows : round.slice.states)
+        lastComputes.push_back(rows.empty() || rows.back().state != NodeState::Compute
+                ? 0
+                : units(Time::fromSeconds(
+                    m_run.annotator.computes().secondsAt(rows.back().node, rows.back().at))));
+    return Json::array({nodes, times, states, lastComputes});
+}
+
+PageRounds::Look PageRounds::lookOf(const NodeFrame& node) {
+    const auto text = [&](const QString& words) {
+        return word(node.state == NodeState::Compute ? withoutPercentage(words) : words);
+    };
+    return {word(node.action), text(node.detail), word(node.tag), word(node.role),
+        word(node.leftOver ? leftOverWords(node) : node.buffer), word(diagramText(node)),
+        word(node.damage), text(node.shownNote()), word(badgeText(node)), word(footerText(node)),
+        int(node.activity()), int(node.communicating) + 2 * int(node.culprit),
+        node.contribution ? int(*node.contribution) + 1 : 0, node.staleness};
+}
+
+void PageRounds::addFrames(const Round& round, Json& row) {
+    std::vector<int> lookTimes;
+    Json nodes = Json::array(), looks = Json::array(), heads = Json::array(), cuts = Json::array();
+    std::vector<int> shown(std::size_t(round.index.nodes()), -1);
+    Json head;
+    std::vector<Link> cut;
+    for (int i = round.at(round.slice.round.begin); i <= round.at(round.slice.round.end); ++i) {
+        const StageFrame frame = m_run.annotator.annotated(
+            cardsAt(round.slice, round.index, round.times[std::size_t(i)]), round.slice);
+        for (const NodeFrame& node : frame.nodes)
+            if (const int look = m_looks.of(lookOf(node));
+                std::exchange(shown[std::size_t(node.rank)], look) != look) {
+                lookTimes.push_back(i);
+                nodes.push_back(node.rank);
+                looks.push_back(look);
+            }
+        const Json now = Json::array({word(frame.sentence), word(frame.hop), word(frame.hopPhase),
+            frame.waitingSince ? round.at(*frame.waitingSince) : -1});
+        if (std::exchange(head, now) != now)
+            heads.push_back(Json::array({i, now}));
+        if (std::exchange(cut, frame.cuts) != frame.cuts) {
+            Json pairs = Json::array();
+            for (const Link& link : cut)
+                pairs.push_back(Json::array({link.from, link.to}));
+            cuts.push_back(Json::array({i, pairs}));
+        }
+    }
+    row.insert(row.end(), {Json::array({gaps(lookTimes), nodes, looks}), heads, cuts});
+}
+
+/// Of a hierarchical exchange: when it begins, the seconds of its phases, how long all take.
+Json PageRounds::phases(const Round& round) const {
+    const auto bar = phasesAt(round.slice, round.index, round.slice.round.end);
+    if (!bar)
+        return 0;
+    return Json::array({(bar->begin - round.slice.round.begin).seconds(), bar->seconds,
+        durationText(bar->total()).toStdString()});
+}
+
+/// Ranks of the round's stragglers.
+Json PageRounds::stragglers(const Round& round) const {
+    Json ranks = Json::array();
+    for (const Slowdown& slow :
+        m_run.annotator.computes().stragglers(round.slice.round.begin, round.slice.round.end))
+        ranks.push_back(slow.worker);
+    return ranks;
+}
+
+std::string PageRounds::contributions(Step round) const {
+    std::string cells;
+    if (m_run.contributions.isEager() && round < m_run.contributions.rounds())
+        for (Rank worker = 0; worker < m_run.workers(); ++worker)
+            cells += cellText(m_run.contributions, worker, round);
+    return cells;
+}
+
+} // namespace ringside

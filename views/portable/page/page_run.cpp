@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/page/page_run.h"
+
+#include "views/portable/moment/epoch_starts.h"
+#include "views/portable/page/page_request.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+/// Adds up what workers do, by the epoch that their steps belong to.
+class EpochStates {
+public:
+    explicit EpochStates(int workers)
+        : m_last(std::size_t(std::max(workers, 0))) { }
+
+    void add(const RunBatch& batch) {
+
+        for (const StateEvent& state : batch.states)
+            if (std::size_t(state.node) < m_last.size())
+                add(state);
+    }
+    std::vector<std::array<double, 5>> means(const RunStore& store) const {
+        const std::vector<std::size_t> starts = epochStarts(store.rounds(), store.epochs());
+        std::vector<std::array<double, 5>> means(starts.size());
+        for (const auto& [step, sums] : m_sums) {
+            const auto round = store.indexOf(step);
+            if (!round)
+                continue;
+            auto& epoch
+                = means[std::size_t(std::ranges::upper_bound(starts, *round) - starts.begin() - 1)];
+            for (std::size_t state = 0; state < sums.size(); ++state)
+                epoch[state] += sums[state] / double(m_last.size());
+        }
+        means.resize(store.epochs().size());
+        return means;
+    }
+
+private:
+    void add(const StateEvent& state) {
+        std::optional<StateEvent>& last = m_last[std::size_t(state.node)];
+        if (last && last->step >= 0)
+            m_sums[last->step][std::size_t(last->state)] += (state.at - last->at).seconds();
+        last = state;
+    }
+
+    std::vector<std::optional<StateEvent>> m_last; ///< by worker
+    std::map<Step, std::array<double, 5>> m_sums;
+};
+
+} // namespace
+
+PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn) {
+    RunReader reader(file, RowsRead::AllButMessages);
+    PageRun run;
+    run.file = file;
+    run.store.begin(reader.scenario());
+    run.store.setHead(reader.scenario(), reader.host());
+    run.annotator = FrameAnnotator(reader.scenario());
+    run.contributions.begin(reader.scenario());
+    if (!run.scenario().python)
+        for (const Link& link : linksOf(run.scenario()))
+            run.links.insert(link);
+    EpochStates states(run.workers());
+    readBatches(reader, [&](const RunBatch& batch) {
+        if (!goesOn())
+            throw PageStopped();
+        run.store.append(batch);
+        run.annotator.add(batch);
+        run.contributions.add(batch);
+        states.add(batch);
+        for (const CallEvent& call : batch.calls)
+            if (call.peer != noRank && call.peer != call.node)
+                run.links.insert(call.kind == CallKind::Send ? Link{call.node, call.peer}
+                                                             : Link{call.peer, call.node});
+    });
+    run.epochStates = states.means(run.store);
+    return run;
+}
+
+} // namespace ringside

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/moment/contribution_rows.h"
+#include "views/portable/moment/frame_annotator.h"
+#include "views/portable/moment/run_store.h"
+
+#include <array>
+#include <functional>
+#include <set>
+
+namespace ringside {
+
+/// What a page tells of a run besides the messages, which are read round by round.
+struct PageRun {
+    std::string file;
+    RunStore store{1};
+    FrameAnnotator annotator;
+    ContributionRows contributions;
+    /// Seconds of a mean worker in each NodeState, by epoch.
+    std::vector<std::array<double, 5>> epochStates;
+
+    /// Those of the architecture, or those that Python code has used.
+    std::set<Link> links;
+
+    const Scenario& scenario() const { return store.scenario(); }
+    int workers() const { return scenario().cluster.workers; }
+    int nodes() const { return workers() + serverCount(scenario()); }
+    /// Whether it has a round to show.
+    bool empty() const { return store.rounds().empty(); }
+    /// Cluster time from its begin to its end.
+    Time length() const { return store.end() ? store.end()->cluster : store.now(); }
+};
+
+/// `goesOn` is asked after each batch of rows; false: PageStopped. Throws FileError.
+PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn);
+
+} // namespace ringside

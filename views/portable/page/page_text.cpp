@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/page/page_text.h"
+
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/stage/stage_captions.h"
+
+#include <QLocale>
+
+namespace ringside {
+
+namespace {
+
+struct Phrase {
+    const char* name;
+    const char* text;
+};
+
+constexpr Phrase frameWords[]{
+    {"language", QT_TRANSLATE_NOOP("PageText", "en")},
+    {"stage", QT_TRANSLATE_NOOP("PageText", "Animation")},
+    {"playback", QT_TRANSLATE_NOOP("PageText", "Playback")},
+    {"rounds", QT_TRANSLATE_NOOP("PageText", "Steps")},
+    {"timeline", QT_TRANSLATE_NOOP("PageText", "Timeline")},
+    {"schedule", QT_TRANSLATE_NOOP("PageText", "Pipeline schedule")},
+    {"memory-over-time", QT_TRANSLATE_NOOP("PageText", "Memory over time")},
+    {"charts", QT_TRANSLATE_NOOP("PageText", "Charts")},
+    {"contributions", QT_TRANSLATE_NOOP("PageText", "Contributions")},
+    {"moments", QT_TRANSLATE_NOOP("PageText", "Bookmarks")},
+    {"accuracy", QT_TRANSLATE_NOOP("PageText", "Test accuracy")},
+    {"loss", QT_TRANSLATE_NOOP("PageText", "Test loss")},
+    {"epoch-time", QT_TRANSLATE_NOOP("PageText", "Epoch time")},
+    {"epoch-time-unit", QT_TRANSLATE_NOOP("PageText", "seconds, mean over workers")},
+    {"workers-time", QT_TRANSLATE_NOOP("PageText", "Time per worker")},
+    {"workers-time-unit", QT_TRANSLATE_NOOP("PageText", "whole run")},
+    {"about", QT_TRANSLATE_NOOP("PageText", "About this run")},
+    {"numbers", QT_TRANSLATE_NOOP("PageText", "Results per epoch and worker")},
+    {"keys", QT_TRANSLATE_NOOP("PageText", "Keyboard shortcuts")},
+    {"again", QT_TRANSLATE_NOOP("PageText", "Open this run's scenario in Ringside")},
+    {"again-how",
+        QT_TRANSLATE_NOOP("PageText",
+            "Drag this file onto the Ringside window, or use ringside-cli run FILE.html. The "
+            "scenario as JSON:")},
+    {"save", QT_TRANSLATE_NOOP("PageText", "Save the scenario")},
+    {"link", QT_TRANSLATE_NOOP("PageText", "Copy a link to this moment")},
+    {"no-scripts",
+        QT_TRANSLATE_NOOP("PageText",
+            "Scripts are disabled in this preview, so the animation repeats a single step. To play "
+            "the whole run, open the file in a browser. On an iPhone or iPad, the file must be "
+            "served from a website.")},
+};
+
+constexpr Phrase playerWords[]{
+    {"round", QT_TRANSLATE_NOOP("PageText", "Step %1")},
+    {"of", QT_TRANSLATE_NOOP("PageText", "of %1, at %2")},
+    {"span", QT_TRANSLATE_NOOP("PageText", "cluster time, steps %1 to %2")},
+    {"stored", QT_TRANSLATE_NOOP("PageText", "%1 stored")},
+    {"badge", QT_TRANSLATE_NOOP("PageText", "1 s on screen = %1")},
+    {"epoch", QT_TRANSLATE_NOOP("PageText", "epoch %1")},
+    {"over", QT_TRANSLATE_NOOP("PageText", "finished after %1")},
+    {"dark", QT_TRANSLATE_NOOP("PageText", "Dark theme")},
+    {"light", QT_TRANSLATE_NOOP("PageText", "Light theme")},
+    {"play", QT_TRANSLATE_NOOP("PageText", "Play")},
+    {"pause", QT_TRANSLATE_NOOP("PageText", "Pause")},
+    {"back", QT_TRANSLATE_NOOP("PageText", "Previous message")},
+    {"on", QT_TRANSLATE_NOOP("PageText", "Next message")},
+    {"round-back", QT_TRANSLATE_NOOP("PageText", "Previous step")},
+    {"round-on", QT_TRANSLATE_NOOP("PageText", "Next step")},
+    {"repeat", QT_TRANSLATE_NOOP("PageText", "Repeat this step")},
+    {"speed", QT_TRANSLATE_NOOP("PageText", "Speed")},
+    {"space", QT_TRANSLATE_NOOP("PageText", "Space")},
+    {"predicted", QT_TRANSLATE_NOOP("PageText", "predicted")},
+    {"waits", QT_TRANSLATE_NOOP("PageText", "waits %1")},
+    {"moving", QT_TRANSLATE_NOOP("PageText", "%1 in transit from %2 to %3.")},
+    {"cut", QT_TRANSLATE_NOOP("PageText", "The link between %1 and %2 is cut.")},
+    {"copied", QT_TRANSLATE_NOOP("PageText", "Link copied.")},
+    {"old",
+        QT_TRANSLATE_NOOP("PageText",
+            "The animation requires a newer browser. The description and results are below.")},
+};
+
+} // namespace
+
+PagePhrases pagePhrases() {
+    PagePhrases phrases;
+    for (const Phrase& phrase : frameWords)
+        phrases[phrase.name] = PageText::tr(phrase.text);
+    for (const Phrase& phrase : playerWords)
+        phrases[phrase.name] = PageText::tr(phrase.text);
+    // Labels that the GUI shows too use its translations.
+    phrases.insert({{"traffic", StageText::tr("%1 %2 per step")}, {"waited", waitedCaption()},
+        {"gradient", StageText::tr("gradient")}, {"residual", StageText::tr("residual")},
+        {"dropped", StageText::tr("dropped")}});
+    phrases["decimal"] = QLocale().decimalPoint();
+    phrases["thousands"] = QStringLiteral("%L1").arg(1000).mid(1).chopped(3); // what separates them
+    return phrases;
+}
+
+} // namespace ringside

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scenario/architecture_options.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/split_validation.h"
+#include "engine/scenario/words.h"
+#include "views/portable/scenario/editor_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <set>
+
+namespace ringside {
+
+namespace {
+
+struct OptionText {
+    Q_DECLARE_TR_FUNCTIONS(ArchitectureOptions)
+};
+
+template <typename Value>
+Choice optionChoice(const QString& text, Value ArchitectureSettings::*member, Value value) {
+    return {text, [member, value](Scenario& scenario) { scenario.architecture.*member = value; }};
+}
+
+/// `counts` and the scenario's own.
+std::vector<Choice> countChoices(const Scenario& scenario, int ArchitectureSettings::*member,
+    std::set<int> counts, QString (*text)(int)) {
+    counts.insert(scenario.architecture.*member);
+    std::vector<Choice> choices;
+    choices.reserve(counts.size());
+    for (const int count : counts)
+        choices.push_back(optionChoice(text(count), member, count));
+    return choices;
+}
+
+/// Those that leave at least two workers per group.
+std::set<int> groupCounts(int workers) {
+    std::set<int> counts;
+    for (int count = 1; 2 * count <= workers; ++count)
+        if (workers % count == 0)
+            counts.insert(count);
+    return counts;
+}
+
+ArchitectureOption overlapOption(const Scenario& scenario) {
+    constexpr auto member = &ArchitectureSettings::overlap;
+    std::vector<Choice> choices{optionChoice(OptionText::tr("no overlap"), member, Overlap::None),
+        optionChoice(OptionText::tr("overlap within a step"), member, Overlap::WithinStep)};
+    if (hasFeature(scenario.architecture.kind, OverlapsSteps))
+        choices.push_back(
+            optionChoice(OptionText::tr("overlap across steps"), member, Overlap::AcrossSteps));
+    return {"architecture.overlap", choices};
+}
+
+ArchitectureOption rackOption(const Scenario& scenario) {
+    std::set<int> counts = groupCounts(scenario.cluster.workers);
+    counts.erase(1);
+    counts.insert(scenario.cluster.racks);
+    ArchitectureOption option{"cluster.racks", {}};
+    for (const int count : counts)
+        option.choices.push_back({OptionText::tr("%n rack(s)", nullptr, count),
+            [count](Scenario& changed) { changed.cluster.racks = count; }});
+    return option;
+}
+
+ArchitectureOption eagerOption(const Scenario& scenario) {
+    constexpr int maxListed = 32;
+    constexpr auto late = &ArchitectureSettings::lateGradient;
+    if (triggerOf(scenario.architecture.kind) != Trigger::Quorum)
+        return {"architecture.late_gradient",
+            {optionChoice(OptionText::tr("late gradients add up"), late, LateGradient::Accumulate),
+                optionChoice(
+                    OptionText::tr("keep the newest late one"), late, LateGradient::Replace),
+                optionChoice(OptionText::tr("drop late gradients"), late, LateGradient::Drop)}};
+    std::set<int> counts{scenario.cluster.workers};
+    for (int count = 1; count < std::min(scenario.cluster.workers, maxListed); ++count)
+        counts.insert(count);
+    return {"architecture.quorum",
+        countChoices(scenario, &ArchitectureSettings::quorum, counts,
+            [](int count) { return OptionText::tr("quorum of %1").arg(count); })};
+}
+
+std::vector<ArchitectureOption> splitOptions(const Scenario& scenario) {
+    if (!hasFeature(scenario.architecture.kind, HasStages))
+        return {{"architecture.data_parallel",
+            countChoices(scenario, &ArchitectureSettings::dataParallel,
+                groupCounts(scenario.cluster.workers),
+                [](int count) { return OptionText::tr("%n replica(s)", nullptr, count); })}};
+    return {{"architecture.schedule", scheduleChoices()},
+        {"architecture.microbatches", microbatchChoices(scenario)}};
+}
+
+} // namespace
+
+std::vector<ArchitectureOption> mainOptions(const Scenario& scenario) {
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (scenario.python)
+        return {};
+    if (hasServers(kind))
+        return {{"architecture.servers",
+            countChoices(scenario, &ArchitectureSettings::servers, {1, 2, 3, 4, 8},
+                [](int count) { return OptionText::tr("%n server(s)", nullptr, count); })}};
+    if (shardsState(kind))
+        return {{"architecture.zero_stage",
+            countChoices(scenario, &ArchitectureSettings::zeroStage, {1, 2, 3},
+                [](int stage) { return OptionText::tr("ZeRO stage %1").arg(stage); })}};
+    if (hasLocalSteps(kind))
+        return {{"architecture.period",
+            countChoices(scenario, &ArchitectureSettings::period, {1, 2, 4, 8, 16, 32},
+                [](int steps) { return OptionText::tr("period of %n step(s)", nullptr, steps); })}};
+    if (isEager(kind))
+        return {eagerOption(scenario)};
+    if (splitsModel(kind))
+        return splitOptions(scenario);
+    if (topologyOf(kind) == Topology::Racks && !scenario.cluster.gpusPerNode)
+        return {rackOption(scenario)};
+    if (hasFeature(kind, OverlapsBuckets | OverlapsOtherwise))
+        return {overlapOption(scenario)};
+    return {};
+}
+
+std::vector<Choice> scheduleChoices() {
+    using enum PipelineSchedule;
+    std::vector<Choice> all;
+    for (const PipelineSchedule schedule : {GPipe, OneFOneB, Interleaved, ZeroBubbleH1})
+        all.push_back(optionChoice(QCoreApplication::translate("ScenarioField",
+                                       choiceText("architecture.schedule", textOf(schedule))),
+            &ArchitectureSettings::schedule, schedule));
+    return all;
+}
+
+std::vector<Choice> microbatchChoices(const Scenario& scenario) {
+    constexpr int maxListed = 32;
+    std::set<int> counts;
+    Scenario changed = scenario;
+    for (int& count = changed.architecture.microbatches = 1; count <= maxListed; ++count)
+        if (hasValidSplit(changed))
+            counts.insert(count);
+    return countChoices(scenario, &ArchitectureSettings::microbatches, counts,
+        [](int count) { return OptionText::tr("%n micro-batch(es)", nullptr, count); });
+}
+
+} // namespace ringside

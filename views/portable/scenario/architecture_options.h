@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/scenario/choices.h"
+
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// The values of one setting that a list offers. They include the scenario's own.
+struct ArchitectureOption {
+    std::string path;
+    std::vector<Choice> choices;
+};
+
+/// The settings that matter most for the scenario's architecture: at most two.
+std::vector<ArchitectureOption> mainOptions(const Scenario& scenario);
+
+std::vector<Choice> scheduleChoices();
+/// The micro-batch counts up to 32 that are valid for the scenario, and its own.
+std::vector<Choice> microbatchChoices(const Scenario& scenario);
+
+} // namespace ringside

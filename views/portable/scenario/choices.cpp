@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scenario/choices.h"
+
+#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/model_adaptation.h"
+#include "engine/scenario/presets.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/workloads.h"
+#include "views/portable/words/number_text.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+/// The preset's name in the user's language; empty where the rate says it all.
+QString placeName(const NetworkPreset& preset) {
+    if (preset.id == "home-wifi")
+        return QCoreApplication::translate("Choices", "home Wi-Fi");
+    if (preset.id == "data-centre")
+        return QCoreApplication::translate("Choices", "data centre");
+    return {};
+}
+
+Choice networkChoice(const NetworkPreset& preset) {
+    const QString numbers = QStringLiteral("%1, %2").arg(
+        rateText(preset.bandwidthBitsPerS), durationText(preset.latencyS));
+    const QString place = placeName(preset);
+    return {place.isEmpty() ? numbers : QStringLiteral("%1: %2").arg(place, numbers),
+        [preset](Scenario& scenario) { scenario = withPreset(scenario, preset); }};
+}
+
+Choice slowWorker(double factor) {
+    return {QString::fromUtf8("%1 × %2")
+                .arg(QCoreApplication::translate("Choices", "one straggler"))
+                .arg(QLocale().toString(factor, 'g', 6)),
+        [factor](Scenario& scenario) {
+            Straggler straggler;
+            straggler.kind = StragglerKind::Fixed;
+            straggler.worker = std::min(3, scenario.cluster.workers - 1);
+            straggler.factor = factor;
+            scenario.cluster.stragglers = {straggler};
+        }};
+}
+
+/// A delay that is felt next to the compute time of one batch.
+double feltDelay(const Scenario& scenario) {
+    const ComputeSettings& compute = scenario.cluster.compute;
+    if (compute.kind == ComputeKind::Fixed && compute.seconds > 0)
+        return compute.seconds;
+    return isTimingStudy(scenario) && compute.kind == ComputeKind::PerSample
+        ? compute.seconds * scenario.training.batch
+        : 0.02;
+}
+
+Choice modelChoice(const QString& name, const std::vector<int>& layers) {
+    return {QStringLiteral("%1, %2").arg(name, layersText(layers)), [layers](Scenario& scenario) {
+                if (scenario.model.layers != layers)
+                    scenario.architecture.units = {}; // listed ones are of the other model
+                scenario.model.layers = layers;
+            }};
+}
+
+template <typename Preset>
+std::vector<Choice> presetChoices(
+    std::span<const Preset> presets, Scenario (*with)(Scenario, const Preset&)) {
+    std::vector<Choice> choices;
+    for (const Preset& preset : presets)
+        choices.push_back({QString::fromUtf8(preset.name),
+            [&preset, with](Scenario& scenario) { scenario = with(scenario, preset); },
+            QCoreApplication::translate("Catalog", std::string(preset.source).c_str())});
+    return choices;
+}
+
+/// The workloads, and a way back to a model that can be trained.
+std::vector<Choice> timingStudyModels() {
+    std::vector<Choice> choices = workloadChoices();
+    for (std::size_t i = 0; i < choices.size(); ++i)
+        choices[i].apply = [&workload = workloads()[i]](Scenario& scenario) {
+            if (workloadOf(scenario) != &workload) // keeps a changed batch size
+                scenario = withWorkload(scenario, workload);
+        };
+    choices.push_back({QCoreApplication::translate("Choices", "MLP (default scenario)"),
+        [](Scenario& scenario) { scenario = scenarioFromJson(builtInScenarios().front().text); }});
+    return choices;
+}
+
+} // namespace
+
+std::vector<Choice> clusterNetworkChoices() {
+    return presetChoices(clusterNetworks(), withNetwork);
+}
+
+std::vector<Choice> interconnectChoices() {
+    return presetChoices(interconnects(), withInterconnect);
+}
+
+std::vector<Choice> workloadChoices() {
+    return presetChoices(workloads(), withWorkload);
+}
+
+static bool isListedNetwork(std::string_view id) {
+    constexpr std::array<std::string_view, 6> nearDuplicates{"10-gigabit", "data-centre",
+        "ethernet-1", "ethernet-40", "ethernet-100-nccl", "infiniband-200"};
+    return std::ranges::count(nearDuplicates, id) == 0;
+}
+
+static std::vector<Choice> presetNetworks(bool listed) {
+    std::vector<Choice> choices;
+    for (const NetworkPreset& preset : networkPresets())
+        if (isListedNetwork(preset.id) == listed)
+            choices.push_back(networkChoice(preset));
+    const std::vector<Choice> cluster = clusterNetworkChoices();
+    for (std::size_t i = 0; i < cluster.size(); ++i)
+        if (isListedNetwork(clusterNetworks()[i].id) == listed)
+            choices.push_back(cluster[i]);
+    return choices;
+}
+
+std::vector<Choice> networkChoices() {
+    std::vector<Choice> choices = presetNetworks(true);
+    choices.push_back({QCoreApplication::translate("Choices", "not emulated"),
+        [](Scenario& scenario) { scenario.cluster.emulate = false; }});
+    return choices;
+}
+
+QString unlistedNetworkName(const Scenario& scenario) {
+    const std::vector<Choice> unlisted = presetNetworks(false);
+    const int index = matching(unlisted, scenario);
+    return index < 0 ? QString() : unlisted[std::size_t(index)].text;
+}
+
+std::vector<Choice> stragglerChoices(const Scenario& scenario) {
+    const double delay = feltDelay(scenario);
+    return {
+        {QCoreApplication::translate("Choices", "no stragglers"),
+            [](Scenario& changed) { changed.cluster.stragglers.clear(); }},
+        slowWorker(2),
+        slowWorker(4),
+        {QCoreApplication::translate("Choices", "one random worker per step"),
+            [delay](Scenario& changed) {
+                Straggler straggler;
+                straggler.kind = StragglerKind::Random;
+                straggler.delayS = delay;
+                changed.cluster.stragglers = {straggler};
+            }},
+        {QCoreApplication::translate("Choices", "delay grows with rank"),
+            [delay](Scenario& changed) {
+                Straggler straggler;
+                straggler.kind = StragglerKind::LinearSkew;
+                straggler.stepS = delay / 4;
+                changed.cluster.stragglers = {straggler};
+            }},
+        {QCoreApplication::translate("Choices", "occasional slow phases"),
+            [](Scenario& changed) {
+                Straggler straggler;
+                straggler.kind = StragglerKind::Bursty;
+                straggler.probability = 0.02;
+                straggler.meanSteps = 10;
+                straggler.factor = 3;
+                changed.cluster.stragglers = {straggler};
+            }},
+    };
+}
+
+static std::vector<Choice> shallowModels(const Scenario& scenario) {
+    if (scenario.data.source == DataSource::FashionMini)
+        return {modelChoice(QCoreApplication::translate("Choices", "small"), {196, 32, 10}),
+            modelChoice(QCoreApplication::translate("Choices", "medium"), {196, 64, 10}),
+            modelChoice(QCoreApplication::translate("Choices", "large"), {196, 256, 64, 10})};
+    if (scenario.data.source == DataSource::Csv || scenario.data.source == DataSource::Hyperplane
+        || scenario.data.source == DataSource::Spiral) { // the data set decides about the ends
+        const int inputs = scenario.model.layers.front(), outputs = scenario.model.layers.back();
+        return {modelChoice(QCoreApplication::translate("Choices", "one layer"), {inputs, outputs}),
+            modelChoice(QCoreApplication::translate("Choices", "small"), {inputs, 32, outputs}),
+            modelChoice(
+                QCoreApplication::translate("Choices", "large"), {inputs, 64, 64, outputs})};
+    }
+    return {modelChoice(QCoreApplication::translate("Choices", "small"), {784, 64, 10}),
+        modelChoice(QCoreApplication::translate("Choices", "medium"), {784, 128, 10}),
+        modelChoice(QCoreApplication::translate("Choices", "large"), {784, 256, 64, 10})};
+}
+
+std::vector<Choice> modelChoices(const Scenario& scenario) {
+    if (isTimingStudy(scenario))
+        return timingStudyModels();
+    std::vector<Choice> models = shallowModels(scenario);
+    models.push_back(
+        modelChoice(QCoreApplication::translate("Choices", "deep"), deepLayers(scenario)));
+    return models;
+}
+
+std::vector<int> batchChoices(const Scenario& scenario) {
+    std::vector<int> batches;
+    for (int batch : {5, 10, 20, 25, 50, 100, 200, 250, 500, 1000})
+        if (std::int64_t(batch) * scenario.training.accumulationSteps * replicaCount(scenario)
+            <= assumedSampleCount(scenario))
+            batches.push_back(batch);
+    if (std::find(batches.begin(), batches.end(), scenario.training.batch) == batches.end())
+        batches.push_back(scenario.training.batch);
+    std::sort(batches.begin(), batches.end());
+    return batches;
+}
+
+int matching(const std::vector<Choice>& choices, const Scenario& scenario) {
+    // With racks, a preset for the links within them can match as well as one for the uplinks.
+    for (std::size_t i = choices.size(); i-- > 0;) {
+        Scenario changed = scenario;
+        choices[i].apply(changed);
+        if (changed == scenario)
+            return int(i);
+    }
+    return -1;
+}
+
+QString networkName(const Scenario& scenario) {
+    if (usesAllreduceTable(scenario))
+        return QCoreApplication::translate("Choices", "measured allreduce times");
+    const LinkSpeed speed = networkSpeed(scenario.cluster);
+    const LinkPreset* preset = linkPresetOf(clusterNetworks(), speed);
+    return preset ? QString::fromUtf8(preset->name)
+                  : QStringLiteral("%1, %2").arg(
+                      rateText(speed.bandwidthBitsPerS), durationText(speed.latencyS));
+}
+
+QString modelText(const Scenario& scenario) {
+    if (const Workload* workload = workloadOf(scenario))
+        return QString::fromUtf8(workload->name);
+    return scenario.cluster.gradientBytes ? QCoreApplication::translate("Choices", "%1 gradient")
+                                                .arg(bytesText(gradientBytes(scenario)))
+                                          : layersText(scenario.model.layers);
+}
+
+QString networkText(const Scenario& scenario) {
+    if (!scenario.cluster.emulate)
+        return QCoreApplication::translate("Choices", "not emulated");
+    if (usesAllreduceTable(scenario)
+        || (scenario.cluster.gpusPerNode && rackCount(scenario.cluster) > 1))
+        return networkName(scenario);
+    QString text = QStringLiteral("%1, %2").arg(
+        rateText(scenario.cluster.bandwidthBitsPerS), durationText(scenario.cluster.latencyS));
+    if (!scenario.cluster.nodes.empty())
+        text += QCoreApplication::translate("Choices", ", unequal links");
+    if (rackSize(scenario) < scenario.cluster.workers)
+        text += QCoreApplication::translate("Choices", "; %1 between racks")
+                    .arg(rateText(scenario.cluster.betweenRacks.bandwidthBitsPerS));
+    return text;
+}
+
+QString stragglerText(const Scenario& scenario) {
+    const auto choices = stragglerChoices(scenario);
+    if (const int index = matching(choices, scenario); index >= 0)
+        return choices[std::size_t(index)].text;
+    const auto& stragglers = scenario.cluster.stragglers;
+    if (stragglers.size() > 1)
+        return QCoreApplication::translate("Choices", "%1 types (custom)").arg(stragglers.size());
+    const Straggler& straggler = stragglers.front();
+    if (straggler.kind != StragglerKind::Fixed)
+        return QCoreApplication::translate("Choices", "custom stragglers");
+    if (straggler.delayS > 0)
+        return QCoreApplication::translate("Choices", "worker %1 late by %2")
+            .arg(straggler.worker)
+            .arg(durationText(straggler.delayS));
+    return QString::fromUtf8("%1 × %2")
+        .arg(QCoreApplication::translate("Choices", "W%1 slow").arg(straggler.worker))
+        .arg(QLocale().toString(straggler.factor, 'g', 6));
+}
+
+QString layersText(const std::vector<int>& layers) {
+    QStringList widths;
+    for (int width : layers)
+        widths << QString::number(width);
+    return widths.join(QLatin1Char('-'));
+}
+
+namespace {
+/// Its owner knows it by its name.
+QString ownDataText(const DataSettings& data) {
+    const QString name = QFileInfo(QString::fromStdString(data.path)).fileName();
+    if (!name.isEmpty())
+        return name;
+    return data.source == DataSource::Csv ? QCoreApplication::translate("Choices", "CSV file")
+                                          : QCoreApplication::translate("Choices", "IDX files");
+}
+} // namespace
+
+QString dataText(const Scenario& scenario) {
+    if (scenario.data.samples)
+        return QCoreApplication::translate("Choices", "%1 samples, timing only")
+            .arg(countText(*scenario.data.samples));
+    const auto samples = heardSampleCount(scenario);
+    const QString count = samples
+        ? QCoreApplication::translate("Choices", ", %1").arg(countText(*samples))
+        : QString();
+    switch (scenario.data.source) {
+    case DataSource::FashionMini:
+        return QCoreApplication::translate("Choices", "Fashion-MNIST mini") + count;
+    case DataSource::FashionMnist:
+        return QCoreApplication::translate("Choices", "Fashion-MNIST") + count;
+    case DataSource::Hyperplane:
+        return QCoreApplication::translate("Choices", "hyperplane") + count;
+    case DataSource::Spiral:
+        return QCoreApplication::translate("Choices", "spiral") + count;
+    case DataSource::Csv:
+    case DataSource::Idx:
+        return ownDataText(scenario.data) + count;
+    }
+    return {};
+}
+
+QString wholeEpochText() {
+    return QCoreApplication::translate("Choices", "epoch times extrapolated to the full data set");
+}
+
+} // namespace ringside

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scenario/scenario_field.h"
+#include "engine/scenario/workloads.h"
+#include "views/portable/scenario/choices.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+QString translated(const char* text) {
+    return QCoreApplication::translate("ScenarioField", text);
+}
+
+struct ValueWords {
+    const Scenario& scenario;
+    QString operator()(const NumberField& field) const {
+        const auto value = field.get(scenario);
+        return value ? unitText(*value, field.unit)
+                     : translated(field.whenNone ? field.whenNone : "");
+    }
+    QString operator()(const SwitchField& field) const {
+        return field.get(scenario) ? QCoreApplication::translate("ScenarioField", "on")
+                                   : QCoreApplication::translate("ScenarioField", "off");
+    }
+    QString operator()(const ChoiceField& field) const {
+        const int index = field.get(scenario);
+        return index >= 0 && std::size_t(index) < field.words.size()
+            ? translated(field.words[std::size_t(index)])
+            : QString();
+    }
+    QString operator()(const TextField& field) const { return field.get(scenario); }
+};
+
+/// Where the settings stand whose path begins like this, in the order of the panel; the longest
+/// beginning counts.
+struct Place {
+    std::string_view begin;
+    const char* section;
+};
+constexpr const char* network = QT_TRANSLATE_NOOP("ScenarioField", "Network");
+constexpr const char* times = QT_TRANSLATE_NOOP("ScenarioField", "Compute times");
+constexpr const char* model = QT_TRANSLATE_NOOP("ScenarioField", "Model and data");
+constexpr Place places[]{
+    {"architecture", QT_TRANSLATE_NOOP("ScenarioField", "Architecture")},
+    {"cluster.workers", network},
+    {"cluster.emulate", network},
+    {"cluster.bandwidth_bits_per_s", network},
+    {"cluster.latency_s", network},
+    {"cluster.jitter_s", network},
+    {"cluster.loss", network},
+    {"cluster", network},
+    {"cluster.compute", times},
+    {"cluster.stragglers", times},
+    {"cluster.gradient_", model},
+    {"model", model},
+    {"data", model},
+    {"training", QT_TRANSLATE_NOOP("ScenarioField", "Training")},
+    {"", QT_TRANSLATE_NOOP("ScenarioField", "This scenario")},
+};
+
+const Place* placeOf(const std::string& path) {
+    const Place* place = nullptr;
+    for (const Place& next : places)
+        if (path.starts_with(next.begin) && (!place || next.begin.size() > place->begin.size()))
+            place = &next;
+    return place;
+}
+
+constexpr qsizetype longestValue = 24; ///< characters of a value in a menu
+
+QString shortened(const QString& text) {
+    return text.size() > longestValue ? text.left(longestValue - 1) + QString::fromUtf8("…") : text;
+}
+
+} // namespace
+
+QString ScenarioField::labelText() const {
+    return translated(setting.label);
+}
+
+QString ScenarioField::sectionText() const {
+    return translated(section);
+}
+
+QString ScenarioField::tipText() const {
+    return translated(setting.about);
+}
+
+QString ScenarioField::reasonText() const {
+    return setting.reason.empty()
+        ? QCoreApplication::translate("ScenarioField", "Does not apply to a timing study.")
+        : translated(setting.reason.c_str());
+}
+
+bool ScenarioField::isFor(const Scenario& scenario) const {
+    return setting.acts(scenario) && !isIrrelevantToTiming(path(), scenario);
+}
+
+QString ScenarioField::valueText(const Scenario& scenario) const {
+    return std::visit(ValueWords{scenario}, kind);
+}
+
+bool ScenarioField::matches(const QString& search) const {
+    const QString all
+        = QStringList{labelText(), QString::fromStdString(path()), tipText(), sectionText()}.join(
+            QLatin1Char(' '));
+    for (const QString& word : search.split(QLatin1Char(' '), Qt::SkipEmptyParts))
+        if (!all.contains(word, Qt::CaseInsensitive))
+            return false;
+    return true;
+}
+
+const std::vector<ScenarioField>& scenarioFields() {
+    static const std::vector<ScenarioField> all = [] {
+        std::vector<ScenarioField> fields;
+        for (const Place& place : places)
+            for (const Setting& setting : settings()) {
+                // The architecture has a list of its own, with pictures.
+                if (placeOf(setting.path) != &place || setting.path == "architecture.kind")
+                    continue;
+                if (setting.path == "architecture.quorum")
+                    fields.push_back(policiesField(place.section));
+                fields.push_back({setting, place.section, editorKind(setting)});
+            }
+        return fields;
+    }();
+    return all;
+}
+
+const ScenarioField* scenarioField(const QString& path) {
+    const auto found
+        = std::ranges::find(scenarioFields(), path.toStdString(), &ScenarioField::path);
+    return found == scenarioFields().end() ? nullptr : &*found;
+}
+
+QString changeText(const Scenario& before, const Scenario& after) {
+    const ScenarioField* first = nullptr;
+    int changed = 0;
+    for (const ScenarioField& field : scenarioFields())
+        if (field.valueText(before) != field.valueText(after)) {
+            first = first ? first : &field;
+            ++changed;
+        }
+    if (!first)
+        return before == after ? QString()
+                               : QCoreApplication::translate("ScenarioField", "small change");
+    if (changed == 1 && first->path() == "cluster.stragglers")
+        return QStringLiteral("%1: %2").arg(first->labelText(), stragglerText(after));
+    if (changed == 1 && first->setting.type == SettingType::List && first->path() != "model.layers")
+        return first->labelText(); // its value is JSON
+    if (changed == 1)
+        return QCoreApplication::translate("ScenarioField", "%1: from %2 to %3")
+            .arg(first->labelText(), shortened(first->valueText(before)),
+                shortened(first->valueText(after)));
+    const int others = changed - 1;
+    return QCoreApplication::translate(
+        "ScenarioField", "%1 and %n more setting(s)", nullptr, others)
+        .arg(first->labelText());
+}
+
+} // namespace ringside

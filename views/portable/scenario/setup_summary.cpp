@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scenario/setup_summary.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/split_validation.h"
+#include "views/portable/moment/split_text.h"
+#include "views/portable/scenario/architecture_options.h"
+#include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace ringside {
+
+namespace {
+
+struct SetupSummaryText {
+    Q_DECLARE_TR_FUNCTIONS(SetupSummary)
+};
+
+QString translatedReason(AdaptationReason reason) {
+    return QCoreApplication::translate("Adaptation", reasonText(reason));
+}
+
+/// "196-64×7-10": equal hidden layers are counted.
+QString briefModelText(const Scenario& scenario) {
+    const std::vector<int>& widths = scenario.model.layers;
+    if (scenario.cluster.gradientBytes || widths.size() < 5
+        || !std::equal(widths.begin() + 2, widths.end() - 1, widths.begin() + 1))
+        return modelText(scenario);
+    return SetupSummaryText::tr("%1-%2-…-%3 (%4 layers)")
+        .arg(widths.front())
+        .arg(widths[1])
+        .arg(widths.back())
+        .arg(int(widths.size()) - 1);
+}
+
+QString rackText(const ClusterSettings& cluster) {
+    const int racks = rackCount(cluster);
+    if (cluster.gpusPerNode)
+        return SetupSummaryText::tr("%n node(s) of %1 GPUs", nullptr, racks)
+            .arg(std::min(*cluster.gpusPerNode, cluster.workers));
+    return racks == 1 ? QString()
+                      : SetupSummaryText::tr("%1 racks, %2 between them")
+                            .arg(racks)
+                            .arg(rateText(cluster.betweenRacks.bandwidthBitsPerS));
+}
+
+/// Empty for the compute time and batch size of the default scenario.
+QString computeText(const Scenario& scenario) {
+    static const Scenario usual = scenarioFromJson(builtInScenarios().front().text);
+    const ComputeSettings& compute = scenario.cluster.compute;
+    if (compute == usual.cluster.compute && scenario.training.batch == usual.training.batch)
+        return {};
+    const double seconds = compute.kind == ComputeKind::Fixed ? compute.seconds
+        : compute.kind == ComputeKind::PerSample ? compute.seconds * scenario.training.batch
+                                                 : 0;
+    if (seconds > 0)
+        return SetupSummaryText::tr("%1 per batch of %2")
+            .arg(durationText(seconds), countText(scenario.training.batch));
+    return compute.kind == ComputeKind::Measured ? SetupSummaryText::tr("measured compute times")
+                                                 : SetupSummaryText::tr("varying compute times");
+}
+
+/// Settings that another fact or a list of the bar shows, and those that only tune a run.
+bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOption>& options) {
+    constexpr std::array prefixes{"name", "notes", "seed", "model.layers", "model.init",
+        "model.loss", "cluster.workers", "cluster.emulate", "cluster.bandwidth", "cluster.latency",
+        "cluster.segment", "cluster.gradient_bytes", "cluster.racks", "cluster.gpus",
+        "cluster.between_racks.bandwidth", "cluster.between_racks.latency", "cluster.compute",
+        "cluster.stragglers", "cluster.nodes", "cluster.allreduce", "training.batch",
+        "training.epoch", "training.steps", "training.learning_rate", "training.evaluate",
+        "architecture.kind", "architecture.on_death", "architecture.quota", "architecture.units",
+        "architecture.bucket", "architecture.piece", "architecture.layer_times",
+        "architecture.data_parallel", "architecture.tensor_parallel"};
+    return (path.starts_with("data.") && path != "data.deal")
+        || std::ranges::count(options, path, &ArchitectureOption::path) > 0
+        || std::ranges::any_of(
+            prefixes, [&](const char* start) { return path.starts_with(start); });
+}
+
+QStringList otherSettingTexts(const Scenario& scenario) {
+    static const Scenario defaults;
+    const std::vector<ArchitectureOption> options = mainOptions(scenario);
+    QStringList texts;
+    for (const ScenarioField& field : scenarioFields()) {
+        if (!field.setting.value || isShownElsewhere(field.path(), options)
+            || !field.isFor(scenario) || field.valueText(scenario) == field.valueText(defaults))
+            continue;
+        texts << (field.setting.type == SettingType::List
+                ? field.labelText()
+                : QStringLiteral("%1: %2").arg(field.labelText(), field.valueText(scenario)));
+    }
+    return texts;
+}
+
+} // namespace
+
+QStringList setupFacts(const Scenario& scenario) {
+    QStringList facts{SetupSummaryText::tr("Model %1").arg(briefModelText(scenario))};
+    if (ParallelGrid grid = gridOf(scenario);
+        splitsModel(scenario.architecture.kind) && hasValidSplit(scenario)) {
+        grid.microbatches = 1; // they have a list
+        facts << splitText(grid);
+    }
+    facts << rackText(scenario.cluster)
+          << SetupSummaryText::tr("global batch %1").arg(countText(globalBatch(scenario)))
+          << computeText(scenario);
+    if (isTimingStudy(scenario))
+        facts << SetupSummaryText::tr("timing only");
+    else if (scenario.data.source != DataSource::FashionMini)
+        facts << dataText(scenario);
+    QStringList shown;
+    for (const QString& fact : facts)
+        if (!fact.isEmpty())
+            shown << fact;
+    return shown + otherSettingTexts(scenario);
+}
+
+QStringList adjustmentTexts(const Adaptation& adaptation) {
+    std::map<AdaptationReason, QStringList> names;
+    for (const Adjustment& adjustment : adaptation.adjustments) {
+        const ScenarioField* field = scenarioField(QString::fromStdString(adjustment.path));
+        const bool hasValue
+            = field && field->setting.value && field->setting.type != SettingType::List;
+        names[adjustment.reason] << (hasValue ? QStringLiteral("%1 (%2)").arg(
+                                         field->labelText(), field->valueText(adaptation.scenario))
+                : field                       ? field->labelText()
+                : adjustment.path == "python" ? SetupSummaryText::tr("Python code")
+                                              : SetupSummaryText::tr("Compute time"));
+    }
+    QStringList texts;
+    for (const auto& [reason, fields] : names)
+        texts << SetupSummaryText::tr("Adjusted: %1. %2")
+                     .arg(fields.join(QStringLiteral(", ")), translatedReason(reason));
+    return texts;
+}
+
+QString briefNoteText(AdaptationReason note) {
+    switch (note) {
+    case AdaptationReason::OneLevel:
+        return SetupSummaryText::tr("no two equal racks");
+    case AdaptationReason::NotSplit:
+        return SetupSummaryText::tr("model not split");
+    case AdaptationReason::UnequalStages:
+        return SetupSummaryText::tr("unequal stages");
+    case AdaptationReason::UnequalUnits:
+        return SetupSummaryText::tr("one dominant layer");
+    case AdaptationReason::OtherGlobalBatch:
+        return SetupSummaryText::tr("global batch changed");
+    case AdaptationReason::UnscaledCompute:
+        return SetupSummaryText::tr("compute time not scaled");
+    case AdaptationReason::EpochInRounds:
+        return SetupSummaryText::tr("epochs count rounds");
+    case AdaptationReason::StepsPerWorker:
+        return SetupSummaryText::tr("steps per worker");
+    case AdaptationReason::TooFewSteps:
+        return SetupSummaryText::tr("too few steps");
+    default:
+        return translatedReason(note);
+    }
+}
+
+QStringList adaptationNoteTexts(const Adaptation& adaptation) {
+    QStringList texts;
+    for (const AdaptationReason note : adaptation.notes)
+        texts << translatedReason(note);
+    return texts;
+}
+
+} // namespace ringside

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/stage/stage_captions.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/compute_times.h"
+#include "engine/scenario/uplink_sharers.h"
+#include "engine/theory/model.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/number_text.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+double flatRingSeconds(Scenario scenario) {
+    scenario.architecture.kind = ArchitectureKind::Ring;
+    return theory::stepSeconds(ArchitectureKind::Ring, theory::constantsOf(scenario, 0, 0, {}));
+}
+
+/// The most workers of a rack that use its shared uplink together.
+int maxUplinkSharers(const Scenario& scenario) {
+    const int size = rackSize(scenario);
+    if (!splitsModel(scenario.architecture.kind) || scenario.python)
+        return hasFeature(scenario.architecture.kind, AllCrossRacks) ? size : 1;
+    const UplinkSharers sharers = uplinkSharers(gridOf(scenario), size);
+    return std::max({1, sharers.tensorRings, sharers.replicaRings, sharers.stageMessages});
+}
+
+} // namespace
+
+RackWords rackWords(const Scenario& scenario) {
+    const BetweenRacks& link = scenario.cluster.betweenRacks;
+    const int size = rackSize(scenario);
+    if (size == scenario.cluster.workers || !scenario.cluster.emulate)
+        return {};
+    const int sharers = maxUplinkSharers(scenario);
+    const bool divided = link.shared && sharers > 1;
+    const bool nodes = scenario.cluster.gpusPerNode.has_value();
+    const QString inside = nodes ? StageText::tr("%1 in node") : StageText::tr("%1 in rack");
+    const QString sharing = nodes ? StageText::tr("%1 workers share a node's link: %2 each")
+                                  : StageText::tr("%1 workers share a rack's link: %2 each");
+    const QString oneLink
+        = nodes ? StageText::tr("one link per node") : StageText::tr("one link per rack");
+    return {inside.arg(rateText(scenario.cluster.bandwidthBitsPerS)),
+        rateText(link.bandwidthBitsPerS),
+        divided ? sharing.arg(sharers).arg(
+            rateText(link.bandwidthBitsPerS / sharers).replace(u' ', QChar(QChar::Nbsp)))
+            : link.shared ? oneLink
+                          : StageText::tr("one link per worker"),
+        flatRingSeconds(scenario)};
+}
+
+QString rackNamePattern(const Scenario& scenario) {
+    return scenario.cluster.gpusPerNode ? StageText::tr("Node %1") : StageText::tr("Rack %1");
+}
+
+std::array<QString, 5> phaseWords(const Scenario& scenario) {
+    return {StageText::tr("1 reduce-scatter"),
+        scenario.cluster.gpusPerNode ? StageText::tr("2 across nodes")
+                                     : StageText::tr("2 across racks"),
+        StageText::tr("3 allgather"), StageText::tr("hierarchical"), StageText::tr("flat ring")};
+}
+
+std::array<QString, 2> treeHeadings() {
+    return {
+        StageText::tr("First half of the gradient"), StageText::tr("Second half of the gradient")};
+}
+
+QString trayHeading() {
+    return StageText::tr("In this sum");
+}
+
+QString memoryHeading() {
+    return StageText::tr("Memory without activations");
+}
+
+QString waitedCaption() {
+    return StageText::tr("waited so far");
+}
+
+QString badgeText(const NodeFrame& node) {
+    return !node.culprit || node.frozen ? QString() : node.tag.isEmpty() ? node.damage : node.tag;
+}
+
+QString footerText(const NodeFrame& node) {
+    QStringList parts;
+    const bool shownElsewhere = node.dead || node.frozen || badgeText(node) == node.damage;
+    for (const QString& part : {node.machine, shownElsewhere ? QString() : node.damage, node.role})
+        if (!part.isEmpty())
+            parts << part;
+    return parts.join(QStringLiteral(", "));
+}
+
+double mostHeld(const Scenario& scenario, ArchitectureKind kind) {
+    const theory::Constants constants
+        = theory::constantsOf(scenario, 0, ComputeTimes(scenario, 0).meanSeconds(), {});
+    return theory::memoryOf(kind, constants).peakBytes / constants.modelBytes;
+}
+
+MemoryComparison memoryComparison(const Scenario& scenario) {
+    if (!shardsState(scenario.architecture.kind))
+        return {};
+    const double unsharded = mostHeld(scenario, ArchitectureKind::Ring),
+                 peak = mostHeld(scenario, scenario.architecture.kind);
+    const auto bytes = [&](double models) { return bytesText(models * gradientBytes(scenario)); };
+    return {unsharded, peak, StageText::tr("unsharded: %1").arg(bytes(unsharded)),
+        StageText::tr("sharded: %1 at most").arg(bytes(peak))};
+}
+
+} // namespace ringside

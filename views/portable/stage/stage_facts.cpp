@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/stage/stage_facts.h"
+
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/split_validation.h"
+#include "engine/theory/model.h"
+#include "views/portable/moment/holdings.h"
+#include "views/portable/moment/left_overs.h"
+#include "views/portable/moment/split_text.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
+
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+double bytesOf(
+    const std::vector<std::size_t>& messages, const RoundSlice& slice, ArchitectureKind kind) {
+    double sum = 0;
+    for (const std::size_t i : messages)
+        if (countsAsTraffic(kind, slice.messages[i], slice.round))
+            sum += slice.messages[i].bytes.value;
+    return sum;
+}
+
+QString now(const NodeFrame& node) {
+    return node.detail.isEmpty() ? node.action
+                                 : QStringLiteral("%1, %2").arg(node.action, node.detail);
+}
+
+void computeFact(QStringList& lines, Rank rank, const RoundSlice& slice, const SliceIndex& index) {
+    const auto& end = index.computeEnd[static_cast<std::size_t>(rank)];
+    if (!end)
+        return;
+    const std::vector<StateEvent>& states = slice.states[static_cast<std::size_t>(rank)];
+    double seconds = 0; // a model whose layers are gathered is computed in pieces
+    for (std::size_t i = 0; i < states.size(); ++i)
+        if (states[i].state == NodeState::Compute && states[i].step == slice.round.step)
+            seconds += ((i + 1 < states.size() ? std::min(states[i + 1].at, *end) : *end)
+                - states[i].at)
+                           .seconds();
+    if (seconds > 0)
+        lines << StageText::tr("Compute time in this step: %1").arg(durationText(seconds));
+    if (index.culprit != rank)
+        return;
+    Time second = slice.round.begin;
+    for (Rank other = 0; other < index.workers; ++other)
+        if (const auto& arrived = index.computeEnd[static_cast<std::size_t>(other)];
+            arrived && other != rank)
+            second = std::max(second, *arrived);
+    lines << StageText::tr("Last to arrive, %1 after the previous worker")
+                 .arg(durationText((*end - second).seconds()));
+}
+
+QString onItsWay(const MessageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
+    const MessageEvent& message = slice.messages[frame.index];
+    QString words = StageText::tr("%1, %2, transfer %3 % complete")
+                        .arg(frame.label, bytesText(message.bytes.value))
+                        .arg(static_cast<int>(frame.position * 100));
+    if (const int summed = index.summed[frame.index]; summed > 0)
+        words += StageText::tr(", gradients summed: %1").arg(summed);
+    return words;
+}
+
+} // namespace
+
+static TrafficSentence splitTraffic(const Scenario& scenario) {
+    if (!hasValidSplit(scenario))
+        return {};
+    const theory::Constants constants = theory::constantsOf(scenario, globalBatch(scenario), 1);
+    return {StageText::tr("the busiest worker sends"),
+        bytesText(theory::predict(scenario.architecture.kind, constants).bytesPerStepWorker),
+        StageText::tr("per step")};
+}
+
+TrafficSentence trafficSentence(const Scenario& scenario) {
+    const double whole = gradientBytes(scenario);
+    // A worker alone moves nothing, and Python code has no formula.
+    if (whole <= 0 || scenario.python || linksOf(scenario).empty())
+        return {};
+    const Architecture& info = architecture(scenario.architecture.kind);
+    if (splitsModel(info.kind))
+        return splitTraffic(scenario);
+    // As many samples as one period of local steps takes, so that it has its one average.
+    const std::int64_t samples = globalBatch(scenario) * std::max(1, scenario.architecture.period);
+    const theory::Constants constants = theory::constantsOf(scenario, samples, 1);
+    const double sent = theory::predict(info.kind, constants).bytesPerStepWorker / whole;
+    const auto number = [whole](double gradients) { return bytesText(gradients * whole); };
+    const auto factor = [](double value) { return QLocale().toString(value, 'f', 2); };
+    const auto perStep = [&](double gradients) {
+        return StageText::tr("per step, %1 × gradient size").arg(factor(gradients));
+    };
+    if (hasServers(info.kind)) {
+        const bool uneven = constants.largestShare > 0;
+        const double received = sent * scenario.cluster.workers
+            * (uneven ? constants.largestShare : 1.0 / std::max(1, scenario.architecture.servers));
+        return {uneven ? StageText::tr("the busiest server receives")
+                       : StageText::tr("each server receives"),
+            number(received), perStep(received), true};
+    }
+    if (constants.compressedBytes > 0) {
+        theory::Constants plain = constants;
+        plain.compressedBytes = 0;
+        return {StageText::tr("each worker sends"), number(sent),
+            StageText::tr("per step (uncompressed: %1)")
+                .arg(number(theory::predict(info.kind, plain).bytesPerStepWorker / whole))};
+    }
+    const bool doubles = topologyOf(info.kind) == Topology::Hypercube
+        || (isEager(info.kind) && constants.doubling);
+    const bool even = doubles
+        ? std::has_single_bit(static_cast<unsigned>(scenario.cluster.workers))
+        : topologyOf(info.kind) != Topology::Trees || scenario.cluster.workers <= 2;
+    return {even ? StageText::tr("each worker sends") : StageText::tr("the busiest worker sends"),
+        number(sent), perStep(sent)};
+}
+
+QString trafficCaption(const TrafficSentence& traffic) {
+    return traffic.toServer ? StageText::tr("into the server, per step")
+                            : StageText::tr("per worker and step");
+}
+
+QString nodeFacts(
+    Rank rank, const StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
+    if (rank < 0 || rank >= index.nodes() || static_cast<std::size_t>(rank) >= frame.nodes.size()
+        || static_cast<std::size_t>(rank) >= slice.states.size())
+        return {};
+    const NodeFrame& node = frame.nodes[static_cast<std::size_t>(rank)];
+    QStringList lines{longName(node, index.workers), StageText::tr("Now: %1").arg(now(node))};
+    if (index.partition)
+        lines << gridPositionText(*index.partition, rank);
+    if (node.activations)
+        lines << StageText::tr("Stored micro-batches: %1 (%2 of activations)")
+                     .arg(node.activations->microbatches.size())
+                     .arg(bytesText(node.activations->bytes));
+    if (!node.server)
+        computeFact(lines, rank, slice, index);
+    if (node.slowdown > 0)
+        lines << StageText::tr("Straggler: takes %1 × as long to compute as the median worker")
+                     .arg(QLocale().toString(node.slowdown, 'f', 1));
+    if (!node.lateReason.isEmpty())
+        lines << node.lateReason;
+    if (const QString words = leftOverWords(node); !words.isEmpty())
+        lines << capital(words);
+    if (const QString words = holdingWords(node); !words.isEmpty())
+        lines << capital(words);
+    lines << StageText::tr("This step: sends %1, receives %2")
+                 .arg(bytesText(bytesOf(
+                          index.outgoing[static_cast<std::size_t>(rank)], slice, index.kind)),
+                     bytesText(bytesOf(
+                         index.incoming[static_cast<std::size_t>(rank)], slice, index.kind)));
+    if (!node.queue.empty())
+        lines << StageText::tr("Messages queued at this node's network interface: %1")
+                     .arg(node.queue.size());
+    return lines.join(u'\n');
+}
+
+QString linkFacts(
+    Link link, const StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
+    QStringList lines{
+        StageText::tr("%1 to %2")
+            .arg(capital(longName(link.from, index.workers)), longName(link.to, index.workers))};
+    double bytes = 0;
+    int messages = 0;
+    for (const MessageEvent& message : slice.messages)
+        if (message.from == link.from && message.to == link.to
+            && countsAsTraffic(index.kind, message, slice.round)) {
+            ++messages;
+            bytes += message.bytes.value;
+        }
+    lines << StageText::tr("Messages in this step: %1 (%2 in total)")
+                 .arg(messages)
+                 .arg(bytesText(bytes));
+    for (const MessageFrame& message : frame.messages)
+        if (message.link == link)
+            lines << onItsWay(message, slice, index);
+    return lines.join(u'\n');
+}
+
+QString nodeFacts(Rank rank, const StageFrame& frame, const LiveState& live, int workers) {
+    if (rank < 0
+        || static_cast<std::size_t>(rank) >= std::min(frame.nodes.size(), live.nodes.size()))
+        return {};
+    const LiveState::Node& node = live.nodes[static_cast<std::size_t>(rank)];
+    if (const NodeFrame& shown = frame.nodes[static_cast<std::size_t>(rank)]; shown.dead)
+        return longName(shown, workers) + u'\n' + capital(now(shown));
+    const auto percent = [&](NodeState state) {
+        return qRound(node.shares[static_cast<std::size_t>(state)] * 100);
+    };
+    QStringList lines{longName(frame.nodes[static_cast<std::size_t>(rank)], workers),
+        StageText::tr("Recent steps: %1 % compute, %2 % send, %3 % update, %4 % wait")
+            .arg(percent(NodeState::Compute))
+            .arg(percent(NodeState::Send))
+            .arg(percent(NodeState::Update))
+            .arg(percent(NodeState::Wait))};
+    lines << StageText::tr("Sends %1/s; messages so far: %L2")
+                 .arg(bytesText(node.bytesPerSecond))
+                 .arg(node.messages);
+    if (live.slow == rank)
+        lines << StageText::tr("This worker arrived last in most of the recent steps");
+    return lines.join(u'\n');
+}
+
+QString linkFacts(Link link, const StageFrame& frame, int workers) {
+    QString words = StageText::tr("%1 to %2")
+                        .arg(capital(longName(link.from, workers)), longName(link.to, workers));
+    for (const LinkFrame& one : frame.links)
+        if (one.link == link && !one.rate.isEmpty())
+            words += u'\n' + one.rate;
+    return words;
+}
+
+QString nodeInWords(const NodeFrame& node) {
+    QString words = now(node);
+    if (!node.tag.isEmpty() && !words.endsWith(node.tag))
+        words += QStringLiteral(", ") + node.tag;
+    if (!node.role.isEmpty())
+        words += QStringLiteral(", ") + node.role;
+    if (!node.damage.isEmpty())
+        words += QStringLiteral(", ") + node.damage;
+    if (node.activations)
+        words += QStringLiteral(", ")
+            + StageText::tr("%1 stored").arg(node.activations->microbatches.size());
+    if (!node.buffer.isEmpty())
+        words += QStringLiteral(", ") + node.buffer;
+    return words;
+}
+
+QString stageInWords(const StageFrame& frame, const Scenario& scenario) {
+    const int workers = scenario.cluster.workers;
+    QStringList sentences{
+        QStringLiteral("%1, %2.").arg(architectureName(scenario), workersText(workers))};
+    if (!frame.headline.isEmpty())
+        sentences << capital(frame.headline) + u'.';
+    for (const NodeFrame& node : frame.nodes)
+        sentences << StageText::tr("%1: %2").arg(longName(node, workers), nodeInWords(node)) + u'.';
+    for (const Link& cut : frame.cuts)
+        sentences << StageText::tr("The link between %1 and %2 is cut.")
+                         .arg(longName(cut.from, workers), longName(cut.to, workers));
+    for (const MessageFrame& message : frame.messages)
+        sentences << StageText::tr("%1 in transit from %2 to %3.")
+                         .arg(message.label, longName(message.link.from, workers),
+                             longName(message.link.to, workers));
+    return sentences.join(u' ');
+}
+
+} // namespace ringside

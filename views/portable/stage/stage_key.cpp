@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/stage/stage_key.h"
+
+#include "engine/scenario/split_validation.h"
+#include "views/portable/moment/presenter.h"
+#include "views/portable/moment/stage_words.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+using KeyEntries = std::vector<KeyEntry>;
+
+KeyEntry plainMessageEntry(const QString& text, const char* label = "") {
+    return {messageSymbol(0, 0, 1.15, QString::fromUtf8(label)), text};
+}
+
+KeyEntry slotEntry(Ink fill, const QString& text) {
+    return {boxSymbol(fill, Ink::Secondary, 1, QStringLiteral("1")), text};
+}
+
+KeyEntries splitModelKey(const Scenario& scenario, bool hasDiagrams) {
+    const ParallelGrid grid = gridOf(scenario);
+    const bool builtIn = !scenario.python; // what other code sends is not known
+    KeyEntries key;
+    if (builtIn && grid.stages > 1)
+        key = {plainMessageEntry(StageText::tr("activations"), "F"),
+            plainMessageEntry(StageText::tr("gradients"), "B")};
+    if (hasDiagrams && grid.stages > 1)
+        key.push_back(slotEntry(Ink::Paper, StageText::tr("stored micro-batch")));
+    if (hasDiagrams && grid.stages > 1 && grid.schedule == PipelineSchedule::ZeroBubbleH1)
+        key.push_back(slotEntry(Ink::PaleSlice, StageText::tr("awaits weight gradient")));
+    if (hasDiagrams && builtIn && grid.stages == 1)
+        key.push_back({cardPartSymbol(Ink::OnComputing), StageText::tr("own slice of a layer")});
+    if (builtIn && grid.tensorRanks > 1)
+        key.push_back(plainMessageEntry(StageText::tr("tensor chunk"), grid.stages > 1 ? "t" : ""));
+    if (builtIn && grid.replicas > 1)
+        key.push_back({messageSymbol(1, 2), StageText::tr("replica chunk")});
+    if (rackSize(scenario) < scenario.cluster.workers)
+        key.push_back({dashedLineSymbol(),
+            scenario.cluster.gpusPerNode ? StageText::tr("between nodes")
+                                         : StageText::tr("between racks")});
+    return key;
+}
+
+/// The paper of a stack is white, so the key gives it a border.
+KeyEntry stackEntry(int count, int height, const QString& text) {
+    Symbol symbol = boxSymbol(Ink::Paper, Ink::Secondary);
+    const Symbol stack = stackSymbol(count, height);
+    symbol.shapes.insert(symbol.shapes.end(), stack.shapes.begin() + 1, stack.shapes.end());
+    return {symbol, text};
+}
+
+KeyEntries stackKey(const Scenario& scenario) {
+    if (scenario.architecture.compression != Compression::None)
+        return {};
+    const int height = std::clamp(scenario.cluster.workers, 2, 4);
+    return {stackEntry(1, height,
+                hasLocalSteps(scenario.architecture.kind) ? StageText::tr("one worker's weights")
+                                                          : StageText::tr("one gradient")),
+        stackEntry(height, height, StageText::tr("complete sum"))};
+}
+
+KeyEntries insetKey(const Scenario& scenario) {
+    if (isEager(scenario.architecture.kind))
+        return {keyEntry(Contribution::Fresh), keyEntry(Contribution::Stale),
+            keyEntry(Contribution::Skipped), keyEntry(Contribution::Pending)};
+    if (shardsState(scenario.architecture.kind) && !scenario.python)
+        return {{cardPartSymbol(Ink::OnComputing), StageText::tr("own shard")},
+            {cardPartSymbol(Ink::PaleSlice), StageText::tr("other memory")}};
+    return {};
+}
+
+KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
+    const ArchitectureKind kind = scenario.architecture.kind;
+    KeyEntries key = presenterOf(scenario).hasStacks() ? stackKey(scenario) : KeyEntries();
+    if (isEager(kind) || shardsState(kind))
+        key = insetKey(scenario);
+    if (isEager(kind))
+        key.insert(key.end(),
+            {{messageSymbol(scenario.architecture.collective == Collective::Ring ? 2 : 0, 4),
+                 StageText::tr("partial sum")},
+                {controlMessageSymbol(), StageText::tr("trigger")}});
+    if (isEager(kind) && scenario.architecture.collective == Collective::Ring)
+        key.insert(key.end() - 1, stackEntry(1, 1, StageText::tr("complete sum")));
+    if (shardsState(kind))
+        key.insert(key.end(),
+            {plainMessageEntry(StageText::tr("weights"), "w"),
+                stackEntry(1, 4, StageText::tr("one gradient"))});
+    if (updatesOnArrival(kind) && scenario.architecture.compression == Compression::None)
+        key.push_back(stackEntry(1, 4, StageText::tr("one gradient")));
+    if (updatesOnArrival(kind))
+        key.push_back({controlMessageSymbol(), StageText::tr("control message")});
+    const bool gossips = familyOf(kind) == Family::Gossip;
+    if (hasServers(kind) || gossips)
+        key.push_back(plainMessageEntry(StageText::tr("weights"), "w"));
+    if (hasDiagrams && (gossips || updatesOnArrival(kind) || hasLocalSteps(kind)))
+        key.push_back({cardPartSymbol(Ink::OnComputing), StageText::tr("one step")});
+    if (scenario.architecture.compression != Compression::None)
+        key.push_back({compressedMessageSymbol(0.1), StageText::tr("compressed gradient")});
+    return key;
+}
+
+} // namespace
+
+KeyEntry keyEntry(Activity activity) {
+    return {activitySwatch(activity), activityWord(activity)};
+}
+
+KeyEntry keyEntry(Contribution contribution) {
+    return {contributionSymbol(contribution, contribution == Contribution::Stale ? 1 : 0),
+        contributionWord(contribution)};
+}
+
+KeyEntry cutLinkEntry() {
+    return {crossSymbol(Ink::Straggler), StageText::tr("cut link")};
+}
+
+std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
+    KeyEntries key{
+        keyEntry(Activity::Computing), keyEntry(Activity::Sending), keyEntry(Activity::Waiting)};
+    const auto append
+        = [&](const KeyEntries& more) { key.insert(key.end(), more.begin(), more.end()); };
+    if (style == CardStyle::Disc) {
+        append(insetKey(scenario));
+        append({{dotSymbol(Ink::Sending), StageText::tr("message")}});
+        return key;
+    }
+    const bool hasDiagrams = style <= CardStyle::Compact;
+    if (splitsModel(scenario.architecture.kind) && hasValidSplit(scenario))
+        append(splitModelKey(scenario, hasDiagrams));
+    if (scenario.python)
+        append({plainMessageEntry(StageText::tr("message, with its tag"), "m"),
+            plainMessageEntry(StageText::tr("chunk of a collective"), "c")});
+    else if (!splitsModel(scenario.architecture.kind)
+        && (scenario.cluster.workers > 1 || hasServers(scenario.architecture.kind)))
+        append(familyKey(scenario, hasDiagrams));
+    return key;
+}
+
+std::vector<KeyEntry> transientKey(const StageFrame& frame) {
+    KeyEntries key;
+    for (const Activity activity : {Activity::Dead, Activity::Frozen, Activity::Finished})
+        if (std::ranges::count(frame.nodes, activity, &NodeFrame::activity) > 0)
+            key.push_back(keyEntry(activity));
+    if (!frame.cuts.empty())
+        key.push_back(cutLinkEntry());
+    return key;
+}
+
+int keyRows(const std::vector<KeyEntry>& entries, double width) {
+    constexpr double perLetter = 6.2, gaps = 17;
+    constexpr int maxRows = 3;
+    int rows = 1;
+    double used = 0;
+    for (const KeyEntry& entry : entries) {
+        const double own
+            = keySymbolHeight * entry.symbol.width + gaps + perLetter * double(entry.text.size());
+        rows += used + own > width + gaps;
+        used = (used + own > width + gaps ? 0 : used) + own;
+    }
+    return std::min(rows, maxRows);
+}
+
+} // namespace ringside

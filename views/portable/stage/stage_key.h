@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/moment/stage_frame.h"
+#include "views/portable/stage/stage_layout.h"
+
+namespace ringside {
+
+/// One entry of the animation's key, for the GUI and for web pages.
+struct KeyEntry {
+    Symbol symbol;
+    QString text;
+};
+
+/// In pixels at scale 1.
+inline constexpr double keyRowHeight = 22, keySymbolHeight = 17;
+
+KeyEntry keyEntry(Activity);
+KeyEntry keyEntry(Contribution);
+KeyEntry cutLinkEntry();
+
+/// The three states, and the symbols that this scenario shows on cards of this style.
+std::vector<KeyEntry> stageKey(const Scenario&, CardStyle);
+/// What only some moments show: nodes that are finished, frozen or dead, and cut links.
+std::vector<KeyEntry> transientKey(const StageFrame&);
+
+/// How many rows the entries need in `width` pixels at scale 1, estimated without a font.
+int keyRows(const std::vector<KeyEntry>&, double width);
+
+} // namespace ringside

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/stage/stage_layout.h"
+#include "views/portable/stage/grid_layout.h"
+#include "views/portable/stage/rack_grid.h"
+#include "views/portable/stage/stage_key.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numbers>
+#include <optional>
+
+namespace ringside {
+
+QSizeF cardSize(CardStyle style, double scale, CardExtra extra) {
+    const auto height = [extra](double plain, double tensorRank, double stage) {
+        return extra == CardExtra::None      ? plain
+            : extra == CardExtra::TensorRank ? tensorRank
+                                             : stage;
+    };
+    const bool titled = extra != CardExtra::None;
+    switch (style) {
+    case CardStyle::Full:
+        return QSizeF(156, height(78, 104, 132)) * scale;
+    case CardStyle::Compact:
+        return QSizeF(titled ? 124 : 108, height(52, 62, 62)) * scale;
+    case CardStyle::Words:
+        return QSizeF(titled ? 104 : 60, height(26, 38, 38)) * scale;
+    case CardStyle::Disc:
+        break;
+    }
+    return QSizeF(36, 36) * scale;
+}
+
+CardMetrics cardMetrics(const CardPlace& card) {
+    const bool titled = !card.title.isEmpty();
+    if (card.style == CardStyle::Full)
+        return {10, 18, 37, titled ? 48.0 : 35.0, 19, 12.5, 11, 20, 9};
+    if (card.style == CardStyle::Compact)
+        return {7, 12, 26, titled ? 35.0 : 23.0, 14, 10.5, 9.5, 14, 6};
+    return {6, titled ? 11.5 : 12.5, 26.5, 0, 14, titled ? 10.5 : 0.0, 9.5, 12, 3.5};
+}
+
+namespace {
+
+QRectF around(const QPointF& centre, const QSizeF& size) {
+    return {
+        centre.x() - size.width() / 2, centre.y() - size.height() / 2, size.width(), size.height()};
+}
+
+/// Exponents of the curves on which nodes stand: 2 is an ellipse, 9 nearly a rectangle.
+constexpr std::array curveExponents{2.0, 2.6, 4.0, 9.0};
+constexpr int curveSamples = 480;
+
+/// Points of |x|^n + |y|^n = 1, clockwise on a screen from the top.
+std::vector<QPointF> unitCurve(double n) {
+    std::vector<QPointF> points;
+    for (int i = 0; i <= curveSamples; ++i) {
+        const double angle = 2 * std::numbers::pi * i / curveSamples - std::numbers::pi / 2;
+        const double c = std::cos(angle), s = std::sin(angle);
+        const double sum = std::pow(std::abs(c), n) + std::pow(std::abs(s), n);
+        points.push_back(QPointF(c, s) * std::pow(sum, -1 / n));
+    }
+    return points;
+}
+
+/// Calculated once: a layout tries some hundred curves that differ in width and height only.
+const std::vector<QPointF>& curve(double exponent) {
+    static const std::array curves{unitCurve(curveExponents[0]), unitCurve(curveExponents[1]),
+        unitCurve(curveExponents[2]), unitCurve(curveExponents[3])};
+    const auto found = std::find(curveExponents.begin(), curveExponents.end(), exponent);
+    return curves[std::min(
+        static_cast<std::size_t>(found - curveExponents.begin()), curves.size() - 1)];
+}
+
+/// `count` points along the curve, clockwise from the top, equally far apart when lengths are
+/// measured in cards (`cell`): wide cards need more room beside each other than one above the
+/// other.
+std::vector<QPointF> alongCurve(int count, double a, double b, double n, const QSizeF& cell) {
+    std::vector<QPointF> points;
+    std::vector<double> lengths{0};
+    for (const QPointF& unit : curve(n)) {
+        points.emplace_back(a * unit.x(), b * unit.y());
+        if (points.size() == 1)
+            continue;
+        const QPointF d = points.back() - points[points.size() - 2];
+        lengths.push_back(lengths.back() + std::hypot(d.x() / cell.width(), d.y() / cell.height()));
+    }
+    std::vector<QPointF> result;
+    for (int k = 0; k < count; ++k) {
+        // Two nodes stand side by side, which reads better than one above the other.
+        const double part = static_cast<double>(k) / count + (count == 2 ? 0.75 : 0.0);
+        const double wanted = lengths.back() * (part - std::floor(part));
+        const auto after = std::upper_bound(lengths.begin() + 1, lengths.end() - 1, wanted);
+        const auto i = static_cast<std::size_t>(after - lengths.begin());
+        const double share = (wanted - lengths[i - 1]) / (lengths[i] - lengths[i - 1]);
+        result.push_back(points[i - 1] + (points[i] - points[i - 1]) * share);
+    }
+    return result;
+}
+
+bool fits(const std::vector<CardPlace>& cards, const QRectF& body, double gap) {
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        if (!body.adjusted(-0.5, -0.5, 0.5, 0.5).contains(cards[i].rect))
+            return false;
+        for (std::size_t j = 0; j < i; ++j)
+            if (cards[i].rect.adjusted(-gap, -gap, gap, gap).intersects(cards[j].rect))
+                return false;
+    }
+    return true;
+}
+
+/// A worker alone stands above the words.
+void placeAlone(StageLayout& layout, CardStyle style) {
+    const QSizeF size = cardSize(style, layout.scale, layout.extra);
+    const QPointF above(0, 0.7 * size.height());
+    const QRectF card = around(layout.body.center() - above, size);
+    layout.cards = {{card, style, layout.scale}};
+    layout.middle = QRectF(layout.body.left(), card.bottom(), layout.body.width(),
+        layout.body.bottom() - card.bottom());
+    layout.middle.setHeight(std::min(layout.middle.height(), 2.2 * size.height()));
+}
+
+void placeOnCurve(StageLayout& layout, int count, CardStyle style, double exponent) {
+    if (count == 1)
+        return placeAlone(layout, style);
+    const QSizeF size = cardSize(style, layout.scale, layout.extra);
+    const double badge = (style == CardStyle::Disc ? 8 : 20) * layout.scale; // and the outline
+    const double b = (layout.body.height() - size.height() - badge) / 2;
+    double a = (layout.body.width() - size.width() - badge) / 2;
+    // A few nodes look best nearly round; many need the whole width.
+    if (exponent <= 2)
+        a = std::min(a, std::max((count < 7 ? 1.5 : 2.0) * b, 1.5 * size.width()));
+    const QPointF centre = layout.body.center();
+    const QSizeF cell = size + QSizeF(30, 30) * layout.scale;
+    layout.cards.clear();
+    for (const QPointF& point : alongCurve(count, a, b, exponent, cell))
+        layout.cards.push_back({around(centre + point, size), style, layout.scale});
+    layout.middle = around(centre,
+        QSizeF(std::max(2 * a - size.width() - 44 * layout.scale, 0.8 * a),
+            std::max(b, 2 * b - size.height()) * 0.8));
+}
+
+/// The two lines of text in the centre of a ring.
+bool centreIsFree(const StageLayout& layout) {
+    const QRectF text = around(layout.middle.center(), QSizeF(150, 52) * layout.frameScale);
+    return !layout.middle.isEmpty()
+        && std::ranges::none_of(
+            layout.cards, [&](const CardPlace& card) { // with a straggler's badge
+                return card.rect.adjusted(0, -9 * card.scale, 0, 0).intersects(text);
+            });
+}
+
+bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, double exponent) {
+    if (layout.rackSize < layout.workers)
+        return placeInRacks(layout, scenario, style);
+    if (layout.topology == Topology::Trees && layout.workers > 1)
+        return placeTrees(layout, style);
+    if (layout.topology == Topology::Star)
+        return placeStar(layout, scenario.architecture.servers, style);
+    placeOnCurve(layout, scenario.cluster.workers, style, exponent);
+    // On a ring the messages travel between neighbours: the gap is their stage.
+    const bool ring = layout.topology == Topology::Ring;
+    const bool small = style >= CardStyle::Words;
+    const double gap = small                              ? (ring ? 14 : 6)
+        : layout.workers == 2                             ? 90
+        : layout.workers <= 5 && style == CardStyle::Full ? 56
+                                                          : 34;
+    const bool needsCentre = layout.traffic == TrafficPlace::Middle && layout.workers > 3
+        && layout.body.height() > 200 * layout.frameScale && !small;
+    return fits(layout.cards, layout.body, gap * layout.scale)
+        && (!needsCentre || centreIsFree(layout));
+}
+
+void placeNodes(StageLayout& layout, const Scenario& scenario, double largest) {
+    struct Choice {
+        CardStyle style;
+        double smallest;
+    };
+    const double readable = std::max(0.8, 0.55 * largest);
+    const std::array choices{Choice{CardStyle::Full, readable},
+        Choice{CardStyle::Compact, 1.06 * readable}, Choice{CardStyle::Words, readable},
+        Choice{CardStyle::Disc, 0.2}};
+    // Many cards stand tidier in rows than on an oval.
+    const std::array exponents = scenario.cluster.workers > 8 ? std::array{9.0, 4.0, 2.6, 2.0}
+                                                              : std::array{2.0, 2.6, 4.0, 9.0};
+    for (const Choice& choice : choices)
+        for (double scale = largest; scale >= choice.smallest; scale *= 0.97)
+            for (const double exponent : exponents) {
+                layout.scale = scale;
+                if (place(layout, scenario, choice.style, exponent))
+                    return;
+            }
+    if (layout.rackSize < layout.workers)
+        placeInRackGrid(layout);
+}
+
+/// Marks as large as cards allow, but on a ring no larger than the gaps they travel through.
+void setMarkScale(StageLayout& layout) {
+    const CardStyle style = layout.cards.empty() ? CardStyle::Disc : layout.cards.front().style;
+    double scale
+        = std::min((style == CardStyle::Words ? 0.75 : 1) * layout.scale, 1.15 * layout.frameScale);
+    if (layout.hasTrees())
+        scale = layout.discRadius / 19;
+    else if (layout.trunks.empty() && layout.workers > 2 && layout.rackSize > 1)
+        for (Rank rank = 0; rank < layout.workers; ++rank) {
+            const Rank first = rank / layout.rackSize * layout.rackSize;
+            const double gap
+                = layout.path({rank, first + (rank - first + 1) % layout.rackSize}).length();
+            scale = std::min(scale, gap / (layout.twoWay ? 42 : 34));
+        }
+    layout.markScale = style == CardStyle::Disc ? scale : std::max(scale, 0.5); // keeps its stacks
+}
+
+/// Divides the area into header, body, inset and key.
+void placeFrame(StageLayout& layout, const Scenario& scenario, double words) {
+    const QRectF& area = layout.area;
+    const double k = layout.frameScale
+        = std::max(std::clamp(std::min(area.width() / 748, area.height() / 360), 0.92, 2.6),
+            std::min(words, area.height() / 330));
+    const double margin = 14 * k, header = layout.plain ? 0 : 34 * k;
+    layout.keyRows = keyRows(stageKey(scenario, CardStyle::Full), area.width() / k - 28);
+    const double key = (6 + keyRowHeight * layout.keyRows) * k;
+    layout.header = QRectF(area.left(), area.top(), area.width(), header);
+    layout.legend = QRectF(area.left(), area.bottom() - key, area.width(), key);
+    layout.body = QRectF(QPointF(area.left() + margin, layout.header.bottom()),
+        QPointF(area.right() - margin, layout.legend.top()));
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (scenario.python || !(isEager(kind) || shardsState(kind)))
+        return;
+    const QRectF body = layout.body;
+    if (body.width() > 1.9 * body.height()) {
+        const double width = std::min(176 * k, 0.27 * body.width());
+        layout.inset = {body.right() - width, body.top() + 4 * k, width, body.height() - 8 * k};
+        layout.body.adjust(0, 0, -width - 8 * k, 0);
+    } else {
+        const double height = std::min(72 * k, 0.3 * body.height());
+        layout.inset = {body.left(), body.bottom() - height, body.width(), height - 2 * k};
+        layout.body.adjust(0, 0, 0, -height - 2 * k);
+    }
+}
+
+} // namespace
+
+QPointF cardEdge(const CardPlace& card, const QPointF& from, const QPointF& other) {
+    const QPointF d = other - from;
+    const double length = std::hypot(d.x(), d.y());
+    if (length <= 0)
+        return from;
+    if (card.style == CardStyle::Disc)
+        return from + d * (card.rect.width() / 2 / length);
+    double t = 1;
+    if (d.x() != 0)
+        t = std::min(t, ((d.x() > 0 ? card.rect.right() : card.rect.left()) - from.x()) / d.x());
+    if (d.y() != 0)
+        t = std::min(t, ((d.y() > 0 ? card.rect.bottom() : card.rect.top()) - from.y()) / d.y());
+    return from + d * t;
+}
+
+QLineF StageLayout::path(Link link, int tree) const {
+    if (link.from < 0 || link.to < 0
+        || static_cast<std::size_t>(std::max(link.from, link.to)) >= cards.size())
+        return {};
+    if (grid.lanes.contains(link)) // Python code may also send where there is no lane
+        return grid.lanes.at(link);
+    if (!trunks.empty())
+        return pathInStar(*this, link);
+    if (hasTrees())
+        return pathInTree(*this, link, tree);
+    if (!isGrid() && isBetweenRacks(link))
+        return pathBetweenRacks(*this, link);
+    const CardPlace& from = cards[static_cast<std::size_t>(link.from)];
+    const CardPlace& to = cards[static_cast<std::size_t>(link.to)];
+    QPointF a = from.rect.center(), b = to.rect.center();
+    const double length = QLineF(a, b).length();
+    if (twoWay && length > 0) {
+        const double apart = from.style >= CardStyle::Words ? 3 : 13;
+        const QPointF aside = QPointF(a.y() - b.y(), b.x() - a.x()) / length * apart * scale;
+        a += aside;
+        b += aside;
+    }
+    return {cardEdge(from, a, b), cardEdge(to, b, a)};
+}
+
+StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double words, bool plain) {
+    StageLayout layout;
+    layout.plain = plain;
+    layout.area = area;
+    placeFrame(layout, scenario, words);
+    layout.topology = topologyOf(scenario.architecture.kind);
+    if (scenario.python && layout.topology != Topology::Grid)
+        layout.topology = Topology::Mesh;
+    layout.workers = scenario.cluster.workers;
+    layout.rackSize = rackSize(scenario);
+    layout.labelsMessages = scenario.python || stepsOverlap(scenario.architecture)
+        || hasFeature(scenario.architecture.kind, HasStages);
+    const bool pair = (layout.topology == Topology::Ring || layout.topology == Topology::Racks)
+        && layout.rackSize == 2;
+    const bool oneWay = layout.topology == Topology::Ring || layout.topology == Topology::Racks;
+    layout.twoWay = layout.topology == Topology::Star ? updatesOnArrival(scenario.architecture.kind)
+                                                      : !oneWay || pair;
+    const bool crossed // links run through the middle
+        = layout.topology != Topology::Star
+        && ((!oneWay && layout.topology != Topology::Neighbours) || layout.rackSize < layout.workers
+            || layout.workers == 2 || isEager(scenario.architecture.kind));
+    layout.traffic = crossed ? TrafficPlace::LegendRow : TrafficPlace::Middle;
+    const double largest = std::clamp(std::min(area.width() / 520, area.height() / 230), 0.9, 4.0);
+    if (placeInGrid(layout, scenario, largest))
+        return layout;
+    placeNodes(layout, scenario, largest);
+    if (!centreIsFree(layout))
+        layout.traffic = TrafficPlace::LegendRow;
+    setMarkScale(layout);
+    return layout;
+}
+
+} // namespace ringside

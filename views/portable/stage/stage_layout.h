@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/topology.h"
+#include "views/portable/moment/stage_frame.h"
+
+#include <QLineF>
+#include <QRectF>
+
+#include <array>
+#include <map>
+#include <vector>
+
+namespace ringside {
+
+/// What a node's card has room for: everything; the same in small; name and icon; a dot.
+enum class CardStyle { Full, Compact, Words, Disc };
+
+/// Cards of a split model have a title that names their part, and a larger diagram.
+enum class CardExtra { None, TensorRank, PipelineStage };
+
+/// Where the sentence about traffic stands.
+enum class TrafficPlace { Middle, LegendRow };
+
+struct CardPlace {
+    QRectF rect;
+    CardStyle style = CardStyle::Full;
+    double scale = 1;
+    QString title = {}; ///< "stage 1: layers 3–4"
+};
+
+/// The inside of a card at scale 1, for the GUI and for web pages.
+struct CardMetrics {
+    double padding = 0; ///< also the radius of the corners
+    double nameLine = 0, titleLine = 0, diagramTop = 0; ///< from the top; lines by their centre
+    double name = 0, note = 0, title = 0, icon = 0; ///< sizes; a note of size 0 is left out
+    double band = 0; ///< at the bottom, for communication that overlaps another state
+};
+CardMetrics cardMetrics(const CardPlace&);
+
+/// A rack, where workers stand in several.
+struct RackPlace {
+    QRectF box;
+    double head = 0; ///< height of the strip with its name
+};
+
+/// What the grid of a split model has besides its cards.
+struct GridPlaces {
+    struct Group {
+        QRectF box;
+        QString name; ///< "Replica 0" or "Rack 0"; empty where it has no room
+        double indent = 0; ///< of the name, which keeps it clear of the lanes
+    };
+    std::vector<Group> groups;
+    std::map<Link, QLineF> lanes; ///< where the messages of each link travel
+    std::vector<QLineF> connectors; ///< from the cards to the lanes that run past other cards
+};
+
+/// Places of everything on the stage, in the coordinates of `area`. Cards never overlap and never
+/// leave the body.
+struct StageLayout {
+    QRectF area, header, body, legend;
+    QRectF middle; ///< free of cards: traffic sentence, or the words before the first run
+    QRectF inset; ///< beside or below the body: the tray of eager-SGD, or the memory of ZeRO
+    int keyRows = 1; ///< in `legend`
+    /// Each server's one link, from where the workers' links meet to its card.
+    std::vector<QLineF> trunks;
+    double scale = 1; ///< of cards
+    double markScale = 1; ///< of messages: below 0.6 they are dots without words
+    double frameScale = 1; ///< of header and legend
+    TrafficPlace traffic = TrafficPlace::Middle;
+    bool labelsMessages = false; ///< their labels say something that their look does not
+    CardExtra extra = CardExtra::None;
+    bool plain = false;
+    bool twoWay = false; ///< messages travel both ways between two nodes: one lane for each
+    Topology topology = Topology::Ring;
+    int workers = 0;
+    std::vector<CardPlace> cards; ///< by rank
+
+    int rackSize = 0; ///< workers of a rack
+    std::vector<RackPlace> racks; ///< where there are several
+    QRectF phases; ///< room for the bar of a hierarchical exchange
+    bool sharedLinks = false; ///< between racks: all workers of one use the same
+    /// Of a double tree: each worker's disc in either tree, by rank. Messages travel between those.
+    std::array<std::vector<QPointF>, 2> trees;
+    double discRadius = 0;
+
+    GridPlaces grid;
+
+    bool isGrid() const { return !grid.lanes.empty(); }
+    bool hasTrees() const { return !trees[0].empty(); }
+    bool isBetweenRacks(Link link) const {
+        return (!racks.empty() || isGrid()) && link.from / rackSize != link.to / rackSize;
+    }
+    /// The lane of a link from edge of card to edge of card, or to the start of a server's trunk.
+    QLineF path(Link, int tree = eitherTree) const;
+};
+
+/// `words`: how much larger than usual texts shall be, as far as cards have room. `plain`: for a
+/// hall, there is no header.
+StageLayout layoutStage(const Scenario&, const QRectF& area, double words = 1, bool plain = false);
+
+/// With room for what the cards have besides the usual.
+QSizeF cardSize(CardStyle, double scale, CardExtra = CardExtra::None);
+
+/// Workers in rows, with the servers at the end of their trunks. False if cards of this style and
+/// the layout's scale have no room.
+bool placeStar(StageLayout&, int servers, CardStyle);
+/// Between a worker and the start of a server's trunk; an empty line for any other link.
+QLineF pathInStar(const StageLayout&, Link);
+
+/// Workers in their racks, and the racks side by side or one above the other. False: so large they
+/// have no room.
+bool placeInRacks(StageLayout&, const Scenario&, CardStyle);
+
+/// Where what goes to another rack travels, from the edge of one to the edge of the other.
+QLineF pathBetweenRacks(const StageLayout&, Link);
+
+/// Where the line from a point in a card to a point outside leaves the card.
+QPointF cardEdge(const CardPlace&, const QPointF& from, const QPointF& other);
+
+/// Both trees above, a card for each worker in rows below them.
+bool placeTrees(StageLayout&, CardStyle);
+
+/// From disc to disc; an empty line where the tree does not link the two.
+QLineF pathInTree(const StageLayout&, Link, int tree);
+
+} // namespace ringside
