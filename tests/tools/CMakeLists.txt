@@ -1,6 +1,6 @@
 add_executable(screenshots EXCLUDE_FROM_ALL screenshots.cpp)
 target_link_libraries(screenshots PRIVATE synthetic-rounds timeline-bench views-playback views-stage)
 set_target_properties(screenshots PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-add_library(gui_driver MODULE EXCLUDE_FROM_ALL gui_driver.cpp)
+add_library(gui_driver MODULE gui_driver.cpp)
 target_link_libraries(gui_driver PRIVATE Qt6::Widgets)
 set_target_properties(gui_driver PROPERTIES AUTOMOC ON LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests/plugins/generic)

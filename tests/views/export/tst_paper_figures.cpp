@@ -3,6 +3,7 @@
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/timing_report.h"
 #include "views/charts/chart_catalog.h"
 #include "views/compare/comparison_figures.h"
 #include "views/explore/explore_curves.h"
