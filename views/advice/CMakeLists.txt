@@ -1,3 +1,2 @@
-ringside_depends(engine/advice engine/base engine/library engine/scenario views/portable views/scenario views/session
-  views/widgets)
+ringside_depends(engine/advice engine/scenario views/portable views/runs views/scenario views/session views/widgets)
 ringside_room(LINK Qt6::Widgets)

@@ -25,7 +25,7 @@ namespace {
 constexpr int margin = 16;
 } // namespace
 
-AdvicePanel::AdvicePanel(const Measurements& measurements, const Trials& trials, QWidget* parent)
+AdvicePanel::AdvicePanel(const Measurements& measurements, const RunQueue& trials, QWidget* parent)
     : QFrame(parent)
     , m_measurements(measurements)
     , m_trials(trials)

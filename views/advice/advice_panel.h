@@ -18,14 +18,15 @@ class ChoiceButton;
 class EpochParts;
 class Measurements;
 class RemedyRow;
-class Trials;
+class RunQueue;
 
 /// The epoch of today in large figures and where it goes; below it what would help most, a row a
 /// change, the shortest first; last the answer to a question that many ask.
 class AdvicePanel : public QFrame {
     Q_OBJECT
 public:
-    AdvicePanel(const Measurements& measurements, const Trials& trials, QWidget* parent = nullptr);
+    AdvicePanel(
+        const Measurements& measurements, const RunQueue& trials, QWidget* parent = nullptr);
 
     /// `forecast`: where the epoch of today goes. `growing`: times to an accuracy may still come.
     void setAdvice(const Advice& advice, const std::optional<Forecast>& forecast, bool growing);
@@ -53,7 +54,7 @@ private:
     QString howText() const;
 
     const Measurements& m_measurements;
-    const Trials& m_trials;
+    const RunQueue& m_trials;
     Theme m_theme = Theme::light();
     Advice m_advice;
     std::optional<Forecast> m_forecast;

@@ -2,9 +2,10 @@
 #include "views/advice/remedy_row.h"
 
 #include "views/advice/remedy_words.h"
-#include "views/advice/trials.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/runs/run_queue.h"
+#include "views/session/measurements.h"
 #include "views/widgets/plain_label.h"
 
 #include <QEvent>
@@ -60,9 +61,9 @@ QString runsText(const MeasuredPoint& point, const Scenario& scenario) {
         .arg(runKindText(kindOfProcesses(scenario)));
 }
 
-QString trialText(const Trials::Trial& trial) {
-    if (!trial.fault.isEmpty())
-        return RemedyRow::tr("Failed: %1").arg(trial.fault);
+QString trialText(const RunSetRow& trial) {
+    if (!trial.error.isEmpty())
+        return RemedyRow::tr("Failed: %1").arg(trial.error);
     return trial.epochs > 0
         ? RemedyRow::tr("running, epoch %1 of %2").arg(trial.epoch).arg(trial.epochs)
         : RemedyRow::tr("queued");
@@ -70,7 +71,18 @@ QString trialText(const Trials::Trial& trial) {
 
 } // namespace
 
-RemedyRow::RemedyRow(const Measurements& measurements, const Trials& trials, QWidget* parent)
+Scenario trialScenario(Scenario scenario) {
+    scenario.training.steps.reset();
+    return scenario;
+}
+
+void startTrial(RunQueue& trials, const Scenario& scenario) {
+    const Scenario trial = trialScenario(scenario);
+    if (const RunSetRow* known = trials.find(trial); !known || !known->isPending())
+        trials.add({{trial}});
+}
+
+RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, QWidget* parent)
     : QWidget(parent)
     , m_measurements(measurements)
     , m_trials(trials)
@@ -142,7 +154,9 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     const Measurement* newest
         = runs ? m_measurements.newest(m_scenario, m_scenario.architecture.kind) : nullptr;
     m_record = newest ? QString::fromStdString(newest->path) : QString();
-    const Trials::Trial* trial = m_trials.of(m_scenario);
+    const RunSetRow* trial = m_trials.find(trialScenario(m_scenario));
+    if (trial && trial->state == RunState::Done) // it is among the measurements
+        trial = nullptr;
     const double today = advice.seconds(), promised = advice.secondsOf(row);
     const bool reached = std::isfinite(promised);
     // A run says what an epoch takes; how many it needs is the simulator's word.
@@ -156,7 +170,7 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     if (row.predicted)
         words << tr("predicted: too large to simulate");
     words.removeAll(QString());
-    const bool underWay = trial && trial->fault.isEmpty();
+    const bool underWay = trial && trial->error.isEmpty();
     const QString under = trial ? trialText(*trial) : words.join(QStringLiteral(", "));
     m_bar->setValues({reached ? seconds : shown.longest, today, shown.longest,
                          runs.has_value() && reached, m_scenario.architecture.kind},

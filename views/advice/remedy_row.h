@@ -16,7 +16,12 @@ namespace ringside {
 
 class ElidedLabel;
 class Measurements;
-class Trials;
+class RunQueue;
+
+/// Trials train for whole epochs, which is what the rows compare.
+Scenario trialScenario(Scenario scenario);
+/// Does nothing if that trial is pending.
+void startTrial(RunQueue& trials, const Scenario& scenario);
 
 /// The bar of a row: an epoch with one thing changed, before a dotted line where the epoch of today
 /// ends. Dashed and pale: predicted or simulated. Solid: a run.
@@ -49,7 +54,7 @@ private:
 class RemedyRow : public QWidget {
     Q_OBJECT
 public:
-    RemedyRow(const Measurements& measurements, const Trials& trials, QWidget* parent = nullptr);
+    RemedyRow(const Measurements& measurements, const RunQueue& trials, QWidget* parent = nullptr);
 
     struct Shown {
         int place = 0; ///< in the ranking, from 1
@@ -71,7 +76,7 @@ private:
     void press();
 
     const Measurements& m_measurements;
-    const Trials& m_trials;
+    const RunQueue& m_trials;
     Scenario m_scenario; ///< with the change
     QString m_record; ///< of the newest run of it; empty = none
     QLabel* m_place;

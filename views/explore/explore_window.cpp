@@ -3,6 +3,7 @@
 
 #include "engine/scenario/sample_count.h"
 #include "views/advice/advice_panel.h"
+#include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
 #include "views/advice/slow_nodes_panel.h"
 #include "views/explore/equation_text.h"
@@ -14,6 +15,7 @@
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
+#include "views/session/measurements.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/plain_texts.h"
 
@@ -153,22 +155,23 @@ void ExploreWindow::connectParts() {
     connect(&m_simulations, &ExploreSimulations::changed, this, &ExploreWindow::redraw);
     connect(&m_measurements, &Measurements::changed, this, &ExploreWindow::refresh);
     connect(&m_advisor, &Advisor::changed, this, &ExploreWindow::showAdvice);
-    connect(&m_trials, &Trials::changed, m_advice, &AdvicePanel::refresh);
-    connect(&m_trials, &Trials::kept, this, [this](const Measurement& measurement) {
-        m_measurements.add(measurement);
+    connect(&m_trials, &RunQueue::changed, m_advice, &AdvicePanel::refresh);
+    connect(&m_trials, &RunQueue::rowEnded, this, [this](const RunSetRow& row) {
+        if (row.state == RunState::Done && row.measurement)
+            m_measurements.add(*row.measurement);
         emit recordKept();
     });
     connect(m_advice, &AdvicePanel::rankingChosen, this, &ExploreWindow::showState);
     connect(m_advice, &AdvicePanel::tryWanted, this, [this](const Scenario& variant) {
-        isTimingStudy(variant) ? animate(variant) : m_trials.start(variant);
+        isTimingStudy(variant) ? animate(variant) : startTrial(m_trials, variant);
     });
     connect(m_advice, &AdvicePanel::openWanted, this, &ExploreWindow::openWanted);
     connect(m_slowNodes, &SlowNodesPanel::slowWanted, m_controls, &ExploreControls::makeOneSlow);
     connect(m_slowNodes, &SlowNodesPanel::tryWanted, this, [this] {
-        m_trials.start(m_advisor.advice().setup.scenario);
+        startTrial(m_trials, m_advisor.advice().setup.scenario);
         for (const Advised& row : m_advisor.advice().rows)
             if (row.remedy == Remedy::NormalNodes)
-                m_trials.start(row.setup.scenario);
+                startTrial(m_trials, row.setup.scenario);
     });
     connect(m_curvesPage, &CurvesPage::selectionChanged, this, &ExploreWindow::drawCharts);
 }

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "views/advice/advisor.h"
-#include "views/advice/trials.h"
 #include "views/explore/curves_page.h"
 #include "views/explore/explore_simulations.h"
 #include "views/portable/theme/theme.h"
+#include "views/runs/run_queue.h"
 
 #include <QElapsedTimer>
 #include <QWidget>
@@ -112,7 +112,7 @@ private:
     Theme m_theme = Theme::light();
     ExploreSimulations m_simulations;
     Advisor m_advisor;
-    Trials m_trials;
+    RunQueue m_trials;
     std::vector<ExploreCurve> m_curves;
     std::optional<Before> m_before;
     double m_redrawMs = 0;

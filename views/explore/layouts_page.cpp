@@ -120,8 +120,8 @@ void fillLayoutRow(QTreeWidgetItem& item, const Layout& layout) {
         item.setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
 }
 
-QString layoutsSentence(const LayoutSearch::Result& result) {
-    const Scenario& scenario = result.request.setup.scenario;
+QString layoutsSentence(const LayoutRanking& result) {
+    const Scenario& scenario = result.setup.scenario;
     if (scenario.cluster.gradientBytes)
         return LayoutsPage::tr(
             "Layouts need the model's layers, but this scenario has only a gradient size.");
@@ -195,7 +195,7 @@ LayoutsPage::LayoutsPage(QWidget* parent)
         m_limited->setChecked(true);
         search();
     });
-    connect(&m_search, &LayoutSearch::finished, this, &LayoutsPage::showResult);
+    connect(&m_search, &LatestJob::changed, this, &LayoutsPage::showResult);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &LayoutsPage::showSelection);
     connect(m_table, &QTreeWidget::itemDoubleClicked, m_animate, &QPushButton::click);
     connect(m_animate, &QPushButton::clicked, this, [this] {
@@ -215,7 +215,7 @@ void LayoutsPage::setTheme(const Theme& theme) {
 }
 
 const Layout* LayoutsPage::selected() const {
-    const std::vector<Layout>& layouts = m_search.result().layouts;
+    const std::vector<Layout>& layouts = m_ranking.layouts;
     const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
     return !pending() && row < layouts.size() && layouts[row].isPossible() ? &layouts[row]
                                                                            : nullptr;
@@ -231,14 +231,33 @@ QString LayoutsPage::selectionText() const {
 }
 
 void LayoutsPage::search() {
-    if (m_setup)
-        m_search.request(
-            {*m_setup, m_limited->isChecked() ? std::optional(m_limit->value()) : std::nullopt});
+    if (!m_setup)
+        return;
+    const LayoutRanking wanted{
+        *m_setup, m_limited->isChecked() ? std::optional(m_limit->value()) : std::nullopt};
+    const auto rank = [this, wanted](const LatestJob::Control& job) {
+        LayoutRanking ranking = wanted;
+        try {
+            ranking.layouts = rankLayouts(wanted.setup, wanted.memoryLimit, job.keepGoing);
+        } catch (const ScenarioError& error) {
+            ranking.errors = error.faults();
+        } catch (const Error& error) {
+            ranking.errors = {{"", error.what()}};
+        }
+        job.post([this, ranking] { m_ranking = ranking; });
+    };
+    constexpr int pauseMs = 120;
+    if (m_ranking.setup.scenario == wanted.setup.scenario
+        && m_ranking.setup.measuredSeconds == wanted.setup.measuredSeconds
+        && m_ranking.memoryLimit == wanted.memoryLimit)
+        m_search.cancel();
+    else
+        m_search.start(rank, pauseMs);
     showSelection();
 }
 
 void LayoutsPage::showResult() {
-    const LayoutSearch::Result& result = m_search.result();
+    const LayoutRanking& result = m_ranking;
     m_answer->setText(layoutsSentence(result));
     m_dropped->setText(droppedSettingsText(result.layouts));
     m_dropped->setHidden(m_dropped->text().isEmpty());
@@ -250,7 +269,7 @@ void LayoutsPage::showResult() {
     for (const Layout& layout : result.layouts) {
         auto* item = new QTreeWidgetItem(m_table);
         const bool fits = layout.status == LayoutStatus::Fits;
-        const QString remark = layoutRemark(layout, result.request.setup.scenario);
+        const QString remark = layoutRemark(layout, result.setup.scenario);
         if (layout.isPossible()) {
             fillLayoutRow(*item, layout);
             item->setText(NoteColumn, remark);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/explore/layout_search.h"
+#include "engine/advice/layouts.h"
 #include "views/portable/theme/theme.h"
+#include "views/widgets/latest_job.h"
 
 #include <QWidget>
 
@@ -14,6 +15,13 @@ class QTreeWidget;
 namespace ringside {
 
 class QuantitySlider;
+
+struct LayoutRanking {
+    Setup setup;
+    std::optional<double> memoryLimit;
+    std::vector<Layout> layouts;
+    std::vector<Fault> errors;
+};
 
 /// The data x pipeline x tensor layouts of the workers, ranked by step time under a memory limit.
 class LayoutsPage : public QWidget {
@@ -43,8 +51,9 @@ private:
     void showResult();
     void showSelection();
 
-    LayoutSearch m_search;
     std::optional<Setup> m_setup;
+    LayoutRanking m_ranking;
+    LatestJob m_search;
     Theme m_theme = Theme::light();
     QLabel* m_answer;
     QLabel* m_dropped;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/hall/recordings.h"
 
-#include "engine/base/export_file.h"
 #include "engine/record/new_run_file.h"
 #include "engine/scenario/scenario_json.h"
 
@@ -15,11 +14,9 @@ namespace ringside {
 Recordings::Recordings(const QString& coordinator, const QString& folder, QObject* parent)
     : QObject(parent)
     , m_folder(folder)
-    , m_call(coordinator) {
-    connect(&m_call, &CoordinatorCall::ended, this, &Recordings::ended);
+    , m_queue(coordinator, folder) {
+    connect(&m_queue, &RunQueue::rowEnded, this, &Recordings::ended);
 }
-
-Recordings::~Recordings() = default;
 
 /// It holds the settings: with others there is no recording. Behind it the file's name has the
 /// seconds on the wall.
@@ -73,29 +70,19 @@ void Recordings::next() {
     emit changed();
     if (m_toRun.empty())
         return;
-    const Scenario& scenario = m_lesson->rehearsal().scenario(m_toRun.front());
-    const QString settings = m_folder + QStringLiteral("/rehearsal.json");
-    const QString record = m_folder + QStringLiteral("/rehearsal.ringside");
-    QDir().mkpath(m_folder);
-    QFile::remove(record);
-    const std::string failure = failureToWrite(settings.toStdString(), scenarioToText(scenario));
-    if (!failure.empty())
-        return ended(-1, QString::fromStdString(failure));
-    m_wall.start();
-    m_call.start({QStringLiteral("run"), settings, QStringLiteral("--record"), record});
+    const QString file = m_folder + QStringLiteral("/rehearsal.ringside");
+    QFile::remove(file);
+    m_queue.add({{.scenario = m_lesson->rehearsal().scenario(m_toRun.front()), .file = file}});
 }
 
-void Recordings::ended(int code, const QString& text) {
-    if (m_toRun.empty())
-        return;
+void Recordings::ended(const RunSetRow& row) {
     const std::string run = m_toRun.front();
     m_toRun.erase(m_toRun.begin());
-    const double seconds = double(m_wall.elapsed()) / 1000;
-    const bool kept
-        = code == 0 && keep(nameOf(run, m_lesson->rehearsal().scenario(run)), int(seconds));
+    const double seconds = row.wallSeconds;
+    const bool kept = row.state == RunState::Done && keep(nameOf(run, row.scenario), int(seconds));
     QString line = kept
         ? tr("%1: %2 s on this machine").arg(run.c_str(), QLocale().toString(seconds, 'f', 1))
-        : tr("%1 failed: %2").arg(run.c_str(), text);
+        : tr("%1 failed: %2").arg(run.c_str(), row.error);
     if (kept && seconds > longestWait)
         line += tr("; too long to run live, so the recording will be shown");
     m_report += line;

@@ -2,9 +2,8 @@
 #pragma once
 
 #include "views/portable/lesson/prepared_lesson.h"
-#include "views/widgets/coordinator_call.h"
+#include "views/runs/run_queue.h"
 
-#include <QElapsedTimer>
 #include <QObject>
 
 #include <memory>
@@ -26,7 +25,6 @@ class Recordings : public QObject {
 public:
     /// `coordinator`: ringside-cli.
     Recordings(const QString& coordinator, const QString& folder, QObject* parent = nullptr);
-    ~Recordings() override;
 
     /// The run with these settings.
     Recording find(const std::string& run, const Scenario& scenario) const;
@@ -43,14 +41,13 @@ private:
     QString nameOf(const std::string& run, const Scenario& scenario) const;
     bool keep(const QString& name, int wallSeconds);
     void next();
-    void ended(int code, const QString& text);
+    void ended(const RunSetRow& row);
 
     QString m_folder;
-    CoordinatorCall m_call;
+    RunQueue m_queue;
     std::shared_ptr<PreparedLesson> m_lesson;
     std::vector<std::string> m_toRun;
     QStringList m_report;
-    QElapsedTimer m_wall;
 };
 
 } // namespace ringside

@@ -46,12 +46,6 @@ Racer withResult(Racer racer, const QString& processError) {
 
 } // namespace
 
-bool canRunConcurrently(const Scenario& scenario, std::size_t count) {
-    constexpr int maxWorkers = 64; // bounds the number of processes and their memory
-    return scenario.cluster.emulate && scenario.cluster.compute.kind != ComputeKind::Measured
-        && scenario.cluster.workers * int(count) <= maxWorkers;
-}
-
 RaceRunner::RaceRunner(QString coordinator, QString runs, QObject* parent)
     : QObject(parent)
     , m_coordinator(std::move(coordinator))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "views/race/race_plan.h"
+#include "views/runs/run_queue.h"
 #include "views/session/run_process.h"
 
 #include <QObject>
@@ -15,9 +16,6 @@ namespace ringside {
 enum class RaceMode { Processes, Simulated };
 
 constexpr std::size_t mostRacers = 4;
-
-/// Whether `count` runs can share this machine without changing each other's results.
-bool canRunConcurrently(const Scenario& scenario, std::size_t count);
 
 /// Runs two to four architectures, concurrently if canRunConcurrently(). No call blocks.
 class RaceRunner : public QObject {

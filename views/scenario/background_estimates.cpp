@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/background_estimates.h"
 
-#include "engine/base/usable_cores.h"
-#include "views/widgets/background.h"
+#include <QCoreApplication>
+#include <QPointer>
 
 #include <algorithm>
 
@@ -17,18 +17,12 @@ BackgroundEstimates& BackgroundEstimates::instance() {
 
 BackgroundEstimates::BackgroundEstimates(QObject* parent)
     : QObject(parent) {
-    m_pool.setMaxThreadCount(usableCores());
     m_notify.setSingleShot(true);
     m_notify.setInterval(200);
     connect(&m_notify, &QTimer::timeout, this, [this] {
         m_waiting.clear();
         emit changed();
     });
-}
-
-BackgroundEstimates::~BackgroundEstimates() {
-    m_cancelled = true;
-    m_pool.waitForDone();
 }
 
 std::optional<EpochEstimate> BackgroundEstimates::request(const ModelInput& input) {
@@ -47,7 +41,9 @@ std::optional<EpochEstimate> BackgroundEstimates::request(const ModelInput& inpu
 
 void BackgroundEstimates::cancel() {
     m_waiting.clear();
-    m_cancelled = true;
+    m_job.cancel();
+    if (std::exchange(m_running, std::nullopt))
+        m_notify.start();
 }
 
 void BackgroundEstimates::store(const ModelInput& input, const EpochEstimate& estimate) {
@@ -65,19 +61,14 @@ void BackgroundEstimates::startNext() {
     const ModelInput input = std::move(*smallest);
     m_waiting.erase(smallest);
     m_running = input;
-    m_cancelled = false;
-    m_pool.start([this, input] {
-        yieldToTheWindow(5);
-        const auto finish
-            = [this, input, estimate = simulatedEstimate(input, [this] { return !m_cancelled; })] {
-                  m_running.reset();
-                  if (!m_cancelled)
-                      store(input, estimate);
-                  if (!m_notify.isActive())
-                      m_notify.start();
-                  startNext();
-              };
-        QMetaObject::invokeMethod(this, finish, Qt::QueuedConnection);
+    m_job.start([this, input](const LatestJob::Control& job) {
+        job.post([this, input, estimate = simulatedEstimate(input, job.keepGoing)] {
+            m_running.reset();
+            store(input, estimate);
+            if (!m_notify.isActive())
+                m_notify.start();
+            startNext();
+        });
     });
 }
 

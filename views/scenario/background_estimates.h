@@ -2,12 +2,11 @@
 #pragma once
 
 #include "engine/prediction/epoch_estimate.h"
+#include "views/widgets/latest_job.h"
 
 #include <QObject>
-#include <QThreadPool>
 #include <QTimer>
 
-#include <atomic>
 #include <deque>
 
 namespace ringside {
@@ -18,7 +17,6 @@ class BackgroundEstimates : public QObject {
 public:
     /// Lives as long as the application; for its thread only.
     static BackgroundEstimates& instance();
-    ~BackgroundEstimates() override;
 
     /// nullopt until the result is known. changed() then follows and drops all waiting requests, so
     /// that a slider leaves no backlog: ask again for what is still needed.
@@ -40,9 +38,8 @@ private:
     std::vector<ModelInput> m_waiting;
     std::optional<ModelInput> m_running;
     bool m_blocking = false;
-    std::atomic<bool> m_cancelled = false;
     QTimer m_notify;
-    QThreadPool m_pool;
+    LatestJob m_job{5};
 };
 
 } // namespace ringside

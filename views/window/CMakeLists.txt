@@ -2,6 +2,6 @@ ringside_depends(engine/advice engine/base engine/catalog engine/data engine/imp
   engine/record engine/results engine/scenario engine/sweep views/advice views/charts views/code views/compare
   views/contributions views/explain views/explore views/export views/figure views/hall views/help views/inspector
   views/lesson views/lessonpage views/library views/machines views/page views/playback views/portable views/race
-  views/scenario views/session views/setup views/stage views/sweep views/theme views/timeline views/widgets
+  views/runs views/scenario views/session views/setup views/stage views/sweep views/theme views/timeline views/widgets
   views/words)
 ringside_room(LINK Qt6::Widgets)

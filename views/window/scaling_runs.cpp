@@ -6,6 +6,7 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/sample_count.h"
+#include "views/advice/remedy_row.h"
 #include "views/charts/chart_column.h"
 #include "views/figure/figure_export.h"
 #include "views/portable/words/catalog_words.h"
@@ -33,12 +34,11 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     : QObject(bench.window)
     , m_bench(bench)
     , m_charts(charts)
-    , m_calibration(calibration)
-    , m_action(
-          bench.menus.run->addAction({}, this, [this] { m_remaining.empty() ? start() : stop(); }))
+    , m_action(bench.menus.run->addAction(
+          {}, this, [this] { m_queue.running() ? m_queue.clear() : start(); }))
     , m_fewer(makeStepButton(-1, tr("Decrease the maximum worker count")))
     , m_more(makeStepButton(1, tr("Increase the maximum worker count")))
-    , m_trials(bench.paths.coordinator, bench.paths.runs) {
+    , m_queue(bench.paths.coordinator, bench.paths.runs) {
     m_action->setObjectName(QStringLiteral("scalingRuns"));
     m_action->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_F5));
     m_action->setToolTip(tr(
@@ -59,14 +59,16 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     row->addWidget(m_fewer);
     row->addWidget(m_more);
     charts->setEpochTimeControl(control);
-    connect(calibration, &AutoCalibration::finished, this, &ScalingRuns::advance);
-    connect(&m_trials, &Trials::changed, this, &ScalingRuns::advance, Qt::QueuedConnection);
-    connect(
-        &bench.session, &Session::stateChanged, this, &ScalingRuns::advance, Qt::QueuedConnection);
-    connect(&m_trials, &Trials::kept, this, [this](const Measurement& run) {
-        m_bench.measurements.add(run);
-        emit runKept();
+    m_queue.setGate([&bench, calibration](const Scenario& next) {
+        return kindOfProcesses(next) != RunKind::Measured // which needs the cores for itself
+            || (bench.session.state() == SessionState::Idle && !calibration->ensure());
     });
+    connect(calibration, &AutoCalibration::finished, &m_queue, &RunQueue::advance);
+    connect(
+        &bench.session, &Session::stateChanged, &m_queue, &RunQueue::advance, Qt::QueuedConnection);
+    connect(&m_queue, &RunQueue::changed, this, &ScalingRuns::showState);
+    connect(&m_queue, &RunQueue::rowEnded, this, &ScalingRuns::onRunEnded);
+    connect(&m_queue, &RunQueue::runSaved, this, &ScalingRuns::runKept);
     showState();
 }
 
@@ -94,67 +96,52 @@ void ScalingRuns::start() {
     if (m_kinds.empty())
         for (const Architecture& row : catalog())
             m_kinds.push_back(row.kind);
-    Scenario brief = m_base;
+    std::vector<RunSetRow> rows;
+    Scenario brief = trialScenario(m_base);
     brief.training.epochs = std::min(brief.training.epochs, scalingEpochs);
     for (int workers = 1; workers <= m_maxWorkers; ++workers)
         for (const ArchitectureKind kind : m_kinds)
             if (const auto run = scalingVariant(brief, kind, workers, AdaptationScope::Comparison);
                 run && validate(*run).empty() && stepsPerEpoch(*run, assumedSampleCount(*run)) > 0)
-                m_remaining.push_back(namedAsVariant(m_base, *run));
-    m_total = m_remaining.size();
-    m_trials.setFilePrefix(QString::fromStdString(newSeriesPrefix()));
-    if (m_total == 0)
+                rows.push_back({namedAsVariant(m_base, *run)});
+    if (rows.empty())
         m_bench.say({tr("The scenario is not valid with any of these worker counts.")});
     m_charts->setOpen(ChartKind::EpochTime, true);
-    advance();
+    m_queue.setFilePrefix(QString::fromStdString(newSeriesPrefix()));
+    m_queue.add(rows);
 }
 
-void ScalingRuns::stop() {
-    m_remaining.clear();
-    m_started = false;
-    m_trials.stop();
-    showState();
-    emit busy({});
-}
-
-void ScalingRuns::advance() {
-    if (m_remaining.empty() || m_trials.running())
+void ScalingRuns::onRunEnded(const RunSetRow& row) {
+    if (row.state == RunState::Done && row.measurement)
+        m_bench.measurements.add(*row.measurement);
+    if (row.state == RunState::Failed)
+        m_bench.say({tr("The run with %1 failed: %2")
+                         .arg(workersText(row.scenario.cluster.workers), row.error),
+            true});
+    else if (m_queue.running())
         return;
-    if (std::exchange(m_started, false)) {
-        if (const Trials::Trial* failed = m_trials.of(m_remaining.front())) {
-            m_bench.say({tr("The run with %1 failed: %2")
-                             .arg(workersText(failed->scenario.cluster.workers), failed->fault),
-                true});
-            return stop();
-        }
-        m_remaining.pop_front();
-    }
-    showState();
-    if (m_remaining.empty()) {
-        emit busy({});
-        return m_bench.say({tr("%n run(s) finished.", nullptr, static_cast<int>(m_total)), false,
+    else
+        m_bench.say({tr("%n run(s) finished.", nullptr, int(m_queue.rows().size())), false,
             tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),
             [this] { m_charts->exportCurrent(); }});
-    }
-    const Scenario& next = m_remaining.front();
-    const bool measured = kindOfProcesses(next) == RunKind::Measured; // needs the cores for itself
-    if (measured && (m_bench.session.state() != SessionState::Idle || m_calibration->ensure()))
-        return;
-    emit busy(
-        tr("Run %1 of %2: %3, %4")
-            .arg(m_total - m_remaining.size() + 1)
-            .arg(m_total)
-            .arg(architectureName(next.architecture.kind), workersText(next.cluster.workers)));
-    m_started = true;
-    m_trials.start(next);
+    m_queue.clear();
 }
 
 void ScalingRuns::showState() {
-    m_fewer->setEnabled(m_remaining.empty() && m_maxWorkers > 2);
-    m_more->setEnabled(m_remaining.empty() && m_maxWorkers < maxScalingWorkers);
-    m_action->setText(m_remaining.empty()
-            ? tr("Run &1 to %1 workers").arg(m_maxWorkers)
-            : tr("Stop (%1 of %2 done)").arg(m_total - m_remaining.size()).arg(m_total));
+    const std::vector<RunSetRow>& rows = m_queue.rows();
+    const auto next = std::ranges::find_if(rows, &RunSetRow::isPending);
+    const bool idle = next == rows.end();
+    m_fewer->setEnabled(idle && m_maxWorkers > 2);
+    m_more->setEnabled(idle && m_maxWorkers < maxScalingWorkers);
+    m_action->setText(idle ? tr("Run &1 to %1 workers").arg(m_maxWorkers)
+                           : tr("Stop (%1 of %2 done)").arg(next - rows.begin()).arg(rows.size()));
+    if (idle || next->state == RunState::Running)
+        emit busy(idle ? QString()
+                       : tr("Run %1 of %2: %3, %4")
+                             .arg(next - rows.begin() + 1)
+                             .arg(rows.size())
+                             .arg(architectureName(next->scenario.architecture.kind),
+                                 workersText(next->scenario.cluster.workers)));
 }
 
 void ScalingRuns::savePdf() {

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/advice/trials.h"
+#include "views/runs/run_queue.h"
 #include "views/window/workbench.h"
-
-#include <deque>
 
 class QAction;
 class QToolButton;
@@ -29,24 +27,19 @@ signals:
 private:
     QToolButton* makeStepButton(int step, const QString& name);
     void start();
-    void stop();
-    void advance();
+    void onRunEnded(const RunSetRow& row);
     void showState();
     void savePdf();
 
     Workbench& m_bench;
     ChartColumn* m_charts;
-    AutoCalibration* m_calibration;
     QAction* m_action;
     int m_maxWorkers = 8;
     QToolButton* m_fewer;
     QToolButton* m_more;
-    Trials m_trials;
+    RunQueue m_queue;
     Scenario m_base;
     std::vector<ArchitectureKind> m_kinds;
-    std::deque<Scenario> m_remaining; ///< starts with the current run
-    std::size_t m_total = 0;
-    bool m_started = false; ///< the current run
 };
 
 } // namespace ringside

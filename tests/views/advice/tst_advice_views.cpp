@@ -7,7 +7,7 @@
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
 #include "views/advice/slow_nodes_panel.h"
-#include "views/advice/trials.h"
+#include "views/runs/run_queue.h"
 #include "views/session/measurements.h"
 
 #include <QLabel>
@@ -75,7 +75,7 @@ void TestAdviceViews::answersServersOrLinks() {
 
 void TestAdviceViews::explainsAnOversizedGlobalBatch() {
     const Measurements none;
-    const Trials trials(QStringLiteral("none"), {});
+    const RunQueue trials(QStringLiteral("none"), {});
     AdvicePanel panel(none, trials);
     Scenario scenario = busyServer(64);
     scenario.training.batch = 1000;
@@ -89,7 +89,7 @@ void TestAdviceViews::explainsAnOversizedGlobalBatch() {
 
 void TestAdviceViews::ranksByTheTimeThatIsAskedFor() {
     const Measurements none;
-    const Trials trials(QStringLiteral("none"), {});
+    const RunQueue trials(QStringLiteral("none"), {});
     AdvicePanel panel(none, trials);
     const Advice advice = simulatedAdvice({busyServer()});
     panel.setAdvice(advice, std::nullopt, false);
@@ -114,12 +114,13 @@ void TestAdviceViews::theNewestQuestionIsAnswered() {
 void TestAdviceViews::aClickRunsProcessesThatTakeAsLong() {
     const QTemporaryDir folder;
     Measurements measurements;
-    Trials trials(buildPath("bin/ringside-cli"), folder.path());
-    connect(
-        &trials, &Trials::kept, &measurements, qOverload<const Measurement&>(&Measurements::add));
+    RunQueue trials(buildPath("bin/ringside-cli"), folder.path());
+    connect(&trials, &RunQueue::rowEnded, &measurements,
+        [&](const RunSetRow& row) { measurements.add(*row.measurement); });
     AdvicePanel panel(measurements, trials);
-    connect(&panel, &AdvicePanel::tryWanted, &trials, &Trials::start);
-    connect(&trials, &Trials::changed, &panel, &AdvicePanel::refresh);
+    connect(&panel, &AdvicePanel::tryWanted, &trials,
+        [&](const Scenario& tried) { startTrial(trials, tried); });
+    connect(&trials, &RunQueue::changed, &panel, &AdvicePanel::refresh);
     Scenario scenario = busyServer(2);
     scenario.model.layers = {196, 16, 10};
     const Advice advice = simulatedAdvice({scenario});
@@ -139,9 +140,9 @@ void TestAdviceViews::aClickRunsProcessesThatTakeAsLong() {
 
 void TestAdviceViews::saysWhyATrialFailed() {
     const QTemporaryDir folder;
-    Trials trials(folder.filePath(QStringLiteral("nowhere")), folder.path());
-    trials.start(busyServer());
-    QTRY_VERIFY(trials.of(busyServer()) && !trials.of(busyServer())->fault.isEmpty());
+    RunQueue trials(folder.filePath(QStringLiteral("nowhere")), folder.path());
+    startTrial(trials, busyServer());
+    QTRY_VERIFY(!trials.rows().front().error.isEmpty());
     QVERIFY(!trials.running());
 }
 
