@@ -16,7 +16,21 @@ namespace {
 struct Rules {
     QMap<QString, QStringList> rooms; ///< "engine/node" -> {"engine/base", ...}
     QMap<QString, QStringList> libraries; ///< first letters of a header -> rooms
+    QStringList qtSubset; ///< the Qt headers that the playground provides
 };
+
+QStringList qtSubsetHeaders() {
+    const QString cmake = readRepositoryFile("app/ringside-web/CMakeLists.txt");
+    const QString entries
+        = QRegularExpression(R"(foreach\(entry([^)]*)\))").match(cmake).captured(1);
+    return entries.split(QRegularExpression(R"(\W+)")).filter(QRegularExpression("^Q"));
+}
+
+bool isCompiledForPlayground(const QString& path) {
+    return (path.startsWith("views/portable/") || path.startsWith("views/playground/"))
+        && path != "views/portable/page/page_packing.cpp"
+        && path != "views/portable/figure/figure_axis.cpp";
+}
 
 Rules projectRules() {
     Rules rules{{},
@@ -32,7 +46,8 @@ Rules projectRules() {
                     "engine/run", "engine/hosts", "engine/explain", "engine/sweep", "engine/lesson",
                     "engine/table", "engine/data", "engine/import", "engine/python", "views",
                     "app"}},
-            {"CLI/", {"app"}}}};
+            {"CLI/", {"app"}}},
+        qtSubsetHeaders()};
     const QRegularExpression depends(R"(ringside_depends\(([^)]*)\))");
     for (const SourceFile& file : sourceFiles({"engine", "views", "app"}, {"CMakeLists.txt"}))
         if (const auto match = depends.match(file.text); match.hasMatch())
@@ -73,6 +88,9 @@ QString faultOfLibrary(const QString& path, const QString& target, const Rules& 
         return QString("<%1> is the project's own header: use quotation marks").arg(target);
     if (path.startsWith("tests/"))
         return {};
+    if (target.startsWith('Q', Qt::CaseInsensitive) && target != "queue"
+        && isCompiledForPlayground(path) && !rules.qtSubset.contains(target))
+        return QString("<%1> is not in the playground's subset of Qt").arg(target);
     for (auto library = rules.libraries.begin(); library != rules.libraries.end(); ++library) {
         const bool allowed = std::any_of(library.value().begin(), library.value().end(),
             [&](const QString& room) { return covers(room, path); });
@@ -128,6 +146,7 @@ void IncludeRules::tablesAreRead() {
     QVERIFY(m_rules.rooms.value("engine/strategies").contains("engine/collectives"));
     QVERIFY(m_rules.libraries.value("zmq") == QStringList({"engine/hosts", "engine/process"}));
     QVERIFY(!m_rules.libraries.value("Q").contains("engine/node"));
+    QVERIFY(m_rules.qtSubset.contains("QString") && m_rules.qtSubset.contains("QRectF"));
 }
 
 void IncludeRules::everyInclude() {
@@ -230,6 +249,14 @@ void IncludeRules::rejects_data() {
                                        << "#include <zmq.h>" << false;
     QTest::newRow("sqlite in views") << "views/x.cpp"
                                      << "#include <sqlite3.h>" << false;
+    QTest::newRow("Qt subset") << "views/portable/words/x.cpp"
+                               << "#include <QLocale>" << true;
+    QTest::newRow("desktop only") << "views/portable/page/page_packing.cpp"
+                                  << "#include <QByteArray>" << true;
+    QTest::newRow("beyond the subset") << "views/portable/words/x.h"
+                                       << "#include <QMap>" << false;
+    QTest::newRow("Qt file name") << "views/playground/x.cpp"
+                                  << "#include <qmap.h>" << false;
     QTest::newRow("Eigen outside nn") << "engine/strategies/x.cpp"
                                       << "#include <Eigen/Dense>" << false;
 }

@@ -20,6 +20,11 @@ public:
     static QColor fromRgbF(float red, float green, float blue) {
         QColor color;
         color.m_channels = {red, green, blue};
+        for (float& channel : color.m_channels) {
+            const float steps = std::round(channel * 65535); // Qt stores 16 bits
+            qt_subset::require(steps >= 0 && steps <= 65535, "colour channels outside 0 to 1");
+            channel = steps / 65535;
+        }
         return color;
     }
     float redF() const { return m_channels[0]; }

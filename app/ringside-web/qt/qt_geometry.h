@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <concepts>
 
 inline int qRound(double value) {
     return int(std::lround(value));
@@ -19,15 +20,32 @@ public:
     constexpr Number y() const { return m_y; }
     friend QPointOf operator+(QPointOf a, QPointOf b) { return {a.m_x + b.m_x, a.m_y + b.m_y}; }
     friend QPointOf operator-(QPointOf a, QPointOf b) { return {a.m_x - b.m_x, a.m_y - b.m_y}; }
-    friend QPointOf operator*(QPointOf a, Number k) { return {a.m_x * k, a.m_y * k}; }
-    friend QPointOf operator*(Number k, QPointOf a) { return a * k; }
-    friend QPointOf operator/(QPointOf a, Number k) { return {a.m_x / k, a.m_y / k}; }
+    // Qt rounds the coordinates of a scaled QPoint, so only QPointF can be scaled here.
+    friend QPointOf operator*(QPointOf a, double k) {
+        static_assert(
+            std::floating_point<Number>, "The Qt subset does not support scaling a QPoint.");
+        return {a.m_x * k, a.m_y * k};
+    }
+    friend QPointOf operator*(double k, QPointOf a) { return a * k; }
+    friend QPointOf operator/(QPointOf a, double k) {
+        static_assert(
+            std::floating_point<Number>, "The Qt subset does not support scaling a QPoint.");
+        return {a.m_x / k, a.m_y / k};
+    }
     QPointOf operator-() const { return {-m_x, -m_y}; }
     QPointOf& operator+=(QPointOf other) { return *this = *this + other; }
     QPointOf& operator-=(QPointOf other) { return *this = *this - other; }
-    bool operator==(const QPointOf&) const = default;
+    bool operator==(const QPointOf& other) const {
+        return isClose(m_x, other.m_x) && isClose(m_y, other.m_y);
+    }
 
 private:
+    /// Qt's fuzzy comparison.
+    static bool isClose(double a, double b) {
+        return std::abs(a - b) * 1e12
+            <= (a == 0 || b == 0 ? 1 : std::min(std::abs(a), std::abs(b)));
+    }
+
     Number m_x = 0, m_y = 0;
 };
 using QPoint = QPointOf<int>;
@@ -52,7 +70,6 @@ private:
     double m_width = -1, m_height = -1;
 };
 
-/// Width and height must not be negative.
 class QRectF {
 public:
     QRectF() = default;
@@ -96,25 +113,33 @@ public:
     void moveCenter(QPointF to) { translate(to - center()); }
 
     bool contains(QPointF point) const {
-        return point.x() >= m_x && point.x() <= right() && point.y() >= m_y
-            && point.y() <= bottom();
+        const QRectF a = normalized();
+        return !a.isEmpty() && point.x() >= a.m_x && point.x() <= a.right() && point.y() >= a.m_y
+            && point.y() <= a.bottom();
     }
     bool contains(const QRectF& other) const {
-        return !isEmpty() && !other.isEmpty() && contains(other.topLeft())
+        return !other.normalized().isEmpty() && contains(other.topLeft())
             && contains(other.bottomRight());
     }
     bool intersects(const QRectF& other) const {
-        return !isEmpty() && !other.isEmpty() && m_x < other.right() && other.m_x < right()
-            && m_y < other.bottom() && other.m_y < bottom();
+        const QRectF a = normalized(), b = other.normalized();
+        return !a.isEmpty() && !b.isEmpty() && a.m_x < b.right() && b.m_x < a.right()
+            && a.m_y < b.bottom() && b.m_y < a.bottom();
     }
     QRectF& operator|=(const QRectF& other) {
         if (isNull() || other.isNull())
             return isNull() ? *this = other : *this;
-        return *this = {QPointF(std::min(m_x, other.m_x), std::min(m_y, other.m_y)),
-                   QPointF(std::max(right(), other.right()), std::max(bottom(), other.bottom()))};
+        const QRectF a = normalized(), b = other.normalized();
+        return *this = {QPointF(std::min(a.m_x, b.m_x), std::min(a.m_y, b.m_y)),
+                   QPointF(std::max(a.right(), b.right()), std::max(a.bottom(), b.bottom()))};
     }
 
 private:
+    QRectF normalized() const {
+        return {
+            std::min(m_x, right()), std::min(m_y, bottom()), std::abs(m_width), std::abs(m_height)};
+    }
+
     double m_x = 0, m_y = 0, m_width = 0, m_height = 0;
 };
 

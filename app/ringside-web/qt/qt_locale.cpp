@@ -21,6 +21,8 @@ QString QLocale::localized(const QString& number) const {
     std::size_t digitsEnd = std::min(text.find_first_not_of("0123456789", first), text.size());
     if (m_language == German)
         std::ranges::replace(text, '.', ',');
+    if (m_language != C)
+        std::ranges::replace(text, 'e', 'E');
     for (; m_language != C && digitsEnd > first + 3; digitsEnd -= 3)
         text.insert(digitsEnd - 3, 1, m_language == German ? '.' : ',');
     return QString::fromStdString(text);

@@ -15,13 +15,13 @@ public:
 
     Language language() const { return m_language; }
     QString decimalPoint() const { return m_language == German ? "," : "."; }
-    QString toString(double value, char format = 'g', int precision = 6) const {
+    QString toString(double value, qt_subset::NumberFormat format = 'g', int precision = 6) const {
         return localized(QString::number(value, format, precision));
     }
     QString toString(std::integral auto value) const { return localized(QString::number(value)); }
-    QString formattedDataSize(qint64 bytes) const { return toString(bytes) + " bytes"; }
 
 private:
+    friend class QString;
     QString localized(const QString& number) const;
     Language m_language;
 };

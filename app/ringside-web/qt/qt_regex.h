@@ -14,11 +14,13 @@ public:
 
 private:
     friend class QRegularExpression;
+    friend class QString;
     QStringList m_groups;
     qsizetype m_begin = -1, m_end = -1;
 };
 
-/// Patterns must mean the same in PCRE and ECMAScript, and must not match the empty string.
+/// Accepts only syntax that means the same in PCRE and ECMAScript. QString::split() and
+/// QString::replace() reject an empty match.
 class QRegularExpression {
 public:
     explicit QRegularExpression(const QString& pattern);

@@ -3,9 +3,13 @@
 
 #include "app/ringside-web/qt/qt_locale.h"
 
+#include <array>
 #include <cmath>
 #include <cstdio>
+#include <cstring>
 #include <set>
+
+using qt_subset::require;
 
 namespace {
 
@@ -15,6 +19,10 @@ struct Placeholder {
     bool localized = false;
 };
 
+bool isDigit(char16_t code) {
+    return code >= u'0' && code <= u'9';
+}
+
 std::vector<Placeholder> placeholdersOf(const std::vector<QChar>& text) {
     const auto at = [&](qsizetype i) { return i < std::ssize(text) ? text[i].unicode() : u' '; };
     std::vector<Placeholder> all;
@@ -23,25 +31,85 @@ std::vector<Placeholder> placeholdersOf(const std::vector<QChar>& text) {
             continue;
         Placeholder found{begin, begin + 1, 0, at(begin + 1) == u'L'};
         found.end += found.localized ? 1 : 0;
-        for (int digits = 0; digits < 2 && at(found.end) >= u'0' && at(found.end) <= u'9'; ++digits)
+        const qsizetype first = found.end;
+        while (found.end < first + 2 && isDigit(at(found.end)))
             found.number = 10 * found.number + (at(found.end++) - u'0');
-        if (found.number > 0)
+        if (found.end > first)
             all.push_back(found);
     }
     return all;
 }
 
+/// The code point at the start of `text` and its length in bytes. An invalid byte is U+FFFD.
+std::pair<unsigned, std::size_t> decodeUtf8(std::string_view text) {
+    constexpr std::pair<unsigned, std::size_t> invalid{0xFFFD, 1};
+    constexpr std::array<unsigned, 4> minimum{0, 0x80, 0x800, 0x10000};
+    unsigned code = static_cast<unsigned char>(text[0]);
+    if (code < 0x80)
+        return {code, 1};
+    const std::size_t following = code < 0xE0 ? 1 : code < 0xF0 ? 2 : 3;
+    if (code < 0xC0 || code > 0xF4 || following >= text.size())
+        return invalid;
+    code &= 0x3FU >> following;
+    for (const char byte : text.substr(1, following)) {
+        if ((byte & 0xC0) != 0x80)
+            return invalid;
+        code = code << 6 | (static_cast<unsigned char>(byte) & 0x3FU);
+    }
+    if (code < minimum[following] || code > 0x10FFFF || (code >= 0xD800 && code < 0xE000))
+        return invalid;
+    return {code, following + 1};
+}
+
+/// Whether `value` lies exactly between two numbers with this many decimals, which count from the
+/// point if `fixed`, and else from the first digit.
+bool isTie(double value, bool fixed, int decimals) {
+    constexpr int more = 40;
+    char text[400];
+    std::snprintf(text, sizeof text, fixed ? "%.*f" : "%.*e", decimals + more, value);
+    const std::string_view digits(text, std::strcspn(text, "e"));
+    return digits.ends_with('5' + std::string(more - 1, '0'));
+}
+
+/// Latin-1, general punctuation, arrows, operators and shapes.
+bool hasKnownCase(char16_t code) {
+    return code < 0x100 || (code >= 0x2000 && code < 0x2100) || (code >= 0x2190 && code < 0x2400)
+        || (code >= 0x2500 && code < 0x2800);
+}
+
 } // namespace
 
+bool QChar::isSpace() const {
+    constexpr std::u16string_view others = u" \x85\xA0\u1680\u2028\u2029\u202F\u205F\u3000";
+    return (m_code >= 9 && m_code <= 13) || (m_code >= 0x2000 && m_code <= 0x200A)
+        || others.find(m_code) != std::u16string_view::npos;
+}
+
+bool QChar::isLetterFrom(int ascii, int latin1) const {
+    require(hasKnownCase(m_code), "case conversion outside Latin-1");
+    return (m_code >= ascii && m_code < ascii + 26)
+        || (m_code >= latin1 && m_code < latin1 + 31 && m_code != latin1 + 23);
+}
+
+QChar QChar::toUpper() const {
+    if (m_code == u'Σ') // begins some German labels
+        return *this;
+    require(m_code != u'µ' && m_code != u'ÿ', "case conversion outside Latin-1");
+    return isLetterFrom(u'a', 0xE0) ? m_code - 32 : m_code;
+}
+
+QChar QChar::toLower() const {
+    return isLetterFrom(u'A', 0xC0) ? m_code + 32 : m_code;
+}
+
 QString QString::fromUtf8(std::string_view text) {
+    if (text.starts_with("\xEF\xBB\xBF"))
+        text.remove_prefix(3);
     QString result;
     result.m_text.reserve(text.size());
-    for (std::size_t i = 0; i < text.size();) {
-        unsigned code = static_cast<unsigned char>(text[i++]);
-        const int following = code < 0xC0 ? 0 : code < 0xE0 ? 1 : code < 0xF0 ? 2 : 3;
-        code &= following == 0 ? 0xFFU : 0x3FU >> following;
-        for (int k = 0; k < following && i < text.size(); ++k)
-            code = code << 6 | (static_cast<unsigned char>(text[i++]) & 0x3FU);
+    while (!text.empty()) {
+        const auto [code, length] = decodeUtf8(text);
+        text.remove_prefix(length);
         if (code > 0xFFFF)
             result.m_text.emplace_back(0xD7C0 + (code >> 10));
         result.m_text.emplace_back(code > 0xFFFF ? 0xDC00 + (code & 0x3FF) : code);
@@ -54,8 +122,10 @@ std::string QString::toStdString() const {
     text.reserve(m_text.size());
     for (std::size_t i = 0; i < m_text.size(); ++i) {
         unsigned code = m_text[i].unicode();
-        if (code >= 0xD800 && code < 0xDC00 && i + 1 < m_text.size())
+        if (code >> 10 == 0x36 && i + 1 < m_text.size() && m_text[i + 1].unicode() >> 10 == 0x37)
             code = (code - 0xD7C0) << 10 | (m_text[++i].unicode() & 0x3FFU);
+        else if (code >= 0xD800 && code < 0xE000) // half of a surrogate pair
+            code = '?';
         const int following = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
         text += char(following == 0 ? code : 0xFF80U >> following | code >> 6 * following);
         for (int k = following - 1; k >= 0; --k)
@@ -64,11 +134,20 @@ std::string QString::toStdString() const {
     return text;
 }
 
-QString QString::number(double value, char format, int precision) {
+QString QString::number(double value, qt_subset::NumberFormat format, int precision) {
+    require(precision >= 0 && precision <= 15, "a precision outside 0 to 15");
+    if (std::isnan(value))
+        return "nan";
+    if (value == 0)
+        value = 0; // drops the sign
     // Qt rounds exact halves away from zero, and printf to the even digit.
-    const double nudged = value == 0 ? 0 : std::nextafter(value, 2 * value);
+    if (isTie(value, format.fixed, format.fixed ? precision : std::max(precision - 1, 0))) {
+        require(!format.fixed || std::abs(value) * std::pow(10, precision) < 1e15,
+            "rounding a half beyond 15 significant digits");
+        value = std::nextafter(value, 2 * value);
+    }
     char text[400];
-    std::snprintf(text, sizeof text, format == 'f' ? "%.*f" : "%.*g", precision, nudged);
+    std::snprintf(text, sizeof text, format.fixed ? "%.*f" : "%.*g", precision, value);
     return text;
 }
 
@@ -81,13 +160,16 @@ QString QString::toHtmlEscaped() const {
 }
 
 qsizetype QString::indexOf(const QString& part, qsizetype from) const {
-    const auto found
-        = std::search(begin() + std::min(from, size()), end(), part.begin(), part.end());
+    require(from >= 0, "a negative position in indexOf()");
+    if (from > size())
+        return -1;
+    const auto found = std::search(begin() + from, end(), part.begin(), part.end());
     return found == end() && !part.isEmpty() ? -1 : found - begin();
 }
 
 QString QString::mid(qsizetype from, qsizetype count) const {
-    from = std::clamp<qsizetype>(from, 0, size());
+    require(from >= 0, "a negative position in mid()");
+    from = std::min(from, size());
     QString part;
     part.m_text.assign(
         begin() + from, count < 0 || count > size() - from ? end() : begin() + from + count);
@@ -95,6 +177,7 @@ QString QString::mid(qsizetype from, qsizetype count) const {
 }
 
 QStringList QString::split(const QString& separator, Qt::SplitBehavior behavior) const {
+    require(!separator.isEmpty(), "an empty separator");
     QStringList parts;
     qsizetype from = 0;
     for (qsizetype at = indexOf(separator); at >= 0; at = indexOf(separator, from)) {
@@ -111,6 +194,7 @@ QString QString::section(const QString& separator, qsizetype first, qsizetype la
     const QStringList parts = split(separator);
     first += first < 0 ? parts.size() : 0;
     last += last < 0 ? parts.size() : 0;
+    require(first >= 0, "a section before the start of the string");
     return last < first ? QString() : parts.mid(first, last - first + 1).join(separator);
 }
 
@@ -119,6 +203,17 @@ QString QString::toLower() const {
     for (QChar& letter : lower.m_text)
         letter = letter.toLower();
     return lower;
+}
+
+QString QString::folded() const {
+    constexpr std::u16string_view foldedLikeLatin1 = u"\u0178\u017F\u039C\u03BC\u1E9E\u212A\u212B";
+    QString result = *this;
+    for (QChar& letter : result.m_text) {
+        require(foldedLikeLatin1.find(letter.unicode()) == std::u16string_view::npos,
+            "case conversion outside Latin-1");
+        letter = letter.unicode() < 0x100 ? letter.toLower() : letter;
+    }
+    return result;
 }
 
 QString QString::trimmed() const {
@@ -139,26 +234,33 @@ QString QString::simplified() const {
 }
 
 QString& QString::replace(const QString& from, const QString& to) {
-    return from.isEmpty() || !contains(from) ? *this : *this = split(from).join(to);
+    require(!from.isEmpty(), "replacing an empty string");
+    return !contains(from) ? *this : *this = split(from).join(to);
 }
 
 QString& QString::remove(const QString& part, Qt::CaseSensitivity sensitivity) {
-    if (sensitivity == Qt::CaseSensitive || part.isEmpty())
+    if (part.isEmpty())
+        return *this;
+    if (sensitivity == Qt::CaseSensitive)
         return replace(part, {});
-    for (qsizetype at = 0; (at = toLower().indexOf(part.toLower(), at)) >= 0;)
+    for (qsizetype at = 0; (at = folded().indexOf(part.toLower(), at)) >= 0;)
         *this = left(at) + mid(at + part.size());
     return *this;
 }
 
-QString QString::withNumber(qint64 value) const {
-    return filled({number(value)}, contains("%L") ? QLocale().toString(value) : QString());
+QString QString::localized(const QString& number) const {
+    return contains("%L") ? QLocale().localized(number) : QString();
 }
 
 QString QString::filled(const std::vector<QString>& values, const QString& localized) const {
     const std::vector<Placeholder> placeholders = placeholdersOf(m_text);
     std::set<int> numbers;
-    for (const Placeholder& placeholder : placeholders)
+    for (const Placeholder& placeholder : placeholders) {
         numbers.insert(placeholder.number);
+        require(values.size() == 1 || placeholder.end == size()
+                || !isDigit(m_text[placeholder.end].unicode()),
+            "a placeholder with three digits");
+    }
     QString result;
     qsizetype from = 0;
     for (const Placeholder& placeholder : placeholders) {
@@ -173,7 +275,8 @@ QString QString::filled(const std::vector<QString>& values, const QString& local
 }
 
 QStringList QStringList::mid(qsizetype from, qsizetype count) const {
-    from = std::clamp<qsizetype>(from, 0, size());
+    require(from >= 0, "a negative position in mid()");
+    from = std::min(from, size());
     return QStringList(
         begin() + from, count < 0 || count > size() - from ? end() : begin() + from + count);
 }

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <concepts>
 #include <cstddef>
+#include <stdexcept>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 using qsizetype = std::ptrdiff_t;
@@ -17,30 +19,59 @@ enum SplitBehavior : bool { KeepEmptyParts, SkipEmptyParts };
 enum CaseSensitivity : bool { CaseInsensitive, CaseSensitive };
 } // namespace Qt
 
+namespace qt_subset {
+
+/// Rejects a `use` in which the subset would differ from Qt. In a constant expression, this is a
+/// compile error.
+constexpr void require(bool supported, const char* use) {
+    if (!supported)
+        throw std::invalid_argument(std::string("The Qt subset does not support ") + use + ".");
+}
+
+/// The constant 'f' or 'g'.
+struct NumberFormat {
+    consteval NumberFormat(char letter)
+        : fixed(letter == 'f') {
+        require(letter == 'f' || letter == 'g', "number formats other than 'f' and 'g'");
+    }
+    bool fixed;
+};
+
+struct AsciiLiteral {
+    consteval AsciiLiteral(const char* literal)
+        : text(literal) {
+        for (const char letter : std::string_view(literal))
+            require(static_cast<unsigned char>(letter) < 0x80, "non-ASCII text in QLatin1String");
+    }
+    const char* text;
+};
+
+} // namespace qt_subset
+
 class QRegularExpression;
 class QStringList;
 
-/// A UTF-16 code unit. Case conversion covers Latin-1.
+/// A UTF-16 code unit. Case conversion covers Latin-1, punctuation and symbols.
 class QChar {
 public:
     static constexpr char16_t Nbsp = 0xA0;
 
     constexpr QChar() = default;
     constexpr QChar(std::integral auto code)
-        : m_code(char16_t(code)) { }
-    constexpr char16_t unicode() const { return m_code; }
-    bool isSpace() const {
-        return m_code == u' ' || m_code == Nbsp || (m_code >= 9 && m_code <= 13);
+        : m_code(char16_t(code)) {
+        qt_subset::require(std::cmp_less(m_code + 0, sizeof code == 1 ? 0x80 : 0x10000)
+                && std::cmp_equal(m_code + 0, +code),
+            "a QChar from a non-ASCII byte or from more than 16 bits");
     }
-    QChar toUpper() const { return isLetterFrom(u'a', 0xE0) ? m_code - 32 : m_code; }
-    QChar toLower() const { return isLetterFrom(u'A', 0xC0) ? m_code + 32 : m_code; }
+    constexpr char16_t unicode() const { return m_code; }
+    bool isSpace() const;
+    QChar toUpper() const;
+    QChar toLower() const;
     bool operator==(const QChar&) const = default;
 
 private:
-    bool isLetterFrom(int ascii, int latin1) const {
-        return (m_code >= ascii && m_code < ascii + 26)
-            || (m_code >= latin1 && m_code < latin1 + 31 && m_code != latin1 + 23);
-    }
+    bool isLetterFrom(int ascii, int latin1) const;
+
     char16_t m_code = 0;
 };
 using QLatin1Char = QChar;
@@ -62,32 +93,40 @@ public:
 
     static QString fromUtf8(std::string_view text);
     static QString fromUtf8(const char* text, qsizetype size) {
+        qt_subset::require(size >= 0, "a negative size in fromUtf8()");
         return fromUtf8({text, std::size_t(size)});
     }
-    static QString fromLatin1(auto... ascii) { return fromUtf8(ascii...); }
     static QString fromStdString(const std::string& text) { return fromUtf8(text); }
     static QString number(std::integral auto value) { return fromUtf8(std::to_string(value)); }
-    static QString number(double value, char format = 'g', int precision = 6);
+    static QString number(double value, qt_subset::NumberFormat format = 'g', int precision = 6);
     std::string toStdString() const;
     QString toHtmlEscaped() const;
 
     bool isEmpty() const { return m_text.empty(); }
     qsizetype size() const { return std::ssize(m_text); }
     void clear() { m_text.clear(); }
-    QChar& operator[](qsizetype index) { return m_text[std::size_t(index)]; }
+    QChar& operator[](qsizetype index) {
+        qt_subset::require(index >= 0 && index < size(), "an index outside the string");
+        return m_text[std::size_t(index)];
+    }
     auto begin() const { return m_text.begin(); }
     auto end() const { return m_text.end(); }
 
     qsizetype indexOf(const QString& part, qsizetype from = 0) const;
     bool contains(const QString& part, Qt::CaseSensitivity sensitivity = Qt::CaseSensitive) const {
-        return sensitivity == Qt::CaseSensitive ? indexOf(part) >= 0
-                                                : toLower().contains(part.toLower());
+        return (sensitivity == Qt::CaseSensitive ? indexOf(part) : folded().indexOf(part.toLower()))
+            >= 0;
     }
     bool startsWith(const QString& part) const { return left(part.size()) == part; }
-    bool endsWith(const QString& part) const { return mid(size() - part.size()) == part; }
+    bool endsWith(const QString& part) const {
+        return part.size() <= size() && mid(size() - part.size()) == part;
+    }
     QString mid(qsizetype from, qsizetype count = -1) const;
     QString left(qsizetype count) const { return mid(0, count); }
-    QString chopped(qsizetype count) const { return left(size() - count); }
+    QString chopped(qsizetype count) const {
+        qt_subset::require(count >= 0 && count <= size(), "chopped() outside the string");
+        return left(size() - count);
+    }
     QString section(const QString& separator, qsizetype first, qsizetype last = -1) const;
     QStringList split(
         const QString& separator, Qt::SplitBehavior behavior = Qt::KeepEmptyParts) const;
@@ -97,7 +136,7 @@ public:
     QString trimmed() const;
     QString simplified() const;
     QString& replace(const QString& from, const QString& to);
-    /// "\1" in `to` stands for the first group.
+    /// "\1" in `to` stands for the first group; other groups are rejected.
     QString& replace(const QRegularExpression& from, const QString& to);
     QString& remove(const QString& part, Qt::CaseSensitivity sensitivity = Qt::CaseSensitive);
 
@@ -107,8 +146,11 @@ public:
     }
     template <std::integral Number>
     requires(sizeof(Number) > sizeof(char16_t)) QString arg(Number value)
-    const { return withNumber(qint64(value)); }
-    QString arg(std::floating_point auto value) const { return arg(number(double(value))); }
+    const { return filled({number(value)}, localized(number(value))); }
+    QString arg(std::floating_point auto value) const {
+        const QString text = number(double(value));
+        return filled({text}, localized(text));
+    }
 
     QString& operator+=(const QString& more) {
         m_text.insert(m_text.end(), more.begin(), more.end());
@@ -121,13 +163,22 @@ public:
     }
 
 private:
-    QString withNumber(qint64 value) const;
+    /// For a case-insensitive search for Latin-1 text.
+    QString folded() const;
+    /// The number in the default locale, if a placeholder asks for it.
+    QString localized(const QString& number) const;
     /// `localized`, unless empty, goes into placeholders written as %L1.
     QString filled(const std::vector<QString>& values, const QString& localized) const;
 
     std::vector<QChar> m_text;
 };
-using QLatin1String = QString;
+
+class QLatin1String : public QString {
+public:
+    explicit QLatin1String(qt_subset::AsciiLiteral literal)
+        : QString(literal.text) { }
+};
+
 #define QStringLiteral(text) QString(u"" text)
 
 class QStringList : public std::vector<QString> {
@@ -146,7 +197,10 @@ public:
     qsizetype size() const { return qsizetype(vector::size()); }
     const QString& first() const { return front(); }
     const QString& last() const { return back(); }
-    QString value(qsizetype index) const { return index < size() ? at(index) : QString(); }
+    QString value(qsizetype index) const {
+        qt_subset::require(index >= 0, "a negative position in value()");
+        return index < size() ? at(index) : QString();
+    }
     QStringList mid(qsizetype from, qsizetype count = -1) const;
     QString join(const QString& separator) const;
 };

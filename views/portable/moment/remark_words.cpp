@@ -132,11 +132,11 @@ QString remarkSentence(const Remark& remark, const Crew& crew) {
     case Topic::Thinned:
         return RemarkText::tr("The run file has grown to %1. To save space, messages are now "
                               "recorded only for every tenth step.")
-            .arg(QLocale().formattedDataSize(qint64(remark.amount)));
+            .arg(bytesText(remark.amount));
     case Topic::Summarised:
         return RemarkText::tr("The run file has grown to %1. To save space, individual messages "
                               "are no longer recorded.")
-            .arg(QLocale().formattedDataSize(qint64(remark.amount)));
+            .arg(bytesText(remark.amount));
     case Topic::WillNotCome:
         return RemarkText::tr("%1 will not occur: the run has only %2 steps.")
             .arg(planWords(remark, crew), count(remark.amount));
