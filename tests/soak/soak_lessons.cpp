@@ -96,7 +96,7 @@ public:
         waitFor("lesson", [&] { return lecture.lesson() != nullptr; });
         QTest::keyClick(&console, Qt::Key_F5);
         for (char place = 'a'; keepBoth(console, place); ++place) {
-            if (lecture.place().step() == TalkStep::Hands)
+            if (lecture.place().step() == LessonStep::Hands)
                 countHands(console);
             QTest::keyClick(&console, Qt::Key_PageDown);
             if (lecture.place().runs()) {
@@ -135,7 +135,7 @@ private:
 
     /// False at the end of the lesson.
     bool keepBoth(ConsoleWindow& console, char place) {
-        const TalkPlace& at = console.lecture().place();
+        const LessonPlace& at = console.lecture().place();
         const QString state = QStringLiteral("%1-%2").arg(QChar(place)).arg(int(at.step()) + 1);
         keep(console.hall(), "hall", state);
         keep(console, "console", state);

@@ -1,3 +1,3 @@
-ringside_depends(engine/lesson engine/record engine/scenario views/figure views/lesson views/portable views/runs
-  views/session views/theme views/widgets)
+ringside_depends(engine/record engine/scenario views/figure views/lesson views/portable views/runs views/session
+  views/theme views/widgets)
 ringside_room(LINK Qt6::Widgets)

@@ -27,16 +27,16 @@ bool AudienceKeys::eventFilter(QObject*, QEvent* event) {
     if (event->type() != QEvent::KeyPress)
         return false;
     const int key = static_cast<QKeyEvent*>(event)->key();
-    if (key >= Qt::Key_0 && key <= Qt::Key_9 && m_lecture.place().step() == TalkStep::Question
+    if (key >= Qt::Key_0 && key <= Qt::Key_9 && m_lecture.place().step() == LessonStep::Question
         && !m_lecture.answers().empty())
         m_lecture.goOn(); // the first digit starts the vote
     return isVoting() && type(key);
 }
 
 bool AudienceKeys::isVoting() const {
-    const TalkPlace& place = m_lecture.place();
+    const LessonPlace& place = m_lecture.place();
     return m_answer < m_lecture.answers().size() && !place.isAnswered()
-        && (place.step() == TalkStep::Hands || place.step() == TalkStep::Transfer);
+        && (place.step() == LessonStep::Hands || place.step() == LessonStep::Transfer);
 }
 
 bool AudienceKeys::type(int key) {
@@ -70,7 +70,7 @@ void AudienceKeys::refresh() {
         hints << tr("Votes for %1: type the count, then Enter")
                      .arg(m_lecture.answers()[m_answer].letter)
               << tr("V: vote again");
-    if (isVoting() || m_place.step() == TalkStep::Situation)
+    if (isVoting() || m_place.step() == LessonStep::Situation)
         hints << tr("Page Down: next");
     if (m_place.isEnd() && !m_lecture.source().next().isNone())
         hints << tr("Page Down: next lesson");

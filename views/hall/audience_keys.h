@@ -23,7 +23,7 @@ private:
 
     Lecture& m_lecture;
     HallView* m_view;
-    TalkPlace m_place;
+    LessonPlace m_place;
     std::size_t m_answer = 0; ///< whose votes are being typed
     int m_count = 0;
 };

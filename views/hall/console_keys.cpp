@@ -93,8 +93,8 @@ void ConsoleWindow::keyPressEvent(QKeyEvent* event) {
             event->key() == Qt::Key_F5 ? begin() : end();
         return;
     }
-    const TalkStep step = m_lecture.place().step();
-    const bool votes = step == TalkStep::Hands || step == TalkStep::Transfer;
+    const LessonStep step = m_lecture.place().step();
+    const bool votes = step == LessonStep::Hands || step == LessonStep::Transfer;
     const bool isDigit = event->text().size() == 1 && event->text().at(0).isDigit();
     if (votes && isDigit && m_hands->isVisible())
         m_hands->type(event->text());

@@ -27,23 +27,23 @@ namespace {
 
 constexpr int frameMs = 50, minutesOfLesson = 8, buttonHeight = 48;
 
-QString stateName(TalkStep step) {
+QString stateName(LessonStep step) {
     switch (step) {
-    case TalkStep::Situation:
+    case LessonStep::Situation:
         return ConsoleWindow::tr("Situation");
-    case TalkStep::Question:
+    case LessonStep::Question:
         return ConsoleWindow::tr("Question");
-    case TalkStep::Hands:
+    case LessonStep::Hands:
         return ConsoleWindow::tr("Votes");
-    case TalkStep::Run:
+    case LessonStep::Run:
         return ConsoleWindow::tr("Run");
-    case TalkStep::Compare:
+    case LessonStep::Compare:
         return ConsoleWindow::tr("Compare");
-    case TalkStep::Why:
+    case LessonStep::Why:
         return ConsoleWindow::tr("Why");
-    case TalkStep::Flip:
+    case LessonStep::Flip:
         return ConsoleWindow::tr("Variation");
-    case TalkStep::Transfer:
+    case LessonStep::Transfer:
         break;
     }
     return ConsoleWindow::tr("Transfer");
@@ -60,7 +60,7 @@ ConsoleWindow::ConsoleWindow(const SessionPaths& paths, QWidget* parent)
     , m_count(plainLabel({}, "secondary", this))
     , m_state(plainLabel({}, "value", this))
     , m_clock(plainLabel({}, "hero", this))
-    , m_progress(new ActBars(QStringList(talkSteps, QString())))
+    , m_progress(new ActBars(QStringList(lessonSteps, QString())))
     , m_lastRow(new QComboBox)
     , m_say(plainLabel({}, "say", this))
     , m_do(nullptr)
@@ -271,14 +271,15 @@ void ConsoleWindow::setTheme(const Theme& theme) {
 
 /// Until the audience view is open on a second screen, the class may be looking at the console.
 bool ConsoleWindow::showsSolution() const {
-    const TalkPlace& place = m_lecture.place();
-    const bool revealed = place.step() == TalkStep::Transfer ? place.isAnswered()
-                                                             : place.step() >= TalkStep::Compare;
+    const LessonPlace& place = m_lecture.place();
+    const bool revealed = place.step() == LessonStep::Transfer
+        ? place.isAnswered()
+        : place.step() >= LessonStep::Compare;
     return revealed || m_showAnswer->isChecked() || (m_hall->isVisible() && screenBeside(*this));
 }
 
 void ConsoleWindow::refresh() {
-    const TalkPlace& place = m_lecture.place();
+    const LessonPlace& place = m_lecture.place();
     const int state = int(place.step()) + 1;
     if (!m_lecture.lesson() || m_shown.act() != place.act())
         m_showAnswer->setChecked(false);
@@ -287,7 +288,7 @@ void ConsoleWindow::refresh() {
     m_title->setText(m_lecture.title());
     m_count->setText(m_lecture.source().words());
     m_state->setText(
-        tr("%1, part %2 of %3").arg(stateName(place.step())).arg(state).arg(talkSteps));
+        tr("%1, part %2 of %3").arg(stateName(place.step())).arg(state).arg(lessonSteps));
     m_progress->setProgress(state - 1, 1);
     refreshCues();
     const QStringList report = m_lecture.recordings().report();

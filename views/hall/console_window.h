@@ -95,7 +95,7 @@ private:
     QCheckBox* m_showAnswer = nullptr;
     QPushButton *m_goOn = nullptr, *m_again = nullptr, *m_black = nullptr;
     const ComparedRuns* m_compared = nullptr; ///< whose controls are shown
-    TalkPlace m_shown; ///< on screen
+    LessonPlace m_shown; ///< on screen
 };
 
 } // namespace ringside

@@ -2,7 +2,6 @@
 #include "views/hall/lecture.h"
 
 #include "views/lesson/run_panels.h"
-#include "views/widgets/background.h"
 
 #include <utility>
 
@@ -14,23 +13,27 @@ Lecture::Lecture(const SessionPaths& paths, QObject* parent)
     , m_panels(std::make_unique<RunPanels>(paths)) {
     m_panels->resize(900, 600);
     connect(m_panels.get(), &RunPanels::moved, this, &Lecture::moved);
-    connect(m_panels.get(), &RunPanels::finished, this, &Lecture::runEnded, Qt::QueuedConnection);
     connect(m_panels.get(), &RunPanels::progressed, this, [this] {
-        if (m_toRun.empty() || m_panels->rounds() == 0)
-            return;
-        if (!isReplaying())
-            m_stall.start(m_stallMs);
-        emit changed(); // the number grows
-    });
-    m_stall.setSingleShot(true);
-    connect(&m_stall, &QTimer::timeout, this, &Lecture::takeRecording);
-    m_replay.setInterval(200);
-    connect(&m_replay, &QTimer::timeout, this, [this] {
-        if (m_replayed.elapsed() >= m_replayMs)
-            takeRecording();
-        else
+        if (place().runs() && m_panels->rounds() > 0)
             emit changed(); // the number grows
     });
+    m_panels->follow(m_controller);
+    m_controller.setTimeouts({.start = 20000, .stall = 5000, .replay = 12000});
+    m_controller.setFallback([this](const std::string& run) {
+        const Recording recorded = recordings().find(run, lesson()->rehearsal().scenario(run));
+        return LessonController::Fallback{recorded.file, recorded.wallSeconds > longestWait};
+    });
+    connect(&m_controller, &LessonController::preparing, this, [this] {
+        m_clock.invalidate();
+        m_answers.clear();
+        m_lastAnswers.clear();
+        emit changed();
+    });
+    connect(&m_controller, &LessonController::prepared, this, &Lecture::startAnew);
+    connect(&m_controller, &LessonController::placeChanged, this, &Lecture::enter);
+    connect(&m_controller, &LessonController::runStarted, this, &Lecture::changed);
+    connect(&m_controller, &LessonController::replayProgressed, this, &Lecture::changed);
+    connect(&m_controller, &LessonController::tryFinished, this, &Lecture::changed);
 }
 
 Lecture::~Lecture() = default;
@@ -50,54 +53,20 @@ Recordings& Lecture::recordings() {
     return *m_recordings;
 }
 
-void Lecture::open(const LessonSource& source) {
-    if ((source == m_source && m_fault.isEmpty()) || source.isNone())
-        return;
-    m_source = source;
-    leaveRuns();
-    m_lesson.reset();
-    m_place = TalkPlace();
-    m_fault.clear();
-    m_clock.invalidate();
-    m_answers.clear();
-    m_lastAnswers.clear();
-    m_compared.reset();
-    emit changed();
-    inBackground(
-        this, [source] { return prepareLesson(source, {}); },
-        [this, source](const LessonPreparation& made) {
-            if (source == m_source)
-                prepared(made);
-        });
-}
-
-void Lecture::prepared(const LessonPreparation& made) {
-    m_fault = made.fault;
-    m_lesson = made.lesson;
-    if (!m_lesson)
-        return emit changed();
-    startAnew();
-}
-
 void Lecture::startAnew() {
-    if (!m_lesson)
-        return;
-    leaveRuns();
-    m_clues = m_lesson->clues(Act::Why);
-    m_columns = columnsOf(*m_lesson, *m_lesson->lesson().act(Act::Question).question);
-    m_place = TalkPlace(int(m_clues.size()));
-    m_kind = tr("Simulated");
-    m_live = false;
+    if (!lesson())
+        return emit changed(); // shows the error
+    m_columns = columnsOf(*lesson(), m_controller.question(Act::Question));
     m_black = false;
-    m_answers = answersTo(*m_lesson->lesson().act(Act::Question).question);
-    m_lastAnswers = answersTo(*m_lesson->lesson().act(Act::Transfer).question);
+    m_answers = answersTo(m_controller.question(Act::Question));
+    m_lastAnswers = answersTo(m_controller.question(Act::Transfer));
     addLetters();
     m_clock.start();
-    enter();
+    m_controller.start(LessonPlace::inClass(int(lesson()->clues(Act::Why).size())));
 }
 
 QString Lecture::title() const {
-    return m_lesson ? QString::fromStdString(m_lesson->lesson().title) : m_fault;
+    return lesson() ? QString::fromStdString(lesson()->lesson().title) : m_controller.error();
 }
 
 double Lecture::seconds() const {
@@ -121,63 +90,43 @@ void Lecture::step(int direction) {
 void Lecture::goOn() {
     if (m_black)
         return setBlack(false);
-    if (!m_lesson)
-        return open(m_source); // retries after an error
-    leaveRuns(); // whoever goes on does not wait for them
-    if (m_place.goOn())
-        enter();
-    else
-        open(m_source.next());
+    if (!lesson())
+        return open(source()); // retries after an error
+    if (!m_controller.goOn())
+        open(source().next());
 }
 
 void Lecture::goBack() {
     if (m_black)
         return setBlack(false);
-    if (!m_lesson || !m_place.goBack())
-        return;
-    leaveRuns();
-    enter();
-}
-
-void Lecture::leaveRuns() {
-    m_toRun.clear();
-    m_stall.stop();
-    m_replay.stop();
-    m_panels->stop();
+    m_controller.goBack();
 }
 
 /// What a state needs before it can be seen.
 void Lecture::enter() {
     m_panels->pointAt({}, {});
-    const Act act = m_place.act();
-    m_compared = m_place.step() < TalkStep::Flip
-        ? nullptr
-        : std::make_unique<ComparedRuns>(*m_lesson, act, m_place.isAnswered());
-    if (m_place.runs()) {
-        m_toRun = m_lesson->runs(act);
-        return nextRun();
-    }
-    if (m_place.looks()) {
-        const Place& place = m_clues[std::size_t(m_place.part())].place;
-        showPanel(place);
-        m_panels->pointAt(place, QString::number(m_place.part() + 1));
-    } else if (m_place.step() != TalkStep::Compare) {
-        showPanel(m_lesson->picture(act == Act::Question ? Act::Situation : act));
+    const Act act = place().act();
+    if (place().looks()) {
+        const Place& target = m_controller.clues()[std::size_t(place().part())].place;
+        showPanel(target);
+        m_panels->pointAt(target, QString::number(place().part() + 1));
+    } else if (!place().runs() && place().step() != LessonStep::Compare) {
+        showPanel(lesson()->picture(act == Act::Question ? Act::Situation : act));
     }
     emit changed();
 }
 
 void Lecture::showPanel(const Place& place) {
     if (!place.run.empty() && place.panel != "epoch-time")
-        m_panels->look(place, m_lesson->record(place.run));
+        m_panels->look(place, lesson()->record(place.run));
 }
 
 const std::vector<TalkAnswer>& Lecture::answers() const {
-    return m_place.step() == TalkStep::Transfer ? m_lastAnswers : m_answers;
+    return place().step() == LessonStep::Transfer ? m_lastAnswers : m_answers;
 }
 
 std::vector<TalkAnswer>& Lecture::votes() {
-    return m_place.step() == TalkStep::Transfer ? m_lastAnswers : m_answers;
+    return place().step() == LessonStep::Transfer ? m_lastAnswers : m_answers;
 }
 
 int Lecture::counted() const {
@@ -196,19 +145,6 @@ void Lecture::voteAgain() {
     for (TalkAnswer& answer : votes())
         answer.before = std::exchange(answer.hands, 0);
     emit changed();
-}
-
-void Lecture::tryScenario(const Scenario& scenario) {
-    if (!m_compared)
-        return;
-    inBackground(
-        this, [scenario, train = m_compared->trains()] { return simulatedTry(scenario, train); },
-        [this, scenario, number = ++m_tries](const Try& tried) {
-            if (number != m_tries || !m_compared || !tried.fault.isEmpty())
-                return;
-            m_compared->add(scenario, tried.facts, false);
-            emit changed();
-        });
 }
 
 } // namespace ringside

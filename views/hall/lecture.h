@@ -3,14 +3,12 @@
 
 #include "views/hall/hall_view.h"
 #include "views/hall/recordings.h"
-#include "views/hall/talk_place.h"
+#include "views/lesson/lesson_controller.h"
 #include "views/portable/lesson/answer_columns.h"
-#include "views/portable/lesson/compared_runs.h"
 #include "views/session/session.h"
 
 #include <QElapsedTimer>
 #include <QObject>
-#include <QTimer>
 
 #include <memory>
 
@@ -40,9 +38,8 @@ struct TalkNext {
     QString then; ///< what comes after it
 };
 
-/// A lesson in front of a class: where it stands, what the hall sees, the hands, the run. It always
-/// goes on: a run that fails or stands still gives way to its recording or simulation, and the page
-/// says so.
+/// Presents a LessonController to a class: the audience's page, the lecturer's notes and the votes.
+/// A run that fails or stalls gives way to its recording or simulation, and the page says so.
 class Lecture : public QObject {
     Q_OBJECT
 public:
@@ -51,14 +48,16 @@ public:
 
     void setTheme(const Theme& theme);
     /// After so long without progress a run is taken over; a recording is shown as long.
-    void setPatience(int milliseconds) { m_stallMs = m_startMs = m_replayMs = milliseconds; }
+    void setPatience(int milliseconds) {
+        m_controller.setTimeouts({milliseconds, milliseconds, milliseconds});
+    }
     /// The lesson that is open keeps its place.
-    void open(const LessonSource& source);
-    const LessonSource& source() const { return m_source; }
+    void open(const LessonSource& source) { m_controller.open(source); }
+    const LessonSource& source() const { return m_controller.source(); }
     /// None while a lesson is being prepared.
-    PreparedLesson* lesson() const { return m_lesson.get(); }
-    std::shared_ptr<PreparedLesson> sharedLesson() const { return m_lesson; }
-    const TalkPlace& place() const { return m_place; }
+    PreparedLesson* lesson() const { return m_controller.lesson().get(); }
+    std::shared_ptr<PreparedLesson> sharedLesson() const { return m_controller.lesson(); }
+    const LessonPlace& place() const { return m_controller.place(); }
     QString title() const;
     /// Seconds since the lesson was begun.
     double seconds() const;
@@ -73,19 +72,19 @@ public:
     /// Keeps the counts beside those to come.
     void voteAgain();
     /// What may be changed now, so that the hall can call out values.
-    const ComparedRuns* compared() const { return m_compared.get(); }
-    void tryScenario(const Scenario& scenario);
+    const ComparedRuns* compared() const { return m_controller.compared(); }
+    void tryScenario(const Scenario& scenario) { m_controller.simulateTry(scenario); }
     /// Runs that were recorded before class; made when they are first wanted.
     Recordings& recordings();
     /// A recording is shown because the run would take too long here.
-    bool isReplaying() const { return m_replay.isActive(); }
+    bool isReplaying() const { return m_controller.isReplaying(); }
 
 public slots:
     void goOn();
     void goBack();
     void startAnew();
     /// In the place of its recording.
-    void runLive();
+    void runLive() { m_controller.runLive(); }
     void setBlack(bool black);
     void toggleBlack() { setBlack(!m_black); }
     void togglePlaying();
@@ -99,23 +98,12 @@ signals:
     void moved();
 
 private:
-    void prepared(const LessonPreparation& made);
     void addLetters();
     std::vector<TalkAnswer> answersTo(const LessonQuestion& question);
     std::vector<TalkAnswer> numbersFor(const LessonQuestion& question);
     std::vector<TalkAnswer> curvesFor(const LessonQuestion& question);
     void enter();
-    void leaveRuns();
     void showPanel(const Place& place);
-
-    void nextRun();
-    void startRun(const std::string& run);
-    void replay(const std::string& run, const QString& file);
-    void endRuns();
-    void runEnded(const QString& record);
-    void takeRecording();
-    void takeFacts(const QString& record, const QString& kind);
-    double epochSeconds() const;
 
     std::vector<TalkAnswer>& votes();
     const TalkAnswer* favourite() const;
@@ -128,32 +116,18 @@ private:
     HallPicture chart(AnswerPicture picture) const;
     HallPicture panel() const;
     QString lastAnswer() const;
-    TalkNext described(const TalkPlace& place) const;
+    QString resultTitle() const;
+    TalkNext described(const LessonPlace& place) const;
     TalkCues cuesOfComparison() const;
 
     SessionPaths m_paths;
     Theme m_theme = Theme::light();
     std::unique_ptr<RunPanels> m_panels; ///< never shown: its pictures are
     std::unique_ptr<Recordings> m_recordings;
-    LessonSource m_source;
-    std::shared_ptr<PreparedLesson> m_lesson;
-    QString m_fault; ///< why there is none
-    TalkPlace m_place;
+    LessonController m_controller;
     AnswerColumns m_columns;
     std::vector<TalkAnswer> m_answers, m_lastAnswers; ///< of the question, and of the last one
-    std::vector<Clue> m_clues;
-    std::unique_ptr<ComparedRuns> m_compared; ///< of the experiment and the last question
-    std::vector<std::string> m_toRun;
-    QString m_kind; ///< of the newest result: "The run", "Recorded", "Simulated"
-    bool m_live = false; ///< also what takes long here
-    QTimer m_stall; ///< no round has come for so long
-    QTimer m_replay; ///< ticks while a recording is shown
-    QElapsedTimer m_replayed;
-    int m_stallMs = 5000;
-    int m_startMs = 20000; ///< before the first round processes have to be started
-    int m_replayMs = 12000;
     QElapsedTimer m_clock;
-    int m_tries = 0;
     bool m_black = false;
 };
 

@@ -23,7 +23,7 @@ std::vector<TalkAnswer> Lecture::answersTo(const LessonQuestion& question) {
     std::vector<TalkAnswer> answers;
     for (const Answer& answer : question.answers)
         answers.push_back(
-            answerOf(m_lesson->plain(answer.text), answer.thought, answer.place == 1));
+            answerOf(lesson()->plain(answer.text), answer.thought, answer.place == 1));
     if (question.kind == QuestionKind::Number)
         answers = numbersFor(question);
     if (question.kind == QuestionKind::Curve)
@@ -38,7 +38,7 @@ void Lecture::addLetters() {
     AnswerPicture& picture = m_columns.picture;
     for (std::size_t i = 0; i < std::min(m_answers.size(), picture.options.size()); ++i)
         m_answers[i].value = picture.options[i].value;
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
+    const LessonQuestion& question = m_controller.question(Act::Question);
     if (question.kind == QuestionKind::Number && !m_columns.empty())
         for (const TalkAnswer& answer : m_answers)
             picture.options.push_back({answer.letter, answer.value.value_or(0)});
@@ -56,7 +56,7 @@ void Lecture::addLetters() {
 
 /// Those that people give become answers to choose, by size.
 std::vector<TalkAnswer> Lecture::numbersFor(const LessonQuestion& question) {
-    Rehearsal& rehearsal = m_lesson->rehearsal();
+    Rehearsal& rehearsal = lesson()->rehearsal();
     const Quantity right = rehearsal.value(question.values.front().right);
     std::vector<std::pair<double, std::string>> values{{right.value, {}}};
     const bool isCount = right.sameUnit({}) && right.value == std::round(right.value);
@@ -69,7 +69,7 @@ std::vector<TalkAnswer> Lecture::numbersFor(const LessonQuestion& question) {
     std::vector<TalkAnswer> answers;
     for (const auto& [value, thought] : values) {
         answers.push_back(
-            answerOf(m_lesson->words(question, std::vector{value}), thought, thought.empty()));
+            answerOf(lesson()->words(question, std::vector{value}), thought, thought.empty()));
         answers.back().value = value;
     }
     return answers;
@@ -77,7 +77,7 @@ std::vector<TalkAnswer> Lecture::numbersFor(const LessonQuestion& question) {
 
 /// The curves that people draw, the highest first: two hundred cannot draw at the same time.
 std::vector<TalkAnswer> Lecture::curvesFor(const LessonQuestion& question) {
-    Rehearsal& rehearsal = m_lesson->rehearsal();
+    Rehearsal& rehearsal = lesson()->rehearsal();
     using Curve = std::pair<std::vector<double>, std::string>;
     std::vector<Curve> drawn{{std::get<std::vector<double>>(rightAnswer(question, rehearsal)), {}}};
     for (const Thought& thought : question.thoughts) {
@@ -88,7 +88,7 @@ std::vector<TalkAnswer> Lecture::curvesFor(const LessonQuestion& question) {
     std::ranges::sort(drawn, std::greater());
     std::vector<TalkAnswer> answers;
     for (const auto& [values, thought] : drawn) {
-        answers.push_back(answerOf(m_lesson->words(question, values), thought, thought.empty()));
+        answers.push_back(answerOf(lesson()->words(question, values), thought, thought.empty()));
         answers.back().curve = values;
     }
     return answers;

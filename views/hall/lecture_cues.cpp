@@ -5,41 +5,41 @@
 namespace ringside {
 
 TalkCues Lecture::cues() const {
-    if (!m_lesson)
+    if (!lesson())
         return {};
-    const Act act = m_place.act();
-    TalkCues cues{m_lesson->notes(act, Cue::Say), m_lesson->notes(act, Cue::Do),
-        m_lesson->notes(act, Cue::Ask)};
-    switch (m_place.step()) {
-    case TalkStep::Situation:
-        cues.say = m_lesson->paragraphs(act).mid(1) + cues.say;
+    const Act act = place().act();
+    TalkCues cues{lesson()->notes(act, Cue::Say), lesson()->notes(act, Cue::Do),
+        lesson()->notes(act, Cue::Ask)};
+    switch (place().step()) {
+    case LessonStep::Situation:
+        cues.say = lesson()->paragraphs(act).mid(1) + cues.say;
         break;
-    case TalkStep::Question:
-        cues.say = m_lesson->paragraphs(act) + cues.say;
+    case LessonStep::Question:
+        cues.say = lesson()->paragraphs(act) + cues.say;
         cues.act.prepend(tr("Give students 30 seconds to decide on their own."));
         cues.ask.clear(); // nobody is asked for reasons yet
         break;
-    case TalkStep::Hands:
+    case LessonStep::Hands:
         return {{tr("Who votes for A? Who votes for B?")},
             {tr("Type each vote count and press Enter. If fewer than a third are right, let "
                 "students discuss in pairs for a minute. Then vote again.")},
             {}};
-    case TalkStep::Run:
+    case LessonStep::Run:
         return {{tr("Each worker is a real process. Watch which workers wait.")},
             {tr("Let the run finish before you explain.")}, {}};
-    case TalkStep::Compare:
+    case LessonStep::Compare:
         return cuesOfComparison();
-    case TalkStep::Why:
-        if (m_place.looks())
-            return {{m_clues[std::size_t(m_place.part())].explanation}, {}, {}};
-        cues.say += m_lesson->paragraphs(act).mid(1);
+    case LessonStep::Why:
+        if (place().looks())
+            return {{m_controller.clues()[std::size_t(place().part())].explanation}, {}, {}};
+        cues.say += lesson()->paragraphs(act).mid(1);
         break;
-    case TalkStep::Flip:
-        cues.say = m_lesson->paragraphs(act).mid(1) + cues.say;
+    case LessonStep::Flip:
+        cues.say = lesson()->paragraphs(act).mid(1) + cues.say;
         break;
-    case TalkStep::Transfer:
+    case LessonStep::Transfer:
         cues.say
-            = m_lesson->paragraphs(act, m_place.isAnswered()).mid(m_place.isAnswered() ? 0 : 1);
+            = lesson()->paragraphs(act, place().isAnswered()).mid(place().isAnswered() ? 0 : 1);
         break;
     }
     return cues;
@@ -48,7 +48,7 @@ TalkCues Lecture::cues() const {
 /// The gap first; the reason is for the hall to find.
 TalkCues Lecture::cuesOfComparison() const {
     TalkCues cues{{}, {tr("Ask two students for their explanation before you give yours.")},
-        m_lesson->notes(Act::Question, Cue::Ask)};
+        lesson()->notes(Act::Question, Cue::Ask)};
     const TalkAnswer* most = favourite();
     if (most && most->isRight)
         cues.say = {tr("Most of you predicted this result. What explains it?")};
@@ -59,46 +59,47 @@ TalkCues Lecture::cuesOfComparison() const {
 }
 
 TalkNext Lecture::next() const {
-    TalkPlace place = m_place;
-    if (!m_lesson)
-        return {m_fault.isEmpty() ? QString() : tr("Try again"), {}, {}};
-    if (!place.goOn())
-        return {m_source.next().isNone() ? tr("End of the lesson") : tr("Next lesson"), {}, {}};
-    TalkNext next = described(place);
-    if (place.goOn())
-        next.then = described(place).what;
+    LessonPlace ahead = place();
+    if (!lesson())
+        return {m_controller.error().isEmpty() ? QString() : tr("Try again"), {}, {}};
+    if (!ahead.goOn())
+        return {source().next().isNone() ? tr("End of the lesson") : tr("Next lesson"), {}, {}};
+    TalkNext next = described(ahead);
+    if (ahead.goOn())
+        next.then = described(ahead).what;
     return next;
 }
 
 QString Lecture::lastAnswer() const {
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Transfer).question;
-    return m_lesson->words(question, rightAnswer(question, m_lesson->rehearsal()));
+    const LessonQuestion& question = m_controller.question(Act::Transfer);
+    return lesson()->words(question, rightAnswer(question, lesson()->rehearsal()));
 }
 
-TalkNext Lecture::described(const TalkPlace& place) const {
-    const auto headline = [&] { return m_lesson->paragraphs(place.act()).value(0); };
+TalkNext Lecture::described(const LessonPlace& place) const {
+    const auto headline = [&] { return lesson()->paragraphs(place.act()).value(0); };
     switch (place.step()) {
-    case TalkStep::Situation:
+    case LessonStep::Situation:
         break;
-    case TalkStep::Question:
+    case LessonStep::Question:
         return {tr("Question"), headline(), {}};
-    case TalkStep::Hands:
+    case LessonStep::Hands:
         return {tr("Count the votes"), {}, {}};
-    case TalkStep::Run:
-        return {tr("Live run"), tr("Worker processes train for about %1 s.").arg(m_replayMs / 1000),
+    case LessonStep::Run:
+        return {tr("Live run"),
+            tr("Worker processes train for about %1 s.").arg(m_controller.timeouts().replay / 1000),
             {}};
-    case TalkStep::Compare:
+    case LessonStep::Compare:
         return {tr("Result and predictions"), {}, {}};
-    case TalkStep::Why: {
-        if (place.part() >= int(m_clues.size()))
+    case LessonStep::Why: {
+        if (place.part() >= int(m_controller.clues().size()))
             return {tr("Explanation"), headline(), {}};
-        const Clue& clue = m_clues[std::size_t(place.part())];
+        const Clue& clue = m_controller.clues()[std::size_t(place.part())];
         return {QString::fromStdString(clue.place.words), clue.explanation, {}};
     }
-    case TalkStep::Flip:
+    case LessonStep::Flip:
         return place.runs() ? TalkNext{tr("Variation of the experiment"), headline(), {}}
                             : TalkNext{tr("Results side by side"), {}, {}};
-    case TalkStep::Transfer:
+    case LessonStep::Transfer:
         if (place.isEnd())
             return {tr("Summary"), {}, {}};
         return place.isAnswered() ? TalkNext{tr("Correct answer"), lastAnswer(), {}}

@@ -20,10 +20,8 @@ HallPicture Lecture::panel() const {
 }
 
 HallPicture Lecture::chart(AnswerPicture picture) const {
-    const ArchitectureKind kind
-        = m_lesson->rehearsal().scenario(m_lesson->lesson().runs.front().name).architecture.kind;
     picture.theme = m_theme;
-    picture.hue = m_theme.hue(kind);
+    picture.hue = m_theme.hue(m_controller.architecture());
     return [picture = std::move(picture)](QPainter& painter, const QRectF& area, double words) {
         AnswerPainter(picture, area, QGuiApplication::font(), words).paint(painter);
     };
@@ -38,16 +36,15 @@ const TalkAnswer* Lecture::favourite() const {
 HallPage Lecture::page() const {
     HallPage page;
     page.black = m_black;
-    if (!m_lesson) {
-        page.headline = m_fault.isEmpty() ? tr("One moment …") : m_fault;
+    if (!lesson()) {
+        page.headline = m_controller.error().isEmpty() ? tr("One moment …") : m_controller.error();
         return page;
     }
-    page.hue = m_theme.hue(
-        m_lesson->rehearsal().scenario(m_lesson->lesson().runs.front().name).architecture.kind);
-    if (m_place.isEnd()) {
+    page.hue = m_theme.hue(m_controller.architecture());
+    if (place().isEnd()) {
         page.headline = tr("End of the lesson");
-        const QString summary = unbroken(m_lesson->paragraphs(Act::Why).value(0) + "\n\n"
-            + m_lesson->paragraphs(Act::Flip).value(0));
+        const QString summary = unbroken(lesson()->paragraphs(Act::Why).value(0) + "\n\n"
+            + lesson()->paragraphs(Act::Flip).value(0));
         page.picture
             = [summary, colour = m_theme.text](QPainter& painter, const QRectF& area, double size) {
                   QFont font;
@@ -58,35 +55,35 @@ HallPage Lecture::page() const {
               };
         return page;
     }
-    page.headline = m_lesson->paragraphs(m_place.act()).value(0);
+    page.headline = lesson()->paragraphs(place().act()).value(0);
     page.picture = panel();
-    switch (m_place.step()) {
-    case TalkStep::Situation:
-        if (m_lesson->picture(Act::Situation).panel == "epoch-time")
+    switch (place().step()) {
+    case LessonStep::Situation:
+        if (lesson()->picture(Act::Situation).panel == "epoch-time")
             page.picture = chart(knownRuns(m_columns));
         break;
-    case TalkStep::Question:
-    case TalkStep::Hands:
+    case LessonStep::Question:
+    case LessonStep::Hands:
         addQuestion(page);
         break;
-    case TalkStep::Run:
+    case LessonStep::Run:
         page.headline = tr("Training is running.");
         addRun(page);
         break;
-    case TalkStep::Compare:
+    case LessonStep::Compare:
         addComparison(page);
         break;
-    case TalkStep::Why:
-        if (m_place.looks())
-            page.headline = m_clues[std::size_t(m_place.part())].explanation;
+    case LessonStep::Why:
+        if (place().looks())
+            page.headline = m_controller.clues()[std::size_t(place().part())].explanation;
         break;
-    case TalkStep::Flip:
-        if (m_place.runs())
+    case LessonStep::Flip:
+        if (place().runs())
             addRun(page);
-        else if (!m_compared->empty())
-            page.picture = chart(m_compared->picture());
+        else if (!compared()->empty())
+            page.picture = chart(compared()->picture());
         break;
-    case TalkStep::Transfer:
+    case LessonStep::Transfer:
         addTransfer(page);
         break;
     }
@@ -97,16 +94,23 @@ void Lecture::addRun(HallPage& page) const {
     page.numberTitle = isReplaying() ? tr("Recorded")
         : m_panels->isEpochOver()    ? tr("Epoch time")
                                      : tr("This epoch so far");
-    page.number = tr("%1 s").arg(QLocale().toString(epochSeconds(), 'f', 1));
+    const double epoch = isReplaying() ? m_controller.replayedSeconds() : m_panels->epochSeconds();
+    page.number = tr("%1 s").arg(QLocale().toString(epoch, 'f', 1));
+}
+
+QString Lecture::resultTitle() const {
+    using enum LessonController::ResultSource;
+    const auto origin = m_controller.resultSource();
+    return origin == Live ? tr("Result") : origin == Recorded ? tr("Recorded") : tr("Simulated");
 }
 
 /// Curves are on the chart; their numbers would be too many.
 void Lecture::addAnswersTo(HallPage& page) const {
-    const bool showsHands = m_place.step() != TalkStep::Question && counted() > 0;
+    const bool showsHands = place().step() != LessonStep::Question && counted() > 0;
     for (const TalkAnswer& answer : answers()) {
-        const bool drawn = !answer.curve.empty() && m_place.act() == Act::Question;
+        const bool drawn = !answer.curve.empty() && place().act() == Act::Question;
         HallAnswer shown{answer.letter, drawn ? QString() : answer.text, {}, answer.before,
-            m_place.isAnswered() && answer.isRight};
+            place().isAnswered() && answer.isRight};
         if (showsHands)
             shown.hands = answer.hands;
         page.answers.push_back(shown);
@@ -116,7 +120,7 @@ void Lecture::addAnswersTo(HallPage& page) const {
 /// The right answer is not marked before the run. A curve is first drawn in the air, then chosen.
 void Lecture::addQuestion(HallPage& page) const {
     AnswerPicture picture = m_columns.picture;
-    if (picture.curves.empty() || m_place.step() == TalkStep::Hands)
+    if (picture.curves.empty() || place().step() == LessonStep::Hands)
         addAnswersTo(page);
     else
         picture.curves.clear();
@@ -137,34 +141,34 @@ void Lecture::addComparison(HallPage& page) const {
         page.answers[i].byRun = m_answers[i].isRight;
     if (m_columns.empty()) { // words: the run's is marked among them
         page.picture = {};
-        page.answersTitle = most ? tr("%1, with your votes").arg(m_kind) : m_kind;
-        const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
+        page.answersTitle = most ? tr("%1, with your votes").arg(resultTitle()) : resultTitle();
+        const LessonQuestion& question = m_controller.question(Act::Question);
         for (std::size_t i = 0; i < page.answers.size(); ++i) {
             if (question.kind == QuestionKind::Order)
                 page.answers[i].text
-                    += QStringLiteral(" – ") + m_lesson->epochWords(question.answers[i].run);
+                    += QStringLiteral(" – ") + lesson()->epochWords(question.answers[i].run);
         }
         return;
     }
     AnswerPicture picture = m_columns.picture;
     for (std::size_t i = 0; i < picture.columns.size(); ++i)
         if (!m_columns.results[i].names().empty())
-            picture.columns[i].result = m_lesson->rehearsal().value(m_columns.results[i]).value;
+            picture.columns[i].result = lesson()->rehearsal().value(m_columns.results[i]).value;
     if (!curves) { // which speak for themselves
         if (most)
             picture.columns.back().own = most->value;
-        page.numberTitle = m_kind;
-        page.number = picture.words(picture.columns.back().result.value_or(0));
+        page.numberTitle = resultTitle();
+        page.number = valueText(picture, picture.columns.back().result.value_or(0));
     }
     page.picture = chart(picture);
 }
 
 /// What is known, and a question mark; then the answer.
 void Lecture::addTransfer(HallPage& page) const {
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Transfer).question;
-    page.picture = m_compared->empty() ? HallPicture() : chart(m_compared->picture());
+    const LessonQuestion& question = m_controller.question(Act::Transfer);
+    page.picture = compared()->empty() ? HallPicture() : chart(compared()->picture());
     addAnswersTo(page);
-    if (!m_place.isAnswered() || question.kind != QuestionKind::Number)
+    if (!place().isAnswered() || question.kind != QuestionKind::Number)
         return;
     page.numberTitle = tr("The answer");
     page.number = lastAnswer();

@@ -47,7 +47,7 @@ void AnswerChart::setPicture(AnswerPicture picture) {
 }
 
 void AnswerChart::changed() {
-    setAccessibleDescription(m_picture.spokenWords());
+    setAccessibleDescription(accessibleText(m_picture));
     showColumn();
 }
 

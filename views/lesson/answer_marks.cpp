@@ -70,7 +70,7 @@ void AnswerPainter::paintAudienceAxis(QPainter& painter) const {
         painter.drawLine(QPointF(x - 0.15 * m_words, y), QPointF(x, y));
         painter.drawText(
             QRectF(QPointF(m_area.left(), y - m_words), QPointF(x - 0.3 * m_words, y + m_words)),
-            Qt::AlignRight | Qt::AlignVCenter, m_picture.tickWords(value));
+            Qt::AlignRight | Qt::AlignVCenter, tickText(m_picture, value));
     }
 }
 
@@ -86,7 +86,7 @@ void AnswerPainter::paintAxes(QPainter& painter) const {
         painter.drawLine(QPointF(m_plot.left() - 14, y), QPointF(m_plot.right(), y));
         painter.setPen(theme.secondary);
         painter.drawText(QRectF(m_area.left(), y - 10, m_plot.left() - 22 - m_area.left(), 20),
-            Qt::AlignRight | Qt::AlignVCenter, m_picture.tickWords(value));
+            Qt::AlignRight | Qt::AlignVCenter, tickText(m_picture, value));
     }
 }
 
@@ -166,7 +166,7 @@ void AnswerPainter::paintValue(QPainter& painter, std::size_t column, Value valu
     const bool below = room && (highestOf(columns[column]) > shown || rises);
     painter.setFont(sized(15 * k, inHall() || value == &AnswerColumn::result));
     painter.setPen(value == &AnswerColumn::own ? m_picture.theme.secondary : m_picture.theme.text);
-    const QString words = m_picture.words(shown);
+    const QString words = valueText(m_picture, shown);
     const double width = QFontMetricsF(painter.font()).horizontalAdvance(words);
     const double left = place.x() + (falls && !below ? 4 * k : -width / 2);
     painter.drawText(
@@ -228,7 +228,7 @@ void AnswerPainter::paintOption(QPainter& painter, std::size_t option) const {
         : result                ? MarkText::tr("result")
         : own                   ? MarkText::tr("you")
                                 : QString();
-    const QString value = m_picture.words(answer.value);
+    const QString value = valueText(m_picture, answer.value);
     painter.setFont(sized(15, own || result));
     painter.setPen(over && !result ? theme.secondary : theme.text);
     painter.drawText(QRectF(middle + QPointF(m_letter + 7, -20), QSizeF(120, 40)), Qt::AlignVCenter,

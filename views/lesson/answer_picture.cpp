@@ -24,28 +24,31 @@ constexpr double letterDistance = 42; ///< beside the true place, so that the re
 
 } // namespace
 
-QString AnswerPicture::words(double value) const {
-    Quantity quantity = unit;
+QString valueText(const AnswerPicture& picture, double value) {
+    Quantity quantity = picture.unit;
     quantity.value = value;
     return QString::fromStdString(lessonNumber(quantity));
 }
 
-QString AnswerPicture::tickWords(double value) const {
+QString tickText(const AnswerPicture& picture, double value) {
     if (value == 0)
         return QStringLiteral("0");
-    return unit.sameUnit({0, 1}) ? QStringLiteral("%1 s").arg(QLocale().toString(value, 'g', 3))
-                                 : words(value);
+    return picture.unit.sameUnit({0, 1})
+        ? QStringLiteral("%1 s").arg(QLocale().toString(value, 'g', 3))
+        : valueText(picture, value);
 }
 
-QString AnswerPicture::spokenWords() const {
+QString accessibleText(const AnswerPicture& picture) {
     QStringList spoken;
-    for (const AnswerColumn& column : columns) {
+    for (const AnswerColumn& column : picture.columns) {
         if (column.known)
-            spoken += AnswerText::tr("%1: %2").arg(column.label, words(*column.known));
+            spoken += AnswerText::tr("%1: %2").arg(column.label, valueText(picture, *column.known));
         if (column.own)
-            spoken += AnswerText::tr("%1, your answer: %2").arg(column.label, words(*column.own));
+            spoken += AnswerText::tr("%1, your answer: %2")
+                          .arg(column.label, valueText(picture, *column.own));
         if (column.result)
-            spoken += AnswerText::tr("%1, result: %2").arg(column.label, words(*column.result));
+            spoken += AnswerText::tr("%1, result: %2")
+                          .arg(column.label, valueText(picture, *column.result));
     }
     return spoken.join(QStringLiteral("; "));
 }
@@ -94,7 +97,7 @@ void AnswerPainter::placeAudienceAxis() {
     double widest = 0;
     for (int step = 0; step <= steps; step += stride) {
         m_ticks.push_back(step * axis.step);
-        widest = std::max(widest, metrics.horizontalAdvance(m_picture.tickWords(m_ticks.back())));
+        widest = std::max(widest, metrics.horizontalAdvance(tickText(m_picture, m_ticks.back())));
     }
     m_plot.setLeft(m_plot.left() + widest);
 }
@@ -108,7 +111,7 @@ double AnswerPainter::besidePlot() const {
     const QFontMetricsF metrics(sized(15, true));
     double widest = metrics.horizontalAdvance(AnswerText::tr("result ✓"));
     for (const AnswerOption& option : m_picture.options)
-        widest = std::max(widest, metrics.horizontalAdvance(m_picture.words(option.value)));
+        widest = std::max(widest, metrics.horizontalAdvance(valueText(m_picture, option.value)));
     return letterDistance + m_letter + 12 + widest;
 }
 

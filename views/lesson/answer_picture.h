@@ -12,6 +12,13 @@
 
 namespace ringside {
 
+/// A value with the picture's unit.
+QString valueText(const AnswerPicture& picture, double value);
+/// The shortest form, for an axis: "4 s".
+QString tickText(const AnswerPicture& picture, double value);
+/// All values, for screen readers.
+QString accessibleText(const AnswerPicture& picture);
+
 /// Draws it at its place, on the window, or large for a hall: then only columns, marks and letters
 /// are there, and `hallWords` is their height in pixels.
 class AnswerPainter {

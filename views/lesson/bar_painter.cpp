@@ -131,7 +131,7 @@ void BarPainter::paintBar(QPainter& painter, const QRectF& place, double value, 
     painter.setFont(sized(m_inHall ? m_words : 15, m_inHall || pen.style() == Qt::SolidLine));
     painter.setPen(pen.style() == Qt::DotLine ? m_picture.theme.secondary : m_picture.theme.text);
     const double high = 1.5 * m_words;
-    const QString words = m_picture.words(value);
+    const QString words = valueText(m_picture, value);
     // The run's bar follows at the right of the learner's.
     const bool leans = pen.style() == Qt::DotLine
         && QFontMetricsF(painter.font()).horizontalAdvance(words) > bar.width();

@@ -32,18 +32,18 @@ QString keysOf(QuestionKind kind) {
 } // namespace
 
 void LessonWindow::showQuestion(Act act) {
-    const LessonQuestion& question = *m_lesson->lesson().act(act).question;
+    const LessonQuestion& question = m_controller.question(act);
     const bool transfer = act == Act::Transfer;
-    const auto before = transfer ? m_place.transfer() : m_place.prediction();
+    const auto before = transfer ? place().transfer() : place().prediction();
     showProgress(transfer && before ? 1 : 0.5);
-    headline(m_lesson->paragraphs(act).value(0));
+    headline(lesson()->paragraphs(act).value(0));
     if (!(transfer && before) || !isLow()) // the answer needs the room
-        paragraphs(m_lesson->paragraphs(act).mid(1));
+        paragraphs(lesson()->paragraphs(act).mid(1));
     if (!transfer && !isLow()) // nobody should have to go back for it
-        paragraphs(m_lesson->paragraphs(Act::Situation).mid(1));
+        paragraphs(lesson()->paragraphs(Act::Situation).mid(1));
     if (transfer)
         showTransferRuns(before.has_value());
-    m_answer = new AnswerBox(question.kind, m_lesson->answerTexts(question), m_theme,
+    m_answer = new AnswerBox(question.kind, lesson()->answerTexts(question), m_theme,
         m_chart->picture().hue, m_pageWidget);
     m_pageWidget->layout()->addWidget(m_answer);
     if (transfer && !before)
@@ -53,17 +53,12 @@ void LessonWindow::showQuestion(Act act) {
     if (!transfer) {
         showChart(question);
         if (m_columns.empty()) // the stage counts for you
-            showRight(m_lesson->picture(Act::Situation));
+            showRight(lesson()->picture(Act::Situation));
         if (!isLow())
             paragraphs({tr("The run starts when you submit your prediction. Settings and results "
                            "are hidden until then.")});
         quietButton(
-            tr("Skip the question"),
-            [this] {
-                m_place.goOn();
-                showPage();
-            },
-            alwaysSeen());
+            tr("Skip the question"), [this] { m_controller.goOn(); }, alwaysSeen());
     }
     connectAnswer();
     if (before)
@@ -80,10 +75,10 @@ void LessonWindow::showQuestion(Act act) {
 /// What it asks about stands beside what is known; once it is answered, one sees it run.
 void LessonWindow::showTransferRuns(bool answered) {
     hideRight();
-    compareRuns(Act::Transfer, answered);
-    if (m_lesson->lesson().act(Act::Transfer).question->kind == QuestionKind::Curve)
-        showChart(*m_lesson->lesson().act(Act::Transfer).question);
-    if (const Place picture = m_lesson->picture(Act::Transfer, answered); !picture.run.empty())
+    showTries();
+    if (m_controller.question(Act::Transfer).kind == QuestionKind::Curve)
+        showChart(m_controller.question(Act::Transfer));
+    if (const Place picture = lesson()->picture(Act::Transfer, answered); !picture.run.empty())
         look(picture);
 }
 
@@ -105,15 +100,16 @@ std::optional<double> LessonWindow::ownValue(const LessonQuestion& question) con
     const std::vector<Formula> formulas = formulasIn(question.answers.at(letter).text);
     return question.kind == QuestionKind::Order || formulas.empty()
         ? std::nullopt
-        : std::optional(m_lesson->rehearsal().value(formulas.front()).value);
+        : std::optional(lesson()->rehearsal().value(formulas.front()).value);
 }
 
 /// The answer stands on the chart, too.
 void LessonWindow::showOwnAnswer() {
-    const LessonQuestion& question = *m_lesson->lesson().act(actOf(m_place.step())).question;
+    const LessonQuestion& question = m_controller.question(place().act());
     const auto value = ownValue(question);
-    const auto column = m_place.step() == LessonStep::Transfer ? m_compared->asked(question)
-        : m_columns.empty()                                    ? std::nullopt
+    const auto column = place().step() == LessonStep::Transfer
+        ? m_controller.compared()->asked(question)
+        : m_columns.empty() ? std::nullopt
                             : std::optional(m_columns.picture.columns.size() - 1);
     if (value && column)
         m_chart->setOwn(*column, *value);
@@ -121,21 +117,21 @@ void LessonWindow::showOwnAnswer() {
 
 /// The runs that are known before the question.
 void LessonWindow::showKnownRuns() {
-    showChart(*m_lesson->lesson().act(Act::Question).question);
+    showChart(m_controller.question(Act::Question));
     if (!m_columns.empty())
         m_chart->setPicture(knownRuns(m_columns));
 }
 
 void LessonWindow::showChart(const LessonQuestion& question) {
     hideRight();
-    m_columns = columnsOf(*m_lesson, question);
+    m_columns = columnsOf(*lesson(), question);
     m_chart->parentWidget()->setVisible(!m_columns.empty());
     if (!m_columns.empty())
         m_chart->setPicture(m_columns.picture);
 }
 
 std::optional<GivenAnswer> LessonWindow::answer() const {
-    const LessonQuestion& question = *m_lesson->lesson().act(actOf(m_place.step())).question;
+    const LessonQuestion& question = m_controller.question(place().act());
     if (question.kind != QuestionKind::Curve)
         return m_answer->answer();
     std::vector<double> values;
@@ -151,78 +147,61 @@ void LessonWindow::commit() {
         m_note->setText(tr("Answer the question first. You may guess."));
         return;
     }
-    keep(m_place.step() == LessonStep::Transfer ? "transfer" : "question", given);
-    m_place.commit(*given);
-    showPage();
+    keep(place().step() == LessonStep::Transfer ? "transfer" : "question", given);
+    m_controller.change(&LessonPlace::commit, *given);
 }
 
 /// In the answer book, at once.
 void LessonWindow::keep(
     const char* act, const std::optional<GivenAnswer>& given, const std::string& run) {
-    const Lesson& lesson = m_lesson->lesson();
-    HandInEntry entry{lesson.name, lesson.sha256, act, given, {}, run, {}};
+    const Lesson& content = lesson()->lesson();
+    HandInEntry entry{content.name, content.sha256, act, given, {}, run, {}};
     if (given)
-        entry.tag = thoughtBehind(
-            *lesson.act(actOf(m_place.step())).question, *given, m_lesson->rehearsal())
-                        .tag;
+        entry.tag
+            = thoughtBehind(m_controller.question(place().act()), *given, lesson()->rehearsal())
+                  .tag;
     m_book->add(std::move(entry));
 }
 
 void LessonWindow::goOn() {
-    if (hasFailed())
-        return prepare();
-    if (!m_lesson)
-        return;
-    const LessonStep step = m_place.step();
-    if (step == LessonStep::Question || (step == LessonStep::Transfer && !m_place.transfer()))
+    if (!lesson())
+        return open(source()); // retries after an error
+    const LessonStep step = place().step();
+    if (step == LessonStep::Question || (step == LessonStep::Transfer && !place().transfer()))
         return commit();
-    if (step == LessonStep::Transfer)
-        return goToNextLesson();
     if (followNextClue())
         return;
-    m_toRun.clear(); // the simulation stands in for the rest
-    m_panels->stop();
-    if (!m_looking)
-        m_place.goOn();
-    showPage();
+    if (m_looking)
+        showPage();
+    else if (step != LessonStep::Transfer)
+        m_controller.goOn();
+    else if (source().next().isNone())
+        close();
+    else
+        open(source().next());
 }
 
 void LessonWindow::goBack() {
-    if (!m_lesson || !m_place.goBack())
-        return;
-    m_toRun.clear();
-    m_panels->stop();
-    showPage();
-}
-
-void LessonWindow::goToNextLesson() {
-    if (const LessonSource next = m_source.next(); !next.isNone())
-        open(next);
-    else
-        close();
+    m_controller.goBack();
 }
 
 void LessonWindow::showTransferAnswer() {
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Transfer).question;
-    const GivenAnswer& given = *m_place.transfer();
-    const bool right = isRight(question, given, m_lesson->rehearsal());
+    const LessonQuestion& question = m_controller.question(Act::Transfer);
+    const GivenAnswer& given = *place().transfer();
+    const bool right = isRight(question, given, lesson()->rehearsal());
     const FoundThought thought
-        = right ? FoundThought{} : thoughtBehind(question, given, m_lesson->rehearsal());
+        = right ? FoundThought{} : thoughtBehind(question, given, lesson()->rehearsal());
     m_answer->setLocked(true);
-    m_main->setText(m_source.next().isNone() ? tr("Finish") : tr("Next lesson"));
+    m_main->setText(source().next().isNone() ? tr("Finish") : tr("Next lesson"));
     m_note->setText(right ? tr("Correct.") : tr("Not quite."));
     if (!thought.sentence.empty())
         paragraphs({tr("You may have assumed: %1").arg(QString::fromStdString(thought.sentence))});
-    paragraphs(m_lesson->paragraphs(Act::Transfer, true));
+    paragraphs(lesson()->paragraphs(Act::Transfer, true));
     if (!right)
-        quietButton(tr("Answer again"), [this] {
-            m_place.takeBack();
-            showPage();
-        });
+        quietButton(tr("Answer again"), [this] { m_controller.change(&LessonPlace::takeBack); });
     quietButton(tr("Restart this lesson"), [this] {
-        m_place = {};
         m_seen.clear();
-        showPage();
+        m_controller.moveTo({});
     });
     showKeys(tr("Page Down: next. Page Up: back."));
     m_main->setFocus();

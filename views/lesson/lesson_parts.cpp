@@ -29,7 +29,6 @@ void LessonWindow::clearPage() {
         old->setParent(nullptr);
         old->deleteLater();
     }
-    ++m_pages;
     m_main = nullptr;
     m_note = nullptr;
     m_seconds = nullptr;
@@ -107,7 +106,7 @@ void LessonWindow::showError(QString text) {
 }
 
 void LessonWindow::showProgress(double share) {
-    m_acts->setProgress(int(actOf(m_place.step())), share);
+    m_acts->setProgress(int(place().act()), share);
 }
 
 void LessonWindow::showKeys(const QString& words) {
@@ -132,7 +131,7 @@ void LessonWindow::showRight(const Place& picture) {
 void LessonWindow::look(const Place& place) {
     m_shown = place;
     m_panels->parentWidget()->show();
-    m_panels->look(place, m_lesson->record(place.run));
+    m_panels->look(place, lesson()->record(place.run));
 }
 
 bool LessonWindow::eventFilter(QObject*, QEvent* event) {
@@ -172,13 +171,14 @@ void LessonWindow::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!isAncestorOf(window()->focusWidget()))
         (focusWidget() ? focusWidget() : this)->setFocus();
-    if (m_lesson && (m_outdated || (m_place.step() == LessonStep::Run && m_toRun.empty())))
+    if (place().runs() && !m_controller.hasPendingRuns())
+        m_controller.moveTo(place());
+    else if (lesson() && m_outdated)
         showPage();
 }
 
 void LessonWindow::closeEvent(QCloseEvent* event) {
-    m_toRun.clear();
-    m_panels->stop();
+    m_controller.stopRuns();
     QWidget::closeEvent(event);
     emit closed();
 }

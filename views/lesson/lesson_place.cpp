@@ -3,19 +3,12 @@
 
 namespace ringside {
 
-namespace {
-
-LessonStep moved(LessonStep step, int by) {
-    return static_cast<LessonStep>(static_cast<int>(step) + by);
-}
-
-} // namespace
-
 Act actOf(LessonStep step) {
     switch (step) {
     case LessonStep::Situation:
         return Act::Situation;
     case LessonStep::Question:
+    case LessonStep::Hands:
     case LessonStep::Run:
     case LessonStep::Compare:
         return Act::Question;
@@ -36,6 +29,13 @@ LessonPlace::LessonPlace(std::optional<GivenAnswer> prediction, std::optional<Gi
     , m_prediction(std::move(prediction))
     , m_transfer(std::move(transfer)) { }
 
+LessonPlace LessonPlace::inClass(int clues) {
+    LessonPlace place;
+    place.m_inClass = true;
+    place.m_clues = clues;
+    return place;
+}
+
 void LessonPlace::commit(const GivenAnswer& answer) {
     if (m_step == LessonStep::Transfer) {
         m_transfer = answer;
@@ -45,18 +45,39 @@ void LessonPlace::commit(const GivenAnswer& answer) {
     }
 }
 
+int LessonPlace::lastPart() const {
+    return !m_inClass                    ? 0
+        : m_step == LessonStep::Why      ? m_clues
+        : m_step == LessonStep::Transfer ? 2
+        : m_step == LessonStep::Flip     ? 1
+                                         : 0;
+}
+
+void LessonPlace::moveStep(int by) {
+    m_step = static_cast<LessonStep>(static_cast<int>(m_step) + by);
+    m_part = by > 0 ? 0 : lastPart();
+    if (m_step == LessonStep::Hands && !m_inClass)
+        moveStep(by);
+}
+
 bool LessonPlace::goOn() {
-    if (m_step == LessonStep::Transfer)
+    if (m_part < lastPart())
+        ++m_part;
+    else if (m_step == LessonStep::Transfer)
         return false;
-    m_step = moved(m_step, 1);
+    else
+        moveStep(1);
     return true;
 }
 
 bool LessonPlace::goBack() {
-    if (m_step == LessonStep::Situation)
+    if (m_part > 0)
+        --m_part;
+    else if (m_step == LessonStep::Situation)
         return false;
-    m_step = moved(m_step, m_step == LessonStep::Compare ? -2 : -1);
-    return true;
+    else
+        moveStep(-1);
+    return !runs() || goBack();
 }
 
 } // namespace ringside

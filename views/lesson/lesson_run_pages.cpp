@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The run that answers the question, and what came of it.
 #include "views/lesson/answer_picture.h"
-#include "views/lesson/lesson_summary.h"
 #include "views/lesson/lesson_window.h"
 #include "views/lesson/run_panels.h"
 #include "views/portable/lesson/prepared_lesson.h"
-#include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 
 #include <QCoreApplication>
@@ -35,9 +33,9 @@ TableRows pointRows(const AnswerPicture& picture) {
     for (const AnswerColumn& column : picture.columns)
         rows.push_back({column.label,
             !column.drawn    ? TableText::tr("given")
-                : column.own ? picture.words(*column.own)
+                : column.own ? valueText(picture, *column.own)
                              : nothing,
-            picture.words(column.result.value_or(column.known.value_or(0)))});
+            valueText(picture, column.result.value_or(column.known.value_or(0)))});
     return rows;
 }
 
@@ -82,10 +80,6 @@ QWidget* comparisonTable(PreparedLesson& lesson, const LessonQuestion& question,
     return table;
 }
 
-/// All runs of a question together last about so long on the wall, and each of them at least the
-/// second.
-constexpr double leastWallSeconds = 4;
-
 /// The column in which answer and run differ the most; none where nothing was answered.
 std::optional<std::size_t> widestGap(const AnswerPicture& picture) {
     std::optional<std::size_t> widest;
@@ -105,7 +99,6 @@ std::optional<std::size_t> widestGap(const AnswerPicture& picture) {
 } // namespace
 
 void LessonWindow::connectPanels() {
-    connect(m_panels, &RunPanels::finished, this, &LessonWindow::runEnded, Qt::QueuedConnection);
     connect(m_panels, &RunPanels::progressed, this, [this] {
         if (!m_seconds || m_panels->rounds() == 0)
             return;
@@ -123,8 +116,8 @@ void LessonWindow::connectPanels() {
 void LessonWindow::showRun() {
     showProgress(0.75);
     const bool simulated
-        = std::ranges::all_of(m_lesson->runs(Act::Question), [this](const std::string& run) {
-              return isTimingStudy(m_lesson->rehearsal().scenario(run));
+        = std::ranges::all_of(lesson()->runs(Act::Question), [this](const std::string& run) {
+              return isTimingStudy(lesson()->rehearsal().scenario(run));
           });
     headline(simulated ? tr("The simulation is running.") : tr("Training is running."));
     m_seconds = plainLabel({}, "number", this);
@@ -132,11 +125,11 @@ void LessonWindow::showRun() {
     m_note = wrappedLabel(
         simulated ? QString() : tr("Starting worker processes …"), "lessonText", this);
     m_pageWidget->layout()->addWidget(m_note);
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
-    if (m_place.prediction() && question.kind != QuestionKind::Order
+    const LessonQuestion& question = m_controller.question(Act::Question);
+    if (place().prediction() && question.kind != QuestionKind::Order
         && question.kind != QuestionKind::Curve) // which would be many words
         paragraphs(
-            {tr("Your prediction: %1.").arg(m_lesson->words(question, *m_place.prediction()))});
+            {tr("Your prediction: %1.").arg(lesson()->words(question, *place().prediction()))});
     quietButton(tr("Skip to result"), [this] {
         goOn();
     })->setToolTip(tr("Skips the run and computes its result in the simulator."));
@@ -144,76 +137,25 @@ void LessonWindow::showRun() {
     setFocus(); // Enter would not wait, either
     m_chart->parentWidget()->hide();
     m_panels->parentWidget()->show();
-    m_runFault.clear();
-    m_toRun = m_lesson->runs(Act::Question);
-    nextRun();
-}
-
-void LessonWindow::nextRun() {
-    if (m_toRun.empty()) {
-        m_place.goOn();
-        return showPage();
-    }
-    const std::string& run = m_toRun.front();
-    const auto runs = double(m_lesson->runs(Act::Question).size());
-    m_panels->run(m_lesson->rehearsal().scenario(run),
-        m_lesson->rehearsal().facts(run).clusterSeconds(),
-        std::max(runSecondsPerAct / runs, leastWallSeconds));
-    keep("run", {}, run);
-}
-
-/// Of a run that failed the simulation stays, and the page says so.
-void LessonWindow::runEnded(const QString& record, const QString& reason) {
-    if (m_place.step() > LessonStep::Run && !record.isEmpty()) // with the learner's own settings
-        return takeFacts(record, {});
-    if (m_place.step() >= LessonStep::Flip && !reason.isEmpty())
-        return showError(tr("The run did not finish. Cause: %1").arg(reason));
-    if (m_place.step() != LessonStep::Run || m_toRun.empty())
-        return;
-    const std::string run = m_toRun.front();
-    m_toRun.erase(m_toRun.begin());
-    if (!record.isEmpty())
-        return takeFacts(record, run);
-    m_runFault = reason;
-    nextRun();
-}
-
-/// `run` empty: with the learner's own settings.
-void LessonWindow::takeFacts(const QString& record, const std::string& run) {
-    inBackground(
-        this, [record] { return factsOfRecord(record); },
-        [this, record, run, page = m_pages, lesson = m_lesson](
-            const std::shared_ptr<RunFacts>& facts) {
-            if (facts && lesson == m_lesson && !run.empty())
-                m_lesson->replace(run, record, *facts);
-            if (page != m_pages)
-                return; // nobody waits any more
-            if (!run.empty())
-                nextRun();
-            else if (facts) {
-                m_compared->add(m_ran, *facts, true);
-                showTries();
-            }
-        });
 }
 
 /// The gap first, as a quantity; no praise and no blame.
 QString LessonWindow::gapWords() {
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
+    const LessonQuestion& question = m_controller.question(Act::Question);
     const AnswerPicture& picture = m_chart->picture();
     const auto gap = m_columns.empty() ? std::nullopt : widestGap(picture);
     if (!gap) {
         const auto first = [&](const GivenAnswer& answer) { // of an order; the table has the rest
             const auto* letters = std::get_if<std::string>(&answer);
-            return m_lesson->words(question, letters ? letters->substr(0, 1) : answer);
+            return lesson()->words(question, letters ? letters->substr(0, 1) : answer);
         };
-        const QString run = first(rightAnswer(question, m_lesson->rehearsal()));
-        return m_place.prediction()
-            ? tr("Your prediction: %1. Result: %2.").arg(first(*m_place.prediction()), run)
+        const QString run = first(rightAnswer(question, lesson()->rehearsal()));
+        return place().prediction()
+            ? tr("Your prediction: %1. Result: %2.").arg(first(*place().prediction()), run)
             : tr("Result: %1.").arg(run);
     }
     const AnswerColumn& column = picture.columns[*gap];
-    const QString own = picture.words(*column.own), run = picture.words(*column.result);
+    const QString own = valueText(picture, *column.own), run = valueText(picture, *column.result);
     if (question.kind == QuestionKind::Curve)
         return tr("At x = %1 you predicted %2; the result is %3.").arg(column.label, own, run);
     return m_columns.picture.unit.sameUnit({0, 1})
@@ -222,7 +164,7 @@ QString LessonWindow::gapWords() {
 }
 
 void LessonWindow::showComparison() {
-    const LessonQuestion& question = *m_lesson->lesson().act(Act::Question).question;
+    const LessonQuestion& question = m_controller.question(Act::Question);
     showProgress(1);
     showChart(question);
     showResults();
@@ -233,28 +175,23 @@ void LessonWindow::showComparison() {
     headline(tr("What explains the result?"));
     if (hasTable)
         m_pageWidget->layout()->addWidget(
-            comparisonTable(*m_lesson, question, m_chart->picture(), m_place.prediction()));
+            comparisonTable(*lesson(), question, m_chart->picture(), place().prediction()));
     if (question.kind != QuestionKind::Curve)
         addClues();
-    paragraphs(m_lesson->paragraphs(Act::Question, true));
+    paragraphs(lesson()->paragraphs(Act::Question, true));
     button(tr("Next"));
     showClues();
-    if (m_runFault.isEmpty())
+    if (m_controller.runError().isEmpty())
         return;
-    showError(
-        tr("The run did not finish, so simulated results are shown. Cause: %1").arg(m_runFault));
+    showError(tr("The run did not finish, so simulated results are shown. Cause: %1")
+                  .arg(m_controller.runError()));
     quietButton(
-        tr("Run again"),
-        [this] {
-            m_place.runAgain();
-            showPage();
-        },
-        alwaysSeen());
+        tr("Run again"), [this] { m_controller.change(&LessonPlace::runAgain); }, alwaysSeen());
 }
 
 /// The own answer stays beside what the runs say.
 void LessonWindow::showResults() {
-    const GivenAnswer given = m_place.prediction().value_or(GivenAnswer(std::string()));
+    const GivenAnswer given = place().prediction().value_or(GivenAnswer(std::string()));
     const auto* values = std::get_if<std::vector<double>>(&given);
     const auto* letters = std::get_if<std::string>(&given);
     const auto& options = m_columns.picture.options;
@@ -266,7 +203,7 @@ void LessonWindow::showResults() {
             m_chart->setOwn(i, (*values)[next++]);
         else if (letters && !letters->empty() && !options.empty())
             m_chart->setOwn(i, options.at(std::size_t(letters->front() - 'A')).value);
-        m_chart->setResult(i, m_lesson->rehearsal().value(m_columns.results[i]).value);
+        m_chart->setResult(i, lesson()->rehearsal().value(m_columns.results[i]).value);
     }
     m_chart->setLocked(true);
     m_chart->land();

@@ -4,7 +4,6 @@
 #include "views/lesson/lesson_controls.h"
 #include "views/lesson/lesson_window.h"
 #include "views/lesson/run_panels.h"
-#include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 
 #include <QLabel>
@@ -15,16 +14,17 @@ namespace ringside {
 
 /// Each link shows its place; what it means is said below it then.
 void LessonWindow::addClues() {
-    if (const Place first = m_lesson->picture(Act::Why); !first.run.empty())
+    if (const Place first = lesson()->picture(Act::Why); !first.run.empty())
         look(first);
-    if (m_clues.empty())
+    if (m_controller.clues().empty())
         return;
     m_pageWidget->layout()->addWidget(plainLabel(tr("Inspect the run"), "secondary", this));
-    for (std::size_t i = 0; i < m_clues.size(); ++i) {
-        m_clueButtons.push_back(quietButton(
-            QString::fromStdString(m_clues[i].place.words), [this, i] { followClue(i); }));
+    for (std::size_t i = 0; i < m_controller.clues().size(); ++i) {
+        m_clueButtons.push_back(
+            quietButton(QString::fromStdString(m_controller.clues()[i].place.words),
+                [this, i] { followClue(i); }));
         m_clueButtons.back()->setIconSize({discSize, discSize});
-        m_clueTexts.push_back(plainLabel(m_clues[i].explanation, "lessonText", this));
+        m_clueTexts.push_back(plainLabel(m_controller.clues()[i].explanation, "lessonText", this));
         m_clueTexts.back()->setWordWrap(true);
         m_pageWidget->layout()->addWidget(m_clueTexts.back());
     }
@@ -48,7 +48,7 @@ void LessonWindow::showClues() {
     const bool left = next < m_clueButtons.size();
     m_main->setText(left ? tr("Show me") : tr("Next"));
     (left ? m_clueButtons[next] : m_main)->setFocus(); // Enter leads on
-    const Place place = left ? m_clues[next].place : Place{};
+    const Place place = left ? m_controller.clues()[next].place : Place{};
     const bool here = place.run == m_shown.run && place.panel == m_shown.panel;
     m_panels->pointAt(here ? place : Place{}, QString::number(next + 1));
     showKeys(left ? tr("Tab and Enter: open an item. Page Down: show the next item.")
@@ -60,7 +60,7 @@ void LessonWindow::followClue(std::size_t clue) {
         return; // of a page that is gone
     m_seen.insert(clue);
     m_panels->pointAt({}, {});
-    look(m_clues[clue].place);
+    look(m_controller.clues()[clue].place);
     showClues();
 }
 
@@ -77,16 +77,16 @@ bool LessonWindow::followNextClue() {
 /// The reason comes when all that shows it has been seen.
 void LessonWindow::showWhy() {
     hideRight();
-    if (m_seen.size() < m_clues.size()) {
+    if (m_seen.size() < m_controller.clues().size()) {
         showProgress(0.3);
         headline(tr("What explains the result?"));
         addClues();
         m_looking = true;
     } else {
         showProgress(1);
-        headline(m_lesson->paragraphs(Act::Why).value(0));
-        paragraphs(m_lesson->paragraphs(Act::Why).mid(1));
-        const Place picture = m_lesson->picture(Act::Why);
+        headline(lesson()->paragraphs(Act::Why).value(0));
+        paragraphs(lesson()->paragraphs(Act::Why).mid(1));
+        const Place picture = lesson()->picture(Act::Why);
         if (!picture.run.empty())
             look(picture);
     }
@@ -97,78 +97,45 @@ void LessonWindow::showWhy() {
 /// What the experiment gives beside what was known, and the learner's own tries.
 void LessonWindow::showFlip() {
     showProgress(0.5);
-    headline(m_lesson->paragraphs(Act::Flip).value(0));
-    paragraphs(m_lesson->paragraphs(Act::Flip).mid(1));
+    headline(lesson()->paragraphs(Act::Flip).value(0));
+    paragraphs(lesson()->paragraphs(Act::Flip).mid(1));
     hideRight();
-    compareRuns(Act::Flip);
+    showTries();
     addControls();
-    if (const Place picture = m_lesson->picture(Act::Flip); !picture.run.empty())
+    if (const Place picture = lesson()->picture(Act::Flip); !picture.run.empty())
         look(picture);
     button(tr("Next"));
     showKeys(tr("Page Down: next. Page Up: back."));
 }
 
-void LessonWindow::compareRuns(Act act, bool answered) {
-    m_compared = std::make_unique<ComparedRuns>(*m_lesson, act, answered);
-    showTries();
-}
-
 /// The settings that the act opens.
 void LessonWindow::addControls() {
-    if (m_compared->controls().empty())
+    const ComparedRuns& compared = *m_controller.compared();
+    if (compared.controls().empty())
         return;
-    m_wanted = m_compared->scenario();
-    auto* controls = new LessonControls(m_wanted, m_compared->controls());
-    connect(controls, &LessonControls::edited, this, &LessonWindow::tryScenario);
+    auto* controls = new LessonControls(compared.scenario(), compared.controls());
+    connect(controls, &LessonControls::edited, this, [this](const Scenario& scenario) {
+        // A chart of one step follows the settings, so it needs a run file.
+        m_controller.simulateTry(
+            scenario, m_shown.panel == "schedule" || m_shown.panel == "memory-over-time");
+    });
     m_pageWidget->layout()->addWidget(controls);
-    if (!isTimingStudy(m_wanted))
-        quietButton(tr("Run with real processes"), [this] { runWanted(); });
+    if (isTimingStudy(compared.scenario()))
+        return;
+    quietButton(tr("Run with real processes"), [this] {
+        m_panels->parentWidget()->show();
+        m_note->clear();
+        m_shown = {};
+        m_controller.runTry();
+    });
 }
 
 void LessonWindow::showTries() {
-    m_chart->setPicture(m_compared->picture());
+    m_chart->setPicture(m_controller.compared()->picture());
     m_chart->setLocked(true);
-    m_chart->parentWidget()->setVisible(!m_compared->empty());
+    m_chart->parentWidget()->setVisible(!m_controller.compared()->empty());
     if (m_answer)
         showOwnAnswer();
-}
-
-/// Simulates what the learner has set; of several wishes the newest counts.
-void LessonWindow::tryScenario(const Scenario& scenario) {
-    m_wanted = scenario;
-    const int number = ++m_tries;
-    QString record; // a chart of one step follows the settings
-    if (m_shown.panel == "schedule" || m_shown.panel == "memory-over-time") {
-        if (!m_tryFolder)
-            m_tryFolder = std::make_shared<QTemporaryDir>();
-        record = m_tryFolder->filePath(QStringLiteral("%1.ringside").arg(number));
-    }
-    inBackground(
-        this,
-        [scenario, record, folder = m_tryFolder, train = m_compared->trains()] {
-            return simulatedTry(scenario, train, record);
-        },
-        [this, scenario, record, number, page = m_pages](const Try& tried) {
-            if (number != m_tries || page != m_pages)
-                return;
-            if (!tried.fault.isEmpty())
-                return showError(tried.fault);
-            m_note->clear();
-            m_compared->add(scenario, tried.facts, false);
-            m_wantedSeconds = tried.facts.clusterSeconds();
-            if (!record.isEmpty() && !m_panels->isRunning())
-                m_panels->look(m_shown, record);
-            showTries();
-        });
-}
-
-void LessonWindow::runWanted() {
-    constexpr double seconds = 8;
-    m_panels->parentWidget()->show();
-    m_note->clear();
-    m_shown = {};
-    m_ran = m_wanted;
-    m_panels->run(m_wanted, m_wantedSeconds, seconds);
 }
 
 } // namespace ringside

@@ -6,7 +6,6 @@
 #include "views/lesson/answer_box.h"
 #include "views/lesson/run_panels.h"
 #include "views/theme/window_style.h"
-#include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 
 #include <QHBoxLayout>
@@ -41,7 +40,6 @@ std::optional<GivenAnswer> keptAnswer(const AnswerBook& book, const Lesson& less
 
 LessonWindow::LessonWindow(const SessionPaths& paths, AnswerBook* book, QWidget* parent)
     : QWidget(parent)
-    , m_paths(paths)
     , m_book(book)
     , m_title(plainLabel({}, "panelTitle", this))
     , m_count(plainLabel({}, "secondary", this))
@@ -60,19 +58,37 @@ LessonWindow::LessonWindow(const SessionPaths& paths, AnswerBook* book, QWidget*
     makeHead();
     makeBody();
     connectPanels();
+    connectController();
     connect(m_chart, &AnswerChart::optionClicked, this, [this](int option) {
         if (m_answer)
             m_answer->choose(option);
     });
     connect(m_chart, &AnswerChart::drawn, this, [this] { m_note->clear(); });
-    connect(m_book, &AnswerBook::studentChanged, this, [this] {
-        if (!m_source.isNone())
-            prepare(); // with other numbers
-    });
+    connect(m_book, &AnswerBook::studentChanged, this, [this] { open(source()); });
     connect(m_book, &AnswerBook::failed, this, &LessonWindow::showError);
 }
 
 LessonWindow::~LessonWindow() = default;
+
+void LessonWindow::connectController() {
+    m_panels->follow(m_controller);
+    connect(&m_controller, &LessonController::preparing, this, &LessonWindow::showPreparation);
+    connect(&m_controller, &LessonController::prepared, this, &LessonWindow::onPrepared);
+    connect(&m_controller, &LessonController::placeChanged, this, &LessonWindow::showPage);
+    connect(&m_controller, &LessonController::runStarted, this,
+        [this](const std::string& run) { keep("run", {}, run); });
+    connect(&m_controller, &LessonController::tryFinished, this, [this](const QString& record) {
+        if (!place().isAnswered()) // the note is the verdict then
+            m_note->clear();
+        if (!record.isEmpty() && !m_panels->isRunning())
+            m_panels->look(m_shown, record);
+        showTries();
+    });
+    connect(&m_controller, &LessonController::trySimulationFailed, this, &LessonWindow::showError);
+    connect(&m_controller, &LessonController::tryRunFailed, this, [this](const QString& reason) {
+        showError(tr("The run did not finish. Cause: %1").arg(reason));
+    });
+}
 
 void LessonWindow::makeHead() {
     auto* bar = new QFrame;
@@ -150,10 +166,10 @@ void LessonWindow::setScale(double scale) {
 void LessonWindow::setTheme(const Theme& theme) {
     m_theme = theme;
     dress();
-    if (!m_lesson || m_place.step() == LessonStep::Run) // a new page would restart the run
+    if (!lesson() || place().step() == LessonStep::Run) // a new page would restart the run
         return;
     const auto draft = m_answer ? m_answer->answer() : std::nullopt;
-    showPage(); // its letters are drawn
+    m_controller.moveTo(place()); // its letters are drawn
     if (draft && m_answer)
         m_answer->setAnswer(*draft);
 }
@@ -165,9 +181,7 @@ void LessonWindow::setReducedMotion(bool reduced) {
 
 /// In the hue of the lesson's architecture.
 void LessonWindow::dress() {
-    const ArchitectureKind kind = m_lesson
-        ? m_lesson->rehearsal().scenario(m_lesson->lesson().runs.front().name).architecture.kind
-        : ArchitectureKind::Ring;
+    const ArchitectureKind kind = m_controller.architecture();
     setStyleSheet({}); // one that replaces another before the first paint would be ignored
     setStyleSheet(windowStyleSheet(m_theme, m_theme.hue(kind), m_scale));
     m_acts->setTheme(m_theme, m_theme.hue(kind));
@@ -176,46 +190,30 @@ void LessonWindow::dress() {
 }
 
 void LessonWindow::open(const LessonSource& source) {
-    if ((source == m_source && !hasFailed()) || source.isNone())
-        return;
-    m_source = source;
-    prepare();
+    m_controller.open(source, m_book->student());
 }
 
-/// Simulates the lesson first, on another thread.
-void LessonWindow::prepare() {
-    m_panels->stop();
-    m_toRun.clear();
-    m_lesson.reset();
+void LessonWindow::showPreparation() {
     clearPage();
     m_title->clear(); // of the lesson before
-    m_count->setText(m_source.words());
+    m_count->setText(source().words());
     m_acts->setProgress(0, 0);
     showKeys({});
     headline(tr("Preparing the lesson …"));
     hideRight();
-    const QString student = m_book->student();
-    inBackground(
-        this, [source = m_source, student] { return prepareLesson(source, student); },
-        [this, source = m_source, student](const LessonPreparation& made) {
-            if (source != m_source || student != m_book->student())
-                return; // another one was chosen meanwhile
-            m_lesson = made.lesson;
-            if (!m_lesson) {
-                clearPage();
-                m_title->setText(tr("Cannot open the lesson."));
-                button(tr("Try again"));
-                return showError(made.fault);
-            }
-            const Lesson& lesson = m_lesson->lesson();
-            m_place = LessonPlace(keptAnswer(*m_book, lesson, Act::Question),
-                keptAnswer(*m_book, lesson, Act::Transfer));
-            m_clues = m_lesson->clues(Act::Why);
-            m_seen.clear();
-            m_runFault.clear();
-            dress();
-            showPage();
-        });
+}
+
+void LessonWindow::onPrepared() {
+    if (!lesson()) {
+        clearPage();
+        m_title->setText(tr("Cannot open the lesson."));
+        button(tr("Try again"));
+        return showError(m_controller.error());
+    }
+    m_seen.clear();
+    dress();
+    m_controller.start({keptAnswer(*m_book, lesson()->lesson(), Act::Question),
+        keptAnswer(*m_book, lesson()->lesson(), Act::Transfer)});
 }
 
 void LessonWindow::showPage() {
@@ -223,18 +221,19 @@ void LessonWindow::showPage() {
     if (m_outdated) // a new page would take the focus from the visible tab
         return;
     clearPage();
-    m_title->setText(QString::fromStdString(m_lesson->lesson().title));
-    m_count->setText(m_source.words());
-    switch (m_place.step()) {
+    m_title->setText(QString::fromStdString(lesson()->lesson().title));
+    m_count->setText(source().words());
+    switch (place().step()) {
     case LessonStep::Situation:
         showProgress(0.5);
-        headline(m_lesson->paragraphs(Act::Situation).value(0));
-        paragraphs(m_lesson->paragraphs(Act::Situation).mid(1));
-        showRight(m_lesson->picture(Act::Situation));
+        headline(lesson()->paragraphs(Act::Situation).value(0));
+        paragraphs(lesson()->paragraphs(Act::Situation).mid(1));
+        showRight(lesson()->picture(Act::Situation));
         button(tr("Next"));
         showKeys(tr("Page Down: next."));
         break;
     case LessonStep::Question:
+    case LessonStep::Hands:
         showQuestion(Act::Question);
         break;
     case LessonStep::Run:

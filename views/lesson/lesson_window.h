@@ -2,16 +2,13 @@
 #pragma once
 
 #include "views/lesson/answer_chart.h"
-#include "views/lesson/lesson_place.h"
+#include "views/lesson/lesson_controller.h"
 #include "views/portable/lesson/answer_columns.h"
-#include "views/portable/lesson/compared_runs.h"
 #include "views/session/session.h"
 
 #include <QWidget>
 
-#include <QTemporaryDir>
 #include <functional>
-#include <memory>
 #include <set>
 
 class QLabel;
@@ -45,10 +42,10 @@ public:
     void setReducedMotion(bool reduced);
     /// The lesson that is open keeps its page.
     void open(const LessonSource& source);
-    const LessonSource& source() const { return m_source; }
+    const LessonSource& source() const { return m_controller.source(); }
     /// None while a lesson is being prepared.
-    PreparedLesson* lesson() { return m_lesson.get(); }
-    const LessonPlace& place() const { return m_place; }
+    PreparedLesson* lesson() const { return m_controller.lesson().get(); }
+    const LessonPlace& place() const { return m_controller.place(); }
     RunPanels& panels() { return *m_panels; }
 
 public slots:
@@ -73,7 +70,9 @@ private:
     void makeHead();
     void makeBody();
     void connectPanels();
-    void prepare();
+    void connectController();
+    void showPreparation();
+    void onPrepared();
     void dress();
     void fitColumn();
     void showPage();
@@ -90,8 +89,6 @@ private:
     /// `place`: null = the page.
     QPushButton* quietButton(
         const QString& text, const std::function<void()>& action, QLayout* place = nullptr);
-    /// The lesson could not be prepared, and the page offers to retry.
-    bool hasFailed() const { return !m_lesson && m_main; }
     bool isLow() const { return height() < 860 * m_scale; }
     QLayout* alwaysSeen() const;
 
@@ -103,16 +100,12 @@ private:
     void showKnownRuns();
     void showTransferRuns(bool answered);
     void showTransferAnswer();
-    void goToNextLesson();
     void commit();
     std::optional<GivenAnswer> answer() const;
     void keep(
         const char* act, const std::optional<GivenAnswer>& given, const std::string& run = {});
 
     void showRun();
-    void nextRun();
-    void runEnded(const QString& record, const QString& reason);
-    void takeFacts(const QString& record, const std::string& run);
     void showComparison();
     QString gapWords();
     void showResults();
@@ -124,35 +117,20 @@ private:
     void followClue(std::size_t clue);
 
     void showFlip();
-    void compareRuns(Act act, bool answered = true);
     void addControls();
-    void tryScenario(const Scenario& scenario);
     void showTries();
-    void runWanted();
 
-    SessionPaths m_paths;
+    LessonController m_controller;
     AnswerBook* m_book;
     Theme m_theme = Theme::light();
     double m_scale = 1;
     bool m_outdated = false; ///< the page changed while its tab was hidden
-    LessonSource m_source;
-    std::shared_ptr<PreparedLesson> m_lesson;
-    LessonPlace m_place;
     AnswerColumns m_columns; ///< of the question on screen
-    std::vector<std::string> m_toRun; ///< runs of the question that are still to be made
-    QString m_runFault; ///< why the newest of them did not come to its end
-    std::vector<Clue> m_clues; ///< what there is to click
     std::vector<QPushButton*> m_clueButtons;
     std::vector<QLabel*> m_clueTexts;
     std::set<std::size_t> m_seen; ///< clues that were followed
     bool m_looking = false; ///< on the page of the reason, which comes when all has been seen
     Place m_shown; ///< what the panels show
-    std::unique_ptr<ComparedRuns> m_compared; ///< on this page
-    Scenario m_wanted, m_ran; ///< with the learner's settings: now, and in the newest run
-    double m_wantedSeconds = 10; ///< that a run of it takes
-    std::shared_ptr<QTemporaryDir> m_tryFolder; ///< shared with the simulations that write to it
-    int m_tries = 0; ///< of several that are simulated the newest counts
-    int m_pages = 0; ///< that were turned
 
     QLabel* m_title;
     QLabel* m_count;

@@ -6,6 +6,7 @@
 #include "views/contributions/contribution_view.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_export.h"
+#include "views/lesson/lesson_controller.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_signs.h"
 #include "views/playback/run_navigator.h"
@@ -69,6 +70,18 @@ RunPanels::RunPanels(const SessionPaths& paths, QWidget* parent)
 }
 
 RunPanels::~RunPanels() = default;
+
+void RunPanels::follow(LessonController& controller) {
+    connect(&controller, &LessonController::runRequested, this, &RunPanels::run);
+    connect(&controller, &LessonController::replayRequested, this, &RunPanels::look);
+    connect(&controller, &LessonController::stopRequested, this, &RunPanels::stop);
+    connect(this, &RunPanels::finished, &controller, &LessonController::onRunFinished,
+        Qt::QueuedConnection);
+    connect(this, &RunPanels::progressed, &controller, [this, &controller] {
+        if (rounds() > 0)
+            controller.onRunProgressed();
+    });
+}
 
 QPushButton* RunPanels::makeButton(const QString& name) {
     auto* button = new QPushButton(this);

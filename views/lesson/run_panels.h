@@ -23,6 +23,7 @@ namespace ringside {
 class ChartPanel;
 class ContributionPanel;
 class LensPlayer;
+class LessonController;
 class RunNavigator;
 class RunScrubber;
 class StageView;
@@ -36,6 +37,8 @@ public:
     explicit RunPanels(const SessionPaths& paths, QWidget* parent = nullptr);
     ~RunPanels() override;
 
+    /// Carries out the runs and replays that the controller requests, and reports back to it.
+    void follow(LessonController& controller);
     void setTheme(const Theme& theme);
     void setReducedMotion(bool reduced);
     /// Shows the place; its run is in `record`, which is opened if it is not on screen.

@@ -54,9 +54,9 @@ double smallestWords(const HallView& hall) {
 
 /// Of all that must be read from the last row: a panel of a run has smaller words, too.
 double smallestToRead(const Lecture& lecture) {
-    const TalkStep step = lecture.place().step();
+    const LessonStep step = lecture.place().step();
     HallPage page = lecture.page();
-    if (step == TalkStep::Situation || step == TalkStep::Why || lecture.place().runs())
+    if (step == LessonStep::Situation || step == LessonStep::Why || lecture.place().runs())
         page.picture = [](QPainter&, const QRectF&, double) {};
     HallView hall;
     hall.setPage(page);
@@ -83,11 +83,11 @@ private slots:
 };
 
 void LectureTest::theWayGoesOnAndBack() {
-    TalkPlace place(2);
-    std::vector<TalkPlace> way{place};
+    LessonPlace place = LessonPlace::inClass(2);
+    std::vector<LessonPlace> way{place};
     while (place.goOn())
         way.push_back(place);
-    QCOMPARE(way.size(), std::size_t(talkSteps + 2 + 3)); // two clues; result, answer, summary
+    QCOMPARE(way.size(), std::size_t(lessonSteps + 2 + 3)); // two clues; result, answer, summary
     QVERIFY(way.back().isEnd());
     for (auto before = way.rbegin() + 1; before != way.rend(); ++before) {
         if (before->runs())
@@ -143,13 +143,13 @@ void LectureTest::pageDownLeadsThroughTheLesson() {
     const auto look = [&] {
         QVERIFY(!console.hall().page().headline.isEmpty());
         // On a single screen, the console marks the answer only after the class has seen it.
-        const TalkStep step = lecture.place().step();
+        const LessonStep step = lecture.place().step();
         const bool revealed = lecture.place().isAnswered()
-            || (step >= TalkStep::Compare && step != TalkStep::Transfer);
+            || (step >= LessonStep::Compare && step != LessonStep::Transfer);
         QCOMPARE(
             console.findChild<HandsBox*>()->findChild<QLabel*>("lessonValue") != nullptr, revealed);
         const std::vector<HallAnswer> shown = console.hall().page().answers;
-        for (std::size_t i = 0; step == TalkStep::Compare && i < shown.size(); ++i)
+        for (std::size_t i = 0; step == LessonStep::Compare && i < shown.size(); ++i)
             QCOMPARE(shown[i].byRun, lecture.answers()[i].isRight);
         for (const HallAnswer& answer : shown)
             QVERIFY2(!answer.text.contains(QRegularExpression(R"(\d\.\d+\Wrounds)")),
@@ -161,12 +161,12 @@ void LectureTest::pageDownLeadsThroughTheLesson() {
     };
     look();
     while (!lecture.place().isEnd() && keys < 20) {
-        const TalkPlace before = lecture.place();
+        const LessonPlace before = lecture.place();
         QVERIFY(lecture.answers().size() > 1);
         QCOMPARE(std::ranges::count(lecture.answers(), true, &TalkAnswer::isRight), 1);
-        if (before.step() == TalkStep::Hands)
+        if (before.step() == LessonStep::Hands)
             lecture.setHands(0, 112);
-        if (before.step() <= TalkStep::Hands) // the hall must not know yet
+        if (before.step() <= LessonStep::Hands) // the hall must not know yet
             for (const HallAnswer& answer : console.hall().page().answers)
                 QVERIFY(!answer.byRun);
         QElapsedTimer wall;
@@ -184,7 +184,7 @@ void LectureTest::pageDownLeadsThroughTheLesson() {
     }
     // Question, hands, run, the things to look at, the reason, flip, question, answer, summary.
     QCOMPARE(keys, int(8 + lecture.lesson()->clues(Act::Why).size()));
-    const TalkPlace kept = lecture.place();
+    const LessonPlace kept = lecture.place();
     console.close();
     console.open(number);
     QVERIFY(lecture.place() == kept);
@@ -245,7 +245,8 @@ void LectureTest::aRunThatStandsStillIsTakenOver() {
     };
     const auto runIt = [&] {
         beginRun();
-        return QTest::qWaitFor([&] { return lecture.place().step() == TalkStep::Compare; }, 60000);
+        return QTest::qWaitFor(
+            [&] { return lecture.place().step() == LessonStep::Compare; }, 60000);
     };
     QVERIFY(runIt());
     QCOMPARE(lecture.page().numberTitle, QString("Simulated"));
@@ -294,7 +295,7 @@ void LectureTest::handsAreTyped() {
     };
     press(Qt::Key_PageDown);
     press(Qt::Key_PageDown);
-    QCOMPARE(lecture.place().step(), TalkStep::Hands);
+    QCOMPARE(lecture.place().step(), LessonStep::Hands);
     for (const Qt::Key key : {Qt::Key_1, Qt::Key_1, Qt::Key_2, Qt::Key_Return, Qt::Key_4, Qt::Key_9,
              Qt::Key_Return, Qt::Key_3})
         press(key);
@@ -302,7 +303,7 @@ void LectureTest::handsAreTyped() {
     press(Qt::Key_B); // a clicker's key, while a field has the others
     QVERIFY(lecture.page().black);
     press(Qt::Key_B);
-    for (int i = 0; i < 20 && lecture.place().step() != TalkStep::Transfer; ++i)
+    for (int i = 0; i < 20 && lecture.place().step() != LessonStep::Transfer; ++i)
         press(Qt::Key_PageDown);
     QCOMPARE(count(), std::vector<int>({0, 0, 0}));
     press(Qt::Key_7);

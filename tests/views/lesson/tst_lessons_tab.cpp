@@ -164,7 +164,7 @@ private slots:
         QVERIFY(console->findChild<QLabel*>("lessonValue"));
 
         press({Qt::Key_PageDown});
-        QTRY_COMPARE_WITH_TIMEOUT(lecture.place().step(), TalkStep::Compare, 60000);
+        QTRY_COMPARE_WITH_TIMEOUT(lecture.place().step(), LessonStep::Compare, 60000);
         const QStringList slide = textsOn(console->hall());
         QVERIFY(slide.join(' ').contains("Rounds in which worker 3 is on time"));
         QVERIFY(slide.contains("200")); // a label of the y axis
@@ -181,7 +181,7 @@ private slots:
         QVERIFY(moved.wait(60000)); // the first slide shows a run, whose time must not carry over
         for (const auto button : {Qt::LeftButton, Qt::LeftButton, Qt::RightButton})
             QTest::mouseClick(&console.hall(), button);
-        QCOMPARE(lecture.place().step(), TalkStep::Question);
+        QCOMPARE(lecture.place().step(), LessonStep::Question);
         QVERIFY(textsOn(console.hall()).contains("200")); // a label of the y axis
         for (int click = 0; click < 20 && !lecture.place().isEnd(); ++click) {
             QTest::mouseClick(&console.hall(), Qt::LeftButton);

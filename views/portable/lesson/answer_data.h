@@ -48,12 +48,6 @@ struct AnswerPicture {
     QColor hue; ///< of the lesson's architecture
     std::optional<std::size_t> chosen; ///< the column that the arrow keys move
     double landed = 1; ///< how far the result has fallen along its line, 0 to 1
-
-    QString words(double value) const;
-    /// At the axis: "4 s", as short as it can be.
-    QString tickWords(double value) const;
-    /// For who does not see it.
-    QString spokenWords() const;
 };
 
 } // namespace ringside
