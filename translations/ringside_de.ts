@@ -1377,10 +1377,6 @@
 <context>
     <name>Comparison</name>
     <message>
-        <source>test loss</source>
-        <translation>Test-Loss</translation>
-    </message>
-    <message>
         <source>waiting</source>
         <translation>Warten</translation>
     </message>
@@ -1393,16 +1389,8 @@
         <translation>Testgenauigkeit</translation>
     </message>
     <message>
-        <source>test accuracy, %</source>
-        <translation>Testgenauigkeit, %</translation>
-    </message>
-    <message>
         <source>epochs</source>
         <translation>Epochen</translation>
-    </message>
-    <message>
-        <source>seconds</source>
-        <translation>Sekunden</translation>
     </message>
     <message>
         <source>%1 %</source>
@@ -1425,10 +1413,6 @@
         <translation>Architektur</translation>
     </message>
     <message>
-        <source>%1: %2 → %3</source>
-        <translation>%1: %2 → %3</translation>
-    </message>
-    <message>
         <source>exposed communication</source>
         <translation>sichtbare Kommunikation</translation>
     </message>
@@ -1437,24 +1421,8 @@
         <translation>Test-Loss</translation>
     </message>
     <message>
-        <source>against epochs</source>
-        <translation>über Epochen</translation>
-    </message>
-    <message>
         <source>worker</source>
         <translation>Worker</translation>
-    </message>
-    <message>
-        <source>mean A</source>
-        <translation>A Mittel</translation>
-    </message>
-    <message>
-        <source>mean B</source>
-        <translation>B Mittel</translation>
-    </message>
-    <message>
-        <source>Neither run has a complete epoch yet.</source>
-        <translation>Noch hat keiner der Läufe eine vollständige Epoche.</translation>
     </message>
     <message>
         <source>training loss, last epoch</source>
@@ -1485,10 +1453,6 @@
         <translation>%1%2 Punkte</translation>
     </message>
     <message>
-        <source>Accuracy: A %1, B %2.</source>
-        <translation>Genauigkeit: A %1, B %2.</translation>
-    </message>
-    <message>
         <source>cluster time</source>
         <translation>Clusterzeit</translation>
     </message>
@@ -1497,40 +1461,12 @@
         <translation>verarbeitete Samples</translation>
     </message>
     <message>
-        <source>The fork starts after step %1.</source>
-        <translation>Der Fork beginnt nach Schritt %1.</translation>
-    </message>
-    <message>
-        <source>Step %1 is not in this run file.</source>
-        <translation>Schritt %1 fehlt in dieser Laufdatei.</translation>
-    </message>
-    <message>
-        <source>Neither run has been evaluated on the test set.</source>
-        <translation>Keiner der Läufe wurde mit den Testdaten geprüft.</translation>
-    </message>
-    <message>
         <source>seconds since the parent run started</source>
         <translation>Sekunden seit Beginn des Originals</translation>
     </message>
     <message>
-        <source>against cluster time</source>
-        <translation>über der Clusterzeit</translation>
-    </message>
-    <message>
         <source>Step time breakdown</source>
         <translation>Aufteilung der Schrittzeit</translation>
-    </message>
-    <message>
-        <source>ms per step (cluster time)</source>
-        <translation>ms Clusterzeit pro Schritt</translation>
-    </message>
-    <message>
-        <source>ms per step</source>
-        <translation>ms pro Schritt</translation>
-    </message>
-    <message>
-        <source>Neither run has a complete step yet.</source>
-        <translation>Noch hat keiner der Läufe einen vollständigen Schritt.</translation>
     </message>
     <message>
         <source>Time per epoch</source>
@@ -1567,30 +1503,6 @@
     <message>
         <source>final test accuracy</source>
         <translation>Testgenauigkeit am Ende</translation>
-    </message>
-    <message>
-        <source>Both runs take %1 per epoch.</source>
-        <translation>Beide Läufe brauchen %1 pro Epoche.</translation>
-    </message>
-    <message>
-        <source>Both runs take %1 per step.</source>
-        <translation>Beide Läufe brauchen %1 pro Schritt.</translation>
-    </message>
-    <message>
-        <source>B is %1 times as fast: %2 per epoch instead of %3.</source>
-        <translation>B ist %1-mal so schnell: %2 pro Epoche statt %3.</translation>
-    </message>
-    <message>
-        <source>B is %1 times as fast: %2 per step instead of %3.</source>
-        <translation>B ist %1-mal so schnell: %2 pro Schritt statt %3.</translation>
-    </message>
-    <message>
-        <source>A is %1 times as fast: %2 per epoch instead of %3.</source>
-        <translation>A ist %1-mal so schnell: %2 pro Epoche statt %3.</translation>
-    </message>
-    <message>
-        <source>A is %1 times as fast: %2 per step instead of %3.</source>
-        <translation>A ist %1-mal so schnell: %2 pro Schritt statt %3.</translation>
     </message>
     <message>
         <source>Worker time breakdown</source>
@@ -1635,10 +1547,6 @@
     <message>
         <source>With one seed, accuracy differs by %1 percentage points (%2 of %3 test samples)</source>
         <translation>Mit einem Seed beträgt der Genauigkeitsunterschied %1 Prozentpunkte (%2 von %3 Test-Samples)</translation>
-    </message>
-    <message>
-        <source>Workers spend %1 of their time computing in run A and %2 in run B.</source>
-        <translation>Die Worker von A rechnen %1 ihrer Zeit, die von B %2.</translation>
     </message>
     <message>
         <source>%1. Run more seeds to test whether the difference is significant.</source>
@@ -1712,6 +1620,214 @@
         <source>Epoch time (s)</source>
         <translation>Epochenzeit (s)</translation>
     </message>
+    <message>
+        <source>Appears after the first epoch of training.</source>
+        <translation>Erscheint nach der ersten Trainingsepoche.</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Zielwert</translation>
+    </message>
+    <message>
+        <source>Appears after the first epoch.</source>
+        <translation>Erscheint nach der ersten Epoche.</translation>
+    </message>
+    <message>
+        <source>Waiting per worker</source>
+        <translation>Wartezeit pro Worker</translation>
+    </message>
+    <message>
+        <source>Shows how much of the same span of cluster time each worker waits.</source>
+        <translation>Zeigt, welchen Anteil derselben Clusterzeit jeder Worker wartet.</translation>
+    </message>
+    <message>
+        <source>Waiting (%)</source>
+        <translation>Warten (%)</translation>
+    </message>
+    <message>
+        <source>mean</source>
+        <translation>Mittel</translation>
+    </message>
+    <message>
+        <source>in the same %1</source>
+        <translation>in denselben %1</translation>
+    </message>
+    <message>
+        <source>variant</source>
+        <translation>Variante</translation>
+    </message>
+    <message>
+        <source>Peak memory</source>
+        <translation>Max. Speicher</translation>
+    </message>
+    <message>
+        <source>largest node</source>
+        <translation>größter Knoten</translation>
+    </message>
+    <message>
+        <source>model state</source>
+        <translation>Modellzustand</translation>
+    </message>
+    <message>
+        <source>activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>Memory (MB)</source>
+        <translation>Speicher (MB)</translation>
+    </message>
+    <message>
+        <source>Learning over time</source>
+        <translation>Lernkurve über die Zeit</translation>
+    </message>
+    <message>
+        <source>Learning over epochs</source>
+        <translation>Lernkurve über Epochen</translation>
+    </message>
+    <message>
+        <source>Test loss over time</source>
+        <translation>Test-Loss über die Zeit</translation>
+    </message>
+    <message>
+        <source>Test loss over epochs</source>
+        <translation>Test-Loss über Epochen</translation>
+    </message>
+    <message>
+        <source>Step time per worker</source>
+        <translation>Schrittzeit pro Worker</translation>
+    </message>
+    <message>
+        <source>Timelines</source>
+        <translation>Zeitleisten</translation>
+    </message>
+    <message>
+        <source>Cluster time (ms)</source>
+        <translation>Clusterzeit (ms)</translation>
+    </message>
+    <message>
+        <source>Same scenario</source>
+        <translation>Gleiches Szenario</translation>
+    </message>
+    <message>
+        <source>Scenario differences</source>
+        <translation>Unterschiede im Szenario</translation>
+    </message>
+    <message>
+        <source>%1 (better)</source>
+        <translation>%1 (besser)</translation>
+    </message>
+    <message>
+        <source>Performance model</source>
+        <translation>Leistungsmodell</translation>
+    </message>
+    <message>
+        <source> (speedup %1×)</source>
+        <translation> (Speedup %1×)</translation>
+    </message>
+    <message>
+        <source>%1 after %2</source>
+        <translation>%1 nach %2</translation>
+    </message>
+    <message>
+        <source>missed the target; ended at %1</source>
+        <translation>Ziel verfehlt; zuletzt %1</translation>
+    </message>
+    <message>
+        <source>no complete step</source>
+        <translation>kein vollständiger Schritt</translation>
+    </message>
+    <message>
+        <source>%1 per epoch</source>
+        <translation>%1 pro Epoche</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Differenz</translation>
+    </message>
+    <message>
+        <source>Ratio</source>
+        <translation>Verhältnis</translation>
+    </message>
+    <message>
+        <source>Effective learning rates differ (%1), so accuracies are not directly comparable.</source>
+        <translation>Die effektiven Lernraten unterscheiden sich (%1); die Genauigkeiten sind nicht direkt vergleichbar.</translation>
+    </message>
+    <message>
+        <source>Comparison table</source>
+        <translation>Vergleichstabelle</translation>
+    </message>
+    <message>
+        <source>CSV table (*.csv)</source>
+        <translation>CSV-Tabelle (*.csv)</translation>
+    </message>
+    <message>
+        <source>JSON, full comparison (*.json)</source>
+        <translation>JSON, ganzer Vergleich (*.json)</translation>
+    </message>
+    <message>
+        <source>best test accuracy</source>
+        <translation>beste Testgenauigkeit</translation>
+    </message>
+    <message>
+        <source>best test loss</source>
+        <translation>bester Test-Loss</translation>
+    </message>
+    <message>
+        <source>mean quorum</source>
+        <translation>mittleres Quorum</translation>
+    </message>
+    <message>
+        <source>longest late streak, in rounds</source>
+        <translation>längste Verspätungsserie in Runden</translation>
+    </message>
+    <message>
+        <source>loss %1</source>
+        <translation>Loss %1</translation>
+    </message>
+    <message>
+        <source>%1 accuracy</source>
+        <translation>%1 Genauigkeit</translation>
+    </message>
+    <message>
+        <source>Ring and eager-SGD</source>
+        <translation>Ring und Eager-SGD</translation>
+    </message>
+    <message>
+        <source>Server and ring</source>
+        <translation>Server und Ring</translation>
+    </message>
+    <message>
+        <source>GPipe and 1F1B</source>
+        <translation>GPipe und 1F1B</translation>
+    </message>
+    <message>
+        <source>Ring and FSDP</source>
+        <translation>Ring und FSDP</translation>
+    </message>
+    <message>
+        <source>Without and with overlap</source>
+        <translation>Ohne und mit Überlappung</translation>
+    </message>
+    <message>
+        <source>This network and a 10 times faster one</source>
+        <translation>Dieses Netzwerk und ein 10-mal schnelleres</translation>
+    </message>
+    <message>
+        <source>Appears when the runs have finished.</source>
+        <translation>Erscheint, wenn die Läufe abgeschlossen sind.</translation>
+    </message>
+    <message>
+        <source>ZeRO stage 1 shards only the optimizer state, and plain SGD has none. Choose Adam under More.</source>
+        <translation>ZeRO-Stufe 1 verteilt nur den Optimiererzustand, und einfaches SGD hat keinen. Adam steht unter „Mehr“.</translation>
+    </message>
+    <message>
+        <source>ZeRO stages 1 and 3</source>
+        <translation>ZeRO-Stufen 1 und 3</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonTable</name>
@@ -1734,17 +1850,6 @@
     <message>
         <source>result</source>
         <translation>Ergebnis</translation>
-    </message>
-</context>
-<context>
-    <name>ComparisonText</name>
-    <message>
-        <source>computing</source>
-        <translation>Rechnen</translation>
-    </message>
-    <message>
-        <source>exposed communication</source>
-        <translation>nicht verdeckte Kommunikation</translation>
     </message>
 </context>
 <context>
@@ -2336,104 +2441,12 @@
         <translation>bei jeder Größe: %1</translation>
     </message>
     <message>
-        <source>%1, simulated</source>
-        <translation>%1, simuliert</translation>
-    </message>
-    <message>
-        <source>compute</source>
-        <translation>Rechnen</translation>
-    </message>
-    <message>
-        <source>+ network</source>
-        <translation>+ Netz</translation>
-    </message>
-    <message>
-        <source>+ waiting</source>
-        <translation>+ Warten</translation>
-    </message>
-    <message>
-        <source>Epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>Durchsatz</translation>
-    </message>
-    <message>
-        <source>Traffic</source>
-        <translation>Datenmenge</translation>
-    </message>
-    <message>
-        <source>workers</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>predicted and simulated</source>
-        <translation>vorhergesagt und simuliert</translation>
-    </message>
-    <message>
-        <source>Epoch time vs. workers</source>
-        <translation>Epochenzeit vs. Worker</translation>
-    </message>
-    <message>
-        <source>before: %1</source>
-        <translation>vorher: %1</translation>
-    </message>
-    <message>
-        <source>s per epoch</source>
-        <translation>s/Epoche</translation>
-    </message>
-    <message>
-        <source>%1; best synchronous architecture: %2.</source>
-        <translation>%1; beste synchrone Architektur: %2.</translation>
-    </message>
-    <message>
-        <source>%1, %2: %3 per epoch, simulated</source>
-        <translation>%1, %2: %3 pro Epoche, simuliert</translation>
-    </message>
-    <message>
-        <source>thousand samples per second</source>
-        <translation>tausend Samples pro Sekunde</translation>
-    </message>
-    <message>
-        <source>Time breakdown: %1</source>
-        <translation>Aufteilung der Zeit: %1</translation>
-    </message>
-    <message>
-        <source>seconds per epoch, stacked</source>
-        <translation>Sekunden pro Epoche, gestapelt</translation>
-    </message>
-    <message>
-        <source>your scenario</source>
-        <translation>Ihr Szenario</translation>
-    </message>
-    <message>
         <source>for larger gradients: %1</source>
         <translation>bei größeren Gradienten: %1</translation>
     </message>
     <message>
-        <source>Fastest synchronous architecture with %1, by gradient size – %2.</source>
-        <translation>Schnellste synchrone Architektur (%1) je nach Gradientengröße – %2.</translation>
-    </message>
-    <message>
-        <source>MB sent per worker per step</source>
-        <translation>MB pro Worker und Schritt</translation>
-    </message>
-    <message>
-        <source>%1, %2: %3 per epoch (%4; number of runs: %5)</source>
-        <translation>%1, %2: %3 pro Epoche, %4, Läufe: %5</translation>
-    </message>
-    <message>
-        <source>Fastest architecture with %1, by time to process the whole data set: %2</source>
-        <translation>Schnellste Architektur (%1, Zeit für den ganzen Datensatz): %2</translation>
-    </message>
-    <message>
-        <source>More workers split the model further (replicas: %1).</source>
-        <translation>Mehr Worker teilen das Modell weiter auf (Replikate: %1).</translation>
-    </message>
-    <message>
-        <source>Epoch time (s)</source>
-        <translation>Epochenzeit (s)</translation>
+        <source>Fastest synchronous data-parallel architecture with %1, by gradient size – %2.</source>
+        <translation>Schnellste synchrone datenparallele Architektur mit %1, nach Gradientengröße – %2.</translation>
     </message>
 </context>
 <context>
@@ -5228,97 +5241,6 @@
     </message>
 </context>
 <context>
-    <name>RaceText</name>
-    <message>
-        <source>%1 after epoch %2</source>
-        <translation>%1 nach Epoche %2</translation>
-    </message>
-    <message>
-        <source>missed the target; ended at %1</source>
-        <translation>Ziel verfehlt; zuletzt %1</translation>
-    </message>
-    <message>
-        <source>loss %1 in %2</source>
-        <translation>Loss %1 in %2</translation>
-    </message>
-    <message>
-        <source>%1 accuracy in %2</source>
-        <translation>%1 Genauigkeit in %2</translation>
-    </message>
-    <message>
-        <source>(speedup %1×)</source>
-        <translation>(Speedup %1×)</translation>
-    </message>
-    <message>
-        <source>%1 %</source>
-        <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>Effective learning rates differ (%1), so accuracies are not directly comparable.</source>
-        <translation>Die effektiven Lernraten unterscheiden sich (%1); die Genauigkeiten sind nicht direkt vergleichbar.</translation>
-    </message>
-    <message>
-        <source>The runs processed different numbers of samples, so their times and accuracies are not directly comparable.</source>
-        <translation>Die Läufe haben unterschiedlich viele Samples verarbeitet; Zeiten und Genauigkeiten sind daher nicht direkt vergleichbar.</translation>
-    </message>
-    <message>
-        <source>Waiting per worker</source>
-        <translation>Wartezeit pro Worker</translation>
-    </message>
-    <message>
-        <source>Shows how long each worker waits in total.</source>
-        <translation>Zeigt, wie lange jeder Worker insgesamt wartet.</translation>
-    </message>
-    <message>
-        <source>worker</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>seconds</source>
-        <translation>Sekunden</translation>
-    </message>
-    <message>
-        <source>Test loss</source>
-        <translation>Test-Loss</translation>
-    </message>
-    <message>
-        <source>Test accuracy</source>
-        <translation>Testgenauigkeit</translation>
-    </message>
-    <message>
-        <source>Appears after the first epoch.</source>
-        <translation>Erscheint nach der ersten Epoche.</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>Zielwert</translation>
-    </message>
-    <message>
-        <source>epochs</source>
-        <translation>Epochen</translation>
-    </message>
-    <message>
-        <source>cluster time</source>
-        <translation>Clusterzeit</translation>
-    </message>
-    <message>
-        <source>%1 samples in %2</source>
-        <translation>%1 Samples in %2</translation>
-    </message>
-    <message>
-        <source>Waiting time (s)</source>
-        <translation>Wartezeit (s)</translation>
-    </message>
-    <message>
-        <source>Cluster time (s)</source>
-        <translation>Clusterzeit (s)</translation>
-    </message>
-    <message>
-        <source>Test accuracy (%)</source>
-        <translation>Testgenauigkeit (%)</translation>
-    </message>
-</context>
-<context>
     <name>RemarkText</name>
     <message>
         <source>Interrupted.</source>
@@ -5601,14 +5523,6 @@
 <context>
     <name>Scaling</name>
     <message>
-        <source>%1 (pending from %2)</source>
-        <translation>%1 (ab %2 ausstehend)</translation>
-    </message>
-    <message>
-        <source>%1 (approximate from %2)</source>
-        <translation>%1 (ab %2 genähert)</translation>
-    </message>
-    <message>
         <source>samples/s</source>
         <translation>Samples/s</translation>
     </message>
@@ -5657,10 +5571,6 @@
         <translation>%1-Bit-Gradienten</translation>
     </message>
     <message>
-        <source>timing estimates</source>
-        <translation>geschätzte Zeiten</translation>
-    </message>
-    <message>
         <source>batch size %1 per replica</source>
         <translation>Batchgröße %1 pro Replikat</translation>
     </message>
@@ -5675,6 +5585,74 @@
     <message>
         <source>Scaling efficiency (%)</source>
         <translation>Skalierungseffizienz (%)</translation>
+    </message>
+    <message>
+        <source>More workers split the model further (replicas: %1).</source>
+        <translation>Mehr Worker teilen das Modell weiter auf (Replikate: %1).</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3 per epoch (%4; number of runs: %5)</source>
+        <translation>%1, %2: %3 pro Epoche, %4, Läufe: %5</translation>
+    </message>
+    <message>
+        <source>compute</source>
+        <translation>Rechnen</translation>
+    </message>
+    <message>
+        <source>+ network</source>
+        <translation>+ Netz</translation>
+    </message>
+    <message>
+        <source>+ waiting</source>
+        <translation>+ Warten</translation>
+    </message>
+    <message>
+        <source>s per epoch</source>
+        <translation>s/Epoche</translation>
+    </message>
+    <message>
+        <source>MB sent per worker per step</source>
+        <translation>MB pro Worker und Schritt</translation>
+    </message>
+    <message>
+        <source>seconds per epoch, stacked</source>
+        <translation>Sekunden pro Epoche, gestapelt</translation>
+    </message>
+    <message>
+        <source>Epoch time (s)</source>
+        <translation>Epochenzeit (s)</translation>
+    </message>
+    <message>
+        <source>predicted and simulated</source>
+        <translation>vorhergesagt und simuliert</translation>
+    </message>
+    <message>
+        <source>Epoch time</source>
+        <translation>Epochenzeit</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Datenmenge</translation>
+    </message>
+    <message>
+        <source>Time breakdown</source>
+        <translation>Zeitaufteilung</translation>
+    </message>
+    <message>
+        <source>Epoch time vs. workers</source>
+        <translation>Epochenzeit vs. Worker</translation>
+    </message>
+    <message>
+        <source>your scenario</source>
+        <translation>Ihr Szenario</translation>
+    </message>
+    <message>
+        <source>before: %1</source>
+        <translation>vorher: %1</translation>
+    </message>
+    <message>
+        <source>%1, %2: highest throughput of these architectures: %3.</source>
+        <translation>%1, %2: höchster Durchsatz dieser Architekturen: %3.</translation>
     </message>
 </context>
 <context>
@@ -9318,10 +9296,6 @@
         <source>Run mode</source>
         <translation>Ausführung</translation>
     </message>
-    <message>
-        <source>Scenario</source>
-        <translation>Szenario</translation>
-    </message>
     <message numerus="yes">
         <source>%n worker count(s)</source>
         <translation>
@@ -9363,6 +9337,17 @@
     <message>
         <source>Straggler delay</source>
         <translation>Verzögerung des Stragglers</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>Variante</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n variant(s)</source>
+        <translation>
+            <numerusform>%n Variante</numerusform>
+            <numerusform>%n Varianten</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10837,21 +10822,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
 </context>
 <context>
-    <name>ringside::AlignedTimelines</name>
-    <message>
-        <source>Timelines of the same step in both runs</source>
-        <translation>Zeitleisten desselben Schritts beider Läufe</translation>
-    </message>
-    <message>
-        <source>Step %1 took %2 in A and %3 in B.</source>
-        <translation>Schritt %1 dauerte %2 in A und %3 in B.</translation>
-    </message>
-    <message>
-        <source>%1: step %2 takes %3</source>
-        <translation>%1: Schritt %2 dauert %3</translation>
-    </message>
-</context>
-<context>
     <name>ringside::AnswerBook</name>
     <message>
         <source>Could not save your answer: %1</source>
@@ -11137,25 +11107,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
 </context>
 <context>
-    <name>ringside::ChartGrid</name>
-    <message>
-        <source>Epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>Durchsatz</translation>
-    </message>
-    <message>
-        <source>Traffic</source>
-        <translation>Datenmenge</translation>
-    </message>
-    <message>
-        <source>Time breakdown</source>
-        <translation>Zeitaufteilung</translation>
-    </message>
-</context>
-<context>
     <name>ringside::ChartPanel</name>
     <message>
         <source>Copy, export, show as a table or close this chart</source>
@@ -11189,6 +11140,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Chart actions</source>
         <translation>Diagrammaktionen</translation>
     </message>
+    <message>
+        <source>Compare this &amp;point</source>
+        <translation>Diesen &amp;Punkt vergleichen</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ClusterMenu</name>
@@ -11221,19 +11176,70 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
 </context>
 <context>
+    <name>ringside::ComparePage</name>
+    <message>
+        <source>Scenarios and results of the variants</source>
+        <translation>Szenarien und Ergebnisse der Varianten</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>A sweep is running. Pause it first.</source>
+        <translation>Ein Sweep läuft. Halten Sie ihn erst an.</translation>
+    </message>
+    <message>
+        <source>The library has fewer than two runs. Choose a file under &quot;Saved run&quot; in a variant&apos;s menu.</source>
+        <translation>Die Bibliothek enthält weniger als zwei Läufe. Im Menü einer Variante lässt sich unter „Gespeicherter Lauf“ eine Datei wählen.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>S&amp;toppen</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>&amp;Start</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>&amp;Pause</translation>
+    </message>
+    <message>
+        <source>Re&amp;build this figure</source>
+        <translation>Abbildung neu er&amp;stellen</translation>
+    </message>
+    <message>
+        <source>&amp;New sweep</source>
+        <translation>&amp;Neuer Sweep</translation>
+    </message>
+    <message>
+        <source>Res&amp;ume</source>
+        <translation>&amp;Weiter</translation>
+    </message>
+    <message>
+        <source>Running, %1 %</source>
+        <translation>Läuft, %1 %</translation>
+    </message>
+    <message>
+        <source>The variants train the same model on the same data with the same global batch.</source>
+        <translation>Die Varianten trainieren dasselbe Modell mit denselben Daten und demselben globalen Batch.</translation>
+    </message>
+    <message>
+        <source>The settings have changed since these runs.</source>
+        <translation>Die Einstellungen wurden seither geändert.</translation>
+    </message>
+    <message>
+        <source>Re&amp;start</source>
+        <translation>Neu &amp;starten</translation>
+    </message>
+    <message>
+        <source>%1, %2: the bar above does not apply to these variants.</source>
+        <translation>%1, %2: Die Leiste oben gilt nicht für diese Varianten.</translation>
+    </message>
+</context>
+<context>
     <name>ringside::CompareTab</name>
-    <message>
-        <source>Side by side</source>
-        <translation>Nebeneinander</translation>
-    </message>
-    <message>
-        <source>Saved runs</source>
-        <translation>Gespeicherte Läufe</translation>
-    </message>
-    <message>
-        <source>Sweep</source>
-        <translation>Sweep</translation>
-    </message>
     <message>
         <source>&amp;Side by side</source>
         <translation>&amp;Nebeneinander</translation>
@@ -11250,160 +11256,126 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Runs are in progress in the Compare tab.</source>
         <translation>Im Tab „Vergleich“ wird trainiert.</translation>
     </message>
+    <message>
+        <source>Sweep running: %1 of %2 runs finished.</source>
+        <translation>Sweep läuft: %1 von %2 Läufen fertig.</translation>
+    </message>
 </context>
 <context>
-    <name>ringside::CompareWindow</name>
+    <name>ringside::CompareToolbar</name>
     <message>
-        <source>%1 (better)</source>
-        <translation>%1 (besser)</translation>
+        <source>Ready-made</source>
+        <translation>Vorlagen</translation>
     </message>
     <message>
-        <source>First run</source>
-        <translation>Erster Lauf</translation>
+        <source>&amp;Table</source>
+        <translation>&amp;Tabelle</translation>
     </message>
     <message>
-        <source>Swap the two runs</source>
-        <translation>Die beiden Läufe vertauschen</translation>
+        <source>Stra&amp;ggler × %1</source>
+        <translation>Stra&amp;ggler × %1</translation>
     </message>
     <message>
-        <source>Second run</source>
-        <translation>Zweiter Lauf</translation>
+        <source>The scenario has no straggler. This slows the last worker in these runs only.</source>
+        <translation>Das Szenario hat keinen Straggler. Dies verlangsamt den letzten Worker nur in diesen Läufen.</translation>
     </message>
     <message>
-        <source>PDF, for papers (*.pdf)</source>
-        <translation>PDF, für Veröffentlichungen (*.pdf)</translation>
+        <source>Seeds</source>
+        <translation>Seeds</translation>
     </message>
     <message>
-        <source>B − A</source>
-        <translation>B − A</translation>
+        <source>Sets the number of runs per configuration. Each run uses a different seed for its initial weights and batches. Significance tests need at least two seeds.</source>
+        <translation>Anzahl der Läufe pro Konfiguration, jeder mit eigenem Seed für Anfangsgewichte und Batches. Signifikanztests brauchen mindestens zwei Seeds.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n seed(s)</source>
+        <translation>
+            <numerusform>%n Seed</numerusform>
+            <numerusform>%n Seeds</numerusform>
+        </translation>
     </message>
     <message>
-        <source>B / A</source>
-        <translation>B / A</translation>
+        <source>&amp;Options</source>
+        <translation>&amp;Optionen</translation>
     </message>
     <message>
-        <source>seconds</source>
-        <translation>Sekunden</translation>
+        <source>Real processes</source>
+        <translation>Echte Prozesse</translation>
     </message>
     <message>
-        <source>epochs</source>
-        <translation>Epochen</translation>
+        <source>Simulated, with real gradients</source>
+        <translation>Simuliert, mit echten Gradienten</translation>
     </message>
     <message>
-        <source>Another file …</source>
-        <translation>Andere Datei …</translation>
+        <source>Simulated, timing only</source>
+        <translation>Simuliert, nur Zeiten</translation>
     </message>
     <message>
-        <source>Choose a run</source>
-        <translation>Einen Lauf wählen</translation>
+        <source>none</source>
+        <translation>keine</translation>
     </message>
     <message>
-        <source>Runs (*.ringside)</source>
-        <translation>Läufe (*.ringside)</translation>
+        <source>The clock starts where each run begins this step.</source>
+        <translation>Die Uhr startet dort, wo jeder Lauf diesen Schritt beginnt.</translation>
     </message>
     <message>
-        <source>All files (*)</source>
-        <translation>Alle Dateien (*)</translation>
+        <source>Target</source>
+        <translation>Zielwert</translation>
     </message>
     <message>
-        <source>Reading …</source>
-        <translation>Wird gelesen …</translation>
+        <source>Align at step</source>
+        <translation>Ausrichten an Schritt</translation>
     </message>
     <message>
-        <source>CSV table (*.csv)</source>
-        <translation>CSV-Tabelle (*.csv)</translation>
+        <source>The two newest saved runs</source>
+        <translation>Die zwei neuesten gespeicherten Läufe</translation>
     </message>
     <message>
-        <source>JSON, full comparison (*.json)</source>
-        <translation>JSON, ganzer Vergleich (*.json)</translation>
+        <source>Sweep over settings …</source>
+        <translation>Sweep über Einstellungen …</translation>
     </message>
     <message>
-        <source>SVG, editable (*.svg)</source>
-        <translation>SVG, bearbeitbar (*.svg)</translation>
+        <source>Built-in sweeps</source>
+        <translation>Mitgelieferte Sweeps</translation>
     </message>
     <message>
-        <source>PNG image (*.png)</source>
-        <translation>PNG-Bild (*.png)</translation>
+        <source>Earlier sweeps</source>
+        <translation>Frühere Sweeps</translation>
     </message>
     <message>
-        <source>Choose two runs above, from the library or from files.</source>
-        <translation>Wählen Sie oben zwei Läufe: aus der Bibliothek oder andere Dateien.</translation>
+        <source>Another folder, or a figure to rebuild …</source>
+        <translation>Ein anderer Ordner, oder eine Abbildung zum Neubauen …</translation>
     </message>
     <message>
-        <source>%1 entries</source>
-        <translation>%1 Einträge</translation>
+        <source>Open a sweep or its figure</source>
+        <translation>Sweep oder dessen Abbildung öffnen</translation>
     </message>
     <message>
-        <source>Same scenario</source>
-        <translation>Gleiches Szenario</translation>
+        <source>Sweeps and figures (sweep.json *.pdf *.svg)</source>
+        <translation>Sweeps und Abbildungen (sweep.json *.pdf *.svg)</translation>
     </message>
     <message>
-        <source>Scenario differences</source>
-        <translation>Unterschiede im Szenario</translation>
+        <source> %</source>
+        <translation> %</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::Comparison</name>
+    <message>
+        <source>For all variants: %1.</source>
+        <translation>Für alle Varianten: %1.</translation>
     </message>
     <message>
-        <source>&amp;Step</source>
-        <translation>&amp;Schritt</translation>
+        <source>Only the timing is simulated.</source>
+        <translation>Nur die Zeiten werden simuliert.</translation>
     </message>
     <message>
-        <source>Step shown in the timelines</source>
-        <translation>In den Zeitleisten gezeigter Schritt</translation>
+        <source>%1 variants</source>
+        <translation>%1 Varianten</translation>
     </message>
     <message>
-        <source>Plot against</source>
-        <translation>Kurven über</translation>
-    </message>
-    <message>
-        <source>Plot against %1</source>
-        <translation>Kurven über %1</translation>
-    </message>
-    <message>
-        <source>Scenarios and results of both runs</source>
-        <translation>Szenarien und Ergebnisse beider Läufe</translation>
-    </message>
-    <message>
-        <source>Choose two readable run files.</source>
-        <translation>Zwei lesbare Läufe wählen.</translation>
-    </message>
-    <message>
-        <source>Choose two runs to compare the same step on a shared time axis.</source>
-        <translation>Wählen Sie zwei Läufe, um denselben Schritt auf einer gemeinsamen Zeitachse zu vergleichen.</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>Diagramme</translation>
-    </message>
-    <message>
-        <source>Accuracy</source>
-        <translation>Genauigkeit</translation>
-    </message>
-    <message>
-        <source>Loss</source>
-        <translation>Loss</translation>
-    </message>
-    <message>
-        <source>Step time</source>
-        <translation>Schrittzeit</translation>
-    </message>
-    <message>
-        <source>Epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>Timelines</source>
-        <translation>Zeitleisten</translation>
-    </message>
-    <message>
-        <source>Rerun &amp;both with 5 seeds each</source>
-        <translation>Mit je 5 Seeds &amp;wiederholen</translation>
-    </message>
-    <message>
-        <source>E&amp;xport …</source>
-        <translation>E&amp;xport …</translation>
-    </message>
-    <message>
-        <source>Comparison table</source>
-        <translation>Vergleichstabelle</translation>
+        <source> vs. </source>
+        <translation> vs. </translation>
     </message>
 </context>
 <context>
@@ -11637,48 +11609,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>The process that coordinates the run ended with exit code %1 and no error message.</source>
         <translation>Der Koordinator endete mit Exit-Code %1 ohne Fehlermeldung.</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::CurveChoice</name>
-    <message>
-        <source>Curve of %1</source>
-        <translation>Kurve von %1</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>alle</translation>
-    </message>
-    <message>
-        <source>default</source>
-        <translation>Standard</translation>
-    </message>
-    <message>
-        <source>Plot all architectures</source>
-        <translation>Alle Architekturen zeichnen</translation>
-    </message>
-    <message>
-        <source>Plot the current architecture and two others</source>
-        <translation>Die aktuelle Architektur und zwei weitere zeigen</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::CurvesPage</name>
-    <message>
-        <source>Above %1 workers the global batch exceeds the data set. Increase its size to extend the curves.</source>
-        <translation>Über %1 Workern übersteigt der globale Batch den Datensatz. Ein größerer Datensatz verlängert die Kurven.</translation>
-    </message>
-    <message>
-        <source>Points are omitted where the architecture or worker count does not fit the nodes or racks.</source>
-        <translation>Punkte fehlen, wo Architektur oder Worker-Zahl nicht zu den Knoten oder Racks passen.</translation>
-    </message>
-    <message>
-        <source>Architectures without a ring allreduce use the network settings, not the measured times.</source>
-        <translation>Architekturen ohne Ring-Allreduce nutzen die Netzeinstellungen statt der gemessenen Zeiten.</translation>
-    </message>
-    <message>
-        <source>Pipeline and tensor parallelism: %1 Impossible splits are omitted.</source>
-        <translation>Pipeline- und Tensor-Parallelität: %1 Unmögliche Aufteilungen fehlen.</translation>
     </message>
 </context>
 <context>
@@ -11997,13 +11927,17 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Use this scenario</source>
         <translation>Szenario übernehmen</translation>
     </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>Plays the selected row beside the scenario in the Compare tab</source>
+        <translation>Spielt die gewählte Zeile im Tab Vergleich neben dem Szenario ab</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ExploreWindow</name>
-    <message>
-        <source>Equations</source>
-        <translation>Gleichungen</translation>
-    </message>
     <message>
         <source>predicted</source>
         <translation>vorhergesagt</translation>
@@ -12029,20 +11963,16 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Vor dieser Änderung: %1 pro Epoche bei %2</translation>
     </message>
     <message>
-        <source>These are timing estimates. They say nothing about accuracy.</source>
-        <translation>Dies sind geschätzte Zeiten. Über den Lernerfolg sagen sie nichts aus.</translation>
-    </message>
-    <message>
-        <source>Real clusters are usually slower, especially with overlap.</source>
-        <translation>Echte Cluster sind meist langsamer, besonders mit Überlappung.</translation>
-    </message>
-    <message>
         <source>These times come from formulas, because the scenario is too large to simulate here.</source>
         <translation>Diese Zeiten stammen aus Formeln, da das Szenario für eine Simulation hier zu groß ist.</translation>
     </message>
     <message>
         <source>Compute time is assumed to be proportional to the number of samples.</source>
         <translation>Die Rechenzeit gilt als proportional zur Zahl der Samples.</translation>
+    </message>
+    <message>
+        <source>These are timing estimates. Real clusters are usually slower.</source>
+        <translation>Dies sind Zeitschätzungen. Echte Cluster sind meist langsamer.</translation>
     </message>
 </context>
 <context>
@@ -14273,214 +14203,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     </message>
 </context>
 <context>
-    <name>ringside::RaceDetails</name>
-    <message>
-        <source>Number of architectures</source>
-        <translation>Anzahl der Architekturen</translation>
-    </message>
-    <message>
-        <source>%1 architectures</source>
-        <translation>%1 Architekturen</translation>
-    </message>
-    <message>
-        <source>Run mode</source>
-        <translation>Ausführung</translation>
-    </message>
-    <message>
-        <source>Real processes</source>
-        <translation>Echte Prozesse</translation>
-    </message>
-    <message>
-        <source>Simulated, with real gradients</source>
-        <translation>Simuliert, mit echten Gradienten</translation>
-    </message>
-    <message>
-        <source>Finish line</source>
-        <translation>Ziellinie</translation>
-    </message>
-    <message>
-        <source>Finish: time to a target</source>
-        <translation>Ziel: Zeit bis zu einem Wert</translation>
-    </message>
-    <message>
-        <source>Finish: total training time</source>
-        <translation>Ziel: gesamte Trainingszeit</translation>
-    </message>
-    <message>
-        <source>Finish: equal epochs</source>
-        <translation>Ziel: gleich viele Epochen</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>Zielwert</translation>
-    </message>
-    <message>
-        <source>The default target is slightly easier to reach than the best result.</source>
-        <translation>Bis Sie ein Ziel eingeben, ist es etwas schlechter als das beste Ergebnis.</translation>
-    </message>
-    <message>
-        <source>Results</source>
-        <translation>Ergebnisse</translation>
-    </message>
-    <message>
-        <source> %</source>
-        <translation> %</translation>
-    </message>
-    <message>
-        <source>Epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>Total time</source>
-        <translation>Gesamtzeit</translation>
-    </message>
-    <message>
-        <source>Best loss</source>
-        <translation>Bester Loss</translation>
-    </message>
-    <message>
-        <source>Best accuracy</source>
-        <translation>Beste Genauigkeit</translation>
-    </message>
-    <message>
-        <source>Final loss</source>
-        <translation>Letzter Loss</translation>
-    </message>
-    <message>
-        <source>Final accuracy</source>
-        <translation>Endgenauigkeit</translation>
-    </message>
-    <message>
-        <source>Time to target</source>
-        <translation>Zeit bis zum Zielwert</translation>
-    </message>
-    <message>
-        <source>Mean quorum</source>
-        <translation>Mittleres Quorum</translation>
-    </message>
-    <message>
-        <source>Longest late streak (rounds)</source>
-        <translation>Längste späte Serie (Runden)</translation>
-    </message>
-    <message>
-        <source>Samples</source>
-        <translation>Samples</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>not reached</source>
-        <translation>nicht erreicht</translation>
-    </message>
-    <message>
-        <source>Automatic target</source>
-        <translation>Automatisches Ziel</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::RaceLane</name>
-    <message>
-        <source>Architecture %1</source>
-        <translation>Architektur %1</translation>
-    </message>
-    <message>
-        <source>queued</source>
-        <translation>eingereiht</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>läuft</translation>
-    </message>
-    <message>
-        <source>finished after %1</source>
-        <translation>fertig nach %1</translation>
-    </message>
-    <message>
-        <source>loss %1</source>
-        <translation>Loss %1</translation>
-    </message>
-    <message>
-        <source>accuracy %1</source>
-        <translation>Genauigkeit %1</translation>
-    </message>
-    <message>
-        <source>still showing %1</source>
-        <translation>zeigt noch %1</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::RaceRunner</name>
-    <message>
-        <source>stopped</source>
-        <translation>gestoppt</translation>
-    </message>
-    <message>
-        <source>does not support this scenario</source>
-        <translation>unterstützt dieses Szenario nicht</translation>
-    </message>
-    <message>
-        <source>would train on different batches</source>
-        <translation>würde mit anderen Batches trainieren</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::RaceWindow</name>
-    <message>
-        <source>&amp;Start</source>
-        <translation>&amp;Start</translation>
-    </message>
-    <message>
-        <source>&amp;Options and table</source>
-        <translation>&amp;Optionen und Tabelle</translation>
-    </message>
-    <message>
-        <source>Add a stra&amp;ggler (× %1)</source>
-        <translation>Stra&amp;ggler hinzufügen (× %1)</translation>
-    </message>
-    <message>
-        <source>Side by side</source>
-        <translation>Nebeneinander</translation>
-    </message>
-    <message>
-        <source>The scenario has no straggler. This slows the last worker in these runs only.</source>
-        <translation>Das Szenario hat keinen Straggler. Dies verlangsamt den letzten Worker nur in diesen Läufen.</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Stopp</translation>
-    </message>
-    <message>
-        <source>Each architecture trains with the same initial weights, stragglers and samples per epoch.</source>
-        <translation>Jede Architektur trainiert mit denselben Anfangsgewichten, Stragglern und gleich vielen Samples pro Epoche.</translation>
-    </message>
-    <message>
-        <source>The settings have changed since these runs.</source>
-        <translation>Die Einstellungen wurden seither geändert.</translation>
-    </message>
-    <message>
-        <source>%1, whole run</source>
-        <translation>%1, ganzer Lauf</translation>
-    </message>
-    <message>
-        <source>%1, so far</source>
-        <translation>%1, bisher</translation>
-    </message>
-    <message>
-        <source>running, %1 %</source>
-        <translation>läuft, %1 %</translation>
-    </message>
-    <message>
-        <source>Only the timing is simulated.</source>
-        <translation>Nur die Zeiten werden simuliert.</translation>
-    </message>
-    <message>
-        <source>Each GPU gets its own network link, because not all of these architectures support multi-GPU nodes.</source>
-        <translation>Jede GPU erhält einen eigenen Link, da nicht alle diese Architekturen Knoten mit mehreren GPUs unterstützen.</translation>
-    </message>
-</context>
-<context>
     <name>ringside::RecordTail</name>
     <message>
         <source>This is a pipe or a device; only a regular file can be opened.</source>
@@ -14574,6 +14296,17 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Simulate and animate: %1</source>
         <translation>Simulieren und animieren: %1</translation>
+    </message>
+    <message>
+        <source>Compare with the scenario: %1</source>
+        <translation>Mit dem Szenario vergleichen: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::ReplayView</name>
+    <message>
+        <source>Chart %1</source>
+        <translation>Diagramm %1</translation>
     </message>
 </context>
 <context>
@@ -14765,6 +14498,17 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     </message>
 </context>
 <context>
+    <name>ringside::RunExplanation</name>
+    <message>
+        <source>Explain a &amp;run</source>
+        <translation>Lauf &amp;erklären</translation>
+    </message>
+    <message>
+        <source>Why the run deviates from its prediction</source>
+        <translation>Warum der Lauf von der Vorhersage abweicht</translation>
+    </message>
+</context>
+<context>
     <name>ringside::RunNavigator</name>
     <message>
         <source>Cannot replay this step. %1</source>
@@ -14822,6 +14566,13 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>The run did not stop in time and was killed.</source>
         <translation>Der Lauf hielt nicht rechtzeitig an und wurde beendet.</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::RunQueue</name>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
     </message>
 </context>
 <context>
@@ -14893,44 +14644,68 @@ bei %2</translation>
         <translation>Schritt, simuliert</translation>
     </message>
     <message>
-        <source>Network</source>
-        <translation>Netz</translation>
-    </message>
-    <message>
         <source>Animate</source>
         <translation>Animieren</translation>
-    </message>
-    <message>
-        <source>Animate network %1</source>
-        <translation>Netz %1 animieren</translation>
-    </message>
-    <message>
-        <source>Simulates a few steps and shows them in the Run tab</source>
-        <translation>Simuliert einige Schritte und zeigt sie im Tab „Lauf“</translation>
-    </message>
-    <message>
-        <source>too many messages</source>
-        <translation>zu aufwendig</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
     </message>
     <message>
         <source>pending …</source>
         <translation>ausstehend …</translation>
     </message>
     <message>
-        <source>The batch size per worker is constant. Click a point to select it.</source>
-        <translation>Die Batchgröße pro Worker ist konstant. Ein Klick wählt einen Punkt aus.</translation>
+        <source>%1 – impossible with this model and cluster</source>
+        <translation>%1 – mit diesem Modell und Cluster nicht möglich</translation>
     </message>
     <message>
-        <source>Only the first network uses the table, and only %1 workers were measured.</source>
-        <translation>Nur das erste Netz nutzt die Tabelle, und gemessen wurde nur mit %1 Workern.</translation>
+        <source>The global batch exceeds the data set.</source>
+        <translation>Der globale Batch übersteigt den Datensatz.</translation>
     </message>
     <message>
-        <source>The global batch is constant, and impossible splits are omitted.</source>
-        <translation>Der globale Batch ist konstant; unmögliche Aufteilungen fehlen.</translation>
+        <source>Not simulated</source>
+        <translation>Nicht simuliert</translation>
+    </message>
+    <message>
+        <source>Equations</source>
+        <translation>Gleichungen</translation>
+    </message>
+    <message>
+        <source>Predictions at the selected worker count</source>
+        <translation>Vorhersagen für die gewählte Workerzahl</translation>
+    </message>
+    <message>
+        <source>Architectures</source>
+        <translation>Architekturen</translation>
+    </message>
+    <message>
+        <source>No second network</source>
+        <translation>Kein zweites Netzwerk</translation>
+    </message>
+    <message>
+        <source>Simulates a few steps of the selected row and shows them in the Run tab</source>
+        <translation>Simuliert einige Schritte der gewählten Zeile und zeigt sie im Tab Lauf</translation>
+    </message>
+    <message>
+        <source>Chart %1</source>
+        <translation>Diagramm %1</translation>
+    </message>
+    <message>
+        <source>Default selection</source>
+        <translation>Standardauswahl</translation>
+    </message>
+    <message>
+        <source>All architectures</source>
+        <translation>Alle Architekturen</translation>
+    </message>
+    <message>
+        <source>The batch size per worker is constant.</source>
+        <translation>Die Batchgröße pro Worker ist konstant.</translation>
+    </message>
+    <message>
+        <source>Pipeline and tensor parallelism: %1 Impossible splits are omitted.</source>
+        <translation>Pipeline- und Tensor-Parallelität: %1 Unmögliche Aufteilungen fehlen.</translation>
+    </message>
+    <message>
+        <source>Only ring allreduces on the first network use the measured times, which are for %1 workers.</source>
+        <translation>Nur Ring-Allreduces im ersten Netzwerk verwenden die gemessenen Zeiten, die für %1 Worker gelten.</translation>
     </message>
 </context>
 <context>
@@ -15530,6 +15305,14 @@ bei %2</translation>
         <source>Simulating the timing. Nothing is trained.</source>
         <translation>Die Zeiten werden simuliert. Es wird nichts trainiert.</translation>
     </message>
+    <message>
+        <source>Explain</source>
+        <translation>Erklären</translation>
+    </message>
+    <message>
+        <source>Shows why this run deviates from its prediction</source>
+        <translation>Zeigt, warum dieser Lauf von der Vorhersage abweicht</translation>
+    </message>
 </context>
 <context>
     <name>ringside::StudentDialog</name>
@@ -15615,33 +15398,6 @@ bei %2</translation>
     </message>
 </context>
 <context>
-    <name>ringside::StudyRuns</name>
-    <message>
-        <source>test</source>
-        <translation>Test</translation>
-    </message>
-    <message>
-        <source>all runs</source>
-        <translation>alle Läufe</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>Configurations and results</source>
-        <translation>Konfigurationen und Ergebnisse</translation>
-    </message>
-    <message>
-        <source>Test accuracy in %, or test loss</source>
-        <translation>Testgenauigkeit in % oder Test-Loss</translation>
-    </message>
-    <message>
-        <source>s/epoch</source>
-        <translation>s/Epoche</translation>
-    </message>
-</context>
-<context>
     <name>ringside::SweepChartPage</name>
     <message>
         <source>against</source>
@@ -15659,10 +15415,6 @@ bei %2</translation>
 <context>
     <name>ringside::SweepForm</name>
     <message>
-        <source>with real &amp;training</source>
-        <translation>mit echtem &amp;Training</translation>
-    </message>
-    <message>
         <source>Varied field %1</source>
         <translation>Verändertes Feld %1</translation>
     </message>
@@ -15679,24 +15431,8 @@ bei %2</translation>
         <translation>Wählen Sie ein Feld und seine Werte.</translation>
     </message>
     <message>
-        <source>S&amp;imulated, without processes</source>
-        <translation>S&amp;imuliert, ohne Prozesse</translation>
-    </message>
-    <message>
         <source>Fields to vary</source>
         <translation>Variierte Felder</translation>
-    </message>
-    <message>
-        <source>Seeds</source>
-        <translation>Seeds</translation>
-    </message>
-    <message>
-        <source>Computes real gradients in the simulator, so that accuracy is available.</source>
-        <translation>Rechnet die echten Gradienten in simulierter Zeit: liefert die Genauigkeit.</translation>
-    </message>
-    <message>
-        <source>Built-in questions</source>
-        <translation>Vorbereitete Fragen</translation>
     </message>
     <message>
         <source>Based on the current scenario:</source>
@@ -15707,16 +15443,8 @@ bei %2</translation>
         <translation>Basiert auf dem Szenario %1:</translation>
     </message>
     <message>
-        <source>Sets the number of runs per configuration. Each run uses a different seed for its initial weights and batches. Significance tests need at least two seeds.</source>
-        <translation>Anzahl der Läufe pro Konfiguration, jeder mit eigenem Seed für Anfangsgewichte und Batches. Signifikanztests brauchen mindestens zwei Seeds.</translation>
-    </message>
-    <message>
         <source>values</source>
         <translation>Werte</translation>
-    </message>
-    <message>
-        <source>See&amp;ds</source>
-        <translation>S&amp;eeds</translation>
     </message>
     <message>
         <source>enter values separated by commas</source>
@@ -15724,26 +15452,48 @@ bei %2</translation>
     </message>
 </context>
 <context>
-    <name>ringside::SweepWindow</name>
+    <name>ringside::SweepRunner</name>
     <message>
-        <source>&amp;Pause</source>
-        <translation>&amp;Pause</translation>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
     </message>
     <message>
-        <source>Runs</source>
-        <translation>Läufe</translation>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s), taking %1</source>
+        <translation>
+            <numerusform>%n Lauf, %1</numerusform>
+            <numerusform>%n Läufe, %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Start</source>
-        <translation>&amp;Start</translation>
+        <source>Report saved.</source>
+        <translation>Bericht gespeichert.</translation>
     </message>
     <message>
-        <source>Finished runs</source>
-        <translation>Fertige Läufe</translation>
+        <source>The report was not written: %1</source>
+        <translation>Der Bericht wurde nicht geschrieben: %1</translation>
     </message>
     <message>
-        <source>Starting …</source>
-        <translation>Beginnt …</translation>
+        <source>A sweep is running. Pause it first.</source>
+        <translation>Ein Sweep läuft. Halten Sie ihn erst an.</translation>
+    </message>
+    <message>
+        <source>Loaded from %1. Press &quot;Rebuild&quot; to repeat the runs behind this figure.</source>
+        <translation>Aus %1 geladen. „Neu bauen“ wiederholt alle Läufe.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Rebuilt: all %n run(s) reproduced the original results and weights.</source>
+        <translation>
+            <numerusform>Reproduziert: %n Lauf ergab die ursprünglichen Ergebnisse und Gewichte.</numerusform>
+            <numerusform>Reproduziert: Alle %n Läufe ergaben die ursprünglichen Ergebnisse und Gewichte.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not reproduced exactly: %2 of %1 runs ended with the original weights, and %3 of those also gave the original results.</source>
+        <translation>Nicht exakt reproduziert: %2 von %1 Läufen ergaben die ursprünglichen Gewichte, %3 auch die Ergebnisse.</translation>
     </message>
     <message>
         <source>%1 of %2 runs</source>
@@ -15754,40 +15504,79 @@ bei %2</translation>
         <translation>noch %1</translation>
     </message>
     <message>
-        <source>The report was not written: %1</source>
-        <translation>Der Bericht wurde nicht geschrieben: %1</translation>
-    </message>
-    <message>
-        <source>Another folder, or a figure to rebuild …</source>
-        <translation>Ein anderer Ordner, oder eine Abbildung zum Neubauen …</translation>
-    </message>
-    <message>
-        <source>Written to %1.</source>
-        <translation>Geschrieben nach %1.</translation>
+        <source>paused; finished runs are saved</source>
+        <translation>angehalten; fertige Läufe bleiben</translation>
     </message>
     <message>
         <source>Writing the report …</source>
         <translation>Schreibt den Bericht …</translation>
     </message>
+</context>
+<context>
+    <name>ringside::SweepView</name>
     <message>
-        <source>about %1</source>
-        <translation>etwa %1</translation>
+        <source>Sweep</source>
+        <translation>Sweep</translation>
     </message>
     <message>
-        <source>%1 to %2</source>
-        <translation>%1 bis %2</translation>
+        <source>Sweep: %1</source>
+        <translation>Sweep: %1</translation>
     </message>
     <message>
-        <source>A sweep is running. Pause it first.</source>
-        <translation>Ein Sweep läuft. Halten Sie ihn erst an.</translation>
+        <source>Configurations and results</source>
+        <translation>Konfigurationen und Ergebnisse</translation>
     </message>
     <message>
-        <source>paused; finished runs are saved</source>
-        <translation>angehalten; fertige Läufe bleiben</translation>
+        <source>Runs and notes</source>
+        <translation>Läufe und Notizen</translation>
     </message>
     <message>
-        <source>Res&amp;ume</source>
-        <translation>&amp;Weiter</translation>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Summary and notes</source>
+        <translation>Fazit und Notizen</translation>
+    </message>
+    <message>
+        <source>E&amp;xport …</source>
+        <translation>E&amp;xport …</translation>
+    </message>
+    <message>
+        <source>A saved PDF or SVG embeds the sweep. Open it under &quot;Earlier sweeps&quot; to rebuild the figure.</source>
+        <translation>Eine gespeicherte PDF- oder SVG-Datei enthält den Sweep. Öffnen Sie sie unter „Frühere Sweeps“, um die Abbildung neu zu erstellen.</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>&amp;Play the marked pair side by side</source>
+        <translation>Markiertes &amp;Paar nebeneinander abspielen</translation>
+    </message>
+    <message>
+        <source>Copy the &amp;caption</source>
+        <translation>Bild&amp;unterschrift kopieren</translation>
+    </message>
+    <message>
+        <source>Save &amp;runs.csv …</source>
+        <translation>&amp;runs.csv speichern …</translation>
+    </message>
+    <message>
+        <source>Save rep&amp;ort …</source>
+        <translation>&amp;Bericht speichern …</translation>
+    </message>
+    <message>
+        <source>Seeds</source>
+        <translation>Seeds</translation>
+    </message>
+    <message>
+        <source>all runs</source>
+        <translation>alle Läufe</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
     </message>
     <message numerus="yes">
         <source>Run %n &amp;more seed(s)</source>
@@ -15808,56 +15597,12 @@ bei %2</translation>
         <translation>Alle Vergleiche sind entschieden. Mehr Seeds verkleinern die Konfidenzintervalle.</translation>
     </message>
     <message>
-        <source>Sweep running: %1 of %2 runs finished.</source>
-        <translation>Sweep läuft: %1 von %2 Läufen fertig.</translation>
+        <source>The extra runs take %1.</source>
+        <translation>Dauer der zusätzlichen Läufe: %1.</translation>
     </message>
     <message>
-        <source>Sweep</source>
-        <translation>Sweep</translation>
-    </message>
-    <message>
-        <source>Sweep: %1</source>
-        <translation>Sweep: %1</translation>
-    </message>
-    <message>
-        <source>&amp;New sweep</source>
-        <translation>&amp;Neuer Sweep</translation>
-    </message>
-    <message>
-        <source>Finished runs are kept. When you resume, the interrupted run starts over.</source>
-        <translation>Fertige Läufe bleiben. Der aktuelle Lauf beginnt beim Fortsetzen neu.</translation>
-    </message>
-    <message>
-        <source>Earlier sweeps</source>
-        <translation>Frühere Sweeps</translation>
-    </message>
-    <message>
-        <source>one box per run</source>
-        <translation>ein Kästchen pro Lauf</translation>
-    </message>
-    <message>
-        <source>Report saved.</source>
-        <translation>Bericht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Earlier sweeps …</source>
-        <translation>Frühere Sweeps …</translation>
-    </message>
-    <message>
-        <source>Open a sweep or its figure</source>
-        <translation>Sweep oder dessen Abbildung öffnen</translation>
-    </message>
-    <message>
-        <source>Sweeps and figures (sweep.json *.pdf *.svg)</source>
-        <translation>Sweeps und Abbildungen (sweep.json *.pdf *.svg)</translation>
-    </message>
-    <message>
-        <source>New sweep</source>
-        <translation>Neuer Sweep</translation>
-    </message>
-    <message>
-        <source>Choose a question or fields to vary, then press Start.</source>
-        <translation>Eine Frage wählen, oder was sich ändern soll, dann Start drücken.</translation>
+        <source>Written to %1.</source>
+        <translation>Geschrieben nach %1.</translation>
     </message>
     <message>
         <source>Save one row per run</source>
@@ -15870,68 +15615,6 @@ bei %2</translation>
     <message>
         <source>Report folder</source>
         <translation>Ordner des Berichts</translation>
-    </message>
-    <message numerus="yes">
-        <source>Rebuilt: all %n run(s) reproduced the original results and weights.</source>
-        <translation>
-            <numerusform>Reproduziert: %n Lauf ergab die ursprünglichen Ergebnisse und Gewichte.</numerusform>
-            <numerusform>Reproduziert: Alle %n Läufe ergaben die ursprünglichen Ergebnisse und Gewichte.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Loaded from %1. Press &quot;Rebuild&quot; to repeat the runs behind this figure.</source>
-        <translation>Aus %1 geladen. „Neu bauen“ wiederholt alle Läufe.</translation>
-    </message>
-    <message>
-        <source>Not reproduced exactly: %2 of %1 runs ended with the original weights, and %3 of those also gave the original results.</source>
-        <translation>Nicht exakt reproduziert: %2 von %1 Läufen ergaben die ursprünglichen Gewichte, %3 auch die Ergebnisse.</translation>
-    </message>
-    <message>
-        <source>The extra runs take %1.</source>
-        <translation>Dauer der zusätzlichen Läufe: %1.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n run(s), taking %1</source>
-        <translation>
-            <numerusform>%n Lauf, %1</numerusform>
-            <numerusform>%n Läufe, %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Re&amp;build this figure</source>
-        <translation>Abbildung neu er&amp;stellen</translation>
-    </message>
-    <message>
-        <source>Runs and notes</source>
-        <translation>Läufe und Notizen</translation>
-    </message>
-    <message>
-        <source>Summary and notes</source>
-        <translation>Fazit und Notizen</translation>
-    </message>
-    <message>
-        <source>E&amp;xport …</source>
-        <translation>E&amp;xport …</translation>
-    </message>
-    <message>
-        <source>A saved PDF or SVG embeds the sweep. Open it under &quot;Earlier sweeps&quot; to rebuild the figure.</source>
-        <translation>Eine gespeicherte PDF- oder SVG-Datei enthält den Sweep. Öffnen Sie sie unter „Frühere Sweeps“, um die Abbildung neu zu erstellen.</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>Mehr</translation>
-    </message>
-    <message>
-        <source>Copy the &amp;caption</source>
-        <translation>Bild&amp;unterschrift kopieren</translation>
-    </message>
-    <message>
-        <source>Save &amp;runs.csv …</source>
-        <translation>&amp;runs.csv speichern …</translation>
-    </message>
-    <message>
-        <source>Save rep&amp;ort …</source>
-        <translation>&amp;Bericht speichern …</translation>
     </message>
 </context>
 <context>
@@ -16093,16 +15776,9 @@ bei %2</translation>
         <source>Show the cluster&apos;s elapsed time on the horizontal axis</source>
         <translation>Clusterzeit auf der Achse</translation>
     </message>
-</context>
-<context>
-    <name>ringside::Trials</name>
     <message>
-        <source>The run has no complete epoch.</source>
-        <translation>Der Lauf hat keine vollständige Epoche.</translation>
-    </message>
-    <message>
-        <source>The run failed.</source>
-        <translation>Der Lauf ist fehlgeschlagen.</translation>
+        <source>Timeline of %1</source>
+        <translation>Zeitleiste von %1</translation>
     </message>
 </context>
 <context>
@@ -16134,6 +15810,105 @@ bei %2</translation>
     <message>
         <source>Overlay the loss and accuracy of %1 on the charts</source>
         <translation>Loss und Genauigkeit von %1 in den Diagrammen einblenden</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::VariantBar</name>
+    <message>
+        <source>Add a variant</source>
+        <translation>Variante hinzufügen</translation>
+    </message>
+    <message>
+        <source>Variant %1: %2</source>
+        <translation>Variante %1: %2</translation>
+    </message>
+    <message>
+        <source>reading …</source>
+        <translation>wird gelesen …</translation>
+    </message>
+    <message>
+        <source>queued</source>
+        <translation>eingereiht</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>finished after %1</source>
+        <translation>fertig nach %1</translation>
+    </message>
+    <message>
+        <source>Other settings …</source>
+        <translation>Weitere Einstellungen …</translation>
+    </message>
+    <message>
+        <source>Make this the baseline</source>
+        <translation>Als Referenz verwenden</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Architecture</source>
+        <translation>Architektur</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>Stragglers</source>
+        <translation>Straggler</translation>
+    </message>
+    <message>
+        <source>Current scenario</source>
+        <translation>Aktuelles Szenario</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>Gespeicherter Lauf</translation>
+    </message>
+    <message>
+        <source>Another file …</source>
+        <translation>Andere Datei …</translation>
+    </message>
+    <message>
+        <source>Choose a run</source>
+        <translation>Einen Lauf wählen</translation>
+    </message>
+    <message>
+        <source>Runs (*.ringside)</source>
+        <translation>Läufe (*.ringside)</translation>
+    </message>
+    <message>
+        <source>Python file …</source>
+        <translation>Python-Datei …</translation>
+    </message>
+    <message>
+        <source>Choose a Python file</source>
+        <translation>Python-Datei wählen</translation>
+    </message>
+    <message>
+        <source>Python files (*.py)</source>
+        <translation>Python-Dateien (*.py)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Settings of variant %1</source>
+        <translation>Einstellungen von Variante %1</translation>
+    </message>
+    <message>
+        <source>Search settings</source>
+        <translation>Einstellungen durchsuchen</translation>
     </message>
 </context>
 <context>
@@ -16234,28 +16009,12 @@ bei %2</translation>
         <translation>Was am meisten hilft</translation>
     </message>
     <message>
-        <source>Curves</source>
-        <translation>Kurven</translation>
-    </message>
-    <message>
-        <source>Equations</source>
-        <translation>Gleichungen</translation>
-    </message>
-    <message>
-        <source>Explain a run</source>
-        <translation>Lauf erklären</translation>
-    </message>
-    <message>
         <source>What if</source>
         <translation>Was wäre, wenn</translation>
     </message>
     <message>
         <source>What would &amp;help most</source>
         <translation>Was am meisten &amp;hilft</translation>
-    </message>
-    <message>
-        <source>Explain a &amp;run</source>
-        <translation>Lauf &amp;erklären</translation>
     </message>
     <message>
         <source>Scenario from What if</source>

@@ -239,6 +239,13 @@
             <numerusform>%n seeds each</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n variant(s)</source>
+        <translation>
+            <numerusform>%n variant</numerusform>
+            <numerusform>%n variants</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>TotalsFigures</name>
@@ -302,6 +309,16 @@
         <translation>
             <numerusform>(Based on simulations of %n step.)</numerusform>
             <numerusform>(Based on simulations of %n steps.)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ringside::CompareToolbar</name>
+    <message numerus="yes">
+        <source>%n seed(s)</source>
+        <translation>
+            <numerusform>%n seed</numerusform>
+            <numerusform>%n seeds</numerusform>
         </translation>
     </message>
 </context>
@@ -506,7 +523,24 @@
     </message>
 </context>
 <context>
-    <name>ringside::SweepWindow</name>
+    <name>ringside::SweepRunner</name>
+    <message numerus="yes">
+        <source>%n run(s), taking %1</source>
+        <translation>
+            <numerusform>%n run, taking %1</numerusform>
+            <numerusform>%n runs, taking %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Rebuilt: all %n run(s) reproduced the original results and weights.</source>
+        <translation>
+            <numerusform>Rebuilt: all %n run reproduced the original results and weights.</numerusform>
+            <numerusform>Rebuilt: all %n runs reproduced the original results and weights.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ringside::SweepView</name>
     <message numerus="yes">
         <source>Run %n &amp;more seed(s)</source>
         <translation>
@@ -519,20 +553,6 @@
         <translation>
             <numerusform>Some comparisons are inconclusive and need about %n more seed.</numerusform>
             <numerusform>Some comparisons are inconclusive and need about %n more seeds.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Rebuilt: all %n run(s) reproduced the original results and weights.</source>
-        <translation>
-            <numerusform>Rebuilt: %n run reproduced the original results and weights.</numerusform>
-            <numerusform>Rebuilt: all %n runs reproduced the original results and weights.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n run(s), taking %1</source>
-        <translation>
-            <numerusform>%n run, taking %1</numerusform>
-            <numerusform>%n runs, taking %1</numerusform>
         </translation>
     </message>
 </context>

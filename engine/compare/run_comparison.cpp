@@ -42,6 +42,14 @@ Value bestAccuracy(const RunResult& result) {
     return best;
 }
 
+Value bestLoss(const RunResult& result) {
+    Value best;
+    for (const EvaluationRow& row : result.evaluations)
+        if (std::isfinite(row.testLoss))
+            best = std::min(best.value_or(row.testLoss), row.testLoss);
+    return best;
+}
+
 const EvaluationRow* reaching(const RunResult& result, const Value& accuracy) {
     if (accuracy)
         for (const EvaluationRow& row : result.evaluations)
@@ -170,6 +178,8 @@ void addLearning(Rows& rows, const Value& target) {
         [](const RunResult& r) {
             return r.evaluations.empty() ? std::nullopt : finite(r.evaluations.back().testAccuracy);
         });
+    rows.add("best_test_accuracy", "best test accuracy", group, Share, Better::More, bestAccuracy);
+    rows.add("best_test_loss", "best test loss", group, Number, Better::Less, bestLoss);
     rows.add("accuracy_s", "cluster time to that accuracy", group, Seconds, Better::Less,
         [&](const RunResult& r) {
             const EvaluationRow* row = reaching(r, target);
@@ -180,6 +190,22 @@ void addLearning(Rows& rows, const Value& target) {
             const EvaluationRow* row = reaching(r, target);
             return row ? Value(static_cast<double>(row->epoch)) : std::nullopt;
         });
+}
+
+void addEager(Rows& rows) {
+    const auto add = [&rows](std::string_view id, std::string_view name, auto of) {
+        rows.add(id, name, ComparedGroup::Learning, ComparedUnit::Number, Better::Neither,
+            [of](const RunResult& r) {
+                return r.eager && r.eager->rounds() > 0 ? Value(of(r)) : std::nullopt;
+            });
+    };
+    add("mean_quorum", "mean quorum", [](const RunResult& r) { return r.eager->meanQuorum(); });
+    add("longest_late_streak", "longest late streak, in rounds", [](const RunResult& r) {
+        std::int64_t longest = 0;
+        for (Rank worker = 0; worker < r.scenario.cluster.workers; ++worker)
+            longest = std::max(longest, r.eager->longestLateStreak(worker));
+        return double(longest);
+    });
 }
 
 void addTrust(Rows& rows) {
@@ -271,6 +297,7 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
     addTraffic(rows);
     addMemory(rows);
     addLearning(rows, comparison.targetAccuracy);
+    addEager(rows);
     addTrust(rows);
     comparison.cautions = cautionsFor(comparison.first, comparison.second);
     return comparison;

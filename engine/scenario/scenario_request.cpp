@@ -14,7 +14,9 @@ namespace {
 
 constexpr const char* computePath = "cluster.compute";
 
-void copyValue(const std::string& path, const Scenario& from, Scenario& to) {
+} // namespace
+
+void copySetting(const std::string& path, const Scenario& from, Scenario& to) {
     if (path == computePath)
         to.cluster.compute = from.cluster.compute;
     else if (path == "python")
@@ -24,8 +26,6 @@ void copyValue(const std::string& path, const Scenario& from, Scenario& to) {
     else if (const Setting* field = setting(path))
         field->set(to, field->value(from));
 }
-
-} // namespace
 
 PathSet changedPaths(const Scenario& before, const Scenario& after) {
     PathSet paths;
@@ -81,7 +81,7 @@ ScenarioRequest ScenarioRequest::withEdit(const Scenario& shown, const Scenario&
     if (paths.contains("training.batch") && shown.cluster.compute != m_scenario.cluster.compute)
         paths.insert(computePath);
     for (const std::string& path : paths) {
-        copyValue(path, edited, request.m_scenario);
+        copySetting(path, edited, request.m_scenario);
         request.m_kept.erase(path);
     }
     paths.erase("python");

@@ -7,6 +7,8 @@ namespace ringside {
 
 /// The settings in which two scenarios differ. All of cluster.compute counts as one.
 PathSet changedPaths(const Scenario& before, const Scenario& after);
+/// Copies one of those settings.
+void copySetting(const std::string& path, const Scenario& from, Scenario& to);
 
 /// What the user of a GUI has asked for: a scenario, edits of it, and an architecture. Adjustments
 /// are never stored, so they end with the architecture that needed them.

@@ -56,7 +56,8 @@ std::vector<SweepAxis> axesOf(const ordered_json& vary) {
             throw ScenarioError("vary." + path, "must be a list of at least one value");
         SweepAxis axis{path, {}};
         for (const ordered_json& value : values)
-            axis.values.push_back(plainText(value));
+            axis.values.push_back(path == setupPath && value.is_string() ? value.get<std::string>()
+                                                                         : plainText(value));
         axes.push_back(normalizedAxis(std::move(axis)));
     }
     return axes;

@@ -149,6 +149,17 @@ def side_by_side(space: Workspace, path: Path) -> None:
         grab(gui, path)
 
 
+def seeds(space: Workspace, path: Path) -> None:
+    with space.gui() as gui:
+        gui.do("action", "Side by side")
+        gui.do("action", "Simulated, with real gradients")
+        gui.do("choose", "Seeds", "5")
+        gui.do("click", "Start")
+        gui.wait_for("New sweep")
+        gui.wait_for("10 of 10 runs")
+        grab(gui, path)
+
+
 def library(space: Workspace, path: Path) -> None:
     scenario = space.folder / "short.json"
     scenario.write_text(space.cli("scenario show first-run --set training.epochs=1 --set training.batch=200"))
@@ -176,7 +187,7 @@ def what_if(space: Workspace, path: Path) -> None:
 def scaling(space: Workspace, path: Path) -> None:
     with space.gui("--scenario", "resnet-50") as gui:
         gui.do("action", "What if tab")
-        gui.do("tab", "Scaling")
+        gui.do("choose", "Example questions", "ResNet-50")
         gui.wait_for("Real clusters are usually slower")
         grab(gui, path)
 
@@ -245,8 +256,8 @@ def paper_eager(space: Workspace, path: Path) -> None:
 
 PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": ring_and_eager} | {
     make.__name__.replace("_", "-") + ".png": make
-    for make in (window, eager_sgd, faults, setup_bar, side_by_side, library, lessons, what_if, scaling, python,
-                 table_preview, schedules, memory, epoch_time, paper_models, paper_eager, animation_ring,
+    for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
+                 python, table_preview, schedules, memory, epoch_time, paper_models, paper_eager, animation_ring,
                  animation_families, playground)}
 
 

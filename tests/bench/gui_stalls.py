@@ -33,9 +33,11 @@ def idle_steps() -> Iterator[Step]:
     yield from tab_steps("Idle")
     for architecture in ("Pipeline", "Parameter server", "Fully sharded", "Eager, solo", "Ring"):
         yield "Idle: choose an architecture", ("choose", "Architecture", architecture)
-    for command in ("Library", "Inspector", "Sweep", "Compare saved runs", "Explain a run"):
+    for command in ("Library", "Inspector", "Sweep", "Compare saved runs"):
         yield f"Idle: open {command}", ("action", command)
-    for page in ("Scaling", "Curves", "Equations", "Layouts"):
+    yield "Idle: open Explain a run", ("action", "Explain a run")
+    yield "Idle: later switch to What if", ("action", "What if tab")
+    for page in ("Scaling", "Layouts"):
         yield f"Idle: open {page}", ("tab", page)
     yield "Idle: later switch to Run", ("action", "Run tab")
     yield "Idle: open all settings", ("action", "Find a setting")

@@ -64,7 +64,7 @@ int main(int argc, char* argv[]) {
     bool passed = true;
     for (const auto& [name, settings] : cases) {
         window.setScenario(withSettings(base, settings));
-        for (int page = 0; const char* title : {"advice", "scaling", "curves", "equations"}) {
+        for (int page = 0; const char* title : {"advice", "scaling"}) {
             const std::vector<double> times = sliderLatencies(window, ExploreWindow::Page(page++));
             const double p95 = times[times.size() * 95 / 100 - 1];
             std::printf("%-14s %-10s median %6.1f ms, p95 %6.1f ms, max %6.1f ms\n", name, title,

@@ -4,18 +4,17 @@
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/paths.h"
+#include "views/compare/compare_page.h"
 #include "views/hall/console_window.h"
 #include "views/hall/hall_view.h"
 #include "views/lesson/lesson_window.h"
-#include "views/race/race_runner.h"
-#include "views/race/race_window.h"
-#include "views/sweep/sweep_window.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/window/compare_tab.h"
 #include "views/window/exports.h"
 #include "views/window/lessons.h"
 #include "views/window/menus.h"
 #include "views/window/presentation.h"
+#include "views/window/run_explanation.h"
 #include "views/window/run_page.h"
 #include "views/window/what_if_tab.h"
 
@@ -190,7 +189,7 @@ void WindowTour::visitExplore() {
         m_window.part<WhatIfTab>().showExplore();
         settle(8); // simulations follow the formulas
     });
-    for (const int page : {1, 2, 3, 4})
+    for (const int page : {1, 2})
         show(QStringLiteral("explore-%1").arg(page),
             [this, page] { m_window.part<WhatIfTab>().select(page); });
 }
@@ -201,8 +200,7 @@ void WindowTour::visitStudy() {
             m_folder.filePath("sweeps/study")});
     show("study-new", [this] { m_window.part<CompareTab>().showSweep(); });
     show("study", [this] {
-        m_window.part<CompareTab>().showSweep();
-        m_window.findChild<SweepWindow*>()->open(m_folder.filePath("sweeps/study"));
+        m_window.part<CompareTab>().page().openSweep(m_folder.filePath("sweeps/study"));
     });
 }
 
@@ -213,12 +211,11 @@ void WindowTour::visitWindows() {
         brief.training.epochs = 2;
         m_window.bench().setup.edit(brief);
         m_window.part<CompareTab>().showRace();
-        auto* race = m_window.findChild<RaceWindow*>();
         m_window.tabs().clickPrimaryButton();
-        while (race->runner().running())
+        while (m_window.part<CompareTab>().page().comparison().running())
             settle();
     });
-    show("residuals", [this] { m_window.part<WhatIfTab>().explainRun(); });
+    show("residuals", [this] { m_window.part<RunExplanation>().explainRun(); });
     show("compare", [this] {
         m_window.part<CompareTab>().compare(
             m_folder.filePath("runs/ring.ringside"), m_folder.filePath("runs/servers.ringside"));

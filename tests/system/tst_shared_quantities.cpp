@@ -6,7 +6,7 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/explain/residual_figure.h"
-#include "views/explore/explore_curves.h"
+#include "views/explore/scaling_figures.h"
 #include "views/portable/page/page_data.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -107,16 +107,17 @@ class SharedQuantities : public QObject {
         add("live chart",
             {{"model", valueAt(epochHistoryFigure(store, measurements), m_source, 0)},
                 {"whole_epoch_s", runningEpochSeconds(store).value_or(NAN)}});
-        const auto curves = exploreCurves(scenario, scenario.cluster.compute.seconds);
-        const Figure times = exploreFigure(
-            ExploreQuantity::EpochTime, scenario, curves, {}, measurements, {{kind}});
-        const Figure rates = exploreFigure(
-            ExploreQuantity::Throughput, scenario, curves, {}, measurements, {{kind}});
+        const auto curves
+            = scalingCurves({scenario, scenario.cluster.compute.seconds}, {kind}, workers);
+        const Figure times
+            = scalingFigure(ScalingQuantity::EpochTime, scenario, curves, measurements);
+        const Figure rates
+            = scalingFigure(ScalingQuantity::Throughput, scenario, curves, measurements);
         const double x = std::log2(workers);
         add("Explore",
             {{"model", valueAt(times, curve, x)}, {"whole_epoch_s", valueAt(times, dots, x)},
-                {"model throughput", 1e3 * valueAt(rates, curve, x)},
-                {"samples_per_s", 1e3 * valueAt(rates, dots, x)}});
+                {"model throughput", std::pow(10, valueAt(rates, curve, x))},
+                {"samples_per_s", std::pow(10, valueAt(rates, dots, x))}});
     }
 
     void checkTexts(const PageRun& run, const Measurements& measurements) {

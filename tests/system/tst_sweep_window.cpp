@@ -3,8 +3,10 @@
 // left alone: the child is killed, or the window is gone and another one goes on from the folder.
 #include "tests/support/paths.h"
 #include "tests/system/command_line.h"
+#include "views/compare/compare_page.h"
+#include "views/session/measurements.h"
+#include "views/session/session.h"
 #include "views/sweep/sweep_form.h"
-#include "views/sweep/sweep_window.h"
 #include "views/sweep/sweep_words.h"
 
 #include <QFile>
@@ -45,7 +47,7 @@ qint64 childOfThis() {
     return children.isEmpty() ? 0 : children.first();
 }
 
-bool waitForEnd(SweepWindow& window) {
+bool waitForEnd(SweepRunner& window) {
     return QTest::qWaitFor([&] { return !window.running(); }, 120000);
 }
 
@@ -67,35 +69,32 @@ private slots:
     void aChangedScenarioAppliesToTheNextSweep() {
         QTest::failOnWarning(QRegularExpression("Argument missing"));
         const QTemporaryDir folder;
-        SweepWindow window(program, folder.path());
+        const Measurements none;
+        ComparePage page(none, {program, {}}, folder.path());
         SweepPlan plan = planOfTest();
         plan.axes.pop_back();
         plan.repeats = 1;
-        window.form()->setPlan(plan);
-        window.start();
-        QVERIFY(waitForEnd(window));
-        QTRY_VERIFY(window.results().complete());
+        page.showGrid(plan);
+        page.toggleRunning();
+        QVERIFY(waitForEnd(page.sweep()));
+        QTRY_VERIFY(page.sweep().results().complete());
         plan.base.cluster.workers = 7;
-        window.setBase(plan.base);
-        QVERIFY(window.results().complete());
-        for (QPushButton* button : window.findChildren<QPushButton*>())
-            if (button->text() == "&New sweep") {
-                window.show();
-                button->setFocus();
-                button->click();
-            }
-        QCOMPARE(window.focusWidget()->property("text"), "&Start");
-        QCOMPARE(window.form()->plan()->base.cluster.workers, 7);
+        page.setCurrent(ScenarioRequest(plan.base));
+        QVERIFY(page.sweep().results().complete());
+        const auto* button = page.findChild<QPushButton*>("run");
+        QCOMPARE(button->text(), "&New sweep");
+        page.toggleRunning();
+        QCOMPARE(button->text(), "&Start");
+        QCOMPARE(page.findChild<SweepForm*>()->plan()->base.cluster.workers, 7);
     }
 
     void chartDataHasWholeWorkers() {
         const QTemporaryDir folder;
-        SweepWindow window(program, folder.path());
+        SweepRunner window(program, folder.path(), {});
         SweepPlan plan = planOfTest();
         plan.axes = {sweepAxis("cluster.workers=2,8")};
         plan.repeats = 1;
-        window.form()->setPlan(plan);
-        window.start();
+        window.start(plan);
         QTRY_VERIFY_WITH_TIMEOUT(window.results().complete(), 120000);
         const FigureTable table
             = figureTable(sweepChart(window.results(), "whole_epoch_s", "cluster.workers"));
@@ -106,45 +105,43 @@ private slots:
 
     void killedAndResumed() {
         QTemporaryDir folder;
-        SweepWindow alone(program, folder.filePath(QStringLiteral("alone")));
-        alone.form()->setPlan(planOfTest());
-        alone.start();
+        SweepRunner alone(program, folder.filePath(QStringLiteral("alone")), {});
+        alone.start(planOfTest());
         QVERIFY(waitForEnd(alone));
-        const QByteArray expected = tableIn(alone.sweepFolder());
+        const QByteArray expected = tableIn(alone.folder());
         QCOMPARE(expected.count("\r\n"), 127);
 
-        auto window
-            = std::make_unique<SweepWindow>(program, folder.filePath(QStringLiteral("killed")));
-        window->form()->setPlan(planOfTest());
+        auto window = std::make_unique<SweepRunner>(
+            program, folder.filePath(QStringLiteral("killed")), QString());
         QRandomGenerator random(1);
         int begun = 0;
         for (int kill = 0; kill < 20; ++kill) {
-            window->start();
+            window->isOpen() ? window->resume() : window->start(planOfTest());
             QVERIFY(window->running());
             constexpr int early = 5; // kills of a child that may not have written anything yet
-            const QString table = window->sweepFolder() + QStringLiteral("/sweep.csv");
+            const QString table = window->folder() + QStringLiteral("/sweep.csv");
             QVERIFY(kill < early || QTest::qWaitFor([&] { return QFile::exists(table); }, 60000));
             QTest::qWait(int(random.bounded(10, 120)));
             const qint64 child = childOfThis();
             QVERIFY2(child > 0, "the sweep ended before it was killed");
             QVERIFY(sendSignal(child, SIGKILL));
             QVERIFY(waitForEnd(*window));
-            const QString sweep = window->sweepFolder();
+            const QString sweep = window->folder();
             begun += QFile::exists(sweep + QStringLiteral("/sweep.csv"));
             // Every other time the window is gone as well, if there is a sweep to find again.
             if (kill % 2 || !QFile::exists(sweep + QStringLiteral("/sweep.json")))
                 continue;
-            window
-                = std::make_unique<SweepWindow>(program, folder.filePath(QStringLiteral("killed")));
+            window = std::make_unique<SweepRunner>(
+                program, folder.filePath(QStringLiteral("killed")), QString());
             QCOMPARE(window->open(sweep), QString());
         }
         QVERIFY2(begun >= 10, qPrintable(QString::number(begun)));
-        window->start();
-        QSignalSpy ended(window.get(), &SweepWindow::ended);
+        window->resume();
+        QSignalSpy ended(window.get(), &SweepRunner::ended);
         QVERIFY(waitForEnd(*window));
         QCOMPARE(ended.count(), 1);
         QCOMPARE(ended.first().first().toInt(), 0);
-        QCOMPARE(tableIn(window->sweepFolder()), expected);
+        QCOMPARE(tableIn(window->folder()), expected);
         QVERIFY(QTest::qWaitFor([&] { return window->results().rows.size() == 126; }));
     }
 };

@@ -5,8 +5,7 @@
 #include "tests/support/full_disk.h"
 #include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/compare/aligned_timelines.h"
-#include "views/compare/compare_window.h"
+#include "views/compare/compare_page.h"
 #include "views/export/figure_recipe.h"
 #include "views/export/stage_animation.h"
 #include "views/figure/figure_export.h"
@@ -14,8 +13,8 @@
 #include "views/lesson/lesson_dialogs.h"
 #include "views/library/library_folder.h"
 #include "views/page/page_export_form.h"
+#include "views/session/measurements.h"
 #include "views/sweep/sweep_form.h"
-#include "views/sweep/sweep_window.h"
 #include "views/window/main_window.h"
 
 #include <QAction>
@@ -127,11 +126,13 @@ QString markRun(const Disk& disk) {
     return said(failed);
 }
 
-QString compare(const Disk& disk, const std::function<QString(const CompareWindow&)>& save) {
-    CompareWindow window;
-    QSignalSpy compared(&window, &CompareWindow::compared);
-    window.compare(disk.run(), disk.run());
-    return compared.wait(20000) ? save(window) : QString();
+QString compare(const Disk& disk) {
+    const Measurements none;
+    ComparePage page(none, {}, {});
+    page.showSavedRuns({disk.run(), disk.run()});
+    return QTest::qWaitFor([&] { return !page.exportItems().empty(); }, 20000)
+        ? page.exportItems().at(0).save(disk.path("old.csv"))
+        : QString();
 }
 
 QString film(const Disk& disk, const QString& name) {
@@ -160,14 +161,10 @@ QString page(const Disk& disk) {
 }
 
 QString beginStudy(const Disk& disk) {
-    SweepWindow window(buildPath("bin/ringside-cli"), disk.path("runs"));
+    SweepRunner sweep(buildPath("bin/ringside-cli"), disk.path("runs"), {});
     const Scenario base = smallScenario(ArchitectureKind::Ring, 4, false);
-    window.form()->setPlan({.base = base, .axes = {{"training.batch", {"5", "10"}}}});
-    window.start();
-    QStringList said;
-    for (const QLabel* label : window.findChildren<QLabel*>())
-        said << label->text();
-    return said.join('|');
+    sweep.start({.base = base, .axes = {{"training.batch", {"5", "10"}}}});
+    return sweep.stateText();
 }
 
 using Save = std::function<QString(const Disk&)>;
@@ -197,14 +194,7 @@ private slots:
         add("title, tags and note of a run", markRun);
         add("page of a run", page);
         add("study that is begun", beginStudy);
-        add("numbers of a comparison", [](const Disk& disk) {
-            return compare(disk,
-                [&](const auto& it) { return it.exportItems().at(0).save(disk.path("old.csv")); });
-        });
-        add("rounds of a comparison", [](const Disk& disk) {
-            return compare(
-                disk, [&](const auto& it) { return it.timelines().save(disk.path("old.svg")); });
-        });
+        add("numbers of a comparison", compare);
         for (const char* ending : {"svg", "pdf", "png", "csv"})
             add(ending, [ending](const Disk& disk) {
                 return figure(disk, QStringLiteral("old.%1").arg(ending));

@@ -1,5 +1,5 @@
 ringside_suite(views_model widgets theme words figure moment session scenario playback)
 ringside_suite(views_panels stage contributions setup timeline inspector library machines charts help)
-ringside_suite(views_analysis race explain compare advice explore export page)
+ringside_suite(views_analysis runs explain compare advice explore export page)
 ringside_suite(views_teaching lesson lessonpage playground hall)
 ringside_suite(views_window window)

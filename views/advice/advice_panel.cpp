@@ -128,6 +128,7 @@ RemedyRow* AdvicePanel::rowAt(std::size_t index) {
     while (m_rows.size() <= index) {
         auto* row = new RemedyRow(m_measurements, m_trials);
         connect(row, &RemedyRow::tryWanted, this, &AdvicePanel::tryWanted);
+        connect(row, &RemedyRow::compareWanted, this, &AdvicePanel::compareWanted);
         connect(row, &RemedyRow::openWanted, this, &AdvicePanel::openWanted);
         m_list->addWidget(row);
         m_rows.push_back(row);

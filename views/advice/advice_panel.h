@@ -43,6 +43,7 @@ public:
 signals:
     void rankingChosen();
     void tryWanted(const ringside::Scenario& scenario);
+    void compareWanted(const ringside::Scenario& scenario);
     void openWanted(const QString& record);
 
 private:

@@ -34,7 +34,7 @@ void Advisor::answer(const Setup& setup, const LatestJob::Control& job) {
         m_slowNodes.reset();
     });
     rest(job.keepGoing);
-    if (!isAffordableToSimulate(setup.scenario)
+    if (!job.keepGoing() || !isAffordableToSimulate(setup.scenario)
         || (setup.scenario.cluster.workers > mostSimulatedWorkers
             && !isTimingStudy(setup.scenario)))
         return;

@@ -93,6 +93,7 @@ RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, Q
     , m_seconds(plainLabel({}, "lessonValue", this))
     , m_difference(plainLabel({}, "secondary", this))
     , m_button(new QPushButton(this))
+    , m_compare(new QPushButton(this))
     , m_progress(new QProgressBar(this))
     , m_note(wrappedLabel({}, "secondary", this)) {
     auto* names = new QWidget;
@@ -114,12 +115,16 @@ RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, Q
     column->setSpacing(0);
     column->addLayout(row);
     column->addWidget(m_note);
-    row->setSpacing(8);
+    row->setSpacing(6);
     row->addWidget(m_place);
     row->addWidget(names);
     row->addWidget(m_bar, 1);
     row->addWidget(numbers);
     row->addWidget(action);
+    row->addWidget(m_compare);
+    m_compare->setObjectName(QStringLiteral("link"));
+    m_compare->setText(QStringLiteral("⇄"));
+    connect(m_compare, &QPushButton::clicked, this, [this] { emit compareWanted(m_scenario); });
     connect(m_button, &QPushButton::clicked, this, &RemedyRow::press);
 }
 
@@ -132,7 +137,7 @@ void RemedyRow::changeEvent(QEvent* event) {
 void RemedyRow::fitColumns() {
     const int em = fontInfo().pixelSize();
     m_place->setFixedWidth(em * 4 / 3);
-    m_note->setIndent(m_place->width() + 8);
+    m_note->setIndent(m_place->width() + 6);
     m_name->parentWidget()->setFixedWidth(13 * em);
     m_seconds->parentWidget()->setFixedWidth(
         widthOf(em, {differenceText(1, 1), differenceText(1, 0.123)}));
@@ -166,6 +171,8 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     m_name->setText(name);
     m_detail->setText(remedyDetail(row));
     m_bar->setAccessibleName(name);
+    m_compare->setToolTip(tr("Compare with the scenario: %1").arg(name));
+    m_compare->setAccessibleName(m_compare->toolTip());
     QStringList words{runs ? runsText(*runs, m_scenario) : QString(), goalText(row, advice)};
     if (row.predicted)
         words << tr("predicted: too large to simulate");

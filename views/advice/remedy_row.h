@@ -39,7 +39,7 @@ public:
     };
     void setValues(const Values& values, const Theme& theme);
     QSize sizeHint() const override { return {200, 40}; }
-    QSize minimumSizeHint() const override { return {40, 36}; }
+    QSize minimumSizeHint() const override { return {20, 36}; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -66,6 +66,7 @@ public:
 
 signals:
     void tryWanted(const ringside::Scenario& scenario);
+    void compareWanted(const ringside::Scenario& scenario);
     void openWanted(const QString& record);
 
 protected:
@@ -86,6 +87,7 @@ private:
     QLabel* m_seconds;
     QLabel* m_difference;
     QPushButton* m_button;
+    QPushButton* m_compare;
     QProgressBar* m_progress;
     QLabel* m_note; ///< progress, result or error of a trial
 };

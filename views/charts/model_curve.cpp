@@ -31,7 +31,7 @@ std::vector<FigureSeries> modelCurve(
         const Forecast& known = point.forecast;
         FigureSeries& series = known.source == EstimateSource::Approximation ? rough : model;
         series.points << point.position;
-        series.notes << modelNote(kind, point);
+        series.notes << (point.note.isEmpty() ? modelNote(kind, point) : point.note);
         if (withBand && known.uncertainSeconds > 0) {
             series.bandLow << known.epochSeconds - known.uncertainSeconds;
             series.bandHigh << known.epochSeconds + known.uncertainSeconds;

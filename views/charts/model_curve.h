@@ -11,6 +11,7 @@ struct ModelPoint {
     int workers = 0;
     QPointF position;
     Forecast forecast;
+    QString note; ///< its tooltip; by default the epoch time
 };
 
 /// The dashed model curve, named after the source of its values. Points that are only approximate

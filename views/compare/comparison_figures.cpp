@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/comparison_figures.h"
 
-#include "engine/results/result.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"
+#include "views/figure/figure_markers.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/timeline/lanes.h"
 
 #include <QCoreApplication>
 
-#include <algorithm>
-#include <array>
 #include <cmath>
+#include <numeric>
 
 namespace ringside {
 
@@ -23,244 +24,320 @@ namespace {
 
 constexpr int mostWorkersShown = 8;
 
-Marker otherThan(Marker marker) {
-    return marker == Marker::Circle ? Marker::Square : Marker::Circle;
+void addSeries(Figure& figure, const NamedRun& named, const QList<QPointF>& points) {
+    if (points.isEmpty())
+        return;
+    const ArchitectureKind kind = named.run->result.scenario.architecture.kind;
+    FigureSeries series{.name = named.name,
+        .endLabel = named.name,
+        .architecture = kind,
+        .line = Qt::PenStyle(Qt::SolidLine + figure.series.size() % 5),
+        .marker = points.size() > 24 ? Marker::None : markerOf(kind),
+        .points = points};
+    const auto used = [&](std::optional<ArchitectureKind> hue) {
+        return std::ranges::count(figure.series, hue, &FigureSeries::architecture);
+    };
+    if (used(kind) > used(std::nullopt))
+        series.architecture.reset(); // grey
+    series.strength = used(series.architecture) > 0 ? 0.55 : 1;
+    figure.series.push_back(std::move(series));
+    figure.keyed = true;
 }
 
-QString labelOf(const RunComparison& comparison, bool second) {
-    const ComparedRun& run = second ? comparison.second : comparison.first;
-    return (second ? QStringLiteral("B: ") : QStringLiteral("A: ")) + shortRunText(run);
-}
-
-FigureSeries seriesOf(const RunComparison& comparison, bool second, const QList<QPointF>& points) {
-    const ComparedRun& run = second ? comparison.second : comparison.first;
-    FigureSeries series;
-    series.name = labelOf(comparison, second);
-    series.endLabel = series.name;
-    series.architecture = run.result.scenario.architecture.kind;
-    series.marker = markerOf(*series.architecture);
-    const auto first = comparison.first.result.scenario.architecture.kind;
-    if (second && series.marker == markerOf(first)) { // their hues alone must not tell them apart
-        series.line = Qt::DashDotLine;
-        series.marker = otherThan(series.marker);
-    }
-    series.points = points;
-    if (points.size() > 40)
-        series.marker = Marker::None;
-    return series;
-}
-
-void addStamps(Figure& figure, const RunComparison& comparison, const char* id) {
-    for (const bool second : {false, true}) {
-        const ComparedRun& run = second ? comparison.second : comparison.first;
-        QStringList words{
-            longRunText(run), changedText(run.result.changes, run.result.scenario.cluster.workers)};
+void addStamps(Figure& figure, const NamedRuns& runs, const char* id) {
+    for (const NamedRun& named : runs) {
+        const RunResult& result = named.run->result;
+        QStringList words{longRunText(*named.run), networkText(result.scenario),
+            stragglerText(result.scenario),
+            changedText(result.changes, result.scenario.cluster.workers)};
         words.removeAll(QString());
-        figure.stamps << (second ? QStringLiteral("B: ") : QStringLiteral("A: "))
-                + words.join(QStringLiteral(", "));
-        const QString side = second ? QStringLiteral("second ") : QStringLiteral("first ");
+        figure.stamps << named.name + QStringLiteral(": ") + words.join(QStringLiteral(", "));
+        const QString side
+            = QStringList{"first ", "second ", "third ", "fourth "}.value(&named - runs.data());
         figure.runs.push_back(figureRun(
-            run.path, run.result.scenario, run.result.run.startedAt, run.result.end.weightsSha256));
-        figure.source[side + QStringLiteral("scenario")]
-            = QString::fromStdString(scenarioToText(run.result.scenario));
-        figure.source[side + QStringLiteral("run")] = QString::fromStdString(run.title);
-        figure.source[side + QStringLiteral("started")]
-            = QString::fromStdString(run.result.run.startedAt);
-        figure.source[side + QStringLiteral("trust")]
-            = QString::fromStdString(stampText(run.result.run));
-    }
-    for (const ScenarioDifference& row : comparison.differences) {
-        const QStringList words = differenceWords(
-            row, comparison.first.result.scenario, comparison.second.result.scenario);
-        if (figure.stamps.size() < 5)
-            figure.stamps << ComparisonText::tr("%1: %2 → %3").arg(words[0], words[1], words[2]);
+            named.run->path, result.scenario, result.run.startedAt, result.end.weightsSha256));
+        figure.source[side + "scenario"] = QString::fromStdString(scenarioToText(result.scenario));
+        figure.source[side + "run"] = QString::fromStdString(named.run->title);
+        figure.source[side + "started"] = QString::fromStdString(result.run.startedAt);
+        figure.source[side + "trust"] = QString::fromStdString(stampText(result.run));
     }
     figure.source[QStringLiteral("chart")] = QLatin1String(id);
     figure.source[QStringLiteral("version")] = QCoreApplication::applicationVersion();
 }
 
-void fitAxes(Figure& figure, const QString& xTitle, bool fromZero, const QString& unit) {
-    double right = 0, low = 1e300, high = -1e300;
+void fitAxes(Figure& figure, bool overEpochs, bool fromZero, const QString& yLabel) {
+    double right = 0, low = fromZero ? 0 : 1e300, high = 1e-9;
     for (const FigureSeries& series : figure.series)
         for (const QPointF& point : series.points) {
             right = std::max(right, point.x());
             low = std::min(low, point.y());
             high = std::max(high, point.y());
         }
-    if (low > high)
-        low = 0, high = fromZero ? 1 : 100;
-    const QString y = figure.y.title;
     figure.x = niceAxis(0, right > 0 ? right : 1, 6);
-    if (figure.x.step < 1 && xTitle.isEmpty() == false)
-        figure.x = {xTitle, 0, std::max(1.0, std::ceil(right)), 1, QStringLiteral("%.0f")};
-    figure.x.title = xTitle.isEmpty() ? ComparisonText::tr("cluster time") : xTitle;
-    if (xTitle.isEmpty())
-        figure.x.label = ComparisonText::tr("Cluster time (s)");
-    figure.y = niceAxis(fromZero ? 0 : std::max(0.0, low - 0.05 * (high - low)), high, 4);
-    figure.y.format += unit;
-    figure.y.title = y;
+    if (overEpochs && figure.x.step < 1)
+        figure.x = {{}, 0, std::max(1.0, std::ceil(right)), 1, QStringLiteral("%.0f")};
+    figure.x.title = overEpochs ? ComparisonText::tr("epochs") : ComparisonText::tr("cluster time");
+    figure.x.label = overEpochs ? QString() : ComparisonText::tr("Cluster time (s)");
+    figure.y = niceAxis(std::min(low, high), high, 4);
+    figure.y.title = figure.y.label = yLabel;
+    separateMarkers(figure.series);
 }
 
-QList<QPointF> learningPoints(
-    const RunResult& result, LearningQuantity quantity, LearningClock clock) {
-    QList<QPointF> points;
-    for (const EvaluationRow& row : result.evaluations) {
-        const double value
-            = quantity == LearningQuantity::Accuracy ? 100 * row.testAccuracy : row.testLoss;
-        if (std::isfinite(value))
-            points << QPointF(
-                clock == LearningClock::Seconds ? row.at.seconds() : double(row.epoch), value);
+Figure learningCurves(
+    const NamedRuns& runs, bool loss, bool overEpochs, const ComparisonSpan& span) {
+    Figure figure{
+        .title = loss ? ComparisonText::tr("Test loss") : ComparisonText::tr("Test accuracy"),
+        .emptyText = ComparisonText::tr("Appears after the first epoch of training.")};
+    const double scale = loss ? 1 : 100;
+    for (const NamedRun& named : runs) {
+        const double shift = forkSeconds(runs, named);
+        QList<QPointF> points;
+        for (const EvaluationRow& row : named.run->result.evaluations)
+            if (const double value = scale * (loss ? row.testLoss : row.testAccuracy);
+                std::isfinite(value)
+                && (overEpochs || row.at.seconds() - named.origin <= span.recorded))
+                points << QPointF(overEpochs ? double(row.epoch) : row.at.seconds() + shift, value);
+        addSeries(figure, named, points);
+        if (shift > 0 && !overEpochs)
+            figure.subtitle = ComparisonText::tr("seconds since the parent run started");
     }
-    return points;
+    const QString label = loss ? figure.title : ComparisonText::tr("Test accuracy (%)");
+    fitAxes(figure, overEpochs, loss, label);
+    if (span.target > 0 && !figure.series.empty()
+        && loss == isRegression(runs.front().run->result.scenario)) {
+        figure.series.push_back({.name = ComparisonText::tr("Target"),
+            .endLabel = ComparisonText::tr("Target"),
+            .width = 1,
+            .points = {{0, scale * span.target}, {figure.x.high, scale * span.target}}});
+        fitAxes(figure, overEpochs, loss, label);
+    }
+    figure.y.format += QLatin1String(loss ? "" : " %%");
+    addStamps(figure, runs, loss ? "compare-loss" : "compare-accuracy");
+    return figure;
 }
 
-/// Where a run's seconds begin: a fork's when it left, where the other run shares its original.
-double beginOf(const RunComparison& comparison, bool second) {
-    const ComparedRun& run = second ? comparison.second : comparison.first;
-    return shareOrigin(comparison.first, comparison.second) ? run.leftAtS.value_or(0) : 0;
+Figure epochTimes(const NamedRuns& runs) {
+    Figure figure{.title = ComparisonText::tr("Time per epoch"),
+        .subtitle = ComparisonText::tr("s per epoch, extrapolated to the full data set"),
+        .emptyText = ComparisonText::tr("Appears after the first epoch.")};
+    for (const NamedRun& named : runs) {
+        const RunResult& result = named.run->result;
+        const double whole = wholeEpochFactor(result.scenario, result.run.samples);
+        QList<QPointF> points;
+        for (const EpochRow& epoch : result.epochs)
+            points << QPointF(double(epoch.epoch + 1), whole * (epoch.end - epoch.begin).seconds());
+        addSeries(figure, named, points);
+    }
+    fitAxes(figure, true, true, ComparisonText::tr("Epoch time (s)"));
+    addStamps(figure, runs, "compare-epochs");
+    return figure;
 }
 
-/// Computing, exposed communication, then the causes in the order of WaitCause.
-constexpr std::size_t partCount = 2 + waitCauseCount;
-
-FigureBarPart emptyPart(std::size_t index) {
-    if (index < 2)
-        return {index == 0 ? ComparisonText::tr("computing")
-                           : ComparisonText::tr("exposed communication"),
-            {}, index == 0 ? BarFill::Computing : BarFill::Sending, {}};
-    const auto cause = WaitCause(index - 2);
-    return {causeWord(cause), {}, causeFill(cause), {}};
+/// Beyond 16 workers, the bars are means over the workers.
+Figure waitingTimes(const NamedRuns& runs, double seconds) {
+    Figure figure{.title = ComparisonText::tr("Waiting per worker"),
+        .emptyText
+        = ComparisonText::tr("Shows how much of the same span of cluster time each worker waits."),
+        .columns = true};
+    int workers = 0;
+    for (const NamedRun& named : runs) {
+        workers = std::max(workers, named.lanes->workers());
+        seconds = std::min(seconds, named.lanes->now().seconds() - named.origin);
+    }
+    if (runs.empty() || seconds <= 0)
+        return figure;
+    const bool averaged = workers > 2 * mostWorkersShown;
+    for (const NamedRun& named : runs) {
+        const Time from = Time::fromSeconds(named.origin),
+                   to = Time::fromSeconds(named.origin + seconds);
+        QList<QPointF> points(averaged ? 1 : named.lanes->workers());
+        for (Rank rank = 0; rank < named.lanes->workers(); ++rank) {
+            const double share = 100
+                * named.lanes->sums(rank, from, to)[std::size_t(NodeState::Wait)].seconds()
+                / seconds;
+            points[averaged ? 0 : rank]
+                += averaged ? QPointF(0, share / named.lanes->workers()) : QPointF(rank, share);
+        }
+        addSeries(figure, named, points);
+    }
+    fitAxes(figure, false, true, ComparisonText::tr("Waiting (%)"));
+    for (FigureSeries& series : figure.series) {
+        series.line = Qt::NoPen;
+        series.marker = Marker::Square;
+        series.filling = MarkerFilling((&series - figure.series.data()) % 3); // for greyscale
+    }
+    QStringList names;
+    while (names.size() < workers)
+        names << QStringLiteral("W%1").arg(names.size());
+    figure.x = namedAxis(averaged ? QStringList{ComparisonText::tr("mean")} : names);
+    figure.x.title = ComparisonText::tr("worker");
+    figure.y.format += QStringLiteral(" %%");
+    figure.subtitle = ComparisonText::tr("in the same %1").arg(clusterTimeText(seconds));
+    addStamps(figure, runs, "compare-waiting");
+    figure.stamps << figure.subtitle;
+    return figure;
 }
 
-/// Milliseconds a round of one worker, part by part.
-std::array<double, partCount> partsOf(const RunResult& result, std::size_t rank) {
-    std::array<double, partCount> parts{};
-    const double rounds = std::max(roundsDone(result), 1.0);
-    const NodeAccount& account = result.accounts[rank];
-    parts[0] = 1e3 * account.compute.seconds() / rounds;
-    parts[1] = 1e3 * account.exposedCommunication.seconds() / rounds;
-    for (std::size_t cause = 0; rank < result.waits.size() && cause < waitCauseCount; ++cause)
-        parts[2 + cause] = 1e3 * result.waits[rank][cause].seconds() / rounds;
-    return parts;
+/// Removes empty parts, and adds the legend and the axis.
+void finishBars(Figure& figure, const QString& xLabel) {
+    std::erase_if(figure.bars.parts, [](const FigureBarPart& part) {
+        return std::ranges::none_of(part.values, [](double value) { return value > 0; });
+    });
+    for (const FigureBarPart& part : figure.bars.parts)
+        figure.legend.push_back({.word = part.name, .fill = part.fill});
+    figure.x = niceAxis(0, std::max(longestBar(figure.bars), 1e-6), 6);
+    figure.x.title = figure.x.label = xLabel;
+    figure.bars.rowTitle = figure.y.title = ComparisonText::tr("variant");
+    figure.emptyText = ComparisonText::tr("Appears when the runs have finished.");
+    if (figure.bars.parts.empty())
+        figure.bars = {};
 }
 
-void addRow(FigureBars& bars, const QString& name, const std::array<double, partCount>& parts) {
+/// The mean over workers `first` to `last` - 1, in milliseconds per step.
+void addStepRow(FigureBars& bars, const QString& name, const RunResult& result, std::size_t first,
+    std::size_t last) {
+    const double scale = 1e3 / std::max(roundsDone(result), 1.0) / double(last - first);
+    std::vector<double> parts(bars.parts.size());
+    for (std::size_t rank = first; rank < last; ++rank) {
+        parts[0]
+            += scale * (result.accounts[rank].compute + result.accounts[rank].update).seconds();
+        parts[1] += scale * result.accounts[rank].exposedCommunication.seconds();
+        for (std::size_t cause = 0; rank < result.waits.size() && cause < waitCauseCount; ++cause)
+            parts[2 + cause] += scale * result.waits[rank][cause].seconds();
+    }
     bars.rows << name;
-    double sum = 0;
-    for (std::size_t i = 0; i < parts.size(); ++i) {
-        bars.parts[i].values << parts[i];
-        sum += parts[i];
-    }
-    bars.endTexts << durationText(sum / 1e3);
+    for (std::size_t index = 0; index < parts.size(); ++index)
+        bars.parts[index].values << parts[index];
+    bars.endTexts << durationText(std::reduce(parts.begin(), parts.end()) / 1e3);
 }
 
-std::size_t workersOf(const RunResult& result) {
-    return std::min(
-        std::size_t(std::max(result.scenario.cluster.workers, 0)), result.accounts.size());
+Figure stepTimes(const NamedRuns& runs, bool perWorker) {
+    Figure figure{.title = ComparisonText::tr("Step time breakdown")};
+    FigureBars& bars = figure.bars;
+    bars.parts = {{.name = ComparisonText::tr("computing"), .fill = BarFill::Computing},
+        {.name = ComparisonText::tr("exposed communication"), .fill = BarFill::Sending}};
+    for (std::size_t cause = 0; cause < waitCauseCount; ++cause)
+        bars.parts.push_back(
+            {.name = causeWord(WaitCause(cause)), .fill = causeFill(WaitCause(cause))});
+    for (const NamedRun& named : runs) {
+        const RunResult& result = named.run->result;
+        const std::size_t workers
+            = std::min(std::size_t(result.scenario.cluster.workers), result.accounts.size());
+        if (workers > 0)
+            addStepRow(bars, named.name, result, 0, workers);
+        for (std::size_t rank = 0; perWorker && workers <= mostWorkersShown && rank < workers;
+             ++rank)
+            addStepRow(bars, QStringLiteral("W%1").arg(rank), result, rank, rank + 1);
+    }
+    finishBars(figure, ComparisonText::tr("Time per step (ms)"));
+    addStamps(figure, runs, "compare-time");
+    return figure;
 }
 
-void addMean(FigureBars& bars, const QString& name, const RunResult& result) {
-    std::array<double, partCount> mean{};
-    const std::size_t workers = workersOf(result);
-    for (std::size_t rank = 0; rank < workers; ++rank) {
-        const auto parts = partsOf(result, rank);
-        for (std::size_t i = 0; i < parts.size(); ++i)
-            mean[i] += parts[i] / double(workers);
+Figure peakMemory(const NamedRuns& runs) {
+    Figure figure{
+        .title = ComparisonText::tr("Peak memory"), .subtitle = ComparisonText::tr("largest node")};
+    FigureBars& bars = figure.bars;
+    bars.parts = {{.name = ComparisonText::tr("model state"), .fill = BarFill::Solid},
+        {.name = ComparisonText::tr("activations"), .fill = BarFill::Forward}};
+    for (const NamedRun& named : runs) {
+        const std::vector<NodeAccount>& accounts = named.run->result.accounts;
+        const auto total = [](const NodeAccount& account) {
+            return account.memoryPeak.value + account.activationPeak.value;
+        };
+        if (const auto largest = std::ranges::max_element(accounts, {}, total);
+            largest != accounts.end()) {
+            bars.rows << named.name;
+            bars.parts[0].values << largest->memoryPeak.value / 1e6;
+            bars.parts[1].values << largest->activationPeak.value / 1e6;
+            bars.endTexts << bytesText(total(*largest));
+        }
     }
-    addRow(bars, name, mean);
+    finishBars(figure, ComparisonText::tr("Memory (MB)"));
+    addStamps(figure, runs, "compare-memory");
+    return figure;
 }
 
 } // namespace
 
-Figure comparedLearning(
-    const RunComparison& comparison, LearningQuantity quantity, LearningClock clock) {
-    const bool accuracy = quantity == LearningQuantity::Accuracy;
-    Figure figure;
-    figure.title = accuracy ? ComparisonText::tr("Test accuracy") : ComparisonText::tr("Test loss");
-    figure.y.title
-        = accuracy ? ComparisonText::tr("test accuracy, %") : ComparisonText::tr("test loss");
-    for (const bool second : {false, true}) {
-        const ComparedRun& run = second ? comparison.second : comparison.first;
-        auto points = learningPoints(run.result, quantity, clock);
-        if (clock == LearningClock::Seconds)
-            for (QPointF& point : points)
-                point.rx() += beginOf(comparison, second);
-        if (!points.isEmpty())
-            figure.series.push_back(seriesOf(comparison, second, points));
-    }
-    if (figure.series.empty())
-        figure.emptyText = ComparisonText::tr("Neither run has been evaluated on the test set.");
-    fitAxes(figure, clock == LearningClock::Epochs ? ComparisonText::tr("epochs") : QString(),
-        !accuracy, accuracy ? QStringLiteral(" %%") : QString());
-    if (accuracy) {
-        figure.y.high = std::min(figure.y.high, 100.0);
-        figure.y.label = ComparisonText::tr("Test accuracy (%)");
-    }
-    const bool shifted = beginOf(comparison, false) > 0 || beginOf(comparison, true) > 0;
-    figure.subtitle = clock == LearningClock::Epochs ? ComparisonText::tr("against epochs")
-        : shifted ? ComparisonText::tr("seconds since the parent run started")
-                  : ComparisonText::tr("against cluster time");
-
-    addStamps(figure, comparison, accuracy ? "compare-accuracy" : "compare-loss");
-    return figure;
+NamedRuns namedRuns(const RunComparison& comparison) {
+    return {{"A: " + shortRunText(comparison.first),
+                std::make_shared<const ComparedRun>(comparison.first)},
+        {"B: " + shortRunText(comparison.second),
+            std::make_shared<const ComparedRun>(comparison.second)}};
 }
 
-Figure comparedTime(const RunComparison& comparison) {
-    Figure figure;
-    figure.title = ComparisonText::tr("Step time breakdown");
-    figure.subtitle = ComparisonText::tr("ms per step (cluster time)");
-    const RunResult &a = comparison.first.result, &b = comparison.second.result;
-    FigureBars& bars = figure.bars;
-    bars.rowTitle = ComparisonText::tr("worker");
-    for (std::size_t i = 0; i < partCount; ++i)
-        bars.parts.push_back(emptyPart(i));
-    addMean(bars, ComparisonText::tr("mean A"), a);
-    addMean(bars, ComparisonText::tr("mean B"), b);
-    const std::size_t most = std::max(workersOf(a), workersOf(b));
-    for (std::size_t rank = 0; most <= mostWorkersShown && rank < most; ++rank) {
-        if (rank < workersOf(a))
-            addRow(bars, QStringLiteral("A W%1").arg(rank), partsOf(a, rank));
-        if (rank < workersOf(b))
-            addRow(bars, QStringLiteral("B W%1").arg(rank), partsOf(b, rank));
-    }
-    std::erase_if(bars.parts, [](const FigureBarPart& part) {
-        return std::none_of(
-            part.values.begin(), part.values.end(), [](double value) { return value > 0; });
+double forkSeconds(const NamedRuns& runs, const NamedRun& named) {
+    const bool related = std::ranges::any_of(runs, [&](const NamedRun& other) {
+        return other.run->path != named.run->path && shareOrigin(*other.run, *named.run);
     });
-    for (const FigureBarPart& part : bars.parts)
-        figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
-    figure.x = niceAxis(0, std::max(longestBar(bars), 1e-6), 6);
-    figure.x.title = ComparisonText::tr("ms per step");
-    figure.x.label = ComparisonText::tr("Time per step (ms)");
-    figure.y.title = ComparisonText::tr("worker");
-    if (bars.parts.empty()) {
-        bars.rows.clear();
-        figure.emptyText = ComparisonText::tr("Neither run has a complete step yet.");
-    }
-    addStamps(figure, comparison, "compare-time");
+    return related ? named.run->leftAtS.value_or(0) : 0;
+}
+
+QStringList comparisonChartTitles() {
+    return {ComparisonText::tr("Waiting per worker"), ComparisonText::tr("Learning over time"),
+        ComparisonText::tr("Learning over epochs"), ComparisonText::tr("Test loss over time"),
+        ComparisonText::tr("Test loss over epochs"), ComparisonText::tr("Step time breakdown"),
+        ComparisonText::tr("Step time per worker"), ComparisonText::tr("Time per epoch"),
+        ComparisonText::tr("Peak memory")};
+}
+
+Figure comparisonFigure(ComparisonChart chart, const NamedRuns& runs, const ComparisonSpan& span) {
+    using enum ComparisonChart;
+    const bool regression = !runs.empty() && isRegression(runs.front().run->result.scenario);
+    Figure figure = chart == Waiting ? waitingTimes(runs, span.common)
+        : chart == StepTime || chart == StepTimePerWorker
+        ? stepTimes(runs, chart == StepTimePerWorker)
+        : chart == EpochTime ? epochTimes(runs)
+        : chart == Memory
+        ? peakMemory(runs)
+        : learningCurves(runs, regression || chart == Loss || chart == LossByEpoch,
+            chart == QualityByEpoch || chart == LossByEpoch, span);
+    if (figure.isEmpty())
+        return {.title = figure.title, .emptyText = figure.emptyText};
+    figure.emptyText.clear();
     return figure;
 }
 
-Figure comparedEpochs(const RunComparison& comparison) {
-    Figure figure;
-    figure.title = ComparisonText::tr("Time per epoch");
-    figure.subtitle = ComparisonText::tr("s per epoch, extrapolated to the full data set");
-    figure.y.title = ComparisonText::tr("seconds");
-    for (const bool second : {false, true}) {
-        QList<QPointF> points;
-        const RunResult& result = (second ? comparison.second : comparison.first).result;
-        const double whole = wholeEpochFactor(result.scenario, result.run.samples);
-        for (const EpochRow& epoch : result.epochs)
-            points << QPointF(double(epoch.epoch + 1), whole * (epoch.end - epoch.begin).seconds());
-        if (!points.isEmpty())
-            figure.series.push_back(seriesOf(comparison, second, points));
+Figure comparedTimelines(const NamedRuns& runs, double from, double to) {
+    Figure figure{.title = ComparisonText::tr("Timelines")};
+    if (runs.empty() || to <= from)
+        return figure;
+    // By NodeState.
+    constexpr std::array fills{
+        BarFill::Waiting, BarFill::Computing, BarFill::Sending, BarFill::Computing};
+    const QStringList words{activityWord(Activity::Waiting), activityWord(Activity::Computing),
+        activityWord(Activity::Sending), activityWord(Activity::Computing)};
+    const double unit = to - from < 2 ? 1e3 : 1;
+    FigureBars& bars = figure.bars;
+    for (const NamedRun& named : runs) {
+        bars.headings.resize(bars.rows.size());
+        bars.headings << capital(named.name);
+        bars.rows << QString();
+        const Time begin = Time::fromSeconds(named.origin + from),
+                   end = Time::fromSeconds(named.origin + to);
+        for (Rank rank = 0; rank < std::min(named.lanes->nodes(), mostWorkersShown + 1); ++rank) {
+            const auto [first, last] = named.lanes->range(rank, begin, end);
+            for (std::size_t index = first; index < last; ++index)
+                if (const LaneInterval interval = named.lanes->at(rank, index);
+                    interval.state != NodeState::Finished)
+                    bars.spans.push_back({.row = double(bars.rows.size()),
+                        .begin = unit * (std::max(interval.begin, begin) - begin).seconds(),
+                        .end = unit * (std::min(interval.end, end) - begin).seconds(),
+                        .fill = fills[std::size_t(interval.state)],
+                        .name = words[qsizetype(interval.state)]});
+            bars.rows << shortName(rank, named.lanes->workers());
+        }
     }
-    if (figure.series.empty())
-        figure.emptyText = ComparisonText::tr("Neither run has a complete epoch yet.");
-    fitAxes(figure, ComparisonText::tr("epochs"), true, QStringLiteral(" s"));
-    figure.y.label = ComparisonText::tr("Epoch time (s)");
-
-    addStamps(figure, comparison, "compare-epochs");
+    for (const NodeState state : {NodeState::Compute, NodeState::Send, NodeState::Wait})
+        figure.legend.push_back(
+            {.word = words[qsizetype(state)], .fill = fills[std::size_t(state)]});
+    bars.rowTitle = ComparisonText::tr("worker");
+    figure.x = niceAxis(0, unit * (to - from), 6);
+    figure.x.high = unit * (to - from);
+    figure.x.title = figure.x.label = unit > 1 ? ComparisonText::tr("Cluster time (ms)")
+                                               : ComparisonText::tr("Cluster time (s)");
+    addStamps(figure, runs, "compare-timelines");
     return figure;
 }
 

@@ -1,21 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/compare/run_comparison.h"
-#include "views/charts/run_figures.h"
+#include "engine/compare/run_set.h"
+#include "views/figure/figure.h"
+
+#include <limits>
+#include <memory>
 
 namespace ringside {
 
-/// Charts of two runs, one laid over the other: A is solid; B is solid with its own hue and
-/// mark where the architectures have different ones, else dashed and with another mark. Each has
-/// stamps and source for its export.
+class Lanes;
 
-/// Test accuracy or loss against cluster seconds or epochs.
-Figure comparedLearning(const RunComparison&, LearningQuantity, LearningClock);
-/// Where the time of a round goes: computing, exposed communication and waiting by cause, of all
-/// workers' mean and, if there are up to eight, of each.
-Figure comparedTime(const RunComparison&);
-/// Seconds that each epoch took.
-Figure comparedEpochs(const RunComparison&);
+struct NamedRun {
+    QString name;
+    std::shared_ptr<const ComparedRun> run;
+    const Lanes* lanes = nullptr; ///< what its nodes did; needed for waiting and timelines
+    double origin = 0; ///< its own time at which the shared clock is at 0
+};
+using NamedRuns = std::vector<NamedRun>;
+
+/// Both runs, as "A: ring, 4 workers" and "B: ...".
+NamedRuns namedRuns(const RunComparison& comparison);
+/// When a fork left its original, if another of the runs shares that original; else 0.
+double forkSeconds(const NamedRuns& runs, const NamedRun& named);
+
+enum class ComparisonChart : std::uint8_t {
+    Waiting,
+    Quality, ///< test accuracy against time; loss for a regression
+    QualityByEpoch,
+    Loss,
+    LossByEpoch,
+    StepTime,
+    StepTimePerWorker,
+    EpochTime,
+    Memory
+};
+/// In the order of ComparisonChart.
+QStringList comparisonChartTitles();
+
+/// Seconds of the shared clock.
+struct ComparisonSpan {
+    double common = std::numeric_limits<double>::max(); ///< that all runs cover
+    double recorded = std::numeric_limits<double>::max(); ///< of the runs in progress
+    double target = 0; ///< accuracy (0 to 1) or loss to mark; 0 for none
+};
+
+/// Runs that share a hue differ in colour, line and marker all the same.
+Figure comparisonFigure(
+    ComparisonChart chart, const NamedRuns& runs, const ComparisonSpan& span = {});
+/// What the first nodes of each run do between two times of the shared clock.
+Figure comparedTimelines(const NamedRuns& runs, double from, double to);
 
 } // namespace ringside

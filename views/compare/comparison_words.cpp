@@ -23,7 +23,7 @@ struct Named {
     const char* id;
     const char* name;
 };
-constexpr std::array<Named, 19> names{{
+constexpr std::array<Named, 23> quantityNames{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("Comparison", "time per full epoch")},
     {"round_s", QT_TRANSLATE_NOOP("Comparison", "step time")},
     {"samples_per_s", QT_TRANSLATE_NOOP("Comparison", "samples per second")},
@@ -43,6 +43,10 @@ constexpr std::array<Named, 19> names{{
     {"train_loss", QT_TRANSLATE_NOOP("Comparison", "training loss, last epoch")},
     {"test_loss", QT_TRANSLATE_NOOP("Comparison", "final test loss")},
     {"test_accuracy", QT_TRANSLATE_NOOP("Comparison", "final test accuracy")},
+    {"best_test_accuracy", QT_TRANSLATE_NOOP("Comparison", "best test accuracy")},
+    {"best_test_loss", QT_TRANSLATE_NOOP("Comparison", "best test loss")},
+    {"mean_quorum", QT_TRANSLATE_NOOP("Comparison", "mean quorum")},
+    {"longest_late_streak", QT_TRANSLATE_NOOP("Comparison", "longest late streak, in rounds")},
     {"processor_load", QT_TRANSLATE_NOOP("Comparison", "processor load")},
 }};
 
@@ -57,41 +61,6 @@ QString asText(std::string_view words) {
 /// 1.87 -> "1.87", 12.34 -> "12.3".
 QString factorNumber(double factor) {
     return QLocale().toString(factor, 'f', factor >= 100 ? 0 : factor >= 9.95 ? 1 : 2);
-}
-
-QString speedSentence(const RunComparison& comparison) {
-    const ComparedQuantity* row = comparison.quantity("whole_epoch_s");
-    if (!row || !row->factor())
-        row = comparison.quantity("round_s");
-    if (!row || !row->factor())
-        return {};
-    const bool epoch = row->id == "whole_epoch_s";
-    const double factor = *row->factor();
-    const QString times = durationText(*row->second), base = durationText(*row->first);
-    if (std::abs(factor - 1) < 0.01)
-        return epoch ? ComparisonText::tr("Both runs take %1 per epoch.").arg(base)
-                     : ComparisonText::tr("Both runs take %1 per step.").arg(base);
-    const QString number = factorNumber(std::max(factor, 1 / factor));
-    if (factor < 1)
-        return epoch ? ComparisonText::tr("B is %1 times as fast: %2 per epoch instead of %3.")
-                           .arg(number, times, base)
-                     : ComparisonText::tr("B is %1 times as fast: %2 per step instead of %3.")
-                           .arg(number, times, base);
-    return epoch ? ComparisonText::tr("A is %1 times as fast: %2 per epoch instead of %3.")
-                       .arg(number, base, times)
-                 : ComparisonText::tr("A is %1 times as fast: %2 per step instead of %3.")
-                       .arg(number, base, times);
-}
-
-QString waitSentence(const RunComparison& comparison) {
-    const auto a = timeShares(comparison.first.result);
-    const auto b = timeShares(comparison.second.result);
-    if (!a || !b)
-        return {};
-    const double first = a->wait + a->exposedCommunication,
-                 second = b->wait + b->exposedCommunication;
-    return ComparisonText::tr("Workers spend %1 of their time computing in run A and %2 in run B.")
-        .arg(percent(1 - first), percent(1 - second));
 }
 
 } // namespace
@@ -115,7 +84,7 @@ QString quantityName(const ComparedQuantity& row, const std::optional<double>& t
         return ComparisonText::tr("time to an accuracy of %1").arg(accuracy);
     if (row.id == "accuracy_epochs")
         return ComparisonText::tr("epochs to an accuracy of %1").arg(accuracy);
-    for (const Named& named : names)
+    for (const Named& named : quantityNames)
         if (row.id == named.id)
             return ComparisonText::tr(named.name);
     for (std::size_t cause = 0; cause < waitShareIds.size(); ++cause)
@@ -285,14 +254,24 @@ QString chanceWords(const RunComparison& comparison) {
               .arg(size);
 }
 
-QString headline(const RunComparison& comparison) {
-    QStringList sentences{speedSentence(comparison), waitSentence(comparison)};
-    const ComparedQuantity* accuracy = comparison.quantity("test_accuracy");
-    if (accuracy && accuracy->first && accuracy->second)
-        sentences << ComparisonText::tr("Accuracy: A %1, B %2.")
-                         .arg(percent(*accuracy->first), percent(*accuracy->second));
-    sentences.removeAll(QString());
-    return sentences.join(QLatin1Char(' '));
+QStringList settingWords(
+    const ScenarioDifference& setting, const Scenario& first, const Scenario& scenario) {
+    for (const ScenarioDifference& row : scenarioDifferences(first, scenario))
+        if (row.path == setting.path)
+            return differenceWords(row, first, scenario);
+    if (setting.path == "global_batch")
+        return {{}, {}, QString::number(globalBatch(scenario))};
+    return differenceWords({setting.path, setting.label, {}, setting.first}, first, first);
+}
+
+QString qualityText(const Scenario& scenario, double quality) {
+    return isRegression(scenario)
+        ? ComparisonText::tr("loss %1").arg(QLocale().toString(quality, 'g', 4))
+        : ComparisonText::tr("%1 accuracy").arg(percent(quality));
+}
+
+QString clusterTimeText(double seconds) {
+    return QLocale().toString(seconds, 'f', seconds < 1 ? 3 : 2) + QStringLiteral(" s");
 }
 
 } // namespace ringside

@@ -30,8 +30,13 @@ QString factorText(const ComparedQuantity& row);
 /// "Workers", "4", "8".
 QStringList differenceWords(const ScenarioDifference& row, const Scenario& a, const Scenario& b);
 QString cautionWords(ComparisonCaution caution);
-/// What matters in one or two sentences: which run is faster, by how much, and where the time goes.
-QString headline(const RunComparison& comparison);
+/// differenceWords() of any scenario against the first, for a setting in which one of them differs.
+QStringList settingWords(
+    const ScenarioDifference& setting, const Scenario& first, const Scenario& scenario);
+/// "80.7 % accuracy", or a loss for a regression.
+QString qualityText(const Scenario& scenario, double quality);
+/// Always in seconds, so that the times of all variants share a unit.
+QString clusterTimeText(double seconds);
 /// Whether the accuracies differ by more than chance, as far as one run each can tell; empty where
 /// they do not differ, or nothing is known of the test set.
 QString chanceWords(const RunComparison& comparison);

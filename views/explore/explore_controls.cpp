@@ -143,7 +143,6 @@ void ExploreControls::addClusterControls() {
     layout()->addWidget(m_kind);
     connect(m_kind, &QComboBox::activated, this, [this] {
         m_architecture = m_kind->kind();
-        emit architectureChosen(m_kind->kind());
         apply();
     });
     m_overlap = addSwitch(tr("Overlap communication"), [&scenario](bool on) {

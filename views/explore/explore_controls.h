@@ -36,7 +36,6 @@ public:
 
 signals:
     void changed();
-    void architectureChosen(ringside::ArchitectureKind kind);
     /// A knob is held: `value` is what it stood at; empty = it was let go.
     void held(const QString& value);
     /// An example asks how the scenario's network compares with this preset.

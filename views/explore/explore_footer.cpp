@@ -26,6 +26,10 @@ ExploreFooter::ExploreFooter()
     validation->setObjectName(QStringLiteral("link"));
     connect(validation, &QPushButton::clicked, this, &ExploreFooter::validationWanted);
     row->addWidget(validation);
+    auto* compare = new QPushButton(tr("Compare"));
+    compare->setToolTip(tr("Plays the selected row beside the scenario in the Compare tab"));
+    connect(compare, &QPushButton::clicked, this, &ExploreFooter::compareWanted);
+    row->addWidget(compare);
     for (const bool run : {false, true}) {
         auto* button = new QPushButton(run ? tr("Run it") : tr("Use this scenario"));
         button->setObjectName(run ? "run" : "");

@@ -17,6 +17,7 @@ public:
 
 signals:
     void adopted(bool run);
+    void compareWanted();
     void validationWanted();
 
 private:

@@ -6,7 +6,6 @@
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
 #include "views/advice/slow_nodes_panel.h"
-#include "views/explore/equation_text.h"
 #include "views/explore/explore_controls.h"
 #include "views/explore/explore_footer.h"
 #include "views/explore/layouts_page.h"
@@ -17,12 +16,12 @@
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/widgets/plain_label.h"
-#include "views/widgets/plain_texts.h"
 
 #include <QLabel>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include <QElapsedTimer>
 #include <cmath>
 #include <utility>
 
@@ -38,18 +37,11 @@ ExploreWindow::ExploreWindow(
     , m_advice(new AdvicePanel(measurements, m_trials))
     , m_epochs(makeChart())
     , m_slowNodes(new SlowNodesPanel)
-    , m_curvesPage(new CurvesPage([this] { return makeChart(); }))
     , m_notes(wrappedLabel({}, "value", this))
-    , m_footer(new ExploreFooter)
-    , m_equations(new MarkupView) {
+    , m_footer(new ExploreFooter) {
     setObjectName(QStringLiteral("explore"));
     m_pages->addWidget(makeAnswers());
     m_pages->addWidget(new QWidget); // see scalingPage()
-    m_pages->addWidget(m_curvesPage);
-    m_equations->setAccessibleName(tr("Equations"));
-    m_equations->setObjectName(QStringLiteral("paper"));
-    m_equations->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_pages->addWidget(m_equations);
     m_pages->addWidget(new QWidget); // see layoutsPage()
     auto* middle = new QHBoxLayout;
     middle->setContentsMargins(10, 6, 10, 6);
@@ -74,6 +66,7 @@ ChartPanel* ExploreWindow::makeChart() {
     connect(chart, &ChartPanel::dotActivated, this, [this](ArchitectureKind kind, double x) {
         emit explainWanted(kind, int(std::lround(std::exp2(x))));
     });
+    connect(chart, &ChartPanel::compareWanted, this, &ExploreWindow::comparePoint);
     return chart;
 }
 
@@ -94,11 +87,14 @@ QWidget* ExploreWindow::makeAnswers() {
 ScalingPage& ExploreWindow::scalingPage() {
     if (m_scaling)
         return *m_scaling;
-    m_scaling = new ScalingPage([this] { return makeChart(); });
+    m_scaling = new ScalingPage(m_measurements, [this] { return makeChart(); });
+    m_scaling->setTheme(m_theme);
+    m_scaling->reset(m_initial);
     auto* holder = new QVBoxLayout(m_pages->widget(int(Page::Scaling)));
     holder->setContentsMargins({});
     holder->addWidget(m_scaling);
-    connect(m_scaling, &ScalingPage::otherNetworkChosen, this, &ExploreWindow::takeSetup);
+    connect(m_scaling, &ScalingPage::curvesChosen, this, &ExploreWindow::refresh);
+    connect(m_scaling, &ScalingPage::selectionChanged, this, &ExploreWindow::showState);
     connect(m_scaling, &ScalingPage::workersChosen, m_controls, &ExploreControls::setWorkers);
     connect(m_scaling, &ScalingPage::animationWanted, this, &ExploreWindow::animate);
     connect(m_scaling, &ScalingPage::sourcesWanted, this,
@@ -127,10 +123,48 @@ LayoutsPage& ExploreWindow::layoutsPage() {
     return *m_layouts;
 }
 
+Scenario ExploreWindow::chosen() {
+    if (const Layout* layout = shows(Page::Layouts) ? layoutsPage().selected() : nullptr)
+        return layout->setup.scenario;
+    const Forecast* row = shows(Page::Scaling) ? scalingPage().selected() : nullptr;
+    const ScalingPoint* own
+        = row ? scalingPage().curves().front().at(scenario().cluster.workers) : nullptr;
+    return !row || (own && row == &own->forecast) ? scenario() : row->input.scenario;
+}
+
 void ExploreWindow::adopt(bool run) {
-    const Layout* layout = shows(Page::Layouts) ? layoutsPage().selected() : nullptr;
-    const Scenario chosen = layout ? layout->setup.scenario : scenario();
-    run&& isTimingStudy(chosen) ? animate(chosen) : emit adopted(chosen, run);
+    const Scenario selected = chosen();
+    run&& isTimingStudy(selected) ? animate(selected) : emit adopted(selected, run);
+}
+
+void ExploreWindow::compare(const Scenario& variant) {
+    constexpr int maxTrainedWorkers = 32;
+    std::vector<Scenario> pair{variant == scenario() ? m_initial : scenario(), variant};
+    if (pair[0] == pair[1] && shows(Page::Scaling)) {
+        const ScalingCurves& curves = scalingPage().curves();
+        for (std::size_t row = curves.size(); row-- > 1;)
+            if (const ScalingPoint* point = curves[row].at(variant.cluster.workers))
+                pair[1] = point->forecast.input.scenario;
+    } else if (pair[0] == pair[1] && !m_advice->advice().rows.empty()) {
+        pair[1] = m_advice->advice().rows.front().setup.scenario;
+    }
+    const auto onlyTiming = [](const Scenario& one) {
+        return isTimingStudy(one) || one.cluster.workers > maxTrainedWorkers;
+    };
+    if (std::ranges::any_of(pair, onlyTiming))
+        for (Scenario& one : pair)
+            one = animatedScenario({one, m_controls->setup().measuredSeconds});
+    emit compareWanted(pair);
+}
+
+void ExploreWindow::comparePoint(const ChartPoint& point) {
+    const int workers = int(std::lround(std::exp2(point.x)));
+    const ScalingCurves& curves = shows(Page::Scaling) ? scalingPage().curves() : m_curves;
+    const auto curve = std::ranges::find(curves, point.architecture, &ScalingCurve::kind);
+    if (curve == curves.begin() && workers == scenario().cluster.workers)
+        return compare(scenario());
+    if (const ScalingPoint* known = (curve == curves.end() ? curves.back() : *curve).at(workers))
+        compare(known->forecast.input.scenario);
 }
 
 void ExploreWindow::animate(const Scenario& variant) {
@@ -140,11 +174,8 @@ void ExploreWindow::animate(const Scenario& variant) {
 void ExploreWindow::connectParts() {
     connect(m_controls, &ExploreControls::changed, this, &ExploreWindow::takeSetup);
     connect(m_controls, &ExploreControls::held, this, &ExploreWindow::holdKnob);
-    connect(m_controls, &ExploreControls::architectureChosen, m_curvesPage,
-        &CurvesPage::addArchitecture);
     connect(m_controls, &ExploreControls::networksCompared, this, [this](const QString& other) {
-        m_curvesPage->selectDefaults(scenario());
-        scalingPage().setOtherNetwork(networkNamed(other.toStdString()));
+        scalingPage().compareNetworks(networkNamed(other.toStdString()));
         shows(Page::Scaling) ? takeSetup() : emit scalingWanted();
     });
     connect(m_footer, &ExploreFooter::adopted, this, &ExploreWindow::adopt);
@@ -152,7 +183,6 @@ void ExploreWindow::connectParts() {
         [this] { emit manualWanted(QStringLiteral("guide/validation.md")); });
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this,
         &ExploreWindow::refresh);
-    connect(&m_simulations, &ExploreSimulations::changed, this, &ExploreWindow::redraw);
     connect(&m_measurements, &Measurements::changed, this, &ExploreWindow::refresh);
     connect(&m_advisor, &Advisor::changed, this, &ExploreWindow::showAdvice);
     connect(&m_trials, &RunQueue::changed, m_advice, &AdvicePanel::refresh);
@@ -173,7 +203,8 @@ void ExploreWindow::connectParts() {
             if (row.remedy == Remedy::NormalNodes)
                 startTrial(m_trials, row.setup.scenario);
     });
-    connect(m_curvesPage, &CurvesPage::selectionChanged, this, &ExploreWindow::drawCharts);
+    connect(m_advice, &AdvicePanel::compareWanted, this, &ExploreWindow::compare);
+    connect(m_footer, &ExploreFooter::compareWanted, this, [this] { compare(chosen()); });
 }
 
 bool ExploreWindow::shows(Page page) const {
@@ -184,13 +215,9 @@ void ExploreWindow::setPage(Page page) {
     if (m_pages->currentIndex() == int(page))
         return;
     m_pages->setCurrentIndex(int(page));
-    if (page == Page::Curves)
-        m_curvesPage->grid().arrangeCharts();
     BackgroundEstimates::instance().cancel();
-    if (m_hasScenario && !isVisible()) {
-        computeCurves();
-        redraw();
-    }
+    if (m_hasScenario && !isVisible())
+        showPage();
     refresh();
 }
 
@@ -200,9 +227,7 @@ void ExploreWindow::refresh() {
     if (!area->isVisible() || !m_hasScenario)
         return;
     startSimulations();
-    computeCurves();
-    showAdvice();
-    redraw();
+    shows(Page::Advice) ? showAdvice() : showPage();
 }
 
 /// Simulations of a large cluster would compete with the other tabs for many seconds.
@@ -216,14 +241,12 @@ void ExploreWindow::hideEvent(QHideEvent*) {
 
 /// Starts only what the current page shows.
 void ExploreWindow::startSimulations() {
-    if (shows(Page::Scaling) || shows(Page::Layouts)) {
+    if (!shows(Page::Advice)) {
         m_adviceDue = m_adviceDue || m_advisor.busy();
         return m_advisor.cancel();
     }
     if (std::exchange(m_adviceDue, false))
         m_advisor.ask(asked());
-    if (!shows(Page::Advice) && std::exchange(m_simulationsDue, false))
-        m_simulations.begin(scenario(), m_controls->setup().measuredSeconds);
 }
 
 const Scenario& ExploreWindow::scenario() const {
@@ -232,7 +255,8 @@ const Scenario& ExploreWindow::scenario() const {
 
 void ExploreWindow::setScenario(const Scenario& scenario) {
     m_before.reset();
-    m_curvesPage->selectDefaults(scenario);
+    if (m_scaling)
+        m_scaling->reset(scenario);
     m_hasScenario = true;
     m_initial = scenario;
     m_controls->begin({scenario,
@@ -245,12 +269,12 @@ void ExploreWindow::setTheme(const Theme& theme) {
     for (ChartPanel* chart : m_charts)
         chart->setTheme(theme);
     m_controls->setTheme(theme);
-    m_curvesPage->setTheme(theme);
     m_advice->setTheme(theme);
     m_slowNodes->setTheme(theme);
     if (m_layouts)
         m_layouts->setTheme(theme);
-    showEquations();
+    if (m_scaling)
+        m_scaling->setTheme(theme);
 }
 
 std::optional<HostProfile> ExploreWindow::host() const {
@@ -258,11 +282,6 @@ std::optional<HostProfile> ExploreWindow::host() const {
     const bool unchanged = now.bandwidthBitsPerS == initial.bandwidthBitsPerS
         && now.latencyS == initial.latencyS && now.compute == initial.compute;
     return !now.emulate && unchanged ? m_measurements.hostProfile(scenario()) : std::nullopt;
-}
-
-std::optional<Forecast> ExploreWindow::forecastOf(const Scenario& variant) const {
-    return forecast({variant, m_controls->setup().measuredSeconds, nullptr, host()},
-        scenario().architecture.kind, scenario().cluster.workers);
 }
 
 Setup ExploreWindow::asked() const {
@@ -275,22 +294,20 @@ Setup ExploreWindow::asked() const {
     return setup;
 }
 
-Scenario ExploreWindow::plotted() const {
-    Scenario equal = scenario();
-    equal.training.epochBy = EpochBy::Samples;
-    return equal;
+Modelled ExploreWindow::plotted() const {
+    Modelled model{scenario(), m_controls->setup().measuredSeconds, nullptr, host()};
+    model.scenario.training.epochBy = EpochBy::Samples;
+    return model;
 }
 
-void ExploreWindow::computeCurves() {
-    const double seconds = m_controls->setup().measuredSeconds;
+void ExploreWindow::showPage() {
     if (shows(Page::Scaling))
-        scalingPage().showSetup(asked());
+        scalingPage().showModel(plotted());
     else if (shows(Page::Layouts))
         layoutsPage().showSetup(asked());
-    else if (!shows(Page::Equations))
-        m_curves = exploreCurves(plotted(), seconds, host());
-    if (shows(Page::Curves))
-        m_curvesPage->showSummary(plotted(), seconds, host());
+    else
+        drawEpochs();
+    showState();
 }
 
 void ExploreWindow::takeSetup() {
@@ -300,19 +317,16 @@ void ExploreWindow::takeSetup() {
     m_notes->setText(m_controls->notes().join(u' '));
     m_notes->setVisible(!m_controls->notes().isEmpty());
     m_adviceDue = true;
-    m_simulations.clear();
-    m_simulationsDue = !host();
     startSimulations();
-    computeCurves();
-    redraw();
+    showPage();
     m_redrawMs = double(timer.nsecsElapsed()) / 1e6;
 }
 
 void ExploreWindow::holdKnob(const QString& value) {
     m_before.reset();
-    if (!value.isEmpty())
-        m_before = Before{
-            scenario().architecture.kind, m_curves, value, m_advisor.advice().epochSeconds};
+    if (!value.isEmpty() && shows(Page::Advice))
+        m_before = Before{{m_curves.front().kind, value, m_curves.front().points},
+            m_advisor.advice().epochSeconds};
     showState();
     drawEpochs();
 }
@@ -320,32 +334,25 @@ void ExploreWindow::holdKnob(const QString& value) {
 void ExploreWindow::drawEpochs() {
     if (!shows(Page::Advice))
         return;
-    std::optional<ArchitectureKind> rival;
+    constexpr int minPlottedWorkers = 16;
+    std::vector kinds{scenario().architecture.kind};
     for (const Advised& row : m_advisor.advice().rows)
-        if (row.remedy == Remedy::Architecture && !rival)
-            rival = row.setup.scenario.architecture.kind;
-    Figure figure = yourEpochFigure(plotted(), m_curves, m_measurements, rival);
-    if (m_before)
-        addBefore(figure, m_before->kind, m_before->curves, m_before->value);
-    m_epochs->setFigure(figure);
-}
-
-void ExploreWindow::drawCharts() {
-    if (shows(Page::Curves))
-        m_curvesPage->draw(plotted(), m_curves, m_simulations.found(), m_measurements);
-}
-
-void ExploreWindow::redraw() {
-    drawEpochs();
-    drawCharts();
-    showState();
-    showEquations();
+        if (const ArchitectureKind kind = row.setup.scenario.architecture.kind;
+            row.remedy == Remedy::Architecture && kinds.size() == 1 && kind != kinds[0])
+            kinds.push_back(kind);
+    const Modelled model = plotted();
+    m_curves = scalingCurves(model, kinds,
+        std::clamp(2 * scenario().cluster.workers, minPlottedWorkers, maxCurveWorkers));
+    m_epochs->setFigure(yourEpochFigure(
+        model.scenario, m_curves, m_measurements, m_before ? &m_before->curve : nullptr));
 }
 
 void ExploreWindow::showAdvice() {
     // The advice may still be that of the previous slider position.
     auto breakdown = m_advisor.advice().epochSeconds > 0
-        ? forecastOf(m_advisor.advice().setup.scenario)
+        ? forecast({m_advisor.advice().setup.scenario, m_controls->setup().measuredSeconds, nullptr,
+                       host()},
+            scenario().architecture.kind, scenario().cluster.workers)
         : std::nullopt;
     // Simulated parts would not add up to a total that still comes from the formula.
     if (breakdown && breakdown->source == EstimateSource::Simulation
@@ -362,14 +369,16 @@ void ExploreWindow::showState() {
         return m_footer->setTexts(runKindText(RunKind::Simulated), layoutsPage().selectionText(),
             tr("Compute time is assumed to be proportional to the number of samples."));
     const QString pending = tr("Showing predictions until the simulation finishes …");
-    if (shows(Page::Scaling))
-        return m_footer->setTexts(sourceText(scalingPage().curves()[0].selected.estimate.source),
-            tr("These are timing estimates. They say nothing about accuracy."),
+    if (shows(Page::Scaling)) {
+        const Forecast* row = scalingPage().selected();
+        return m_footer->setTexts(sourceText(row ? row->source : EstimateSource::Formula),
+            scalingPage().assumptions(),
             scalingPage().pending()
                 ? pending
-                : tr("Real clusters are usually slower, especially with overlap."));
+                : tr("These are timing estimates. Real clusters are usually slower."));
+    }
     const bool simulated = m_advisor.advice().simulated;
-    QString state = m_advisor.busy() || m_simulations.busy() ? pending
+    QString state = m_advisor.busy() ? pending
         : simulated
         ? tr("Curves come from formulas unless labelled otherwise. The listed times are simulated.")
         : tr("These times come from formulas, because the scenario is too large to simulate here.");
@@ -378,7 +387,7 @@ void ExploreWindow::showState() {
         && !m_measurements.isCalibratedAlone(scenario());
     if (m_before)
         state = tr("Before this change: %1 per epoch at %2")
-                    .arg(durationText(m_before->epochSeconds), m_before->value);
+                    .arg(durationText(m_before->epochSeconds), m_before->curve.network);
     else if (!m_advisor.fault().isEmpty())
         state = tr("Only predictions are shown because the simulation failed: %1")
                     .arg(m_advisor.fault());
@@ -387,22 +396,6 @@ void ExploreWindow::showState() {
                    "Calibrate it with a separate single-worker run.");
     m_footer->setTexts(simulated ? runKindText(RunKind::Simulated) : tr("predicted"),
         bestSentence(m_advice->advice()), state);
-}
-
-void ExploreWindow::showEquations() {
-    if (!shows(Page::Equations))
-        return;
-    const auto found
-        = m_simulations.found().find({scenario().architecture.kind, scenario().cluster.workers});
-    auto simulated
-        = found != m_simulations.found().end() ? std::optional(found->second) : std::nullopt;
-    if (const auto own = forecastOf(scenario()); own && own->source == EstimateSource::Simulation)
-        simulated = own->epochSeconds;
-    Setup setup = asked();
-    setup.scenario.training.steps.reset();
-    m_equations->setHtml(equationText(scenario(),
-        theory::constantsOf(setup.scenario, assumedSampleCount(scenario()), setup.measuredSeconds),
-        simulated, m_measurements, m_theme));
 }
 
 } // namespace ringside

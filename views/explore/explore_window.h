@@ -2,15 +2,11 @@
 #pragma once
 
 #include "views/advice/advisor.h"
-#include "views/explore/curves_page.h"
-#include "views/explore/explore_simulations.h"
+#include "views/explore/scaling_curves.h"
 #include "views/portable/theme/theme.h"
 #include "views/runs/run_queue.h"
 
-#include <QElapsedTimer>
 #include <QWidget>
-
-#include <array>
 
 class QLabel;
 class QStackedWidget;
@@ -22,18 +18,16 @@ class ChartPanel;
 class ExploreControls;
 class ExploreFooter;
 class LayoutsPage;
-class MarkupView;
 class ScalingPage;
+struct ChartPoint;
 class SlowNodesPanel;
 
-/// What if: sliders at the left; first the epoch of this set-up, what would help most, and its
-/// curve against the workers. Two more pages have every architecture's curves, which move under the
-/// finger with simulated and measured dots, and the equations with their numbers. Nothing runs but
-/// what somebody tries.
+/// The pages of the What if tab, beside the sliders that they share: what would help most, scaling
+/// and layouts.
 class ExploreWindow : public QWidget {
     Q_OBJECT
 public:
-    enum class Page { Advice, Scaling, Curves, Equations, Layouts };
+    enum class Page { Advice, Scaling, Layouts };
 
     /// `coordinator`: the ringside-cli program; `runs`: the folder in which tried set-ups are kept.
     ExploreWindow(Measurements& measurements, const QString& coordinator, const QString& runs,
@@ -48,10 +42,7 @@ public:
     void setTheme(const Theme& theme);
     /// How long the last redrawing took, in ms: from the slider's move to the charts' new figures.
     double lastRedrawMilliseconds() const { return m_redrawMs; }
-    const ExploreSimulations& simulations() const { return m_simulations; }
     const Advisor& advisor() const { return m_advisor; }
-    /// The charts of the Curves page; each is null until it is first shown.
-    std::array<ChartPanel*, 4> charts() const { return m_curvesPage->grid().charts(); }
 
 signals:
     /// The user wants the main window to have this set-up, and to run it at once or not.
@@ -60,6 +51,8 @@ signals:
     void explainWanted(ringside::ArchitectureKind kind, int workers);
     /// The user wants this timing study simulated and shown in the Run tab.
     void animationWanted(const ringside::Scenario& scenario);
+    /// The first scenario is the baseline.
+    void compareWanted(const std::vector<ringside::Scenario>& scenarios);
     void scalingWanted();
     /// `page` is relative to resources/docs.
     void manualWanted(const QString& page);
@@ -74,9 +67,7 @@ protected:
 private:
     /// The set-up as it was when a knob was taken.
     struct Before {
-        ArchitectureKind kind = ArchitectureKind::Ring;
-        std::vector<ExploreCurve> curves;
-        QString value; ///< of the knob
+        ScalingCurve curve; ///< named after the value of the knob
         double epochSeconds = 0;
     };
 
@@ -89,34 +80,34 @@ private:
     ScalingPage& scalingPage();
     LayoutsPage& layoutsPage();
     void adopt(bool run);
+    /// The selected row, or else the scenario of the sliders.
+    Scenario chosen();
+    /// Beside the scenario of the sliders; if that is the variant, beside what it was changed from.
+    void compare(const Scenario& variant);
+    void comparePoint(const ChartPoint& point);
     void animate(const Scenario& variant);
     void connectParts();
     void takeSetup();
     void holdKnob(const QString& value);
-    void redraw();
     void drawEpochs();
-    void drawCharts();
     void showAdvice();
     void showState();
 
-    void showEquations();
     Setup asked() const;
     /// The scenario of the charts: as in the advice, every architecture processes equal samples.
-    Scenario plotted() const;
+    Modelled plotted() const;
     /// This host, for a scenario without emulation whose costs no slider has changed.
     std::optional<HostProfile> host() const;
-    void computeCurves();
-    std::optional<Forecast> forecastOf(const Scenario& variant) const;
+    void showPage();
 
     Measurements& m_measurements;
     Theme m_theme = Theme::light();
-    ExploreSimulations m_simulations;
     Advisor m_advisor;
     RunQueue m_trials;
-    std::vector<ExploreCurve> m_curves;
+    ScalingCurves m_curves; ///< of the chart beside the advice
     std::optional<Before> m_before;
     double m_redrawMs = 0;
-    bool m_simulationsDue = false, m_adviceDue = false, m_hasScenario = false;
+    bool m_adviceDue = false, m_hasScenario = false;
     Scenario m_initial;
 
     std::vector<ChartPanel*> m_charts; ///< of all pages
@@ -125,12 +116,10 @@ private:
     AdvicePanel* m_advice;
     ChartPanel* m_epochs;
     SlowNodesPanel* m_slowNodes;
-    CurvesPage* m_curvesPage;
     ScalingPage* m_scaling = nullptr;
     LayoutsPage* m_layouts = nullptr;
     QLabel* m_notes;
     ExploreFooter* m_footer;
-    MarkupView* m_equations;
 };
 
 } // namespace ringside

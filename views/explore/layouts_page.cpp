@@ -6,52 +6,19 @@
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
+#include "views/runs/result_table.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QCoreApplication>
-#include <QHeaderView>
-#include <QPainter>
 #include <QPushButton>
-#include <QStyledItemDelegate>
-#include <QTreeWidget>
 
 #include <algorithm>
 
 namespace ringside {
 
 namespace {
-
-enum LayoutColumn : std::uint8_t {
-    GridColumn,
-    ScheduleColumn,
-    MicrobatchColumn,
-    StepColumn,
-    BarColumn,
-    IdleColumn,
-    MemoryColumn,
-    NoteColumn
-};
-constexpr int numberColumns[]{MicrobatchColumn, StepColumn, IdleColumn, MemoryColumn};
-constexpr int barLengthRole = Qt::UserRole, barColourRole = Qt::UserRole + 1;
-
-/// Draws a cell's value from 0 to 1 as a bar.
-class StepBarDelegate : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-    void paint(QPainter* painter, const QStyleOptionViewItem& option,
-        const QModelIndex& index) const override {
-        QStyledItemDelegate::paint(painter, option, index);
-        if (const double length = index.data(barLengthRole).toDouble(); length > 0)
-            painter->fillRect(QRectF(option.rect.left() + 6, option.rect.center().y() - 4,
-                                  std::max(1.0, length * (option.rect.width() - 12)), 10),
-                index.data(barColourRole).value<QColor>());
-    }
-    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const override {
-        return {90, option.fontMetrics.height() + 10};
-    }
-};
 
 QString layoutLabel(const ParallelGrid& grid) {
     return QStringLiteral("%1 × %2 × %3").arg(grid.replicas).arg(grid.stages).arg(grid.tensorRanks);
@@ -101,23 +68,24 @@ QString droppedSettingsText(const std::vector<Layout>& layouts) {
     return sentences.join(u' ');
 }
 
-void fillLayoutRow(QTreeWidgetItem& item, const Layout& layout) {
+ResultRow layoutRow(const Layout& layout, const Scenario& scenario, double slowest) {
     const ParallelGrid& grid = layout.grid;
-    const QString none = QStringLiteral("–");
-    QString schedule = grid.stages > 1 ? scheduleName(grid.schedule) : none;
+    const QString remark = layoutRemark(layout, scenario);
+    const auto style
+        = layout.status == LayoutStatus::Fits ? ResultRow::Style::Normal : ResultRow::Style::Dimmed;
+    if (!layout.isPossible())
+        return {{{layoutLabel(grid) + QStringLiteral(" – ") + remark}}, style};
+    QString schedule = grid.stages > 1 ? scheduleName(grid.schedule) : QStringLiteral("–");
     if (grid.virtualStages > 1)
         schedule += QStringLiteral(", v = %1").arg(grid.virtualStages);
-    item.setText(GridColumn, layoutLabel(grid));
-    item.setText(ScheduleColumn, schedule);
-    item.setText(MicrobatchColumn, QString::number(grid.microbatches));
-    item.setText(StepColumn,
-        (layout.simulated ? QString() : QStringLiteral("≈ ")) + durationText(layout.stepSeconds));
+    ResultCell step{durationText(layout.stepSeconds)};
     if (!layout.simulated)
-        item.setToolTip(StepColumn, LayoutsPage::tr("Estimated by formula: too large to simulate"));
-    item.setText(IdleColumn, shareText(layout.idleFraction));
-    item.setText(MemoryColumn, bytesText(layout.peakBytes));
-    for (const int column : numberColumns)
-        item.setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+        step = {QStringLiteral("≈ ") + step.text,
+            LayoutsPage::tr("Estimated by formula: too large to simulate")};
+    return {{{layoutLabel(grid)}, {schedule}, {QString::number(grid.microbatches)}, step,
+                {.bar = layout.stepSeconds / slowest}, {shareText(layout.idleFraction)},
+                {bytesText(layout.peakBytes)}, {remark}},
+        style};
 }
 
 QString layoutsSentence(const LayoutRanking& result) {
@@ -148,22 +116,10 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     , m_limited(new QCheckBox(tr("Limit the memory")))
     , m_limit(new QuantitySlider(
           tr("Memory per worker"), Unit::Bytes, 1e4, 1e9, QuantitySlider::Scale::Logarithmic))
-    , m_table(new QTreeWidget)
+    , m_table(new ResultTableView(tr("Layouts")))
     , m_animate(new QPushButton(tr("Animate"))) {
     m_limit->setLimits(1, 1e15);
     m_limit->setValue(1e6);
-    m_table->setAccessibleName(tr("Layouts"));
-    m_table->setHeaderLabels({tr("Data × pipeline × tensor"), tr("Schedule"), tr("Micro-batches"),
-        tr("Step time"), QString(), tr("Idle"), tr("Peak memory"), QString()});
-    for (const int column : numberColumns)
-        m_table->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
-    m_table->setUniformRowHeights(true);
-    m_table->setRootIsDecorated(false);
-    m_table->setFrameShape(QFrame::NoFrame);
-    m_table->setAllColumnsShowFocus(true);
-    m_table->setItemDelegateForColumn(BarColumn, new StepBarDelegate(m_table));
-    m_table->header()->setSectionsMovable(false);
-    m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_animate->setToolTip(tr("Simulates a few steps and shows them in the Run tab"));
 
     auto* controls = new QHBoxLayout;
@@ -210,13 +166,12 @@ void LayoutsPage::showSetup(const Setup& setup) {
 }
 
 void LayoutsPage::setTheme(const Theme& theme) {
-    m_theme = theme;
-    showResult();
+    m_table->setTheme(theme);
 }
 
 const Layout* LayoutsPage::selected() const {
     const std::vector<Layout>& layouts = m_ranking.layouts;
-    const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
+    const auto row = static_cast<std::size_t>(m_table->currentRow());
     return !pending() && row < layouts.size() && layouts[row].isPossible() ? &layouts[row]
                                                                            : nullptr;
 }
@@ -261,30 +216,16 @@ void LayoutsPage::showResult() {
     m_answer->setText(layoutsSentence(result));
     m_dropped->setText(droppedSettingsText(result.layouts));
     m_dropped->setHidden(m_dropped->text().isEmpty());
-    m_table->header()->setSectionResizeMode(QHeaderView::Fixed); // measures once, not per row
-    m_table->clear();
     double slowest = 0;
     for (const Layout& layout : result.layouts)
         slowest = std::max(slowest, layout.stepSeconds);
-    for (const Layout& layout : result.layouts) {
-        auto* item = new QTreeWidgetItem(m_table);
-        const bool fits = layout.status == LayoutStatus::Fits;
-        const QString remark = layoutRemark(layout, result.setup.scenario);
-        if (layout.isPossible()) {
-            fillLayoutRow(*item, layout);
-            item->setText(NoteColumn, remark);
-        } else {
-            item->setText(GridColumn, layoutLabel(layout.grid) + QStringLiteral(" – ") + remark);
-            item->setFirstColumnSpanned(true);
-        }
-        item->setData(BarColumn, barLengthRole, slowest > 0 ? layout.stepSeconds / slowest : 0);
-        item->setData(
-            BarColumn, barColourRole, fits ? m_theme.ink : m_theme.soft(m_theme.ink, 0.35));
-        for (int column = 0; !fits && column <= NoteColumn; ++column)
-            item->setForeground(column, m_theme.secondary);
-    }
-    m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_table->setCurrentItem(m_table->topLevelItem(0));
+    ResultTable table{{tr("Data × pipeline × tensor"), tr("Schedule"), tr("Micro-batches"),
+                          tr("Step time"), QString(), tr("Idle"), tr("Peak memory"), QString()},
+        {}};
+    for (const Layout& layout : result.layouts)
+        table.rows.push_back(layoutRow(layout, result.setup.scenario, slowest));
+    m_table->setTable(table);
+    m_table->setCurrentRow(0);
     showSelection();
 }
 

@@ -10,11 +10,11 @@
 class QCheckBox;
 class QLabel;
 class QPushButton;
-class QTreeWidget;
 
 namespace ringside {
 
 class QuantitySlider;
+class ResultTableView;
 
 struct LayoutRanking {
     Setup setup;
@@ -54,12 +54,11 @@ private:
     std::optional<Setup> m_setup;
     LayoutRanking m_ranking;
     LatestJob m_search;
-    Theme m_theme = Theme::light();
     QLabel* m_answer;
     QLabel* m_dropped;
     QCheckBox* m_limited;
     QuantitySlider* m_limit;
-    QTreeWidget* m_table;
+    ResultTableView* m_table;
     QPushButton* m_animate;
 };
 

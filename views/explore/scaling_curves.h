@@ -1,46 +1,50 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/advice/remedies.h"
-#include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/cluster_links.h"
-#include "views/figure/figure.h"
+#include "views/scenario/forecast.h"
 
-#include <array>
-#include <cstdint>
 #include <vector>
 
 namespace ringside {
 
 struct ScalingPoint {
     int workers = 0;
-    EpochEstimate estimate;
-    bool pending = false; ///< the formula's value, until BackgroundEstimates::changed()
+    Forecast forecast;
+    bool exceedsData = false; ///< the global batch does, so there is a step but no epoch
+    std::optional<Forecast> simulated; ///< a check of the formula
 };
 
-/// A scenario on one network, from 1 to 1,024 workers.
+/// The predictions for one architecture on one network. Impossible worker counts are omitted.
 struct ScalingCurve {
-    QString network;
-    ModelInput input; ///< at the selected worker count
-    ScalingPoint selected;
+    ArchitectureKind kind = ArchitectureKind::Ring;
+    QString network; ///< empty for that of the scenario
     std::vector<ScalingPoint> points;
+
+    /// Null if there is none.
+    const ScalingPoint* at(int workers) const;
 };
-using NetworkComparison = std::array<ScalingCurve, 2>;
+using ScalingCurves = std::vector<ScalingCurve>;
 
-/// The scenario on its own network and on `other`. Points that no formula covers are simulated in
-/// the background, if that is affordable.
-NetworkComparison compareNetworks(const Setup& setup, const LinkPreset& other);
+constexpr int maxCurveWorkers = 1024;
 
-/// Which network is faster at the selected worker count, and by how much.
-QString comparisonSentence(const NetworkComparison& curves);
+/// At powers of two up to `maxWorkers`, rounded down to whole nodes or racks, and at the scenario's
+/// own worker count. Points that no formula covers are simulated in the background.
+ScalingCurves scalingCurves(const Modelled& model, const std::vector<ArchitectureKind>& kinds,
+    int maxWorkers = maxCurveWorkers);
+/// The scenario's architecture on another network.
+ScalingCurve scalingCurveOn(const LinkPreset& network, Modelled model);
 
-enum class ScalingQuantity : std::uint8_t { StepTime, Throughput, Efficiency };
-inline constexpr std::array scalingQuantities{
-    ScalingQuantity::StepTime, ScalingQuantity::Throughput, ScalingQuantity::Efficiency};
+/// Adds the simulations that have finished, and requests the others: up to 64 workers and at the
+/// scenario's worker count. Returns whether any is pending.
+bool addSimulations(ScalingCurves& curves, const Scenario& scenario);
 
-QString scalingTitle(ScalingQuantity quantity);
-QString scalingValueText(ScalingQuantity quantity, const EpochEstimate& estimate);
-/// x is log2 of the worker count.
-Figure scalingFigure(ScalingQuantity quantity, const NetworkComparison& curves);
+/// Names the curve with the highest throughput at this worker count; empty if none has a point
+/// there.
+QString fastestSentence(const ScalingCurves& curves, int workers);
+/// Which network is faster at the scenario's worker count, and by how much.
+QString networkSentence(const Forecast& own, const Forecast& other);
+/// What the curves of pipeline and tensor parallelism vary.
+QString splitScalingText(const Scenario& scenario);
 
 } // namespace ringside

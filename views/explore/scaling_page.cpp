@@ -2,17 +2,23 @@
 #include "views/explore/scaling_page.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/simulated/epoch_time.h"
-#include "views/explore/explore_curves.h"
+#include "engine/scenario/sample_count.h"
+#include "views/charts/run_figures.h"
+#include "views/explore/equation_text.h"
+#include "views/explore/fastest_architecture.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/background_estimates.h"
+#include "views/runs/result_table.h"
+#include "views/scenario/architecture_box.h"
 #include "views/scenario/choice_list.h"
 #include "views/widgets/plain_label.h"
+#include "views/widgets/plain_texts.h"
 
 #include <QBoxLayout>
-#include <QGridLayout>
+#include <QComboBox>
+#include <QMenu>
 #include <QPushButton>
 
 #include <algorithm>
@@ -20,121 +26,278 @@
 
 namespace ringside {
 
-ScalingPage::ScalingPage(const std::function<ChartPanel*()>& createChart)
-    : m_answer(wrappedLabel({}, "lessonValue", this))
-    , m_ownNetwork(new ElidedLabel("plain", this))
-    , m_otherNetwork(new QComboBox)
-    , m_hint(wrappedLabel({}, "secondary", this)) {
-    m_otherNetwork->setAccessibleName(tr("Network to compare with"));
-    m_otherNetwork->setToolTip(m_otherNetwork->accessibleName());
-    addChoices(m_otherNetwork, clusterNetworkChoices());
-    setOtherNetwork(networkNamed("infiniband-100"));
-    connect(m_otherNetwork, &QComboBox::activated, this, &ScalingPage::otherNetworkChosen);
+namespace {
 
-    auto* charts = new QHBoxLayout;
-    for (ChartPanel*& chart : m_charts) {
-        chart = createChart();
-        charts->addWidget(chart, 1);
-        connect(chart, &ChartPanel::markerClicked, this,
-            [this](double x) { emit workersChosen(int(std::lround(std::exp2(x)))); });
-    }
+constexpr std::array tableQuantities{ScalingQuantity::EpochTime, ScalingQuantity::StepTime,
+    ScalingQuantity::Throughput, ScalingQuantity::Efficiency};
+
+ResultRow scalingRow(const QString& name, const ScalingPoint* point) {
+    if (!point)
+        return {{{ScalingPage::tr("%1 – impossible with this model and cluster").arg(name)}},
+            ResultRow::Style::Dimmed};
+    const Forecast& known = point->forecast;
+    const QString prefix
+        = known.source == EstimateSource::Approximation ? QStringLiteral("≈ ") : QString();
+    ResultRow row{{{name}}};
+    for (const ScalingQuantity quantity : tableQuantities)
+        row.cells.push_back({prefix + scalingValueText(quantity, known), sourceText(known.source)});
+    if (point->exceedsData)
+        row.cells[1]
+            = {QStringLiteral("–"), ScalingPage::tr("The global batch exceeds the data set.")};
+    if (point->simulated || known.source == EstimateSource::Simulation)
+        row.cells.push_back({durationText(point->simulated.value_or(known).stepSeconds)});
+    else if (known.simulating)
+        row.cells.push_back({ScalingPage::tr("pending …")});
+    else
+        row.cells.push_back({QStringLiteral("–"), ScalingPage::tr("Not simulated")});
+    return row;
+}
+
+} // namespace
+
+ScalingPage::ScalingPage(
+    const Measurements& measurements, const std::function<ChartPanel*()>& createChart)
+    : m_measurements(measurements)
+    , m_answer(wrappedLabel({}, "value", this))
+    , m_crossover(wrappedLabel({}, "secondary", this))
+    , m_network(new QComboBox)
+    , m_animate(new QPushButton(tr("Animate")))
+    , m_equationsButton(new QPushButton(tr("Equations")))
+    , m_table(new ResultTableView(tr("Predictions at the selected worker count")))
+    , m_equations(new MarkupView) {
+    auto* architectures = new QPushButton(tr("Architectures"));
+    auto* menu = new QMenu(architectures);
+    architectures->setMenu(menu);
+    m_network->setAccessibleName(tr("Network to compare with"));
+    m_network->addItem(tr("No second network"));
+    addChoices(m_network, clusterNetworkChoices());
     auto* sources = new QPushButton(tr("Sources of the presets"));
     sources->setObjectName(QStringLiteral("link"));
-    connect(sources, &QPushButton::clicked, this, &ScalingPage::sourcesWanted);
-    auto* footnote = new QHBoxLayout;
-    footnote->addWidget(m_hint, 1);
-    footnote->addWidget(sources);
+    m_animate->setToolTip(
+        tr("Simulates a few steps of the selected row and shows them in the Run tab"));
+    m_equationsButton->setObjectName(QStringLiteral("toggle"));
+    m_equationsButton->setCheckable(true);
+    m_equations->setAccessibleName(tr("Equations"));
+    m_equations->setObjectName(QStringLiteral("paper"));
+    m_equations->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_equations->hide();
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->addWidget(makeTable());
-    column->addLayout(charts, 1);
-    column->addLayout(footnote);
-}
-
-QWidget* ScalingPage::makeTable() {
+    auto* controls = new QHBoxLayout;
+    for (QWidget* control :
+        QWidgetList{architectures, m_network, sources, m_animate, m_equationsButton})
+        controls->addWidget(control);
+    controls->insertStretch(3);
     auto* panel = new QFrame;
     panel->setObjectName(QStringLiteral("panel"));
-    panel->setMinimumWidth(600); // a long value must not widen the window
-    auto* grid = new QGridLayout(panel);
-    grid->setContentsMargins(14, 10, 14, 10);
-    grid->setHorizontalSpacing(12);
-    QStringList headings;
-    for (const ScalingQuantity quantity : scalingQuantities)
-        headings << scalingTitle(quantity);
-    headings << tr("Simulated step");
-    const int buttonColumn = int(headings.size()) + 1;
-    grid->addWidget(m_answer, 0, 0, 1, buttonColumn + 1);
-    grid->addWidget(plainLabel(tr("Network"), "secondary", panel), 1, 0);
-    m_ownNetwork->setContentsMargins(9, 0, 0, 0);
-    grid->addWidget(m_ownNetwork, 2, 0);
-    grid->addWidget(m_otherNetwork, 3, 0);
-    for (int column = 1; column < buttonColumn; ++column) {
-        grid->addWidget(
-            plainLabel(headings[column - 1], "secondary", panel), 1, column, Qt::AlignRight);
-        grid->setColumnStretch(column, 1);
-    }
-    for (std::size_t i = 0; i < m_rows.size(); ++i) {
-        const int line = int(i) + 2;
-        int column = 1;
-        for (QLabel*& value : m_rows[i].values)
-            grid->addWidget(value = plainLabel({}, "value", panel), line, column++, Qt::AlignRight);
-        grid->addWidget(
-            m_rows[i].simulated = plainLabel({}, "plain", panel), line, column, Qt::AlignRight);
-        auto* animate = new QPushButton(tr("Animate"));
-        animate->setAccessibleName(tr("Animate network %1").arg(i + 1));
-        animate->setToolTip(tr("Simulates a few steps and shows them in the Run tab"));
-        connect(animate, &QPushButton::clicked, this,
-            [this, i] { emit animationWanted(m_curves[i].input.scenario); });
-        grid->addWidget(animate, line, buttonColumn);
-    }
-    return panel;
+    auto* inside = new QVBoxLayout(panel);
+    inside->setSpacing(4);
+    inside->addLayout(controls);
+    inside->addWidget(m_answer);
+    inside->addWidget(m_table);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->addWidget(panel);
+    column->addWidget(createChartRow(createChart), 1);
+    column->addWidget(m_equations, 1);
+    column->addWidget(m_crossover);
+
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillArchitectureMenu(menu); });
+    connect(m_network, &QComboBox::activated, this, &ScalingPage::curvesChosen);
+    connect(sources, &QPushButton::clicked, this, &ScalingPage::sourcesWanted);
+    connect(m_equationsButton, &QPushButton::toggled, this, &ScalingPage::showBody);
+    connect(m_table, &QTreeWidget::currentItemChanged, this, &ScalingPage::showBody);
+    connect(m_table, &QTreeWidget::currentItemChanged, this, &ScalingPage::selectionChanged);
+    connect(m_animate, &QPushButton::clicked, this,
+        [this] { emit animationWanted(selected()->input.scenario); });
 }
 
-void ScalingPage::setOtherNetwork(const LinkPreset& network) {
-    m_otherNetwork->setCurrentIndex(int(&network - clusterNetworks().data()));
+QWidget* ScalingPage::createChartRow(const std::function<ChartPanel*()>& createChart) {
+    auto* row = new QHBoxLayout(new QWidget);
+    row->setContentsMargins({});
+    for (std::size_t index = 0; index < m_charts.size(); ++index) {
+        ChartPanel* chart = m_charts[index] = createChart();
+        QComboBox* quantity = m_quantities[index] = new QComboBox;
+        quantity->setObjectName(QStringLiteral("compact"));
+        quantity->setAccessibleName(tr("Chart %1").arg(index + 1));
+        quantity->addItems(scalingTitles());
+        chart->replaceTitle(quantity);
+        row->addWidget(chart, 1);
+        connect(quantity, &QComboBox::activated, this, &ScalingPage::showBody);
+        connect(
+            chart, &ChartPanel::curveHovered, this, [this](std::optional<ArchitectureKind> kind) {
+                m_hovered = kind;
+                showBody();
+            });
+        connect(
+            chart, &ChartPanel::curveClicked, this, [this](std::optional<ArchitectureKind> kind) {
+                m_pinned = kind == m_pinned ? std::nullopt : kind;
+                showBody();
+            });
+        connect(chart, &ChartPanel::pointClicked, this, [this](const ChartPoint& point) {
+            const auto curve = std::ranges::find(m_curves, point.architecture, &ScalingCurve::kind);
+            m_table->setCurrentRow(
+                int(std::min(curve - m_curves.begin(), std::ssize(m_curves) - 1)));
+            emit workersChosen(int(std::lround(std::exp2(point.x))));
+        });
+    }
+    return row->parentWidget();
 }
 
-void ScalingPage::showRow(const Row& row, const ScalingCurve& curve) {
-    const EpochEstimate& estimate = curve.selected.estimate;
-    const QString prefix
-        = estimate.source == EstimateSource::Approximation ? QStringLiteral("≈ ") : QString();
-    for (std::size_t i = 0; i < row.values.size(); ++i)
-        row.values[i]->setText(prefix + scalingValueText(scalingQuantities[i], estimate));
-    m_pending = m_pending || std::ranges::any_of(curve.points, &ScalingPoint::pending);
-    // The selected point may take half a minute, which is enough for FSDP on 1,024 workers.
-    constexpr double maxTransfersPerStep = 3e7;
-    if (transfersPerStep(curve.input.scenario) > maxTransfersPerStep) {
-        row.simulated->setText(tr("too many messages"));
-    } else if (const auto simulated = BackgroundEstimates::instance().request(curve.input)) {
-        row.simulated->setText(simulated->source == EstimateSource::Simulation
-                ? durationText(simulated->stepSeconds)
-                : tr("failed"));
-    } else {
-        row.simulated->setText(tr("pending …"));
-        m_pending = true;
+void ScalingPage::fillArchitectureMenu(QMenu* menu) {
+    const auto addChoice
+        = [this, menu](const QString& text, const std::vector<ArchitectureKind>& kinds) {
+              return menu->addAction(text, this, [this, kinds] {
+                  m_kinds = kinds;
+                  emit curvesChosen();
+              });
+          };
+    menu->clear();
+    std::vector<ArchitectureKind> all;
+    for (const ArchitectureGroup& group : architectureGroups()) {
+        for (const ArchitectureKind kind : group.kinds) {
+            std::vector<ArchitectureKind> toggled = m_kinds;
+            const bool own = kind == m_model.scenario.architecture.kind,
+                       shown = std::erase(toggled, kind) > 0;
+            if (!shown)
+                toggled.push_back(kind);
+            QAction* action = addChoice(architectureName(kind), toggled);
+            action->setCheckable(true);
+            action->setChecked(shown || own);
+            action->setEnabled(!own);
+            all.push_back(kind);
+        }
+        menu->addSeparator();
+    }
+    menu->insertActions(menu->actions().front(),
+        {addChoice(tr("Default selection"), relevantArchitectures(m_model.scenario)),
+            addChoice(tr("All architectures"), all), menu->addSeparator()});
+}
+
+void ScalingPage::reset(const Scenario& scenario) {
+    m_kinds = relevantArchitectures(scenario);
+    m_hovered = m_pinned = std::nullopt;
+    m_quantities[0]->setCurrentIndex(
+        int(isTimingStudy(scenario) ? ScalingQuantity::StepTime : ScalingQuantity::EpochTime));
+    m_quantities[1]->setCurrentIndex(int(ScalingQuantity::Efficiency));
+}
+
+void ScalingPage::compareNetworks(const LinkPreset& other) {
+    m_kinds.clear();
+    m_network->setCurrentIndex(int(&other - clusterNetworks().data()) + 1);
+    m_quantities[0]->setCurrentIndex(int(ScalingQuantity::StepTime));
+}
+
+void ScalingPage::setTheme(const Theme& theme) {
+    m_theme = theme;
+    m_table->setTheme(theme);
+    showBody();
+}
+
+void ScalingPage::showModel(const Modelled& model) {
+    m_model = model;
+    const Scenario& scenario = model.scenario;
+    std::vector<ArchitectureKind> kinds = m_kinds;
+    std::erase(kinds, scenario.architecture.kind);
+    kinds.insert(kinds.begin(), scenario.architecture.kind);
+    m_curves = scalingCurves(model, kinds);
+    if (m_network->currentIndex() > 0)
+        m_curves.push_back(
+            scalingCurveOn(clusterNetworks()[std::size_t(m_network->currentIndex() - 1)], model));
+    m_pending = !model.host && addSimulations(m_curves, scenario);
+    const ScalingPoint *own = m_curves.front().at(scenario.cluster.workers),
+                       *other = m_curves.back().at(scenario.cluster.workers);
+    const bool twoNetworks = m_network->currentIndex() > 0 && own && other;
+    m_answer->setText(twoNetworks ? networkSentence(own->forecast, other->forecast)
+                                  : fastestSentence(m_curves, scenario.cluster.workers));
+    m_crossover->setText(twoNetworks
+            ? QString()
+            : crossoverSentence(scenario, fastestBySize(scenario, *model.computeSeconds)));
+    showTable();
+    showBody();
+}
+
+void ScalingPage::showTable() {
+    constexpr int maxVisibleRows = 5;
+    const Scenario& scenario = m_model.scenario;
+    ResultTable table{{workersText(scenario.cluster.workers)}, {}};
+    for (const ScalingQuantity quantity : tableQuantities)
+        table.columns << scalingTitles()[qsizetype(quantity)];
+    table.columns << tr("Simulated step");
+    for (const ScalingCurve& curve : m_curves) {
+        QString name = capital(architectureShortName(curve.kind));
+        if (m_network->currentIndex() > 0)
+            name += QStringLiteral(", ")
+                + (curve.network.isEmpty() ? networkName(scenario) : curve.network);
+        table.rows.push_back(scalingRow(name, curve.at(scenario.cluster.workers)));
+    }
+    m_table->setTable(table);
+    m_table->setFixedHeight(m_table->heightForRows(std::min(maxVisibleRows, int(m_curves.size()))));
+    if (m_table->currentRow() < 0)
+        m_table->setCurrentRow(0);
+}
+
+const Forecast* ScalingPage::selected() const {
+    const auto row = std::size_t(m_table->currentRow());
+    const ScalingPoint* point
+        = row < m_curves.size() ? m_curves[row].at(m_model.scenario.cluster.workers) : nullptr;
+    return point ? &point->forecast : nullptr;
+}
+
+void ScalingPage::showBody() {
+    if (m_curves.empty())
+        return;
+    const bool equations = m_equationsButton->isChecked();
+    m_animate->setEnabled(selected() != nullptr);
+    if (!m_charts[0]->isEnlarged() && !m_charts[1]->isEnlarged())
+        m_charts[0]->parentWidget()->setHidden(equations);
+    m_equations->setVisible(equations);
+    m_crossover->setHidden(equations || m_crossover->text().isEmpty());
+    if (equations)
+        return showEquations();
+    const auto row = std::min(std::size_t(m_table->currentRow()), m_curves.size() - 1);
+    for (std::size_t index = 0; index < m_charts.size(); ++index) {
+        const auto quantity = ScalingQuantity(m_quantities[index]->currentIndex());
+        Figure figure = scalingFigure(quantity, m_model.scenario,
+            quantity == ScalingQuantity::Breakdown ? ScalingCurves{m_curves[row]} : m_curves,
+            m_measurements);
+        if (const auto kind = m_hovered ? m_hovered : m_pinned)
+            highlightArchitecture(figure, *kind);
+        m_charts[index]->setFigure(figure);
     }
 }
 
-void ScalingPage::showSetup(const Setup& setup) {
-    m_curves
-        = compareNetworks(setup, clusterNetworks()[std::size_t(m_otherNetwork->currentIndex())]);
-    m_pending = false;
-    m_answer->setText(comparisonSentence(m_curves));
-    m_ownNetwork->setText(m_curves[0].network);
-    for (std::size_t i = 0; i < m_rows.size(); ++i)
-        showRow(m_rows[i], m_curves[i]);
-    for (std::size_t i = 0; i < m_charts.size(); ++i)
-        m_charts[i]->setFigure(scalingFigure(scalingQuantities[i], m_curves));
-    QStringList hints{tr("The batch size per worker is constant. Click a point to select it.")};
-    if (splitsModel(setup.scenario.architecture.kind))
-        hints = {splitScalingText(setup.scenario),
-            tr("The global batch is constant, and impossible splits are omitted.")};
-    if (const auto& table = setup.scenario.cluster.allreduceTable)
-        hints << tr("Only the first network uses the table, and only %1 workers were measured.")
-                     .arg(table->workers);
-    hints << theoryText(std::string(m_curves[0].points.back().estimate.formulaLimit));
-    m_hint->setText(hints.join(u' ').trimmed());
+void ScalingPage::showEquations() {
+    const Forecast* known = selected();
+    if (!known)
+        return m_equations->clear();
+    const ScalingPoint& point
+        = *m_curves[std::size_t(m_table->currentRow())].at(m_model.scenario.cluster.workers);
+    const Forecast& checked = point.simulated ? *point.simulated : *known;
+    ModelInput input = known->input;
+    input.scenario.training.steps.reset();
+    m_equations->setHtml(equationText(
+        m_table->currentRow() == 0 && !point.exceedsData ? m_model.scenario : input.scenario,
+        theory::constantsOf(input.scenario, input.samples, input.computeSeconds),
+        checked.source == EstimateSource::Simulation ? std::optional(checked.epochSeconds)
+                                                     : std::nullopt,
+        m_measurements, m_theme));
+}
+
+QString ScalingPage::assumptions() const {
+    const Scenario& scenario = m_model.scenario;
+    QStringList sentences{splitsModel(scenario.architecture.kind)
+            ? QString()
+            : tr("The batch size per worker is constant.")};
+    if (std::ranges::any_of(m_curves, splitsModel, &ScalingCurve::kind))
+        sentences << tr("Pipeline and tensor parallelism: %1 Impossible splits are omitted.")
+                         .arg(splitScalingText(scenario));
+    if (const auto& table = scenario.cluster.allreduceTable)
+        sentences << tr("Only ring allreduces on the first network use the measured times, which "
+                        "are for %1 workers.")
+                         .arg(table->workers);
+    if (!m_curves.empty() && !m_curves.front().points.empty())
+        sentences << theoryText(std::string(m_curves.front().points.back().forecast.formulaLimit));
+    return sentences.join(u' ').simplified();
 }
 
 } // namespace ringside

@@ -145,6 +145,11 @@ bool ChartPanel::isEnlarged() const {
     return m_enlarge->isChecked();
 }
 
+void ChartPanel::replaceTitle(QWidget* control) {
+    m_title->hide();
+    m_header->insertWidget(0, control);
+}
+
 void ChartPanel::addHeaderWidget(QWidget* widget) {
     m_header->insertWidget(m_header->count() - 2, widget);
 }
@@ -261,11 +266,12 @@ bool ChartPanel::eventFilter(QObject* watched, QEvent* event) {
             m_pressedAt = mouse->pos();
     if (event->type() == QEvent::Leave)
         hover({});
-    if (event->type() == QEvent::MouseButtonRelease)
-        emit curveClicked(curveAt(*m_chart, static_cast<QMouseEvent*>(event)->position()));
-    if (event->type() == QEvent::MouseButtonRelease)
-        if (const auto x = markerAt(*m_chart, static_cast<QMouseEvent*>(event)->position()))
-            emit markerClicked(*x);
+    if (event->type() == QEvent::MouseButtonRelease
+        && static_cast<QMouseEvent*>(event)->button() == Qt::LeftButton) {
+        const QPointF position = static_cast<QMouseEvent*>(event)->position();
+        const auto point = pointAt(*m_chart, position);
+        point ? emit pointClicked(*point) : emit curveClicked(curveAt(*m_chart, position));
+    }
     if (event->type() == QEvent::MouseButtonDblClick)
         if (const auto dot = measuredDotAt(*m_chart, static_cast<QMouseEvent*>(event)->position()))
             emit dotActivated(dot->architecture, dot->x);
@@ -278,6 +284,13 @@ void ChartPanel::hover(const std::optional<ArchitectureKind>& architecture) {
 }
 
 void ChartPanel::contextMenuEvent(QContextMenuEvent* event) {
+    const auto point = pointAt(*m_chart, m_view->viewport()->mapFromGlobal(event->globalPos()));
+    if (point && !isTableShown()
+        && isSignalConnected(QMetaMethod::fromSignal(&ChartPanel::compareWanted))) {
+        QAction* compare = m_menu->addAction(
+            tr("Compare this &point"), this, [this, point] { emit compareWanted(*point); });
+        connect(m_menu, &QMenu::aboutToHide, compare, &QObject::deleteLater);
+    }
     m_menu->popup(event->globalPos());
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "views/figure/figure.h"
+#include "views/figure/figure_notes.h"
 #include "views/portable/theme/theme.h"
 
 #include <QFrame>
@@ -50,6 +51,8 @@ public:
     void setTheme(const Theme& theme);
     /// Puts a control into the header, left of the menu button.
     void addHeaderWidget(QWidget* widget);
+    /// Shows a control in place of the title.
+    void replaceTitle(QWidget* control);
     bool isEnlarged() const;
     const FigureChart& chart() const { return *m_chart; }
     /// The figure's numbers instead of its picture.
@@ -67,11 +70,12 @@ signals:
     /// A measured dot was double-clicked: `x` is its position on the x axis.
     void dotActivated(ringside::ArchitectureKind architecture, double x);
 
-    /// A marker was clicked: `x` is its position on the x axis.
-    void markerClicked(double x);
+    void pointClicked(const ringside::ChartPoint& point);
+    /// Offered in a point's context menu if it is connected.
+    void compareWanted(const ringside::ChartPoint& point);
     /// The pointer is over an architecture's curve or its name, or no longer over any.
     void curveHovered(std::optional<ringside::ArchitectureKind> architecture);
-    /// A curve was clicked, or the ground beside them all.
+    /// A curve was clicked between its points, or the ground beside them all.
     void curveClicked(std::optional<ringside::ArchitectureKind> architecture);
 
 protected:

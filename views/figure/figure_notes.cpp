@@ -119,15 +119,15 @@ std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& 
     return found;
 }
 
-std::optional<double> markerAt(const FigureChart& chart, const QPointF& position) {
+std::optional<ChartPoint> pointAt(const FigureChart& chart, const QPointF& position) {
     double nearest = pointerReach;
-    std::optional<double> found;
+    std::optional<ChartPoint> found;
     for (const FigureSeries& series : chart.figure().series)
-        for (qsizetype i = 0; series.marker != Marker::None && i < series.points.size(); ++i)
+        for (qsizetype i = 0; i < series.points.size(); ++i)
             if (const double distance = QLineF(chart.placeOf(series, i), position).length();
                 distance < nearest) {
                 nearest = distance;
-                found = series.points[i].x();
+                found = {series.architecture, series.points[i].x()};
             }
     return found;
 }

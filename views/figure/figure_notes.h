@@ -10,6 +10,11 @@
 
 namespace ringside {
 
+struct ChartPoint {
+    std::optional<ArchitectureKind> architecture; ///< of its series
+    double x = 0;
+};
+
 class FigureChart;
 
 /// What a chart says about the point, bar, cell or mark at a position in its pixels; empty when
@@ -23,8 +28,8 @@ struct FigureDot {
 };
 std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& position);
 
-/// The x position of the marker under the pointer, if any.
-std::optional<double> markerAt(const FigureChart& chart, const QPointF& position);
+/// The data point under the pointer, if any.
+std::optional<ChartPoint> pointAt(const FigureChart& chart, const QPointF& position);
 
 /// The architecture whose curve, or whose legend entry, is under a position; none where
 /// nothing is near.

@@ -112,10 +112,11 @@ void ReportFolder::addComparison(ReportPage& page) {
                 .arg(m_runs[0]->fileName(), m_runs[1]->fileName(),
                     figure.stamps.join(QStringLiteral("; "))));
     };
-    add("accuracy", comparedLearning(both, LearningQuantity::Accuracy, LearningClock::Seconds));
-    add("loss", comparedLearning(both, LearningQuantity::Loss, LearningClock::Seconds));
-    add("time", comparedTime(both));
-    add("epochs", comparedEpochs(both));
+    const NamedRuns runs = namedRuns(both);
+    add("accuracy", comparisonFigure(ComparisonChart::Quality, runs));
+    add("loss", comparisonFigure(ComparisonChart::Loss, runs));
+    add("time", comparisonFigure(ComparisonChart::StepTimePerWorker, runs));
+    add("epochs", comparisonFigure(ComparisonChart::EpochTime, runs));
 }
 
 /// One batch time is fitted to all runs, as the example of how not to validate.

@@ -8,6 +8,7 @@
 #include "views/portable/moment/change_words.h"
 #include "views/session/run_process.h"
 #include "views/session/session_files.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 
 #include <QElapsedTimer>
@@ -82,7 +83,7 @@ RunSetRow* RunQueue::rowWithId(int id) {
 void RunQueue::add(const std::vector<RunSetRow>& rows) {
     for (RunSetRow row : rows) {
         row.id = ++m_lastId;
-        if (row.source != RunSource::Saved && isTimingStudy(row.scenario))
+        if (row.source != RunSource::Saved && needsSimulation(row.scenario))
             row.source = RunSource::Timing;
         m_rows.push_back(std::move(row));
     }
@@ -110,8 +111,9 @@ void RunQueue::clear() {
 void RunQueue::advance() {
     if (m_rows.empty())
         return;
-    const auto shares = [this](const RunSetRow& row) {
-        return m_concurrent && canRunConcurrently(row.scenario, m_rows.size());
+    const auto pending = std::size_t(std::ranges::count_if(m_rows, &RunSetRow::isPending));
+    const auto shares = [&](const RunSetRow& row) {
+        return m_concurrent && canRunConcurrently(row.scenario, pending);
     };
     for (RunSetRow& row : m_rows) {
         if (row.state != RunState::Queued)

@@ -52,6 +52,8 @@ std::optional<Forecast> forecast(
         return std::nullopt;
     if (model.host)
         return forecast(modelInput(emulatedEquivalent(*variant, *model.host), samples, 0));
+    if (variant->cluster.compute.repeatWorkers)
+        return forecast(modelInput(*variant, samples, 0), draws);
     if (variant->cluster.compute.kind == ComputeKind::PerWorker) // the mean depends on the count
         return forecast(
             {*variant, samples, theory::meanComputeSeconds(variant->cluster.compute.perWorker)},
@@ -63,13 +65,20 @@ std::optional<Forecast> forecast(
 }
 
 Forecast forecast(const ModelInput& input, const ComputeDraws* draws) {
-    Forecast result;
-    EpochEstimate estimate = formulaEstimate(input, draws);
-    if (estimate.source != EstimateSource::Formula && isQuickToSimulate(input.scenario)) {
-        const auto simulated = BackgroundEstimates::instance().request(input);
-        result.simulating = !simulated;
-        estimate = simulated.value_or(estimate);
-    }
+    const EpochEstimate formula = formulaEstimate(input, draws);
+    if (formula.source == EstimateSource::Formula || !isQuickToSimulate(input.scenario))
+        return forecastOf(input, formula);
+    const auto simulated = BackgroundEstimates::instance().request(input);
+    Forecast result = forecastOf(input, simulated.value_or(formula));
+    result.simulating = !simulated;
+    return result;
+}
+
+Forecast forecastOf(const ModelInput& input, const EpochEstimate& estimate) {
+    Forecast result{.stepSeconds = estimate.stepSeconds,
+        .scalingEfficiency = estimate.scalingEfficiency,
+        .bytesPerStep = estimate.formula.bytesPerStepWorker,
+        .input = input};
     const double whole = estimate.wholeFactor;
     result.computeSeconds = whole * estimate.epoch.computeSeconds;
     result.networkSeconds

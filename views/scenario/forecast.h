@@ -25,10 +25,12 @@ struct Forecast {
     double uncertainSeconds
         = 0; ///< by which epochSeconds may be off either way, where t_c is calibrated
     std::optional<theory::Printed> printed; ///< the paper's equation; knows of no stragglers
-    double samplesPerSecond = 0;
+    double samplesPerSecond = 0, stepSeconds = 0, scalingEfficiency = 0;
+    double bytesPerStep = 0; ///< sent by one worker
     EstimateSource source = EstimateSource::Formula;
     std::string_view formulaLimit; ///< see EpochEstimate
     bool simulating = false; ///< an approximation until BackgroundEstimates::changed()
+    ModelInput input; ///< what was predicted
 };
 
 /// What all architectures share at one number of workers: drawing it takes longer than all
@@ -58,6 +60,7 @@ ComputeDraws computeDraws(const Scenario& scenario, int workers, double computeS
 std::optional<Forecast> forecast(
     const Modelled& model, ArchitectureKind kind, int workers, const ComputeDraws* draws = nullptr);
 Forecast forecast(const ModelInput& input, const ComputeDraws* draws = nullptr);
+Forecast forecastOf(const ModelInput& input, const EpochEstimate& estimate);
 
 /// "+30.1 %"; see deviationFromModel().
 QString deviationPercent(double runSeconds, double modelSeconds);

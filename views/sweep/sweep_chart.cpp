@@ -346,7 +346,7 @@ Figure sweepChart(
     figure.emptyText.clear();
     figure.x = series.axis().value_or(fittedAxis(figure, Qt::Horizontal, false));
     figure.columns = series.isCategorical();
-    if (against == kindPath && groupedBy(results.plan, against).empty())
+    if ((against == kindPath || against == setupPath) && groupedBy(results.plan, against).empty())
         for (FigureSeries& bars : figure.series)
             bars.endLabel.clear(); // the axis names them
     figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result) || figure.columns);

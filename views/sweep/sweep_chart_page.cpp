@@ -42,10 +42,7 @@ SweepChartPage::SweepChartPage(QWidget* parent)
     column->addLayout(m_controls);
     column->addWidget(m_chart, 1);
     for (QComboBox* box : {m_result, m_against})
-        connect(box, &QComboBox::currentIndexChanged, this, [this] {
-            draw();
-            emit changed();
-        });
+        connect(box, &QComboBox::currentIndexChanged, this, &SweepChartPage::draw);
     draw();
 }
 
@@ -79,8 +76,11 @@ void SweepChartPage::offerFields() {
         std::max(0, m_against->findData(QString::fromStdString(usualField(m_results.plan)))));
     for (const std::string& column : sweepResultColumns())
         add(column);
-    m_result->setCurrentIndex(
-        std::max(0, m_result->findData(QString::fromStdString(usualResult(m_results.plan)))));
+    if (usualField(m_results.plan) != setupPath) // variants start with the epoch time
+        m_result->setCurrentIndex(
+            std::max(0, m_result->findData(QString::fromStdString(usualResult(m_results.plan)))));
+    else
+        m_result->setCurrentIndex(0);
 }
 
 void SweepChartPage::draw() {

@@ -22,10 +22,6 @@ public:
     ChartPanel* chart() const { return m_chart; }
     const Figure& figure() const;
 
-signals:
-    /// Somebody has chosen another result or field.
-    void changed();
-
 private:
     void offerFields();
     void draw();

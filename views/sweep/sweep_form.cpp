@@ -3,22 +3,17 @@
 
 #include "engine/base/error.h"
 #include "engine/sweep/paper_sweeps.h"
-#include "engine/sweep/sweep_time.h"
 #include "views/figure/figure_frame.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 
-#include <QCheckBox>
 #include <QComboBox>
-#include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QRegularExpression>
 #include <QSignalBlocker>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -70,44 +65,14 @@ QString plainFaults(const ScenarioError& error) {
     return lines.join(QLatin1Char('\n'));
 }
 
-/// A question on as many lines as it needs.
-class QuestionButton : public QPushButton {
-public:
-    explicit QuestionButton(const QString& question)
-        : m_question(question) {
-        setObjectName(QStringLiteral("row"));
-        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Minimum);
-        setAccessibleName(question);
-    }
-
-protected:
-    void resizeEvent(QResizeEvent* event) override {
-        constexpr int besideWords = 12;
-        QPushButton::resizeEvent(event);
-        setText(brokenLines(font(), m_question, width() - besideWords, QStringLiteral(" "))
-                    .join(QLatin1Char('\n')));
-    }
-
-private:
-    QString m_question;
-};
-
 } // namespace
 
 SweepForm::SweepForm(QWidget* parent)
     : QWidget(parent)
     , m_baseName(new QLabel)
-    , m_repeats(new QSpinBox)
-    , m_simulate(new QCheckBox(tr("S&imulated, without processes")))
-    , m_train(new QCheckBox(tr("with real &training")))
     , m_verdict(new QLabel) {
-    auto* halves = new QHBoxLayout(this);
-    halves->setContentsMargins(0, 0, 0, 0);
-    halves->setSpacing(24);
-    halves->addWidget(makeQuestions(), 2, Qt::AlignTop);
-    auto* column = new QVBoxLayout;
+    auto* column = new QVBoxLayout(this);
     column->setSpacing(8);
-    halves->addLayout(column, 3);
     column->addWidget(plainLabel(tr("Fields to vary"), "panelTitle", this));
     m_baseName->setWordWrap(true);
     column->addWidget(m_baseName);
@@ -139,43 +104,10 @@ SweepForm::SweepForm(QWidget* parent)
         });
         connect(values, &QLineEdit::textChanged, this, &SweepForm::check);
     }
-    auto* rows = new QFormLayout;
-    rows->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    m_repeats->setRange(1, 10000);
-    m_repeats->setValue(5); // intervals that say something
-    m_repeats->setAccessibleName(tr("Seeds"));
-    rows->addRow(tr("See&ds"), m_repeats);
-    column->addLayout(rows);
-    m_repeats->setToolTip(
-        tr("Sets the number of runs per configuration. Each run uses a different seed for its "
-           "initial weights and batches. Significance tests need at least two seeds."));
-    m_train->setToolTip(
-        tr("Computes real gradients in the simulator, so that accuracy is available."));
-    column->addWidget(m_simulate);
-    column->addWidget(m_train);
     m_verdict->setWordWrap(true);
     m_verdict->setObjectName(QStringLiteral("fault"));
     column->addWidget(m_verdict);
     column->addStretch();
-    connect(m_repeats, &QSpinBox::valueChanged, this, &SweepForm::check);
-    connect(m_simulate, &QCheckBox::toggled, this, &SweepForm::check);
-    connect(m_train, &QCheckBox::toggled, this, &SweepForm::check);
-}
-
-/// Ready-made studies; a click fills in the form, so that everybody sees what will run.
-QWidget* SweepForm::makeQuestions() {
-    auto* box = new QWidget;
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
-    column->addWidget(plainLabel(tr("Built-in questions"), "panelTitle", box));
-    for (const BuiltInSweep& sweep : builtInSweeps()) {
-        auto* button = new QuestionButton(questionText(std::string(sweep.name)));
-        connect(button, &QPushButton::clicked, this,
-            [this, &sweep] { setPlan(sweepFromText(sweep.text)); });
-        column->addWidget(button);
-    }
-    return box;
 }
 
 void SweepForm::setBase(const Scenario& scenario) {
@@ -197,9 +129,6 @@ void SweepForm::setPlan(const SweepPlan& plan) {
             m_axes[i].field->setCurrentText(used ? sweepFieldName(plan.axes[i].path) : QString());
             m_axes[i].values->setText(values.join(QStringLiteral(", ")));
         }
-        m_repeats->setValue(plan.repeats);
-        m_simulate->setChecked(plan.simulate);
-        m_train->setChecked(plan.train);
     }
     check();
 }
@@ -218,18 +147,12 @@ SweepPlan SweepForm::written() const {
                 field.toStdString(), tr("enter values separated by commas").toStdString());
         plan.axes.push_back(sweepAxisOf(field.toStdString(), values));
     }
-    plan.repeats = m_repeats->value();
-    plan.simulate = m_simulate->isChecked() || isTimingStudy(m_base);
-    plan.train = plan.simulate && !isTimingStudy(m_base) && m_train->isChecked();
     plan.steadyState = isTimingStudy(m_base)
         && std::ranges::count(plan.axes, "training.steps", &SweepAxis::path) == 0;
     return plan;
 }
 
 void SweepForm::check() {
-    m_train->setEnabled(m_simulate->isChecked());
-    for (QCheckBox* box : {m_simulate, m_train})
-        box->setVisible(!isTimingStudy(m_base)); // always simulated, never trained
     m_baseName->setText(m_base.name.empty()
             ? tr("Based on the current scenario:")
             : tr("Based on the scenario %1:").arg(QString::fromStdString(m_base.name)));
@@ -238,11 +161,7 @@ void SweepForm::check() {
         if (plan.axes.empty())
             throw ScenarioError("", tr("Choose a field to vary, and its values.").toStdString());
         std::vector<SkippedPoint> skipped;
-        const std::vector<SweepPoint> points = sweepPoints(plan, &skipped);
-        m_runs = points.size();
-        m_roughSeconds = 0;
-        for (const SweepPoint& point : points)
-            m_roughSeconds += roughWallSeconds(point);
+        sweepPoints(plan, &skipped);
         m_verdict->setText(skippedPointsText(plan, skipped));
         m_valid = true;
     } catch (const ScenarioError& error) {

@@ -8,16 +8,13 @@
 #include <array>
 #include <optional>
 
-class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
-class QSpinBox;
 
 namespace ringside {
 
-/// What a sweep varies: up to three fields with their values, repeats, and whether processes or the
-/// simulator run it. Says at once how many runs that makes, or what is wrong.
+/// What a sweep varies: up to three fields with their values. Says at once what is wrong.
 class SweepForm : public QWidget {
     Q_OBJECT
 public:
@@ -28,9 +25,6 @@ public:
     void setPlan(const SweepPlan& plan);
     /// The plan as it stands; nullopt while something is wrong.
     std::optional<SweepPlan> plan() const;
-    /// Of the plan as it stands: how many runs, and their roughWallSeconds() in all.
-    std::size_t runs() const { return m_runs; }
-    double roughSeconds() const { return m_roughSeconds; }
 
 signals:
     void edited();
@@ -40,7 +34,6 @@ private:
         QComboBox* field;
         QLineEdit* values;
     };
-    QWidget* makeQuestions();
     void check();
     SweepPlan written() const;
 
@@ -48,13 +41,8 @@ private:
     std::map<std::string, Scenario> m_setups;
     std::array<Axis, 3> m_axes{};
     QLabel* m_baseName;
-    QSpinBox* m_repeats;
-    QCheckBox* m_simulate;
-    QCheckBox* m_train;
     QLabel* m_verdict;
     bool m_valid = false;
-    std::size_t m_runs = 0;
-    double m_roughSeconds = 0;
 };
 
 } // namespace ringside

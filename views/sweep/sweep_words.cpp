@@ -10,6 +10,7 @@
 #include "views/portable/words/number_text.h"
 
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/scenario_request.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_table.h"
@@ -162,7 +163,7 @@ QString sweepFieldName(const std::string& path) {
     if (path == runKindPath)
         return SweepText::tr("Run mode");
     if (path == setupPath)
-        return SweepText::tr("Scenario");
+        return SweepText::tr("Variant");
     if (path == stragglerDelayPath)
         return SweepText::tr("Straggler delay");
     if (path == "cluster.compute.cv") // "Spread" alone says nothing outside its section
@@ -293,7 +294,8 @@ QString gridPhrase(const SweepPlan& plan) {
     QStringList words;
     for (const SweepAxis& axis : plan.axes) {
         const int count = int(axis.values.size());
-        words << (axis.path == kindPath ? SweepText::tr("%n architecture(s)", nullptr, count)
+        words << (axis.path == kindPath  ? SweepText::tr("%n architecture(s)", nullptr, count)
+                : axis.path == setupPath ? SweepText::tr("%n variant(s)", nullptr, count)
                 : axis.path == workersPath
                 ? SweepText::tr("%n worker count(s)", nullptr, count)
                 : SweepText::tr("%1: %n value(s)", nullptr, count).arg(sweepFieldName(axis.path)));
@@ -309,18 +311,24 @@ QString howItRuns(const SweepPlan& plan) {
 }
 
 QString commonSetup(const SweepPlan& plan) {
-    const auto varied = [&](std::string_view path) {
-        return std::ranges::any_of(plan.axes, [path](const SweepAxis& axis) {
-            return axis.path.starts_with(path) || axis.path == setupPath;
-        });
+    PathSet paths;
+    for (const SweepAxis& axis : plan.axes)
+        paths.insert(axis.path);
+    for (const auto& [name, setup] : plan.setups)
+        paths.merge(changedPaths(plan.base, setup));
+    const auto varied = [&](std::string_view prefix) {
+        return std::ranges::any_of(
+            paths, [prefix](const std::string& path) { return path.starts_with(prefix); });
     };
     QStringList words;
-    if (!varied("architecture"))
+    if (!varied("architecture") && !varied("python"))
         words << architectureName(plan.base.architecture.kind);
     if (!varied("cluster.workers"))
         words << workersText(plan.base.cluster.workers);
     if (!varied("cluster.bandwidth") && !varied("cluster.latency"))
         words << networkText(plan.base);
+    if (!varied("cluster.stragglers") && !plan.base.cluster.stragglers.empty())
+        words << stragglerText(plan.base);
     if (!varied("model"))
         words << (plan.base.cluster.gradientBytes
                 ? modelText(plan.base)

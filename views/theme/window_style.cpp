@@ -45,6 +45,7 @@ QToolButton#railButton:hover, QToolButton#transport:hover { background: @hover; 
 QToolButton#railButton:checked { background: @track; border-color: @border; }
 QToolButton#railButton:focus, QToolButton#transport:focus { border-color: @accent; }
 QPushButton#toggle:checked { background: @button; color: @onButton; }
+QPushButton#variant { padding: 3px 22px 3px 8px; font-weight: 600; text-align: left; }
 QPushButton#compact { padding: 2px 10px; font-size: 12px; }
 QTabWidget::pane { border: none; }
 QTabWidget::tab-bar { left: 8px; }

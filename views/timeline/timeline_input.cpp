@@ -308,10 +308,11 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.panel);
     painter.drawRoundedRect(layout.area, 6, 6);
-    const double right = screen ? m_seconds->x() / m_scale - 4 : layout.header.right();
+    const double right
+        = screen && m_variantName.isEmpty() ? m_seconds->x() / m_scale - 4 : layout.header.right();
     const QString subtitle = shows() ? timelineSubtitle(m_axis, m_range) : QString();
     if (!shows()) {
-        paints.paintHeader(painter, subtitle, right);
+        paints.paintHeader(painter, subtitle, right, m_variantName);
         return paints.paintEmpty(painter, noRun());
     }
     const WaitInterval* selected = m_selected ? &*m_selected : nullptr;
@@ -322,7 +323,7 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
         epochStarts(m_store.rounds(), m_store.epochs()), changesOnScreen(),
         absencesIn(m_store.changes()), messagesOnScreen(), selectedMessage, m_store.machines(),
         currentRound()};
-    paints.paintHeader(painter, subtitle, right);
+    paints.paintHeader(painter, subtitle, right, m_variantName);
     paints.paintLegend(painter);
     paints.paintScene(painter, scene);
     if (const QString words = sentence(); !words.isEmpty())

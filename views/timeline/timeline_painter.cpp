@@ -2,6 +2,7 @@
 #include "views/timeline/timeline_painter.h"
 
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/theme/straggler_mark.h"
 
 #include <QFontMetricsF>
@@ -38,12 +39,13 @@ double TimelinePainter::x(const TimelineScene& scene, Time moment) const {
     return m_layout.plot.left() + share * m_layout.plot.width();
 }
 
-void TimelinePainter::paintHeader(QPainter& painter, const QString& subtitle, double right) const {
+void TimelinePainter::paintHeader(
+    QPainter& painter, const QString& subtitle, double right, const QString& name) const {
     QRectF row = m_layout.header;
     row.setRight(right);
     painter.setFont(sized(14, true));
     painter.setPen(m_theme.text);
-    const QString title = StageText::tr("Timeline");
+    const QString title = name.isEmpty() ? StageText::tr("Timeline") : capital(name);
     const double titleWidth = QFontMetricsF(painter.font()).horizontalAdvance(title) + 14;
     const double subtitleWidth = QFontMetricsF(sized(12)).horizontalAdvance(subtitle);
     painter.drawText(row, Qt::AlignLeft | Qt::AlignVCenter, title);

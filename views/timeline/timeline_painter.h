@@ -50,7 +50,8 @@ public:
 
     /// Everything that stays while the lens plays.
     void paintScene(QPainter&, const TimelineScene&) const;
-    void paintHeader(QPainter&, const QString& subtitle, double right) const;
+    void paintHeader(
+        QPainter&, const QString& subtitle, double right, const QString& name = {}) const;
     /// The three states, where the layout has a key.
     void paintLegend(QPainter&) const;
     /// Describes the selection: over the title if it fits before `right`, otherwise at the bottom.

@@ -224,6 +224,7 @@ void TimelineView::fitWholeRun() {
     m_follows = false;
     m_wholeRun = true;
     setRange(whole());
+    emit rangeChosen(m_range);
 }
 
 void TimelineView::show(AxisRange range, TimelineUnit unit) {
@@ -256,6 +257,7 @@ void TimelineView::zoom(double factor, double x) {
         range = all;
     setRange(range);
     pan(0);
+    emit rangeChosen(m_range);
 }
 
 /// Not beyond the ends of the run.
@@ -269,6 +271,16 @@ void TimelineView::pan(double pixels) {
     m_follows = false;
     m_wholeRun = false;
     setRange({from, from + span});
+    emit rangeChosen(m_range);
+}
+
+void TimelineView::setVariantName(const QString& name) {
+    if (std::exchange(m_variantName, name) == name)
+        return;
+    m_seconds->hide();
+    m_rounds->hide();
+    setAccessibleName(tr("Timeline of %1").arg(name));
+    changed();
 }
 
 void TimelineView::setUnit(TimelineUnit unit) {
@@ -295,6 +307,8 @@ Time TimelineView::timeAt(double x) const {
 void TimelineView::seek(Time moment) {
     if (m_axis.rounds() == 0)
         return;
+    if (!m_variantName.isEmpty())
+        return emit seekRequested(moment);
     m_notice.clear();
     const bool followed = m_follows;
     m_follows = false; // the lanes stay under the pointer

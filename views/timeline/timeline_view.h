@@ -75,10 +75,15 @@ public:
 
     QSize sizeHint() const override { return {748, 270}; }
     QSize minimumSizeHint() const override { return {300, 144}; }
+    /// Makes it one of several timelines on a shared clock, which only reports clicks.
+    void setVariantName(const QString& name);
 
 signals:
     void nodeSelected(int rank);
     void intervalSelected(int rank, ringside::Time begin, ringside::Time end, ringside::NodeState);
+    void seekRequested(ringside::Time moment);
+    /// The user has zoomed or panned.
+    void rangeChosen(ringside::AxisRange range);
 
 protected:
     bool event(QEvent*) override;
@@ -145,6 +150,7 @@ private:
     QTimer m_refresh; ///< gathers what many batches ask for
     QTimer m_fetch; ///< nobody moves the lanes any more: what is missing can be read
     QTimer m_liveStep; ///< lanes that follow a live run may move again
+    QString m_variantName;
     ChoiceButton* m_seconds;
     ChoiceButton* m_rounds;
 };

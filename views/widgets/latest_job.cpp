@@ -10,7 +10,7 @@ namespace ringside {
 LatestJob::LatestJob(int niceness, QObject* parent)
     : QObject(parent)
     , m_niceness(niceness) {
-    m_pool.setMaxThreadCount(1);
+    m_pool.setMaxThreadCount(2); // new work does not wait for the old to notice its cancellation
     m_delay.setSingleShot(true);
     connect(&m_delay, &QTimer::timeout, this, &LatestJob::launch);
 }

@@ -1,7 +1,7 @@
 ringside_depends(engine/advice engine/base engine/catalog engine/data engine/import engine/library engine/prediction
   engine/record engine/results engine/scenario engine/sweep views/advice views/charts views/code views/compare
   views/contributions views/explain views/explore views/export views/figure views/hall views/help views/inspector
-  views/lesson views/lessonpage views/library views/machines views/page views/playback views/portable views/race
-  views/runs views/scenario views/session views/setup views/stage views/sweep views/theme views/timeline views/widgets
+  views/lesson views/lessonpage views/library views/machines views/page views/playback views/portable views/runs
+  views/scenario views/session views/setup views/stage views/sweep views/theme views/timeline views/widgets
   views/words)
 ringside_room(LINK Qt6::Widgets)

@@ -4,46 +4,40 @@
 #include "views/widgets/lazy_page.h"
 #include "views/window/workbench.h"
 
-class QTabWidget;
-
 namespace ringside {
 
-class CompareWindow;
+class ComparePage;
 class LibraryPanel;
-class RaceWindow;
 class StudyPoints;
-class SweepWindow;
 
-/// The Compare tab: architectures side by side, two saved runs, or a sweep.
+/// Connects the Compare page to the main window.
 class CompareTab : public QObject {
     Q_OBJECT
+
 public:
     CompareTab(Workbench& bench, LibraryPanel* library);
 
+    /// Selects the tab.
+    ComparePage& page();
     void showRace();
     void showSweep();
     void runBuiltInSweep(std::string_view name);
     /// Compares two run files; by default the displayed run and the newest other one.
     void compare(const QString& first = {}, const QString& second = {});
+    void compareScenarios(const std::vector<Scenario>& scenarios);
 
 signals:
     /// Describes the work in progress; empty if there is none.
     void busy(const QString& sentence);
 
 private:
-    RaceWindow* createRace();
-    CompareWindow* createComparison();
-    SweepWindow* createSweep();
-    void select(QWidget* page);
+    ComparePage* createPage();
     void reportProgress();
 
     Workbench& m_bench;
     LibraryPanel* m_library;
     StudyPoints* m_studyPoints;
-    QTabWidget* m_pages;
-    LazyPage<RaceWindow>* m_race;
-    LazyPage<CompareWindow>* m_comparison;
-    LazyPage<SweepWindow>* m_sweep;
+    LazyPage<ComparePage>* m_page;
 };
 
 } // namespace ringside

@@ -3,7 +3,7 @@
 
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
-#include "views/compare/compare_window.h"
+#include "views/compare/compare_page.h"
 #include "views/export/data_export_form.h"
 #include "views/export/video_export_form.h"
 #include "views/page/page_export_form.h"
@@ -82,6 +82,9 @@ void Exports::collectCharts() {
     for (const ChartPanel* panel : m_bench.window->findChildren<ChartPanel*>())
         if (panel->isVisible())
             offer(*panel, {panel->whole()});
+    if (const auto* page = m_bench.window->findChild<ComparePage*>(); page && page->isVisible())
+        if (const Figure timelines = page->timelineFigure(); !timelines.isEmpty())
+            m_offered.push_back({timelines});
 }
 
 /// Non-modal, so that the playback position can be moved between bookmarks.
@@ -127,7 +130,7 @@ QString Exports::whyUnavailable(ExportKind kind) const {
 ExportForm* Exports::createForm(ExportKind kind, WritingBox& box) {
     if (kind == ExportKind::Data) {
         m_dataRunFile = finishedRunFile();
-        const auto* page = m_bench.window->findChild<CompareWindow*>();
+        const auto* page = m_bench.window->findChild<ComparePage*>();
         return new DataExportForm(box,
             page && page->isVisible() ? page->exportItems() : std::vector<ExportItem>(), m_offered,
             m_dataRunFile, m_bench.paths.coordinator);

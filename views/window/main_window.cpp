@@ -26,6 +26,7 @@
 #include "views/window/python_runs.h"
 #include "views/window/run_bar.h"
 #include "views/window/run_controls.h"
+#include "views/window/run_explanation.h"
 #include "views/window/run_page.h"
 #include "views/window/run_place.h"
 #include "views/window/scaling_runs.h"
@@ -147,6 +148,7 @@ void MainWindow::makeParts() {
     new ClusterMenu(m_bench);
     auto* compare = new CompareTab(m_bench, m_library);
     auto* whatIf = new WhatIfTab(m_bench);
+    auto* explanation = new RunExplanation(m_bench);
     auto* runs = new KeptRuns(m_bench, m_library);
     auto* forks = new Forks(m_bench, runs);
     new OrderMenus(m_bench, m_runPage->animation(), m_inspector, forks);
@@ -171,7 +173,14 @@ void MainWindow::makeParts() {
     connect(scaling, &ScalingRuns::busy, status, &StatusStrip::setElsewhere);
     connect(calibration, &AutoCalibration::busy, status, &StatusStrip::setElsewhere);
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);
-    connect(charts, &ChartColumn::explainWanted, whatIf, &WhatIfTab::explainPoint);
+    connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::compareScenarios);
+    connect(whatIf, &WhatIfTab::explainWanted, explanation, &RunExplanation::explainPoint);
+    connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainPoint);
+    connect(status, &StatusStrip::explainWanted, explanation, &RunExplanation::explainRun);
+    connect(explanation, &RunExplanation::adviceWanted, whatIf,
+        [whatIf](const std::optional<Scenario>& scenario) {
+            scenario ? whatIf->advise(*scenario) : whatIf->showExplore();
+        });
 }
 
 void MainWindow::connectViews() {

@@ -16,6 +16,7 @@
 #include <QLocale>
 #include <QStyle>
 
+#include <QPushButton>
 #include <algorithm>
 #include <cmath>
 
@@ -35,7 +36,8 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     , m_line(new QFrame(this))
     , m_sign(plainLabel({}, "sign", m_line))
     , m_sentence(plainLabel({}, "sentence", m_line))
-    , m_facts(plainLabel({}, "secondary", this)) {
+    , m_facts(plainLabel({}, "secondary", this))
+    , m_explain(new QPushButton(tr("Explain"))) {
     setObjectName(QStringLiteral("bottomBar"));
     setAttribute(Qt::WA_StyledBackground);
     setScale(1);
@@ -55,6 +57,11 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     row->addWidget(m_badge);
     row->addWidget(m_line, 1);
     row->addWidget(m_facts);
+    row->addWidget(m_explain);
+    m_explain->setObjectName(QStringLiteral("link"));
+    m_explain->setToolTip(tr("Shows why this run deviates from its prediction"));
+    m_explain->hide();
+    connect(m_explain, &QPushButton::clicked, this, &StatusStrip::explainWanted);
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
     connect(charts, &ChartColumn::totalsChanged, this, [this, charts] {
         m_totals = charts->totals();
@@ -83,7 +90,8 @@ void StatusStrip::refresh() {
             tr("accuracy %1 %").arg(QLocale().toString(100 * tests.back().testAccuracy, 'f', 1)));
     if (const auto machines = m_session.machines().list().size(); machines > 0)
         facts.prepend(tr("on %n machine(s)", nullptr, int(machines)));
-    if (const auto& run = m_session.store().run(); shown && run && run->fork) {
+    const auto& run = m_session.store().run();
+    if (shown && run && run->fork) {
         const QString parent
             = QFileInfo(QString::fromStdString(run->fork->parentFile)).completeBaseName();
         facts.prepend(tr("fork of %1 from step %2")
@@ -94,6 +102,8 @@ void StatusStrip::refresh() {
     m_facts->setToolTip(speed.isEmpty() ? QString()
                                         : tr("Shows how many seconds pass on the cluster per real "
                                              "second. This speed does not affect the results."));
+    m_explain->setVisible(shown && idle && run && run->kind != RunKind::Simulated
+        && !m_session.failed() && !m_session.store().scenario().python);
     if (shown) {
         showRun();
     } else {
@@ -157,7 +167,8 @@ void StatusStrip::showSentence() {
     const QString line = m_text.simplified();
     // The facts give way to a long sentence.
     const int needed = m_sentence->fontMetrics().horizontalAdvance(line)
-        + m_facts->sizeHint().width() + m_badge->width() + 2 * height();
+        + m_facts->sizeHint().width() + m_badge->width()
+        + (m_explain->isHidden() ? 0 : m_explain->width()) + 2 * height();
     m_facts->setVisible(needed < width());
     m_sentence->setText(
         m_sentence->fontMetrics().elidedText(line, Qt::ElideRight, m_sentence->width()));

@@ -8,6 +8,7 @@
 
 class QFrame;
 class QLabel;
+class QPushButton;
 
 namespace ringside {
 
@@ -28,6 +29,9 @@ public:
     void setElsewhere(const QString& sentence);
     bool warns() const { return m_warns; }
 
+signals:
+    void explainWanted();
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
@@ -45,6 +49,7 @@ private:
     QLabel* m_sign;
     QLabel* m_sentence;
     QLabel* m_facts;
+    QPushButton* m_explain;
     QString m_text;
     QString m_elsewhere;
     bool m_warns = false;

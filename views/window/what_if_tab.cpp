@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/what_if_tab.h"
 
-#include "views/explain/residuals_window.h"
 #include "views/explore/explore_window.h"
 #include "views/help/manual_window.h"
 
@@ -12,37 +11,31 @@
 namespace ringside {
 
 namespace {
-constexpr int adviceSubTab = 0, scalingSubTab = 1, explainSubTab = 5;
+constexpr int adviceSubTab = 0, scalingSubTab = 1;
 } // namespace
 
 WhatIfTab::WhatIfTab(Workbench& bench)
     : QObject(bench.window)
     , m_bench(bench)
     , m_tabs(new QTabBar)
-    , m_pages(new QStackedWidget)
-    , m_explorer(new LazyPage<ExploreWindow>([this] { return createExplorer(); }))
-    , m_explanation(new LazyPage<ResidualsWindow>([this] { return createExplanation(); })) {
-    for (const QString& title : {tr("What would help most"), tr("Scaling"), tr("Curves"),
-             tr("Equations"), tr("Layouts"), tr("Explain a run")})
+    , m_explorer(new LazyPage<ExploreWindow>([this] { return createExplorer(); })) {
+    for (const QString& title : {tr("What would help most"), tr("Scaling"), tr("Layouts")})
         m_tabs->addTab(title);
     m_tabs->setAccessibleName(tr("What if"));
     m_tabs->setExpanding(false);
     m_tabs->setDrawBase(false);
-    m_pages->addWidget(m_explorer);
-    m_pages->addWidget(m_explanation);
     auto* page = new QWidget;
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(m_tabs);
-    column->addWidget(m_pages);
+    column->addWidget(m_explorer);
     bench.tabs->setPage(Tab::WhatIf, page);
     bench.preloader.addPage(m_explorer);
     bench.preloader.add([this] { return m_explorer->content().preloadStep(); });
-    connect(m_tabs, &QTabBar::currentChanged, this, [this](int index) {
+    connect(m_tabs, &QTabBar::currentChanged, this, [this] {
         if (auto* area = qobject_cast<EnlargeArea*>(m_explorer->widget()))
             area->restore();
-        m_pages->setCurrentIndex(index == explainSubTab ? 1 : 0);
         updatePage();
     });
     connect(bench.tabs, &MainTabs::currentChanged, this, &WhatIfTab::updatePage);
@@ -51,8 +44,6 @@ WhatIfTab::WhatIfTab(Workbench& bench)
         Qt::QueuedConnection); // after the run has been added to the measurements
     bench.menus.view->addAction(tr("What would &help most"), this, &WhatIfTab::showExplore)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_X);
-    bench.menus.view->addAction(tr("Explain a &run"), this, &WhatIfTab::explainRun)
-        ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_R);
 }
 
 ExploreWindow* WhatIfTab::createExplorer() {
@@ -68,23 +59,10 @@ ExploreWindow* WhatIfTab::createExplorer() {
     connect(page, &ExploreWindow::animationWanted, this, &WhatIfTab::animate);
     connect(page, &ExploreWindow::manualWanted, this, &WhatIfTab::openManual);
     connect(page, &ExploreWindow::scalingWanted, this, [this] { select(scalingSubTab); });
-    connect(page, &ExploreWindow::explainWanted, this, &WhatIfTab::explainPoint);
+    connect(page, &ExploreWindow::explainWanted, this, &WhatIfTab::explainWanted);
+    connect(page, &ExploreWindow::compareWanted, this, &WhatIfTab::compareWanted);
     connect(page, &ExploreWindow::recordKept, this, &WhatIfTab::runKept);
     connect(page, &ExploreWindow::openWanted, &m_bench.session, &Session::open);
-    return page;
-}
-
-ResidualsWindow* WhatIfTab::createExplanation() {
-    auto* page = new ResidualsWindow(
-        m_bench.measurements, m_bench.paths.coordinator, m_bench.dataFolder("calibrations"));
-    m_bench.appearance.dress(page);
-    connect(page, &ResidualsWindow::hostCalibrated, &m_bench.measurements,
-        &Measurements::reloadHostProfiles);
-    connect(page, &ResidualsWindow::runWanted, &m_bench.session, &Session::start);
-    connect(page, &ResidualsWindow::adviceWanted, this,
-        [this](const std::optional<Scenario>& scenario) {
-            scenario ? advise(*scenario) : showExplore();
-        });
     return page;
 }
 
@@ -109,13 +87,6 @@ void WhatIfTab::openManual(const QString& page) {
 void WhatIfTab::updatePage() {
     if (m_bench.tabs->current() != Tab::WhatIf)
         return;
-    if (m_tabs->currentIndex() == explainSubTab) {
-        const RunStore& store = m_bench.session.store();
-        const auto& run = store.run();
-        const bool explainable = run && run->kind != RunKind::Simulated && store.end();
-        m_explanation->content().explain(explainable ? m_bench.session.recordPath() : QString());
-        return;
-    }
     if (const Scenario shared = m_bench.cluster().scenario; shared != m_followed) {
         m_followed = shared;
         m_explorer->content().setScenario(shared);
@@ -136,15 +107,6 @@ void WhatIfTab::advise(const Scenario& scenario) {
     m_followed = m_bench.cluster().scenario;
     m_explorer->content().setScenario(scenario);
     select(adviceSubTab);
-}
-
-void WhatIfTab::explainRun() {
-    select(explainSubTab);
-}
-
-void WhatIfTab::explainPoint(ArchitectureKind kind, int workers) {
-    select(explainSubTab);
-    m_explanation->content().explain(kind, workers);
 }
 
 } // namespace ringside

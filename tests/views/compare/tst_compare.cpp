@@ -3,22 +3,22 @@
 #include "engine/record/recorder.h"
 #include "tests/support/timing_report.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/compare/aligned_timelines.h"
-#include "views/compare/compare_window.h"
+#include "views/compare/compare_page.h"
+#include "views/compare/compare_toolbar.h"
 #include "views/compare/comparison_figures.h"
 #include "views/compare/comparison_words.h"
+#include "views/compare/race_clock.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_export.h"
+#include "views/session/measurements.h"
+#include "views/session/session.h"
 #include "views/widgets/stall_meter.h"
 
-#include <QComboBox>
 #include <QLabel>
-#include <QSignalSpy>
-#include <QSpinBox>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTreeWidget>
-#include <QTreeWidgetItemIterator>
+#include <set>
 
 using namespace ringside;
 
@@ -33,12 +33,14 @@ private slots:
     }
 
     void saysWhatDiffers() {
-        CompareWindow window;
+        ComparePage window(m_none, {}, {});
         show(window);
+        window.findChild<CompareToolbar*>()->setShowsTable(true);
         const auto* tree = window.findChild<QTreeWidget*>();
         QVERIFY(cellOf(*tree, QStringLiteral("Workers"), 1).startsWith(QLatin1Char('4')));
         QVERIFY(cellOf(*tree, QStringLiteral("Workers"), 2).startsWith(QLatin1Char('8')));
-        const ComparedQuantity* round = window.comparison()->quantity("round_s");
+        const RunSet results = window.results();
+        const ComparedQuantity* round = results.quantity("round_s");
         QVERIFY(round && round->factor());
         QCOMPARE(cellOf(*tree, QStringLiteral("step time"), 4), factorText(*round));
     }
@@ -58,76 +60,44 @@ private slots:
         runs[1].path = m_four.toStdString();
         for (LibraryEntry& run : runs)
             run.standing = RunStanding::Finished;
-        CompareWindow window;
-        window.setRuns(runs);
-        QTRY_VERIFY(window.comparison());
-        QCOMPARE(window.comparison()->first.path, runs[0].path);
-        window.setRuns({runs[1], runs[0]});
-        QCOMPARE(window.findChild<QComboBox*>()->currentData().toString(), m_eight);
-    }
-
-    void namesAreWhole() {
-        CompareWindow window;
-        window.resize(window.minimumSizeHint().width(), 700);
-        show(window);
-        QCoreApplication::processEvents(); // rows are laid out anew when their column has its width
-        const auto* tree = window.findChild<QTreeWidget*>();
-        constexpr int margins = 8;
-        int rows = 0;
-        for (QTreeWidgetItemIterator item(const_cast<QTreeWidget*>(tree)); *item; ++item) {
-            const QRect cell = tree->visualItemRect(*item);
-            const int width = tree->columnWidth(0) - 2 * tree->indentation() - margins;
-            const QRect words = tree->fontMetrics().boundingRect(
-                QRect(0, 0, width, 1000), Qt::TextWordWrap, (*item)->text(0));
-            if (!(*item)->parent() || cell.isEmpty())
-                continue;
-            ++rows;
-            QVERIFY2(words.height() <= cell.height() && words.width() <= width,
-                qPrintable(QStringLiteral("%1: %2 x %3 in %4 x %5")
-                               .arg((*item)->text(0))
-                               .arg(words.width())
-                               .arg(words.height())
-                               .arg(width)
-                               .arg(cell.height())));
-        }
-        QVERIFY(rows > 10);
+        ComparePage window(m_none, {}, {});
+        window.setLibrary(runs);
+        window.showSavedRuns();
+        QTRY_VERIFY(!window.results().pairs.empty());
+        window.setLibrary({runs[1], runs[0]});
+        QCOMPARE(window.results().pairs[0].first.path, runs[0].path);
     }
 
     void everyNumberIsTheCommandLines() {
-        CompareWindow window;
+        ComparePage window(m_none, {}, {});
         show(window);
         const RunComparison expected = compareRuns(
             readComparedRun(m_four.toStdString()), readComparedRun(m_eight.toStdString()));
-        QCOMPARE(window.comparison()->quantities.size(), expected.quantities.size());
-        for (std::size_t i = 0; i < expected.quantities.size(); ++i) {
-            QCOMPARE(window.comparison()->quantities[i].first, expected.quantities[i].first);
-            QCOMPARE(window.comparison()->quantities[i].second, expected.quantities[i].second);
-        }
+        const RunSet results = window.results();
+        QCOMPARE(results.quantities.size(), expected.quantities.size());
+        for (const ComparedQuantity& quantity : expected.quantities)
+            QCOMPARE(results.quantity(quantity.id)->values,
+                (std::vector{quantity.first, quantity.second}));
     }
 
-    void roundsBeginTogether() {
-        const RunComparison comparison = compareRuns(
-            readComparedRun(m_four.toStdString()), readComparedRun(m_eight.toStdString()));
-        for (const Step step : {0, 5, 23}) {
-            const AlignedPairPointer pair = readAlignedPair(comparison, step);
-            for (const AlignedRounds* rounds : {&pair->first, &pair->second}) {
-                QVERIFY2(rounds->fault.isEmpty(), qPrintable(rounds->fault));
-                QCOMPARE(rounds->axis.step(0), step);
-                QCOMPARE(rounds->axis.begin(0), Time{});
-                QVERIFY(rounds->roundSeconds > 0 && rounds->roundSeconds < pair->seconds);
-            }
-            QCOMPARE(pair->first.lanes.nodes(), 4);
-            QCOMPARE(pair->second.lanes.nodes(), 8);
-        }
-        // The faster run shows as many more rounds as the slower one's time holds.
-        const AlignedPairPointer pair = readAlignedPair(comparison, 5);
-        QVERIFY(pair->second.roundSeconds > pair->first.roundSeconds);
-        QVERIFY(pair->first.axis.rounds() > 1);
-        QVERIFY(!pair->second.waits.empty());
-        for (const WaitInterval& wait : pair->second.waits)
-            QVERIFY(wait.begin >= Time{} && wait.end > wait.begin);
-        const AlignedPairPointer beyond = readAlignedPair(comparison, 500);
-        QVERIFY(!beyond->first.fault.isEmpty());
+    /// The ring of eight has a straggler, so its sixth step begins later.
+    void stepsBeginTogether() {
+        ComparePage window(m_none, {}, {});
+        window.setReducedMotion(true);
+        show(window);
+        const auto* clock = window.findChild<RaceClock*>();
+        const double whole = window.results().pairs[0].second.result.end.cluster.seconds();
+        QTRY_VERIFY(clock->endSeconds() >= whole);
+        emit window.findChild<CompareToolbar*>()->firstStepChanged(6);
+        QVERIFY(std::abs(clock->endSeconds() / whole - 18.0 / 24) < 0.02);
+        const auto computingRows = [&window] {
+            std::set<double> rows;
+            for (const auto& span : window.timelineFigure().bars.spans)
+                if (span.fill == BarFill::Computing && span.begin < 1)
+                    rows.insert(span.row);
+            return rows.size();
+        };
+        QTRY_COMPARE(computingRows(), std::size_t(4 + 8));
     }
 
     /// As if the second had left the first after 10 rounds: its round 0 is the original's round 10.
@@ -142,15 +112,9 @@ private slots:
         QVERIFY(shareOrigin(original, fork) && shareOrigin(fork, original));
         QCOMPARE(roundsBefore(fork), Step{10});
         const RunComparison comparison = compareRuns(original, fork);
-        const Figure figure
-            = comparedLearning(comparison, LearningQuantity::Accuracy, LearningClock::Seconds);
+        const Figure figure = comparisonFigure(ComparisonChart::Quality, namedRuns(comparison));
         QCOMPARE(figure.series[0].points.front().x(), 0.4);
         QCOMPARE(figure.series[1].points.front().x(), 0.75);
-        const AlignedPairPointer pair = readAlignedPair(comparison, 12);
-        QCOMPARE(pair->first.axis.step(0), Step{12});
-        QCOMPARE(pair->second.axis.step(0), Step{2});
-        const AlignedPairPointer before = readAlignedPair(comparison, 9);
-        QVERIFY2(before->second.fault.contains("10"), qPrintable(before->second.fault));
         fork.result.run.fork->parentStartedAt = "another day";
         QVERIFY(!shareOrigin(original, fork));
     }
@@ -159,32 +123,21 @@ private slots:
         ComparedRun slowed = readComparedRun(m_four.toStdString());
         slowed.result.changes.push_back(
             {.at = Time::fromSeconds(2), .node = 3, .action = ChangeAction::Slow, .factor = 4});
-        const Figure figure
-            = comparedTime(compareRuns(slowed, readComparedRun(m_eight.toStdString())));
+        const Figure figure = comparisonFigure(ComparisonChart::StepTime,
+            namedRuns(compareRuns(slowed, readComparedRun(m_eight.toStdString()))));
         QVERIFY2(figure.stamps[0].contains("changed at 2"), qPrintable(figure.stamps[0]));
         QVERIFY(!figure.stamps[1].contains("changed"));
     }
 
-    void kindsWithoutRoundsAreAlignedToo() {
-        const QString eager = m_folder.filePath("eager.ringside");
-        record(smallScenario(ArchitectureKind::EagerSolo, 4, true, 24), eager);
-        const RunComparison comparison = compareRuns(
-            readComparedRun(m_four.toStdString()), readComparedRun(eager.toStdString()));
-        const AlignedPairPointer pair = readAlignedPair(comparison, 10);
-        QVERIFY2(pair->second.fault.isEmpty(), qPrintable(pair->second.fault));
-        QVERIFY(pair->second.lanes.count() > 4);
-    }
-
     void chartsAndTimelinesAreWritten() {
-        CompareWindow window;
+        ComparePage window(m_none, {}, {});
         show(window);
-        QTRY_VERIFY(window.timelines().pair());
-        for (ChartPanel* chart : window.charts()) {
-            QVERIFY(!chart->figure().title.isEmpty());
-            QVERIFY(!chart->figure().stamps.isEmpty());
-        }
+        QTRY_VERIFY(!window.timelineFigure().bars.spans.empty());
+        QTRY_VERIFY(!window.findChild<ChartPanel*>()->figure().stamps.isEmpty());
         for (const char* name : {"t.svg", "t.pdf", "t.png"}) {
-            QCOMPARE(window.timelines().save(m_folder.filePath(QLatin1String(name))), QString());
+            QCOMPARE(
+                saveFigure(window.timelineFigure(), {}, m_folder.filePath(QLatin1String(name))),
+                QString());
             QVERIFY(QFileInfo(m_folder.filePath(QLatin1String(name))).size() > 2000);
         }
         for (const char* name : {"n.csv", "n.json"})
@@ -193,7 +146,8 @@ private slots:
         QFile csv(m_folder.filePath("n.csv"));
         QVERIFY(csv.open(QIODevice::ReadOnly));
         const QList<QByteArray> lines = csv.readAll().replace('"', "").split('\n');
-        const ComparedQuantity* round = window.comparison()->quantity("round_s");
+        const RunSet results = window.results();
+        const ComparedQuantity* round = results.quantity("round_s");
         bool found = false;
         for (const QByteArray& line : lines)
             if (line.startsWith("round_s,")) {
@@ -209,15 +163,12 @@ private slots:
     void runWithoutRoundsIsCompared() {
         const QString path = m_folder.filePath("empty.ringside");
         Scenario scenario = smallScenario(ArchitectureKind::Ring, 4, false, 24);
-        CompareWindow window;
+        ComparePage window(m_none, {}, {});
         {
             Recorder recorder(path.toStdString(), scenario, {});
             recorder.finish({});
         }
-        window.compare(m_four, path);
-        QSignalSpy compared(&window, &CompareWindow::compared);
-        QVERIFY(compared.wait(10000));
-        QVERIFY(window.comparison());
+        show(window, path);
     }
 
     void damagedFileIsExplained() {
@@ -225,32 +176,26 @@ private slots:
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("nothing of the kind") > 0);
         file.close();
-        CompareWindow window;
-        QSignalSpy compared(&window, &CompareWindow::compared);
-        window.compare(m_four, path);
-        QVERIFY(compared.wait(10000));
-        QVERIFY(!window.comparison());
-        bool told = false;
-        for (const QLabel* label : window.findChildren<QLabel*>())
-            told = told || label->text().contains(QStringLiteral("bad.ringside"));
-        QVERIFY(told);
+        ComparePage window(m_none, {}, {});
+        window.showSavedRuns({m_four, path});
+        QTRY_VERIFY(!window.comparison().queue().running());
+        QVERIFY(window.results().pairs.empty());
+        QVERIFY(window.comparison().row(1)->error.contains("bad.ringside"));
     }
 
     void windowGoesOnWhileFilesAreRead() {
         const QString path = m_folder.filePath("long.ringside");
         record(smallScenario(ArchitectureKind::Ring, 8, true, 2000), path);
-        CompareWindow window;
+        ComparePage window(m_none, {}, {});
         window.show();
-        QSignalSpy compared(&window, &CompareWindow::compared);
         StallMeter meter;
-        window.compare(path, m_eight);
-        QVERIFY(compared.wait(30000));
+        show(window, path);
         qInfo("longest stall while reading 2,000 rounds of 8 workers: %.0f ms", meter.worstMs());
         reportTiming("compare-stall", meter.worstMs());
     }
 
     void everyControlHasAName() {
-        CompareWindow window;
+        ComparePage window(m_none, {}, {});
         for (const QWidget* widget : window.findChildren<QWidget*>())
             if (widget->inherits("QAbstractButton") || widget->inherits("QComboBox")
                 || widget->inherits("QAbstractSpinBox") || widget->inherits("QTreeWidget"))
@@ -260,18 +205,18 @@ private slots:
     }
 
 private:
-    void show(CompareWindow& window) {
+    void show(ComparePage& window, const QString& second = {}) {
+        window.resize(1200, 620);
         window.show();
-        QSignalSpy compared(&window, &CompareWindow::compared);
-        window.compare(m_four, m_eight);
-        QVERIFY(compared.wait(10000));
-        QVERIFY(window.comparison());
+        window.showSavedRuns({m_four, second.isEmpty() ? m_eight : second});
+        QTRY_VERIFY_WITH_TIMEOUT(!window.results().pairs.empty(), 30000);
     }
     static QString cellOf(const QTreeWidget& tree, const QString& name, int column) {
         for (const QTreeWidgetItem* item : tree.findItems(name, Qt::MatchRecursive))
             return item->text(column);
         return {};
     }
+    Measurements m_none;
     QTemporaryDir m_folder;
     QString m_four, m_eight;
 };

@@ -8,10 +8,10 @@
 #include "views/figure/chart_panel.h"
 #include "views/report/report_writer.h"
 #include "views/session/measurements.h"
-#include "views/sweep/study_runs.h"
+#include "views/sweep/study_answers.h"
 #include "views/sweep/sweep_form.h"
 #include "views/sweep/sweep_results.h"
-#include "views/sweep/sweep_window.h"
+#include "views/sweep/sweep_runner.h"
 #include "views/window/fork_dialog.h"
 
 #include <QDir>
@@ -104,7 +104,6 @@ private slots:
     void formKnowsTheWordsOfTheScreen();
     void anyResultStandsAgainstAnyField();
     void seedsAreOfferedForTheWholeList();
-    void theListHasTheMarkersOfTheChart();
     void halfWrittenRowsWait();
     void sweepGoesOnFromItsFolder();
     void reportHoldsFiguresDataAndCommands();
@@ -178,12 +177,10 @@ void ExplainViews::formCountsRuns() {
     SweepForm form;
     SweepPlan plan;
     plan.axes = {sweepAxis("cluster.workers=2,4"), sweepAxis("training.batch=10,20,30")};
-    plan.repeats = 3;
-    plan.simulate = plan.train = true;
     form.setPlan(plan);
     QVERIFY(form.plan());
     QCOMPARE(sweepText(*form.plan()), sweepText(plan));
-    QCOMPARE(sweepPoints(*form.plan()).size(), std::size_t(18));
+    QCOMPARE(sweepPoints(*form.plan()).size(), std::size_t(6));
 }
 
 void ExplainViews::formSaysWhatIsWrong() {
@@ -273,25 +270,6 @@ void ExplainViews::seedsAreOfferedForTheWholeList() {
     QCOMPARE(seedsForAll(sweepResults(m_folder.filePath("five"))), 0);
 }
 
-void ExplainViews::theListHasTheMarkersOfTheChart() {
-    const SweepResults results = sweepResults(m_folder.filePath("once"));
-    StudyRuns list;
-    list.setResults(results);
-    Figure chart = sweepChart(results, "whole_epoch_s", "cluster.workers");
-    const auto picture = [&](int row) {
-        list.setMarkers(chart);
-        return list.topLevelItem(row)->icon(0).pixmap(16).toImage();
-    };
-    const QImage ring = picture(0), server = picture(1);
-    QVERIFY(!ring.isNull() && ring != server);
-    for (FigureSeries& series : chart.series)
-        series.marker = Marker::Triangle;
-    QVERIFY(picture(0) != ring && picture(1) != server);
-    list.setTheme(Theme::darkTheme()); // as when a study is opened again
-    list.setResults(results);
-    QVERIFY(!list.topLevelItem(0)->icon(0).isNull());
-}
-
 void ExplainViews::halfWrittenRowsWait() {
     const QString folder = m_folder.filePath("half");
     makeSweep(folder, 3);
@@ -305,12 +283,12 @@ void ExplainViews::halfWrittenRowsWait() {
 void ExplainViews::sweepGoesOnFromItsFolder() {
     const QString folder = m_folder.filePath("on");
     makeSweep(folder, 4);
-    SweepWindow window("ringside-cli", m_folder.path());
+    SweepRunner window("ringside-cli", m_folder.path(), {});
     QCOMPARE(window.open(folder), QString());
     QCOMPARE(window.results().rows.size(), std::size_t(4));
-    QCOMPARE(window.findChild<QProgressBar*>()->maximum(), 6);
+    QCOMPARE(window.results().runs, std::size_t(6));
     QVERIFY(!window.open(m_folder.filePath("nowhere")).isEmpty());
-    QCOMPARE(window.sweepFolder(), folder); // what was open stays open
+    QCOMPARE(window.folder(), folder); // what was open stays open
 }
 
 void ExplainViews::reportHoldsFiguresDataAndCommands() {

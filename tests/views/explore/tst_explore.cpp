@@ -1,27 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/adaptation.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/settings.h"
 #include "tests/support/timing_report.h"
-#include "views/explore/curve_choice.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/explore_window.h"
+#include "views/explore/fastest_architecture.h"
 #include "views/explore/quantity_slider.h"
+#include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/scenario/architecture_box.h"
+#include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 
 #include <QComboBox>
-#include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QSlider>
 #include <QTest>
 #include <QTextDocumentFragment>
-#include <QToolButton>
 
+#include <QMenu>
+#include <QPushButton>
 #include <algorithm>
 #include <cmath>
 
@@ -38,6 +41,13 @@ Scenario paperScenario() {
     return scenario;
 }
 
+std::vector<ArchitectureKind> allKinds() {
+    std::vector<ArchitectureKind> all;
+    for (const Architecture& row : catalog())
+        all.push_back(row.kind);
+    return all;
+}
+
 const FigureSeries* seriesOf(const Figure& figure, ArchitectureKind kind, Qt::PenStyle line) {
     for (const FigureSeries& series : figure.series)
         if (series.architecture == kind && series.line == line)
@@ -52,10 +62,10 @@ class TestExplore : public QObject {
 private slots:
     void curvesAreTheFormulas() {
         const Scenario scenario = paperScenario();
-        const auto curves = exploreCurves(scenario, 0.0698);
+        const auto curves = scalingCurves({scenario, 0.0698}, allKinds());
         QCOMPARE(curves.size(), catalog().size());
         const Measurements none;
-        const Figure figure = exploreFigure(ExploreQuantity::EpochTime, scenario, curves, {}, none);
+        const Figure figure = scalingFigure(ScalingQuantity::EpochTime, scenario, curves, none);
         const FigureSeries* ring = seriesOf(figure, ArchitectureKind::Ring, Qt::DashLine);
         QVERIFY(ring);
         // Published default table of the corrected model: 12.13 s at w = 4, 6.26 s at w = 8.
@@ -191,20 +201,19 @@ private slots:
     }
 
     void simulatedMeetsPredicted() {
-        Scenario scenario = paperScenario();
-        scenario.cluster.workers = 8;
-        for (const ArchitectureKind kind : {ArchitectureKind::Ring, ArchitectureKind::Ps,
-                 ArchitectureKind::P2p, ArchitectureKind::RecursiveDoubling}) {
-            scenario.architecture.kind = kind;
-            const auto simulated = simulatedEpochSeconds(scenario);
-            QVERIFY(simulated);
-            const auto predicted = forecast(scenario, kind, 8, 0.0698);
+        using enum ArchitectureKind;
+        const Scenario scenario = paperScenario();
+        ScalingCurves curves
+            = scalingCurves({scenario, 0.0698}, {Ring, Ps, P2p, RecursiveDoubling}, 8);
+        QTRY_VERIFY_WITH_TIMEOUT(!addSimulations(curves, scenario), 120000);
+        for (const ScalingCurve& curve : curves) {
+            const ScalingPoint& point = *curve.at(8);
+            QVERIFY(point.simulated);
             // A run of a server leaves its last pull out.
-            const double exact = kind == ArchitectureKind::Ps ? 0.01 : 0.001;
-            QVERIFY2(std::abs(*simulated / predicted->epochSeconds - 1) < exact,
-                qPrintable(QString::number(*simulated)));
+            const double exact = curve.kind == Ps ? 0.01 : 0.001;
+            QVERIFY(
+                std::abs(point.simulated->epochSeconds / point.forecast.epochSeconds - 1) < exact);
         }
-        QVERIFY(!simulatedEpochSeconds(scenario, [] { return false; }));
     }
 
     /// papers, 1.6: below about 110 kB recursive doubling beats the ring at w = 8, 100 us, 1
@@ -225,11 +234,11 @@ private slots:
         Scenario scenario = paperScenario();
         scenario.cluster.workers = 8;
         scenario.cluster.stragglers = {{.kind = StragglerKind::Fixed, .worker = 3, .factor = 4}};
-        const QString best = bestSentence(scenario, 0.0698);
-        QVERIFY2(best.contains(QStringLiteral("8 workers")), qPrintable(best));
-        QVERIFY2(best.contains(QStringLiteral("best synchronous")), qPrintable(best));
-        scenario.cluster.workers = 1 << 20; // more batches than samples
-        QCOMPARE(bestSentence(scenario, 0.0698), QString());
+        const ScalingCurves curves = scalingCurves(
+            {scenario, 0.0698}, {ArchitectureKind::Ring, ArchitectureKind::EagerSolo});
+        const QString best = fastestSentence(curves, 8);
+        QVERIFY2(best.contains("8 workers") && best.contains("solo"), qPrintable(best));
+        QCOMPARE(fastestSentence(curves, 7), QString());
     }
 
     void equationsShowTheWrongUnit() {
@@ -254,16 +263,13 @@ private slots:
         window.setTheme(Theme::light());
         window.setScenario(paperScenario());
         window.resize(1280, 800);
-        window.setPage(ExploreWindow::Page::Curves);
+        window.setPage(ExploreWindow::Page::Scaling);
         window.show();
-        std::vector<ArchitectureKind> all;
-        for (const Architecture& row : catalog())
-            all.push_back(row.kind);
-        auto* choice = window.findChild<CurveChoice*>();
-        QVERIFY(choice);
-        choice->setShown(all);
-        emit choice->chosen();
-        const Figure before = window.charts()[0]->figure();
+        auto* page = window.findChild<ScalingPage*>();
+        page->setArchitectures(allKinds());
+        emit page->curvesChosen();
+        const ChartPanel* chart = page->findChild<ChartPanel*>();
+        const Figure before = chart->figure();
         const auto sliders = window.findChildren<QuantitySlider*>();
         QVERIFY(sliders.size() >= 6);
         std::vector<double> times;
@@ -272,41 +278,29 @@ private slots:
             slider->setValue(slider->value() + (i % 2 ? -37 : 41));
             times.push_back(window.lastRedrawMilliseconds());
         }
-        QVERIFY(!(window.charts()[0]->figure() == before));
+        QVERIFY(!(chart->figure() == before));
         std::sort(times.begin(), times.end());
         qInfo("slider to new figures, all architectures: p50 %.1f ms, p95 %.1f ms", times[20],
             times[37]);
         reportTiming("explore-redraw", times[20]);
     }
 
-    void everySimulationEnds() {
-        ExploreSimulations simulations;
-        QElapsedTimer timer;
-        simulations.begin(paperScenario(), 0.0698);
-        timer.start();
-        QVERIFY(QTest::qWaitFor([&] { return simulations.busy(); }));
-        QVERIFY(QTest::qWaitFor([&] { return !simulations.busy(); }, 240000));
-        qInfo("every architecture simulated at w = 2 to 64: %lld ms", timer.elapsed());
-    }
-
     /// One slow worker costs synchronous kinds its lateness, and eager ones next to nothing.
     void aSlowWorkerIsInTheFormulas() {
         Scenario scenario = paperScenario();
-        const auto even = exploreCurves(scenario, 0.0698);
+        const auto even = scalingCurves({scenario, 0.0698}, allKinds());
         Straggler slow;
         slow.kind = StragglerKind::Fixed;
         slow.worker = 3;
         slow.factor = 4;
         scenario.cluster.stragglers = {slow};
-        const auto uneven = exploreCurves(scenario, 0.0698);
+        const auto uneven = scalingCurves({scenario, 0.0698}, allKinds());
         for (std::size_t i = 0; i < even.size(); ++i) {
-            const auto& before = even[i].forecasts[3];
-            const auto& after = uneven[i].forecasts[3]; // 8 workers
             if (splitsModel(even[i].kind)) { // three layers make neither 8 stages nor pairs
-                QVERIFY(!before && std::isnan(even[i].bytesPerStep[3]));
+                QVERIFY(!even[i].at(8));
                 continue;
             }
-            QVERIFY(before && after);
+            const Forecast *before = &even[i].at(8)->forecast, *after = &uneven[i].at(8)->forecast;
             if (even[i].kind == ArchitectureKind::Ring) {
                 const double late = 3 * 0.0698 * 60000 / (8 * 100);
                 // Less the chunks that travel while the others wait.
@@ -320,12 +314,11 @@ private slots:
 
     void onlyChosenCurvesAreDrawnAndOneStandsOut() {
         const Scenario scenario = paperScenario();
-        const auto curves = exploreCurves(scenario, 0.0698);
         Measurements none;
-        const ExploreLook look{
-            {ArchitectureKind::Ring, ArchitectureKind::Ps}, ArchitectureKind::Ps};
-        const Figure figure
-            = exploreFigure(ExploreQuantity::EpochTime, scenario, curves, {}, none, look);
+        Figure figure = scalingFigure(ScalingQuantity::EpochTime, scenario,
+            scalingCurves({scenario, 0.0698}, {ArchitectureKind::Ring, ArchitectureKind::Ps}),
+            none);
+        highlightArchitecture(figure, ArchitectureKind::Ps);
         QCOMPARE(figure.series.size(), std::size_t(2));
         const FigureSeries* ps = seriesOf(figure, ArchitectureKind::Ps, Qt::DashLine);
         const FigureSeries* ring = seriesOf(figure, ArchitectureKind::Ring, Qt::DashLine);
@@ -334,14 +327,14 @@ private slots:
         ExploreWindow window(none, QStringLiteral("none"), {});
         window.setTheme(Theme::light());
         window.setScenario(scenario);
-        window.setPage(ExploreWindow::Page::Curves);
-        QCOMPARE(window.charts()[0]->figure().series.size(), std::size_t(3));
-        for (QToolButton* button : window.findChildren<QToolButton*>())
-            if (button->text() == QLatin1String("all"))
-                button->click();
-        QCOMPARE(std::ranges::count_if(window.charts()[0]->figure().series,
-                     [](const FigureSeries& series) { return !series.endLabel.isEmpty(); }),
-            std::ssize(catalog()));
+        window.setPage(ExploreWindow::Page::Scaling);
+        window.show();
+        const auto* page = window.findChild<ScalingPage*>();
+        QCOMPARE(page->curves().size(), std::size_t(3));
+        QMenu* menu = page->findChild<QPushButton*>()->menu();
+        emit menu->aboutToShow();
+        menu->actions().at(1)->trigger();
+        QCOMPARE(page->curves().size(), catalog().size());
     }
 
     void adoptsWithoutTheStatedSize() {

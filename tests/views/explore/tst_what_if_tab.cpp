@@ -5,7 +5,9 @@
 #include "engine/scenario/workloads.h"
 #include "tests/support/adapted.h"
 #include "tests/support/paths.h"
+#include "views/advice/remedy_row.h"
 #include "views/charts/chart_catalog.h"
+#include "views/compare/compare_page.h"
 #include "views/explain/residuals_window.h"
 #include "views/explore/explore_controls.h"
 #include "views/explore/explore_footer.h"
@@ -14,8 +16,10 @@
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/stage/stage_layout.h"
+#include "views/runs/result_table.h"
 #include "views/session/short_simulation.h"
 #include "views/window/main_window.h"
+#include "views/window/run_explanation.h"
 #include "views/window/what_if_tab.h"
 
 #include <QComboBox>
@@ -51,6 +55,12 @@ class TestWhatIfTab : public QObject {
     void showScaling(const Scenario& scenario) {
         m_window.part<WhatIfTab>().advise(scenario);
         m_window.part<WhatIfTab>().select(1);
+    }
+    const Forecast& row(std::size_t index) const {
+        return scaling().curves().at(index).at(page()->scenario().cluster.workers)->forecast;
+    }
+    std::vector<Scenario> compared() const {
+        return m_window.findChild<ComparePage*>()->comparison().scenarios();
     }
     static Scenario resNet() { return workloadScenario(workloadNamed("ResNet50")); }
 
@@ -138,11 +148,11 @@ private slots:
         for (std::size_t i = 0; i < between.size(); ++i) {
             const ScalingCurve& curve = scaling().curves()[i];
             const double step = compute + ringOf8(1840e9, 1.9e-6) + between[i];
-            QCOMPARE(curve.selected.estimate.stepSeconds, step);
-            QCOMPARE(curve.selected.estimate.scalingEfficiency, compute / step);
+            QCOMPARE(row(i).stepSeconds, step);
+            QCOMPARE(row(i).scalingEfficiency, compute / step);
             QCOMPARE(curve.points.back().workers, 1024);
         }
-        QVERIFY(comparisonSentence(scaling().curves()).contains("357 ms with InfiniBand"));
+        QVERIFY(networkSentence(row(0), row(1)).contains("357 ms with InfiniBand"));
     }
 
     void keepsLargeValues() {
@@ -155,7 +165,7 @@ private slots:
         QVERIFY(notes().contains("global batch"));
         const double compute = page()->scenario().cluster.compute.seconds;
         QCOMPARE(page()->scenario().training.batch, 4096);
-        QCOMPARE(scaling().curves()[0].points.back().estimate.stepSeconds,
+        QCOMPARE(scaling().curves()[0].points.back().forecast.stepSeconds,
             compute + 2 * 1023 * (260e9 / 1024 / 400e9 + 0.5e-6));
     }
 
@@ -168,7 +178,7 @@ private slots:
         for (const char* part : {"Workers (16", "scaled", "extrapolated"})
             QVERIFY2(notes().contains(part), qPrintable(notes()));
         QCOMPARE(
-            scaling().curves()[0].points.at(3).estimate.stepSeconds, 128 * 2.759e-3 + 0.102228128);
+            scaling().curves()[0].points.at(3).forecast.stepSeconds, 128 * 2.759e-3 + 0.102228128);
     }
 
     void boundsLargeAnimations() {
@@ -188,9 +198,10 @@ private slots:
     void animatesAPointWithoutTraining() {
         showScaling(resNet());
         type("Workers", "16");
-        const double step = scaling().curves()[1].selected.estimate.stepSeconds;
+        const double step = row(scaling().curves().size() - 1).stepSeconds;
+        scaling().findChild<ResultTableView*>()->setCurrentRow(int(scaling().curves().size()) - 1);
         for (QPushButton* button : scaling().findChildren<QPushButton*>())
-            if (button->accessibleName() == "Animate network 2")
+            if (button->text() == "Animate")
                 button->click();
         const Session& session = m_window.session();
         QCOMPARE(m_window.tabs().current(), Tab::Run);
@@ -202,7 +213,7 @@ private slots:
         QVERIFY(loss.isEmpty() && loss.stamps.contains("ResNet-50"));
         QVERIFY(!loss.stamps.join(' ').contains("Fashion"));
         m_window.tabs().select(Tab::WhatIf);
-        QCOMPARE(scaling().curves()[0].network, QString("Ethernet 10 Gbit/s"));
+        QCOMPARE(networkSpeed(page()->scenario().cluster).bandwidthBitsPerS, 9.41e9);
     }
 
     void layoutsAreRankedAndAdopted() {
@@ -225,11 +236,37 @@ private slots:
         m_window.session().setScenario(before);
     }
 
+    void rowsAndPointsGoToCompare() {
+        Scenario scenario;
+        scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.01};
+        m_window.part<WhatIfTab>().advise(scenario);
+        QTRY_VERIFY_WITH_TIMEOUT(!page()->advisor().busy(), 120000);
+        const auto* remedy = page()->findChild<RemedyRow*>();
+        const ClusterSettings advised = remedy->scenario().cluster;
+        remedy->findChild<QPushButton*>("link")->click();
+        QCOMPARE(m_window.tabs().current(), Tab::Compare);
+        QCOMPARE(compared()[0].cluster, scenario.cluster);
+        QCOMPARE(compared()[1].cluster, advised);
+
+        m_window.part<WhatIfTab>().select(1);
+        emit scaling().findChild<ChartPanel*>()->compareWanted({ArchitectureKind::Ring, 3});
+        QCOMPARE(compared().back().cluster.workers, 8);
+        m_window.part<WhatIfTab>().select(1);
+        scaling().findChild<ResultTableView*>()->setCurrentRow(1);
+        emit page()->findChild<ExploreFooter*>()->compareWanted();
+        QCOMPARE(compared().back().architecture.kind, scaling().curves()[1].kind);
+        QCOMPARE(compared().size(), std::size_t(4));
+
+        m_window.part<WhatIfTab>().select(1);
+        emit scaling().findChild<ChartPanel*>()->compareWanted({ArchitectureKind::Ring, 6});
+        QVERIFY(isTimingStudy(compared()[0]) && compared()[1].cluster.workers == 64);
+    }
+
     void splitModelsStayValidOnEveryPage() {
         using enum ExploreWindow::Page;
         for (const ArchitectureKind kind : {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
             m_window.part<WhatIfTab>().advise(adaptedTo(Scenario(), kind));
-            for (const auto shown : {Advice, Scaling, Curves, Equations, Layouts})
+            for (const auto shown : {Advice, Scaling, Layouts})
                 for (const char* workers : {"1", "7", "48", "1024"}) {
                     page()->setPage(shown);
                     type("Workers", workers);
@@ -248,8 +285,10 @@ private slots:
     }
 
     void pagesFitWithoutNestedTabs() {
-        for (int index = 0; index < 6; ++index)
+        for (int index = 0; index < 3; ++index)
             m_window.part<WhatIfTab>().select(index);
+        m_window.part<RunExplanation>().explainRun();
+        QCOMPARE(m_window.tabs().current(), Tab::Run);
         QVERIFY(m_window.findChild<ResidualsWindow*>()->text().contains("no run"));
         QVERIFY(!page()->findChild<QTabBar*>());
         QCOMPARE(page()->minimumSizeHint().expandedTo({1060, 525}), QSize(1060, 525));

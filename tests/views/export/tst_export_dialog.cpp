@@ -2,8 +2,7 @@
 #include "engine/export/export_data.h"
 #include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/compare/aligned_timelines.h"
-#include "views/compare/compare_window.h"
+#include "views/compare/compare_page.h"
 #include "views/window/compare_tab.h"
 #include "views/window/exports.h"
 #include "views/window/main_window.h"
@@ -72,9 +71,10 @@ private slots:
     }
 
     void exportsChartsCreatedLater() {
-        m_window.part<WhatIfTab>().select(2);
+        m_window.part<WhatIfTab>().select(1);
+        QCoreApplication::processEvents(); // shows the new page
         for (ChartPanel* chart : m_window.findChildren<ChartPanel*>())
-            if (chart->isVisible())
+            if (chart->isVisible() && chart->figure().title == "Epoch time")
                 emit chart->exportWanted();
         QCOMPARE(dialog()->form()->findChild<QComboBox*>()->currentText(), "Epoch time");
     }
@@ -120,15 +120,15 @@ private slots:
         for (const QString& run : {first, second})
             record(smallScenario(ArchitectureKind::Ring, 2, false, 4), run);
         m_window.part<CompareTab>().compare(first, second);
-        auto* page = m_window.findChild<CompareWindow*>();
+        auto* page = m_window.findChild<ComparePage*>();
         QVERIFY(m_window.tabs().clickPrimaryButton()); // F5 does not fall through to the Run tab
-        QTRY_VERIFY_WITH_TIMEOUT(page->timelines().pair(), 60000);
-        emit page->exportWanted();
-        dialog()->form()->write(m_folder.filePath("table.csv"));
+        QTRY_VERIFY_WITH_TIMEOUT(!page->timelineFigure().bars.spans.empty(), 60000);
+        open(ExportKind::Data)->write(m_folder.filePath("table.csv"));
         QVERIFY(contents("table.csv").contains("round_s"));
-        dialog()->form()->findChild<QListWidget*>()->setCurrentRow(1);
+        auto* charts = open(ExportKind::Chart)->findChild<QComboBox*>();
+        charts->setCurrentIndex(charts->findText("Timelines"));
         dialog()->form()->write(m_folder.filePath("timelines.svg"));
-        QVERIFY(contents("timelines.svg").contains(" in A and "));
+        QVERIFY(contents("timelines.svg").contains("compare-timelines"));
     }
 };
 

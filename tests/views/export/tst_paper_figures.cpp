@@ -5,13 +5,12 @@
 #include "engine/simulated/simulate.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_catalog.h"
+#include "views/charts/run_figures.h"
 #include "views/compare/comparison_figures.h"
-#include "views/explore/explore_curves.h"
-#include "views/explore/scaling_curves.h"
+#include "views/explore/scaling_figures.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_fit.h"
 #include "views/portable/moment/run_store.h"
-#include "views/race/race_results.h"
 #include "views/session/measurements.h"
 #include "views/sweep/sweep_results.h"
 
@@ -64,16 +63,11 @@ class PaperFiguresTest : public QObject {
     Q_OBJECT
     QTemporaryDir m_folder;
     std::map<QString, Figure> m_figures;
-    std::vector<Racer> m_racers;
 
     std::string train(ArchitectureKind kind) {
         const Scenario scenario = stragglerScenario(kind);
         const std::string path = m_folder.filePath(QString::number(int(kind))).toStdString();
-        const RunResult result = simulate(scenario, {.train = true, .recordPath = path});
-        m_racers.push_back({.kind = kind,
-            .scenario = scenario,
-            .evaluations = result.evaluations,
-            .accounts = result.accounts});
+        simulate(scenario, {.train = true, .recordPath = path});
         return path;
     }
 
@@ -94,15 +88,11 @@ class PaperFiguresTest : public QObject {
 
     void addWhatIfCharts() {
         const Scenario scenario = stragglerScenario(ArchitectureKind::Ring);
-        const auto curves = exploreCurves(scenario, 0.02);
-        for (const auto& [name, quantity] : {std::pair("time", ExploreQuantity::EpochTime),
-                 {"throughput", ExploreQuantity::Throughput}, {"traffic", ExploreQuantity::Traffic},
-                 {"parts", ExploreQuantity::Parts}})
-            m_figures[QString("explore-") + name] = exploreFigure(
-                quantity, scenario, curves, {}, Measurements(), {relevantArchitectures(scenario)});
-        const auto networks = compareNetworks({scenario, 0.02}, networkNamed("ethernet-10"));
-        for (const ScalingQuantity quantity : scalingQuantities)
-            m_figures[QString("scaling-%1").arg(int(quantity))] = scalingFigure(quantity, networks);
+        ScalingCurves curves = scalingCurves({scenario, 0.02}, relevantArchitectures(scenario));
+        curves.push_back(scalingCurveOn(networkNamed("ethernet-10"), {scenario, 0.02}));
+        for (int quantity = 0; quantity < scalingTitles().size(); ++quantity)
+            m_figures[QString("scaling-%1").arg(quantity)]
+                = scalingFigure(ScalingQuantity(quantity), scenario, curves, Measurements());
     }
 
 private slots:
@@ -111,12 +101,12 @@ private slots:
         const std::string eager = train(ArchitectureKind::EagerMajority);
         addRunCharts(eager);
         addWhatIfCharts();
-        const RunComparison both = compareRuns(readComparedRun(ring), readComparedRun(eager));
-        m_figures["compare-epochs"] = comparedEpochs(both);
-        m_figures["compare-accuracy"]
-            = comparedLearning(both, LearningQuantity::Accuracy, LearningClock::Seconds);
-        m_figures["race-accuracy"] = raceQualityFigure(m_racers, FinishLine::TimeToTarget, 0.7);
-        m_figures["race-waiting"] = raceWaitFigure(m_racers);
+        const NamedRuns both
+            = namedRuns(compareRuns(readComparedRun(ring), readComparedRun(eager)));
+        for (int chart = int(ComparisonChart::Quality); chart < comparisonChartTitles().size();
+             ++chart)
+            m_figures[QString("compare-%1").arg(chart)]
+                = comparisonFigure(ComparisonChart(chart), both, {.target = 0.7});
         const SweepResults sweep = workerSweep();
         m_figures["sweep-workers"] = sweepChart(sweep, "whole_epoch_s", "cluster.workers");
         m_figures["sweep-kinds"] = sweepChart(sweep, "whole_epoch_s", "architecture.kind");
@@ -176,5 +166,4 @@ private slots:
 };
 
 QTEST_MAIN(PaperFiguresTest)
-#include "tests/support/timing_report.h"
 #include "tst_paper_figures.moc"

@@ -24,13 +24,13 @@ using namespace ringside;
 
 namespace {
 
-/// Copies the record `recorded` to where `run` wants one; with --control it says nothing.
+/// Copies the record `recorded` to where a rehearsal wants one; a live run says nothing.
 QString writeCoordinator(const QTemporaryDir& folder, const QString& recorded) {
     QFile script(folder.filePath("coordinator"));
     if (!script.open(QIODevice::WriteOnly))
         return {};
     script.write(QStringLiteral("#!/bin/sh\n"
-                                "case \"$*\" in *--control*) exec sleep 60;; esac\n"
+                                "case \"$*\" in */rehearsal.ringside*) ;; *) exec sleep 60;; esac\n"
                                 "cp '%1' \"$4\"\n")
                      .arg(recorded)
                      .toUtf8());

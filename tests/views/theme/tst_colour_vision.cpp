@@ -6,7 +6,7 @@
 #include "tests/support/colour_vision.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_catalog.h"
-#include "views/compare/compare_window.h"
+#include "views/compare/compare_page.h"
 #include "views/compare/comparison_figures.h"
 #include "views/contributions/contribution_panel.h"
 #include "views/contributions/contribution_view.h"
@@ -15,6 +15,7 @@
 #include "views/library/library_card.h"
 #include "views/library/library_model.h"
 #include "views/session/measurements.h"
+#include "views/session/session.h"
 
 #include <QPainter>
 #include <QTemporaryDir>
@@ -182,17 +183,17 @@ private slots:
                 for (Epoch epoch = 1; epoch < 4; ++epoch)
                     run->result.evaluations.push_back(
                         {epoch, Time{epoch * 1'000'000'000'000}, 1, 1.0, 0.2 * double(epoch), 1});
-            const Figure figure
-                = comparedLearning(comparison, LearningQuantity::Accuracy, LearningClock::Seconds);
+            const Figure figure = comparisonFigure(ComparisonChart::Quality, namedRuns(comparison));
             QCOMPARE(figure.series.size(), std::size_t(2));
             // Without the words: hue may not be all that differs.
             const FigureSeries &one = figure.series[0], &other = figure.series[1];
             QVERIFY(one.marker != other.marker);
             keepLook(QStringLiteral("compare-accuracy"), figureImage(figure, {}));
         }
-        CompareWindow window;
-        window.compare(m_ring, m_eager);
-        QTRY_VERIFY(window.comparison());
+        const Measurements none;
+        ComparePage window(none, {}, {});
+        window.showSavedRuns({m_ring, m_eager});
+        QTRY_VERIFY(!window.results().pairs.empty());
         window.show();
         QTest::qWait(300);
         keepLook(QStringLiteral("compare"), window.grab().toImage());

@@ -10,6 +10,7 @@
 #include "views/window/lessons.h"
 #include "views/window/main_window.h"
 #include "views/window/menus.h"
+#include "views/window/run_explanation.h"
 #include "views/window/what_if_tab.h"
 #include "views/words/window_language.h"
 
@@ -82,15 +83,16 @@ void visitEverything(MainWindow& main, const std::function<void()>& check) {
     std::vector<std::function<void()>> stops{[&] { main.part<EditMenu>().findSetting(); }};
     for (int index = 0; index < 4; ++index)
         stops.emplace_back([&main, index] { main.part<Exports>().open(ExportKind(index)); });
-    for (int index = 0; index < 6; ++index)
+    for (int index = 0; index < 3; ++index)
         stops.emplace_back([&main, index] { main.part<WhatIfTab>().select(index); });
     ForkParent parent;
     parent.run.samples = 4000;
     parent.rounds = 10;
     stops.insert(stops.end(),
         {[&] { main.part<CompareTab>().showSweep(); }, [&] { main.part<CompareTab>().showRace(); },
-            [&] { main.part<CompareTab>().compare(); }, [&] { main.tabs().select(Tab::Lessons); },
-            [&] { main.part<Lessons>().open(0); }, [&] { main.part<ClusterMenu>().showMachines(); },
+            [&] { main.part<RunExplanation>().explainRun(); },
+            [&] { main.tabs().select(Tab::Lessons); }, [&] { main.part<Lessons>().open(0); },
+            [&] { main.part<ClusterMenu>().showMachines(); },
             [&] { main.part<EditMenu>().showSettings(); },
             [&] { (new MarksDialog({}, &main))->show(); },
             [&] { (new ForkDialog(parent, 7, &main))->open(); }});

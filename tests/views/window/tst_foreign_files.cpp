@@ -4,10 +4,12 @@
 #include "engine/record/recorder.h"
 #include "engine/scenario/scenario_json.h"
 #include "tests/views/widgets/bait.h"
+#include "views/compare/compare_page.h"
 #include "views/window/compare_tab.h"
 #include "views/window/file_opener.h"
 #include "views/window/import_page.h"
 #include "views/window/main_window.h"
+#include "views/window/run_explanation.h"
 #include "views/window/what_if_tab.h"
 
 #include <QAbstractScrollArea>
@@ -84,8 +86,8 @@ private slots:
         QVERIFY(opened.wait());
         QTRY_COMPARE(window.session().store().rounds().size(), std::size_t(50));
         QTRY_VERIFY(window.session().store().end());
-        window.part<CompareTab>().compare(file, file);
-        window.part<WhatIfTab>().explainRun();
+        window.part<CompareTab>().page().showSavedRuns({file, file});
+        window.part<RunExplanation>().explainRun();
         window.bench().say({m_bait.markup(), true});
         QTest::qWait(300);
         int widgets = 0;

@@ -6,6 +6,7 @@
 #include "views/window/main_window.h"
 #include "views/window/menus.h"
 #include "views/window/presentation.h"
+#include "views/window/run_explanation.h"
 #include "views/window/what_if_tab.h"
 
 #include <QApplication>
@@ -49,7 +50,7 @@ class Keys : public QObject {
     void forEachPage(const std::function<void()>& check) {
         const std::function<void()> pages[]{[this] { m_window->part<EditMenu>().findSetting(); },
             [this] { m_window->part<WhatIfTab>().showExplore(); },
-            [this] { m_window->part<WhatIfTab>().explainRun(); },
+            [this] { m_window->part<RunExplanation>().explainRun(); },
             [this] { m_window->part<CompareTab>().showSweep(); },
             [this] { m_window->part<CompareTab>().showRace(); },
             [this] { m_window->part<CompareTab>().compare(); },

@@ -238,7 +238,7 @@ private slots:
     void shortcutsOfFormerWindowsSelectTheirTabs() {
         start();
         const std::pair<Qt::Key, Tab> keys[]{{Qt::Key_G, Tab::Compare}, {Qt::Key_X, Tab::WhatIf},
-            {Qt::Key_D, Tab::Compare}, {Qt::Key_R, Tab::WhatIf}, {Qt::Key_W, Tab::Compare}};
+            {Qt::Key_D, Tab::Compare}, {Qt::Key_R, Tab::Run}, {Qt::Key_W, Tab::Compare}};
         for (const auto& [key, tab] : keys) {
             QTest::keyClick(m_window.get(), key, Qt::ControlModifier | Qt::ShiftModifier);
             QCOMPARE(m_window->tabs().current(), tab);

@@ -5,13 +5,13 @@
 #include "tests/support/paths.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_column.h"
+#include "views/compare/compare_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/playback/run_navigator.h"
 #include "views/scenario/architecture_box.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/table_preview.h"
 #include "views/sweep/sweep_form.h"
-#include "views/sweep/sweep_window.h"
 #include "views/theme/window_style.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/stall_meter.h"
@@ -416,18 +416,16 @@ private slots:
     void theStripTellsOfASweep() {
         auto window = makeWindow();
         window->show();
-        window->part<CompareTab>().showSweep();
-        auto* sweep = window->findChild<SweepWindow*>();
+        SweepRunner* sweep = &window->part<CompareTab>().page().sweep();
         auto* status = window->findChild<StatusStrip*>();
         QString told;
-        connect(sweep, &SweepWindow::stateChanged, this, [&] {
+        connect(sweep, &SweepRunner::stateChanged, this, [&] {
             if (sweep->running())
                 told = status->sentence();
         });
         QVERIFY(status->sentence().startsWith("Ready"));
-        sweep->form()->setPlan(
+        sweep->start(
             {.base = window->session().scenario(), .axes = {{"cluster.workers", {"1", "2"}}}});
-        sweep->start();
         QVERIFY2(told.startsWith("Sweep running"), qPrintable(told));
         sweep->pause();
         QTRY_VERIFY(!sweep->running() && status->sentence().startsWith("Ready"));

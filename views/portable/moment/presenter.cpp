@@ -126,6 +126,8 @@ void Presenter::describeNode(NodeFrame& node, const NodeTraffic& traffic, const 
         && traffic.arriving.empty() && traffic.leaving.empty()) {
         node.action = StageText::tr("finishing");
         node.detail = StageText::tr("previous step");
+        if (node.state != NodeState::Compute)
+            node.note = node.action; // the detail is too long for a card
     } else if (describeLayer(node, slice, index, t)) {
         return;
     } else if (state && node.state == NodeState::Compute) {

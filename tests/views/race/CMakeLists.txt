@@ -1,2 +1,0 @@
-ringside_test(race LINK recorded-run)
-add_dependencies(tst_race command-line)

@@ -1,0 +1,421 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/compare/compare_page.h"
+
+#include "engine/scenario/python_code.h"
+#include "views/code/consent_dialog.h"
+#include "views/compare/compare_toolbar.h"
+#include "views/compare/comparison_words.h"
+#include "views/compare/race_clock.h"
+#include "views/compare/replay_view.h"
+#include "views/compare/variant_bar.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
+#include "views/scenario/background_estimates.h"
+#include "views/session/session.h"
+#include "views/sweep/sweep_form.h"
+#include "views/sweep/sweep_view.h"
+#include "views/sweep/sweep_words.h"
+#include "views/widgets/enlarge_area.h"
+#include "views/widgets/plain_label.h"
+
+#include <QKeyEvent>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+namespace ringside {
+
+namespace {
+
+QFrame* framed(QWidget* content) {
+    auto* panel = new QFrame;
+    panel->setObjectName(QStringLiteral("panel"));
+    (new QVBoxLayout(panel))->addWidget(content);
+    return panel;
+}
+
+/// The first variant takes a newly chosen architecture, unless the variants have it already.
+void followArchitecture(Comparison::Settings& settings, ArchitectureKind kind) {
+    std::vector<Variant>& variants = settings.variants;
+    const auto isFixed = [kind](const Variant& variant) {
+        return variant.origin || variant.architecture.value_or(kind) == kind;
+    };
+    if (std::ranges::any_of(variants, isFixed))
+        return;
+    const bool sameKind
+        = std::ranges::count(variants, variants.front().architecture, &Variant::architecture)
+        == std::ssize(variants);
+    variants = sameKind ? std::vector<Variant>{{kind}, {variants.front().architecture}} : variants;
+    variants.front() = {kind};
+}
+
+} // namespace
+
+ComparePage::ComparePage(
+    const Measurements& measurements, const SessionPaths& paths, const QString& sweeps)
+    : m_comparison(measurements, paths.coordinator, paths.runs)
+    , m_sweep(paths.coordinator, sweeps, paths.runs)
+    , m_toolbar(new CompareToolbar(sweeps))
+    , m_variants(new VariantBar(m_comparison))
+    , m_body(new QStackedWidget)
+    , m_replay(new ReplayView(m_comparison, m_toolbar->clock()))
+    , m_table(new ResultTableView(tr("Scenarios and results of the variants")))
+    , m_summary(wrappedLabel({}, "value", this))
+    , m_warnings(wrappedLabel({}, "plain", this)) {
+    setAccessibleName(tr("Compare"));
+    m_body->addWidget(new EnlargeArea(m_replay)); // the clock stays visible
+    m_body->addWidget(framed(m_table));
+    m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_body->setMinimumHeight(420);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(8, 2, 8, 4);
+    column->setSpacing(4);
+    for (QWidget* part : QWidgetList{m_toolbar, m_variants, m_body, m_summary, m_warnings})
+        column->addWidget(part, part == m_body ? 1 : 0);
+
+    m_refresh.setSingleShot(true);
+    m_refresh.setInterval(100);
+    connect(&m_refresh, &QTimer::timeout, this, &ComparePage::refresh);
+    const auto schedule = [this] {
+        if (!m_refresh.isActive())
+            m_refresh.start();
+    };
+    connect(&m_comparison, &Comparison::changed, this, schedule);
+    connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, schedule);
+    connect(&m_sweep, &SweepRunner::stateChanged, this, &ComparePage::refresh);
+    connect(m_variants, &VariantBar::edited, this, [this](const std::vector<Variant>& variants) {
+        change([&](Comparison::Settings& settings) { settings.variants = variants; });
+    });
+    connect(m_variants, &VariantBar::failed, this, [this](const QString& error) {
+        m_message = error;
+        refresh();
+    });
+    connectToolbar();
+    showPair(readyMadePairs({}).front());
+}
+
+ComparePage::~ComparePage() {
+    delete m_body; // its views use the members
+}
+
+void ComparePage::connectToolbar() {
+    using Settings = Comparison::Settings;
+    connect(m_toolbar, &CompareToolbar::startClicked, this, &ComparePage::toggleRunning);
+    connect(m_toolbar, &CompareToolbar::pairChosen, this, &ComparePage::showPair);
+    connect(m_toolbar, &CompareToolbar::savedRunsWanted, this, [this] { showSavedRuns(); });
+    connect(m_toolbar, &CompareToolbar::sweepChosen, this, &ComparePage::openSweep);
+    connect(m_toolbar, &CompareToolbar::gridWanted, this, [this](const QString& name) {
+        const auto known
+            = std::ranges::find(builtInSweeps(), name.toStdString(), &BuiltInSweep::name);
+        showGrid(name.isEmpty() ? std::nullopt : std::optional(sweepFromText(known->text)));
+    });
+    connect(m_toolbar, &CompareToolbar::stragglerToggled, this, [this](bool added) {
+        change([added](Settings& settings) { settings.addStraggler = added; });
+    });
+    connect(m_toolbar, &CompareToolbar::sourceChosen, this, [this](RunSource source) {
+        change([source](Settings& settings) { settings.source = source; });
+    });
+    connect(m_toolbar, &CompareToolbar::seedsChanged, this, [this] { change([](Settings&) {}); });
+    connect(m_toolbar, &CompareToolbar::tableToggled, this, &ComparePage::refresh);
+    connect(m_toolbar, &CompareToolbar::firstStepChanged, m_replay, &ReplayView::setFirstStep);
+    connect(m_toolbar, &CompareToolbar::targetChanged, this, [this](double target) {
+        m_replay->setTarget(m_target = target);
+        refresh();
+    });
+}
+
+void ComparePage::change(const std::function<void(Comparison::Settings&)>& edit) {
+    if (m_sweep.running()) {
+        m_message = tr("A sweep is running. Pause it first.");
+        return refresh();
+    }
+    m_message.clear();
+    Comparison::Settings settings = m_comparison.settings();
+    if (std::exchange(settings.current, m_current).architecture() != m_current.architecture())
+        followArchitecture(settings, m_current.architecture());
+    edit(settings);
+    if (m_grid || m_toolbar->seeds() > 1 || settings.variants.size() > Comparison::maxReplayed)
+        m_comparison.queue().stop();
+    m_comparison.setSettings(settings);
+    m_sweep.close();
+    refresh();
+}
+
+void ComparePage::setCurrent(const ScenarioRequest& current) {
+    if (std::exchange(m_current, current) == current)
+        return;
+    const Scenario scenario = withoutPython(current.adapted().scenario);
+    if (m_form)
+        m_form->setBase(scenario);
+    const bool hasRuns = !m_comparison.queue().rows().empty();
+    if (m_sweep.isOpen() || (hasRuns && !isVisible()))
+        refresh();
+    else
+        change([](Comparison::Settings&) {});
+}
+
+void ComparePage::setLibrary(const std::vector<LibraryEntry>& runs) {
+    m_variants->setLibrary(runs);
+    m_savedFiles.clear();
+    for (const LibraryEntry& run : runs)
+        if (run.readable())
+            m_savedFiles << QString::fromStdString(run.path);
+}
+
+void ComparePage::setTheme(const Theme& theme) {
+    m_theme = theme;
+    m_toolbar->clock()->setTheme(theme);
+    m_variants->setTheme(theme);
+    m_replay->setTheme(theme);
+    m_table->setTheme(theme);
+    if (m_sweepView)
+        m_sweepView->setTheme(theme);
+}
+
+void ComparePage::showPair(const ReadyMadePair& pair) {
+    change([&](Comparison::Settings& settings) {
+        m_grid = false;
+        m_toolbar->setSeeds(1);
+        m_toolbar->setShowsTable(false);
+        m_toolbar->clock()->setPlaying(m_autoplay);
+        m_replay->setCharts(pair.charts);
+        settings.variants = pair.variants;
+        settings.addStraggler = pair.addStraggler;
+    });
+}
+
+void ComparePage::showVariants() {
+    if (isSweep())
+        showPair({.variants = m_comparison.settings().variants,
+            .addStraggler = m_comparison.settings().addStraggler});
+}
+
+void ComparePage::showSavedRuns(QStringList files) {
+    for (const QString& file : m_savedFiles)
+        if (files.size() < 2 && !files.contains(file))
+            files << file;
+    if (files.size() < 2) {
+        m_message = tr("The library has fewer than two runs. Choose a file under \"Saved run\" in "
+                       "a variant's menu.");
+        return refresh();
+    }
+    showPair(
+        {.variants = {{.runFile = files[0].toStdString()}, {.runFile = files[1].toStdString()}}});
+}
+
+void ComparePage::showScenarios(const std::vector<Scenario>& scenarios) {
+    std::vector<Variant> variants = m_comparison.settings().variants;
+    if (variants.front() != Variant{.origin = scenarios.front()})
+        variants.clear();
+    variants.resize(std::min(variants.size(), Comparison::maxReplayed - 1));
+    for (const Scenario& scenario : scenarios)
+        if (variants.size() < 2 || std::ranges::count(variants, Variant{.origin = scenario}) == 0)
+            variants.push_back({.origin = scenario});
+    showPair({.variants = variants,
+        .charts = {ComparisonChart::StepTime,
+            isTimingStudy(scenarios.front()) ? ComparisonChart::Waiting
+                                             : ComparisonChart::Quality}});
+}
+
+void ComparePage::showGrid(const std::optional<SweepPlan>& plan) {
+    if (!m_form) {
+        m_form = new SweepForm;
+        m_body->addWidget(framed(m_form));
+        connect(m_form, &SweepForm::edited, this, &ComparePage::refresh);
+    }
+    change([&](Comparison::Settings& settings) {
+        constexpr int defaultSeeds = 5;
+        m_grid = true;
+        m_toolbar->setSeeds(plan ? plan->repeats : defaultSeeds);
+        settings.source = plan ? runSourceOf(*plan) : settings.source;
+        plan ? m_form->setPlan(*plan)
+             : m_form->setBase(withoutPython(m_current.adapted().scenario));
+    });
+}
+
+/// The controls then describe the sweep, so that changing one of them starts from it.
+void ComparePage::openSweep(const QString& folderOrFigure) {
+    m_message = m_sweep.open(folderOrFigure);
+    if (!m_message.isEmpty())
+        return refresh();
+    const SweepPlan opened = m_sweep.results().plan;
+    if (opened.axes.size() != 1 || opened.axes[0].path != setupPath || opened.setups.size() < 2) {
+        showGrid(opened);
+    } else {
+        change([&](Comparison::Settings& settings) {
+            m_grid = false;
+            m_toolbar->setSeeds(opened.repeats);
+            settings = {.current = m_current, .source = runSourceOf(opened)};
+            for (const std::string& name : opened.axes[0].values)
+                settings.variants.push_back({.origin = opened.setups.at(name)});
+        });
+    }
+    m_message = m_sweep.open(folderOrFigure); // change() has closed it
+}
+
+bool ComparePage::isSweep() const {
+    return m_grid || m_sweep.isOpen() || m_toolbar->seeds() > 1
+        || m_comparison.entries().size() > Comparison::maxReplayed;
+}
+
+std::optional<SweepPlan> ComparePage::plan() const {
+    std::optional<SweepPlan> plan = m_grid ? m_form->plan() : m_comparison.sweepPlan(1);
+    if (!plan)
+        return plan;
+    plan->repeats = m_toolbar->seeds();
+    return withRunSource(*plan, m_comparison.settings().source);
+}
+
+void ComparePage::toggleRunning() {
+    if (m_sweep.running())
+        m_sweep.pause();
+    else if (m_comparison.running())
+        m_comparison.queue().stop();
+    else if (m_sweep.isOpen() && (m_sweep.isUnbuiltFigure() || !m_sweep.results().complete()))
+        m_sweep.resume();
+    else if (m_sweep.isOpen())
+        change([](Comparison::Settings&) {});
+    else
+        start();
+    refresh();
+}
+
+void ComparePage::start() {
+    change([](Comparison::Settings&) {});
+    for (std::size_t index = 0; !m_grid && index < m_comparison.entries().size(); ++index) {
+        const Scenario& scenario = m_comparison.entries()[index].scenario;
+        const bool runs = isSweep() || m_comparison.settings().variants[index].runFile.empty();
+        if (!runs || !scenario.python || m_comparison.queue().allows(scenario))
+            continue;
+        auto* dialog = new ConsentDialog(*scenario.python, false, m_theme, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, [this, code = *scenario.python] {
+            m_comparison.queue().allowCode(code);
+            m_sweep.allowCode(code);
+            start();
+        });
+        return dialog->open();
+    }
+    if (!isSweep()) {
+        m_toolbar->clock()->setPlaying(m_autoplay);
+        m_comparison.start();
+        setFocus(); // Space now pauses the replay instead of pressing Stop
+    } else if (const std::optional<SweepPlan> wanted = plan()) {
+        m_sweep.start(*wanted);
+    }
+}
+
+void ComparePage::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Space && !isSweep())
+        m_toolbar->clock()->toggle();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+void ComparePage::refresh() {
+    if (m_comparison.entries().empty() || (!isVisible() && !m_comparison.queue().rows().empty()))
+        return;
+    showControls();
+    showBody();
+}
+
+void ComparePage::showControls() {
+    const Comparison::Settings& settings = m_comparison.settings();
+    const auto runs = [](const Variant& variant) { return variant.runFile.empty(); };
+    const auto follows = [&](const Variant& variant) { return runs(variant) && !variant.origin; };
+    CompareToolbar::State state{.startText = m_comparison.running() ? tr("&Stop")
+            : m_comparison.hasAllResults() && !isSweep()            ? tr("Re&start")
+                                                                    : tr("&Start"),
+        .canStart = std::ranges::any_of(settings.variants, runs),
+        .locked = m_sweep.running(),
+        .replays = !isSweep(),
+        .offersStraggler = !m_grid && std::ranges::any_of(settings.variants, follows)
+            && settings.current.scenario().cluster.stragglers.empty(),
+        .addsStraggler = settings.addStraggler,
+        .source = settings.source,
+        .status = m_sweep.stateText()};
+    if (m_sweep.isOpen()) {
+        state.canStart = true;
+        state.startText = m_sweep.running() ? tr("&Pause")
+            : m_sweep.isUnbuiltFigure()     ? tr("Re&build this figure")
+            : m_sweep.results().complete()  ? tr("&New sweep")
+                                            : tr("Res&ume");
+    } else if (isSweep()) {
+        const std::optional<SweepPlan> wanted = plan();
+        state.canStart = wanted.has_value();
+        if (wanted && state.status.isEmpty())
+            state.status = sweepSizeText(*wanted);
+    }
+    m_toolbar->setScenario(
+        m_current.adapted().scenario, isRegression(m_comparison.entries().front().scenario));
+    m_toolbar->setState(state);
+    m_variants->setVisible(!m_grid);
+    m_variants->setEnabled(!m_sweep.running());
+    m_variants->setShowsStatus(!isSweep());
+}
+
+void ComparePage::showBody() {
+    if (m_sweep.isOpen() && !m_sweepView) {
+        m_body->addWidget(m_sweepView = new SweepView(m_sweep));
+        m_sweepView->setTheme(m_theme);
+        connect(m_sweepView, &SweepView::replayWanted, this, &ComparePage::showScenarios);
+    }
+    const RunSet known = isSweep() ? RunSet() : results();
+    if (m_sweep.isOpen()) {
+        m_body->setCurrentWidget(m_sweepView);
+    } else if (m_grid) {
+        m_body->setCurrentWidget(m_form->parentWidget());
+    } else if (isSweep() || m_toolbar->showsTable()) {
+        m_table->setTable(comparisonTable(m_comparison, known));
+        m_body->setCurrentWidget(m_table->parentWidget());
+    } else {
+        m_body->setCurrentIndex(0);
+    }
+    m_replay->refresh();
+    showSummary(known);
+}
+
+void ComparePage::showSummary(const RunSet& results) {
+    QStringList parts{m_message}, warnings;
+    QString ownScenario;
+    if (const SweepPlan& open = m_sweep.results().plan; m_sweep.isOpen())
+        parts << sweepTitle(open) << gridPhrase(open) << howItRuns(open);
+    if (!m_grid) {
+        warnings = fairnessWarnings(m_comparison, results);
+        if (m_comparison.running())
+            parts << tr("Running, %1 %").arg(int(100 * m_comparison.progress()));
+        parts << comparisonSummary(m_comparison, results, m_target);
+        if (results.pairs.empty() && warnings.isEmpty() && !m_sweep.isOpen()
+            && m_comparison.notes().isEmpty())
+            parts << tr(
+                "The variants train the same model on the same data with the same global batch.");
+        const auto hasOrigin = [](const Variant& variant) { return variant.origin.has_value(); };
+        if (std::ranges::all_of(m_comparison.settings().variants, hasOrigin))
+            ownScenario
+                = tr("%1, %2: the bar above does not apply to these variants.")
+                      .arg(modelText(m_comparison.entries().front().scenario),
+                          workersText(m_comparison.entries().front().scenario.cluster.workers));
+        else if (m_comparison.settings().current != m_current)
+            parts << tr("The settings have changed since these runs.");
+    }
+    parts.removeAll(QString());
+    m_summary->setText(parts.join(QStringLiteral("  ·  ")));
+    for (QString& warning : warnings)
+        warning.prepend(QStringLiteral("⚠ "));
+    if (!m_grid)
+        warnings << m_comparison.notes() << ownScenario
+                 << (results.pairs.size() == 1 ? chanceWords(results.pairs[0]) : QString());
+    m_warnings->setText(warnings.join(u' ').simplified());
+    m_warnings->setHidden(m_warnings->text().isEmpty());
+}
+
+std::vector<ExportItem> ComparePage::exportItems() const {
+    const RunSet known = isSweep() ? RunSet() : results();
+    return known.pairs.empty() ? std::vector<ExportItem>() : std::vector{comparisonExport(known)};
+}
+
+Figure ComparePage::timelineFigure() const {
+    return isSweep() ? Figure() : m_replay->timelineFigure();
+}
+
+} // namespace ringside

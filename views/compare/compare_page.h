@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/library/library_entry.h"
+#include "views/compare/comparison_table.h"
+#include "views/compare/ready_made.h"
+#include "views/sweep/sweep_runner.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QLabel;
+class QStackedWidget;
+
+namespace ringside {
+
+class CompareToolbar;
+class ReplayView;
+class SweepForm;
+class SweepView;
+class VariantBar;
+
+struct SessionPaths;
+
+/// The Compare tab. Two to four variants are replayed on one clock; more variants, several seeds or
+/// a grid of settings make a sweep.
+class ComparePage : public QWidget {
+    Q_OBJECT
+
+public:
+    /// `sweeps`: where sweep folders are kept.
+    ComparePage(const Measurements& measurements, const SessionPaths& paths, const QString& sweeps);
+    ~ComparePage() override;
+
+    /// While the page is hidden, the runs on it keep their scenario.
+    void setCurrent(const ScenarioRequest& current);
+    void setLibrary(const std::vector<LibraryEntry>& runs);
+    void setTheme(const Theme& theme);
+    void setReducedMotion(bool reduced) { m_autoplay = !reduced; }
+
+    void showPair(const ReadyMadePair& pair);
+    /// Missing files are filled in with the newest saved runs.
+    void showSavedRuns(QStringList files = {});
+    /// Adds the later scenarios to the variants if the first one is their baseline already.
+    void showScenarios(const std::vector<Scenario>& scenarios);
+    /// Leaves a sweep for the variants.
+    void showVariants();
+    /// The form of a sweep over settings; by default for the current scenario.
+    void showGrid(const std::optional<SweepPlan>& plan = {});
+    void openSweep(const QString& folderOrFigure);
+    /// What the main button does: start, resume, stop or pause.
+    void toggleRunning();
+
+    Comparison& comparison() { return m_comparison; }
+    SweepRunner& sweep() { return m_sweep; }
+    RunSet results() const { return runSetOf(m_comparison, m_target); }
+    std::vector<ExportItem> exportItems() const;
+    Figure timelineFigure() const;
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    void showEvent(QShowEvent*) override { refresh(); }
+
+private:
+    void connectToolbar();
+    /// Closes the open sweep. Does nothing while that is running.
+    void change(const std::function<void(Comparison::Settings&)>& edit);
+    bool isSweep() const;
+    std::optional<SweepPlan> plan() const;
+    void start();
+    void refresh();
+    void showControls();
+    void showBody();
+    void showSummary(const RunSet& results);
+
+    Comparison m_comparison;
+    SweepRunner m_sweep;
+    ScenarioRequest m_current;
+    QStringList m_savedFiles; ///< newest first
+    Theme m_theme = Theme::light();
+    bool m_autoplay = true, m_grid = false;
+    double m_target = 0;
+    QString m_message; ///< shown until the next change
+    QTimer m_refresh;
+    CompareToolbar* m_toolbar;
+    VariantBar* m_variants;
+    QStackedWidget* m_body;
+    ReplayView* m_replay;
+    ResultTableView* m_table;
+    SweepForm* m_form = nullptr; ///< created on first use, like the next
+    SweepView* m_sweepView = nullptr;
+    QLabel *m_summary, *m_warnings;
+};
+
+} // namespace ringside

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/compare/comparison.h"
+
+#include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/sample_count.h"
+#include "views/compare/comparison_words.h"
+#include "views/compare/variant_names.h"
+#include "views/portable/scenario/setup_summary.h"
+#include "views/portable/words/fault_text.h"
+#include "views/scenario/forecast.h"
+#include "views/scenario/scenario_name.h"
+#include "views/session/short_simulation.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace ringside {
+
+namespace {
+
+Scenario withoutName(Scenario scenario) {
+    scenario.name.clear();
+    return scenario;
+}
+
+} // namespace
+
+Comparison::Comparison(
+    const Measurements& measurements, const QString& coordinator, const QString& runs)
+    : m_measurements(measurements)
+    , m_queue(coordinator, runs) {
+    m_queue.setConcurrent(true);
+    connect(&m_queue, &RunQueue::changed, this, &Comparison::changed);
+    connect(&m_queue, &RunQueue::rowEnded, this, &Comparison::onRowEnded);
+}
+
+std::vector<Scenario> Comparison::scenarios() const {
+    std::vector<Scenario> all(m_entries.size());
+    std::ranges::transform(m_entries, all.begin(), &Entry::scenario);
+    return all;
+}
+
+void Comparison::setSettings(const Settings& settings) {
+    const std::vector<Scenario> before = scenarios();
+    const bool wasRunning = running(), otherSource = settings.source != m_settings.source;
+    m_settings = settings;
+    adaptAll();
+    const bool restart = wasRunning && (otherSource || scenarios() != before);
+    if (otherSource)
+        m_queue.clear();
+    else if (restart)
+        m_queue.stop();
+    for (std::size_t index = 0; index < m_entries.size(); ++index)
+        if (const std::string& file = settings.variants[index].runFile;
+            !file.empty() && (!row(index) || row(index)->state == RunState::Failed))
+            m_queue.add({{.source = RunSource::Saved, .file = QString::fromStdString(file)}});
+    if (restart)
+        start();
+    emit changed();
+}
+
+void Comparison::onRowEnded(const RunSetRow& ended) {
+    if (ended.source != RunSource::Saved || !ended.run)
+        return;
+    for (Variant& variant : m_settings.variants)
+        if (variant.runFile == ended.run->path)
+            variant.origin = ended.scenario;
+    adaptAll();
+}
+
+void Comparison::adaptAll() {
+    ScenarioRequest base = m_settings.current;
+    if (Scenario slowed = base.scenario();
+        m_settings.addStraggler && slowed.cluster.stragglers.empty()) {
+        slowed.cluster.stragglers
+            = {{.worker = slowed.cluster.workers - 1, .factor = addedSlowdown}};
+        base = base.withEdit(base.scenario(), slowed);
+    }
+    const AdaptedVariants adapted = adaptVariants(base, m_settings.variants);
+    m_notes = adjustmentTexts(adapted.shared);
+    m_entries.clear();
+    for (const Adaptation& adaptation : adapted.variants) {
+        const Variant& variant = m_settings.variants[m_entries.size()];
+        Entry& entry = m_entries.emplace_back(Entry{.scenario = adaptation.scenario});
+        if (!variant.runFile.empty()) {
+            entry.scenario = variant.origin.value_or(entry.scenario);
+            continue;
+        }
+        if (!adaptation.errors.empty())
+            entry.error = faultText(adaptation.errors.front());
+        entry.scenario.notes.clear();
+        entry.scenario.name.clear();
+        ClusterSettings& cluster = entry.scenario.cluster;
+        cluster.emulate = cluster.emulate || m_settings.source != RunSource::Processes;
+        if (m_settings.source != RunSource::Processes
+            && cluster.compute.kind == ComputeKind::Measured)
+            if (const auto seconds = computeSecondsOf(entry.scenario, m_measurements))
+                cluster.compute = {.kind = ComputeKind::Fixed, .seconds = *seconds};
+    }
+    noteCommonChanges(base.adapted().scenario);
+    shortenTimingStudies();
+    for (std::size_t index = 0; const QString& name : variantNames(scenarios()))
+        m_entries[index++].name = name;
+}
+
+/// Neither the names nor the setup bar show what all variants change alike.
+void Comparison::noteCommonChanges(const Scenario& current) {
+    const Scenario& first = m_entries.front().scenario;
+    QStringList changes;
+    for (const ScenarioDifference& row : scenarioDifferences(current, first)) {
+        const auto setsIt = [&](const Variant& variant) {
+            return !variant.origin && variant.paths.contains(row.path);
+        };
+        const auto agrees = [&](const Entry& entry) {
+            return !changedPaths(first, entry.scenario).contains(row.path);
+        };
+        if (std::ranges::all_of(m_settings.variants, setsIt)
+            && std::ranges::all_of(m_entries, agrees)) {
+            const QStringList words = differenceWords(row, current, first);
+            changes << words[0] + u' ' + words[2];
+        }
+    }
+    if (!changes.isEmpty())
+        m_notes << tr("For all variants: %1.").arg(changes.join(QStringLiteral(", ")));
+}
+
+/// All of them keep the workers and steps that the most expensive one can afford.
+void Comparison::shortenTimingStudies() {
+    std::vector<Scenario*> studies;
+    for (std::size_t index = 0; index < m_entries.size(); ++index)
+        if (Entry& entry = m_entries[index]; needsSimulation(entry.scenario)
+            && entry.error.isEmpty() && m_settings.variants[index].runFile.empty())
+            studies.push_back(&entry.scenario);
+    if (studies.empty())
+        return;
+    int workers = std::numeric_limits<int>::max();
+    QString reduction;
+    for (const Scenario* study : studies) {
+        const ShortSimulation shortened = shortSimulation(*study);
+        if (const int affordable = shortened.scenario.cluster.workers;
+            affordable < std::min(workers, study->cluster.workers)) {
+            workers = affordable;
+            reduction = shortened.reduction;
+        } else if (reduction.isEmpty()) {
+            reduction = shortened.reduction;
+        }
+    }
+    m_notes << tr("Only the timing is simulated.") << reduction;
+    Step steps = std::numeric_limits<Step>::max();
+    for (Scenario* study : studies) {
+        if (study->cluster.workers > workers)
+            *study = scalingVariant(
+                theory::withWorkers(*study, workers), study->architecture.kind, workers)
+                         .value_or(*study);
+        *study = shortSimulation(*study).scenario;
+        steps = std::min(steps, totalSteps(*study, assumedSampleCount(*study)));
+    }
+    for (Scenario* study : studies)
+        if (!reduction.isEmpty())
+            study->training.steps = steps;
+}
+
+const RunSetRow* Comparison::row(std::size_t index) const {
+    const QString file = QString::fromStdString(m_settings.variants[index].runFile);
+    const auto matches = [&](const RunSetRow& known) {
+        return known.source == RunSource::Saved
+            ? known.file == file
+            : file.isEmpty() && withoutName(known.scenario) == m_entries[index].scenario;
+    };
+    const std::vector<RunSetRow>& rows = m_queue.rows();
+    const auto found = std::find_if(rows.rbegin(), rows.rend(), matches);
+    return found == rows.rend() ? nullptr : &*found;
+}
+
+bool Comparison::running() const {
+    return std::ranges::any_of(m_queue.rows(), [](const RunSetRow& known) {
+        return known.isPending() && known.source != RunSource::Saved;
+    });
+}
+
+bool Comparison::hasAllResults() const {
+    for (std::size_t index = 0; index < m_entries.size(); ++index)
+        if (!row(index) || row(index)->state != RunState::Done)
+            return false;
+    return true;
+}
+
+double Comparison::progress() const {
+    double sum = 0;
+    for (std::size_t index = 0; index < m_entries.size(); ++index)
+        sum += row(index) ? row(index)->progress : 1;
+    return sum / double(m_entries.size());
+}
+
+void Comparison::start() {
+    std::vector<RunSetRow> all, missing;
+    for (std::size_t index = 0; index < m_entries.size(); ++index) {
+        const Entry& entry = m_entries[index];
+        if (!m_settings.variants[index].runFile.empty() || !entry.error.isEmpty()
+            || std::ranges::count(m_entries.begin(), m_entries.begin() + std::ptrdiff_t(index),
+                   entry.scenario, &Entry::scenario)
+                > 0)
+            continue;
+        all.push_back({entry.scenario, m_settings.source});
+        const QString name = QString::fromStdString(defaultName(entry.scenario));
+        all.back().scenario.name = (name.contains(entry.name, Qt::CaseInsensitive)
+                ? name
+                : entry.name + QStringLiteral(": ") + name)
+                                       .toStdString();
+        if (!row(index) || row(index)->state == RunState::Failed)
+            missing.push_back(all.back());
+    }
+    m_queue.add(missing.empty() ? all : missing);
+}
+
+SweepPlan Comparison::sweepPlan(int seeds) const {
+    SweepPlan plan{.base = m_entries.front().scenario, .repeats = seeds};
+    SweepAxis axis{std::string(setupPath), {}};
+    QStringList names;
+    for (const Entry& entry : m_entries) {
+        names << entry.name;
+        plan.setups[axis.values.emplace_back(entry.name.toStdString())] = entry.scenario;
+        plan.setups[axis.values.back()].name = axis.values.back();
+    }
+    plan.axes = {axis};
+    constexpr qsizetype maxNamed = 3;
+    plan.base.name
+        = (names.size() > maxNamed ? tr("%1 variants").arg(names.size()) : names.join(tr(" vs. ")))
+              .toStdString();
+    plan.base.notes.clear();
+    return plan;
+}
+
+} // namespace ringside

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/compare/ready_made.h"
+
+#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/settings.h"
+#include "views/compare/comparison_words.h"
+
+namespace ringside {
+
+namespace {
+
+/// Timing and memory are the same in every epoch, and these runs have many messages.
+Variant shortVariant(const Scenario& current, ArchitectureKind kind) {
+    constexpr int maxEpochs = 3;
+    Scenario shorter = current;
+    shorter.training.epochs = std::min(current.training.epochs, maxEpochs);
+    Variant variant = Variant().withEdit(current, shorter);
+    variant.architecture = kind;
+    return variant;
+}
+
+/// Only on a fast network do both schedules take the same time, as their formula says.
+Variant withSchedule(const Scenario& current, PipelineSchedule schedule) {
+    Scenario fast = current;
+    const LinkSpeed speed = networkSpeed(current.cluster);
+    setNetworkSpeed(
+        fast.cluster, {std::max(speed.bandwidthBitsPerS, 1e10), std::min(speed.latencyS, 5e-6)});
+    Variant variant = shortVariant(current, ArchitectureKind::Pipeline).withEdit(current, fast);
+    variant.paths.insert("architecture.schedule");
+    variant.values.architecture.schedule = schedule;
+    return variant;
+}
+
+/// Stage 1 shards only the optimizer state, which plain SGD does not have.
+Variant withZeroStage(const Scenario& current, int stage) {
+    Scenario adam = current;
+    if (optimizerSlots(current.training) < 2)
+        adam = withSettings(current,
+            {"training.optimizer=adam", "training.learning_rate=0.001", "training.momentum=0"});
+    Variant variant = shortVariant(current, ArchitectureKind::Sharded).withEdit(current, adam);
+    variant.paths.insert("architecture.zero_stage");
+    variant.values.architecture.zeroStage = stage;
+    return variant;
+}
+
+/// Like sharding, overlap gains nothing if the first layer holds most of the weights.
+Variant withOverlap(const Scenario& current, Overlap overlap) {
+    Scenario balanced = current;
+    balanced.model = adapt(current, ArchitectureKind::Sharded).scenario.model;
+    Variant variant = shortVariant(current, ArchitectureKind::Ring).withEdit(current, balanced);
+    variant.paths.insert("architecture.overlap");
+    variant.values.architecture.overlap = overlap;
+    return variant;
+}
+
+Variant withTenfoldBandwidth(const Scenario& current) {
+    Scenario faster = current;
+    const LinkSpeed speed = networkSpeed(current.cluster);
+    setNetworkSpeed(faster.cluster, {10 * speed.bandwidthBitsPerS, speed.latencyS});
+    return Variant().withEdit(current, faster);
+}
+
+} // namespace
+
+std::vector<ReadyMadePair> readyMadePairs(const Scenario& current) {
+    using enum ArchitectureKind;
+    using enum ComparisonChart;
+    return {
+        {ComparisonText::tr("Ring and eager-SGD"), {{Ring}, {EagerSolo}}, true, {Waiting, Quality}},
+        {ComparisonText::tr("Server and ring"), {{Ps}, {Ring}}},
+        {ComparisonText::tr("GPipe and 1F1B"),
+            {withSchedule(current, PipelineSchedule::GPipe),
+                withSchedule(current, PipelineSchedule::OneFOneB)},
+            false, {StepTime, Memory}},
+        {ComparisonText::tr("Ring and FSDP"),
+            {shortVariant(current, Ring), shortVariant(current, Sharded)}, false,
+            {StepTime, Memory}},
+        {ComparisonText::tr("ZeRO stages 1 and 3"),
+            {withZeroStage(current, 1), withZeroStage(current, 3)}, false, {StepTime, Memory}},
+        {ComparisonText::tr("Without and with overlap"),
+            {withOverlap(current, Overlap::None), withOverlap(current, Overlap::WithinStep)}, false,
+            {StepTime, EpochTime}},
+        {ComparisonText::tr("This network and a 10 times faster one"),
+            {{}, withTenfoldBandwidth(current)}}};
+}
+
+} // namespace ringside

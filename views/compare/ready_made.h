@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/variant.h"
+#include "views/compare/comparison_figures.h"
+#include <array>
+
+namespace ringside {
+
+struct ReadyMadePair {
+    QString title;
+    std::vector<Variant> variants;
+    bool addStraggler = false;
+    /// Those that show its point.
+    std::array<ComparisonChart, 2> charts{ComparisonChart::StepTime, ComparisonChart::Quality};
+};
+
+/// Comparisons that a course needs, based on `current`. The first is the default.
+std::vector<ReadyMadePair> readyMadePairs(const Scenario& current);
+
+} // namespace ringside

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/compare/replay_view.h"
+
+#include "views/compare/race_clock.h"
+#include "views/compare/variant_lane.h"
+#include "views/figure/chart_panel.h"
+#include "views/widgets/enlarge_area.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+
+#include <cmath>
+
+namespace ringside {
+
+ReplayView::ReplayView(const Comparison& comparison, RaceClock* clock)
+    : m_comparison(comparison)
+    , m_clock(clock)
+    , m_laneRow(new QHBoxLayout) {
+    auto* charts = new QHBoxLayout;
+    for (std::size_t index = 0; index < m_charts.size(); ++index) {
+        m_charts[index] = new ChartPanel;
+        m_charts[index]->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        QComboBox* choice = m_choices[index] = new QComboBox;
+        choice->setObjectName(QStringLiteral("compact"));
+        choice->setAccessibleName(tr("Chart %1").arg(index + 1));
+        choice->addItems(comparisonChartTitles());
+        connect(choice, &QComboBox::currentIndexChanged, this, &ReplayView::drawCharts);
+        m_charts[index]->replaceTitle(choice);
+        charts->addWidget(m_charts[index], 1);
+    }
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->addLayout(m_laneRow, 65);
+    column->addLayout(charts, 35);
+
+    m_redraw.setSingleShot(true);
+    m_redraw.setInterval(250);
+    connect(&m_redraw, &QTimer::timeout, this, [this] {
+        updateClock();
+        drawCharts();
+    });
+    connect(clock, &RaceClock::moved, this, &ReplayView::showTime);
+}
+
+void ReplayView::addLane() {
+    VariantLane* lane = m_lanes.emplace_back(new VariantLane);
+    lane->setTheme(m_theme);
+    connect(lane, &VariantLane::grown, this, [this] {
+        if (!m_redraw.isActive())
+            m_redraw.start();
+    });
+    connect(lane, &VariantLane::timeChosen, this, [this](double seconds) {
+        m_clock->setPlaying(false);
+        m_clock->seek(seconds);
+    });
+    connect(lane, &VariantLane::rangeChosen, this, [this](AxisRange range) {
+        m_range = range;
+        m_clock->seek(std::clamp(m_clock->seconds(), range.from, range.to));
+    });
+    QFrame* panel = enlargeablePanel(lane);
+    panel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_laneRow->addWidget(panel, 1);
+}
+
+void ReplayView::setTheme(const Theme& theme) {
+    m_theme = theme;
+    for (VariantLane* lane : m_lanes)
+        lane->setTheme(theme);
+    for (ChartPanel* chart : m_charts)
+        chart->setTheme(theme);
+}
+
+void ReplayView::setCharts(const std::array<ComparisonChart, 2>& charts) {
+    for (std::size_t index = 0; index < charts.size(); ++index)
+        m_choices[index]->setCurrentIndex(int(charts[index]));
+}
+
+void ReplayView::setTarget(double target) {
+    m_target = target;
+    drawCharts();
+}
+
+void ReplayView::setFirstStep(Step step) {
+    m_firstStep = step;
+    m_range = {0, 0};
+    updateClock();
+    m_clock->seek(0);
+    drawCharts();
+}
+
+void ReplayView::refresh() {
+    const std::vector<Comparison::Entry>& entries = m_comparison.entries();
+    const std::size_t count = std::min(entries.size(), Comparison::maxReplayed);
+    if (EnlargeArea* area = EnlargeArea::around(this); area && count != m_lanes.size())
+        area->restore();
+    while (m_lanes.size() < count)
+        addLane();
+    for (; m_lanes.size() > count; m_lanes.pop_back())
+        delete m_lanes.back()->parentWidget();
+    std::vector<int> ids;
+    for (std::size_t index = 0; index < count; ++index) {
+        const RunSetRow* row = m_comparison.row(index);
+        m_lanes[index]->setRun(entries[index].name, entries[index].scenario, row);
+        ids.push_back(row ? row->id : 0);
+    }
+    if (std::exchange(m_rowIds, ids) != ids)
+        setFirstStep(m_firstStep);
+    else if (!m_redraw.isActive())
+        m_redraw.start();
+}
+
+NamedRuns ReplayView::results() const {
+    NamedRuns runs;
+    for (const VariantLane* lane : m_lanes)
+        if (NamedRun named = lane->results(); named.run)
+            runs.push_back(std::move(named));
+    return runs;
+}
+
+/// A fork and its original start together, at the fork.
+void ReplayView::alignLanes() {
+    const NamedRuns runs = results();
+    double start = 0;
+    for (const NamedRun& named : runs)
+        start = std::max(start, forkSeconds(runs, named));
+    for (VariantLane* lane : m_lanes) {
+        const NamedRun named = lane->results();
+        const double shift = named.run ? forkSeconds(runs, named) : 0;
+        const Step before = shift > 0 ? roundsBefore(*named.run) : 0;
+        lane->setOrigin(
+            std::max(named.run ? start - shift : 0, lane->stepStart(m_firstStep - before)));
+    }
+}
+
+/// The clock runs to the end of the longest run, but never past a run that is still growing.
+void ReplayView::updateClock() {
+    alignLanes();
+    constexpr double unlimited = std::numeric_limits<double>::max();
+    double end = 0, step = 0, limit = unlimited;
+    for (const VariantLane* lane : m_lanes) {
+        end = std::max(end, lane->recordedSeconds());
+        step = std::max(step, lane->stepSeconds());
+        if (lane->isGrowing())
+            limit = std::min(limit, lane->recordedSeconds());
+    }
+    end = std::min(end, limit);
+    constexpr double stepsShown = 2.05;
+    if (end > 0 && m_range.span() <= 0)
+        m_range = {0, stepsShown * step};
+    m_clock->setRange(end, step, limit < unlimited);
+}
+
+void ReplayView::showTime() {
+    const double seconds = m_clock->seconds(), span = m_range.span();
+    if (span <= 0)
+        return;
+    if (seconds < m_range.from || seconds > m_range.to) {
+        const double from = std::floor(seconds / span) * span;
+        m_range = {from, from + span};
+    }
+    for (VariantLane* lane : m_lanes)
+        lane->setTime(seconds, m_range);
+}
+
+void ReplayView::drawCharts() {
+    const NamedRuns runs = results();
+    ComparisonSpan span{.target = m_target};
+    for (const VariantLane* lane : m_lanes) {
+        if (lane->isGrowing() || lane->recordedSeconds() > 0)
+            span.common = std::min(span.common, lane->recordedSeconds());
+        if (lane->isGrowing())
+            span.recorded = std::min(span.recorded, lane->recordedSeconds());
+    }
+    for (std::size_t index = 0; index < m_charts.size(); ++index)
+        m_charts[index]->setFigure(
+            comparisonFigure(ComparisonChart(m_choices[index]->currentIndex()), runs, span));
+}
+
+Figure ReplayView::timelineFigure() const {
+    return comparedTimelines(results(), m_range.from, m_range.to);
+}
+
+} // namespace ringside

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/compare/comparison.h"
+#include "views/compare/comparison_figures.h"
+#include "views/portable/theme/theme.h"
+#include "views/timeline/timeline_axis.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <array>
+
+class QBoxLayout;
+class QComboBox;
+
+namespace ringside {
+
+class ChartPanel;
+class RaceClock;
+class VariantLane;
+
+/// Up to four variants on one clock, above two charts of all of them.
+class ReplayView : public QWidget {
+    Q_OBJECT
+
+public:
+    /// Both outlive the view.
+    ReplayView(const Comparison& comparison, RaceClock* clock);
+
+    void setTheme(const Theme& theme);
+    void setCharts(const std::array<ComparisonChart, 2>& charts);
+    /// Accuracy (0 to 1) or loss; 0 for none.
+    void setTarget(double target);
+    /// Starts the clock where each run begins this step (from 0).
+    void setFirstStep(Step step);
+    /// Reads the comparison's variants and runs again.
+    void refresh();
+    /// The timelines as they are shown, for export.
+    Figure timelineFigure() const;
+
+private:
+    void addLane();
+    void showTime();
+    void alignLanes();
+    void updateClock();
+    void drawCharts();
+    NamedRuns results() const;
+
+    const Comparison& m_comparison;
+    RaceClock* m_clock;
+    Theme m_theme = Theme::light();
+    std::vector<VariantLane*> m_lanes; ///< one per variant
+    QBoxLayout* m_laneRow;
+    std::array<ChartPanel*, 2> m_charts{};
+    std::array<QComboBox*, 2> m_choices{};
+    QTimer m_redraw;
+    std::vector<int> m_rowIds;
+    AxisRange m_range{0, 0}; ///< of all timelines
+    double m_target = 0;
+    Step m_firstStep = 0;
+};
+
+} // namespace ringside

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/compare/variant_lane.h"
+
+#include "views/playback/run_navigator.h"
+#include "views/session/session.h"
+#include "views/stage/stage_view.h"
+#include "views/timeline/timeline_view.h"
+
+#include <QVBoxLayout>
+
+namespace ringside {
+
+struct VariantLane::Replay {
+    Session session{SessionPaths{}};
+    LensPlayer player;
+    RunNavigator navigator{session.store(), &player};
+    TimelineView timeline{&navigator};
+};
+
+VariantLane::VariantLane(QWidget* parent)
+    : QWidget(parent)
+    , m_animation(new StageView) {
+    m_animation->setAsking(false);
+    m_animation->setMinimumSize(200, 170);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addWidget(m_animation, 2);
+    createReplay();
+}
+
+VariantLane::~VariantLane() = default;
+
+void VariantLane::createReplay() {
+    m_replay = std::make_unique<Replay>();
+    m_opened = false;
+    m_replay->player.setShown(false); // the shared clock moves it
+    m_replay->navigator.follow(m_replay->session);
+    m_animation->follow(&m_replay->navigator);
+    // The player limits a moment to its step, while eager steps overlap; see onArrived().
+    disconnect(&m_replay->player, &LensPlayer::momentChanged, m_animation, nullptr);
+    connect(&m_replay->navigator, &RunNavigator::arrived, this, &VariantLane::onArrived);
+    connect(&m_replay->navigator, &RunNavigator::grown, this, &VariantLane::grown);
+
+    TimelineView* timeline = &m_replay->timeline;
+    timeline->setTheme(m_theme);
+    timeline->setMinimumSize(200, 100);
+    timeline->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    static_cast<QBoxLayout*>(layout())->addWidget(timeline, 1);
+    connect(timeline, &TimelineView::seekRequested, this,
+        [this](Time moment) { emit timeChosen(moment.seconds() - m_origin); });
+    connect(timeline, &TimelineView::rangeChosen, this, [this](AxisRange range) {
+        emit rangeChosen({range.from - m_origin, range.to - m_origin});
+    });
+}
+
+void VariantLane::setTheme(const Theme& theme) {
+    m_theme = theme;
+    m_animation->setTheme(theme);
+    m_replay->timeline.setTheme(theme);
+}
+
+void VariantLane::setRun(const QString& name, const Scenario& scenario, const RunSetRow* row) {
+    const RunSetRow next = row ? *row : RunSetRow{.scenario = scenario, .state = RunState::Failed};
+    if (m_opened && next.id != m_row.id)
+        createReplay();
+    if (!m_opened && (next.id != m_row.id || scenario != m_row.scenario || m_name.isEmpty()))
+        m_animation->setScenario(scenario);
+    m_name = name;
+    m_row = next;
+    m_replay->timeline.setVariantName(name);
+    if (m_row.progress > 0 && !std::exchange(m_opened, true))
+        m_replay->session.open(m_row.file);
+}
+
+bool VariantLane::isGrowing() const {
+    const bool loading = m_opened && m_row.state == RunState::Done
+        && !m_replay->session.store().end() && m_row.run->result.ended;
+    return m_row.isPending() || loading;
+}
+
+NamedRun VariantLane::results() const {
+    NamedRun named{m_name, m_row.run, &m_replay->timeline.lanes(), m_origin};
+    const RunStore& store = m_replay->session.store();
+    if (!named.run && store.run()) {
+        ComparedRun partial{.path = m_row.file.toStdString(),
+            .standing = m_row.isPending() ? RunStanding::Growing : RunStanding::Stopped};
+        partial.result = {.scenario = m_row.scenario,
+            .run = *store.run(),
+            .ended = false,
+            .epochs = store.epochs(),
+            .evaluations = store.evaluations()};
+        named.run = std::make_shared<const ComparedRun>(std::move(partial));
+    }
+    return named;
+}
+
+double VariantLane::stepStart(Step step) const {
+    const std::vector<RoundRow>& rounds = m_replay->session.store().rounds();
+    return rounds.empty() || step <= 0
+        ? 0
+        : rounds[std::size_t(std::min<Step>(step, std::ssize(rounds)) - 1)].end.seconds();
+}
+
+double VariantLane::recordedSeconds() const {
+    if (m_replay->navigator.rounds() == 0)
+        return 0;
+    const RunStore& store = m_replay->session.store();
+    const Time end = store.end() ? store.end()->cluster : store.rounds().back().end;
+    return std::max(0.0, end.seconds() - m_origin);
+}
+
+double VariantLane::stepSeconds() const {
+    const std::vector<RoundRow>& rounds = m_replay->session.store().rounds();
+    return rounds.empty() ? 0 : rounds.back().end.seconds() / double(rounds.size());
+}
+
+void VariantLane::setTime(double seconds, AxisRange range) {
+    m_seconds = seconds + m_origin;
+    m_range = {range.from + m_origin, range.to + m_origin};
+    if (m_replay->navigator.rounds() > 0)
+        m_replay->navigator.goTo(Time::fromSeconds(m_seconds));
+}
+
+void VariantLane::onArrived() {
+    m_animation->setMoment(
+        std::min(Time::fromSeconds(m_seconds), m_replay->player.slice().round.end), {});
+    m_replay->timeline.show(m_range, TimelineUnit::Seconds);
+}
+
+} // namespace ringside

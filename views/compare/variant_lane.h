@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/compare/comparison_figures.h"
+#include "views/portable/theme/theme.h"
+#include "views/runs/run_queue.h"
+#include "views/timeline/timeline_axis.h"
+
+#include <QWidget>
+
+namespace ringside {
+
+class StageView;
+
+/// The animation and timeline of one variant. Its times are those of the shared clock.
+class VariantLane : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit VariantLane(QWidget* parent = nullptr);
+    ~VariantLane() override;
+
+    void setTheme(const Theme& theme);
+    /// Shows the scenario at rest until the row's file has a step. `row` may be null.
+    void setRun(const QString& name, const Scenario& scenario, const RunSetRow* row);
+    /// The results; while the run is in progress, those read so far.
+    NamedRun results() const;
+    bool isGrowing() const;
+
+    /// The run's own time at which the shared clock is at 0.
+    void setOrigin(double seconds) { m_origin = seconds; }
+    /// The run's own time at the start of this step, or of its last one.
+    double stepStart(Step step) const;
+    /// Up to where it can be replayed, and the mean step time; 0 before the first step.
+    double recordedSeconds() const;
+    double stepSeconds() const;
+    void setTime(double seconds, AxisRange range);
+
+signals:
+    void grown();
+    /// The user has clicked or zoomed the timeline.
+    void timeChosen(double seconds);
+    void rangeChosen(ringside::AxisRange range);
+
+private:
+    struct Replay;
+    void createReplay();
+    void onArrived();
+
+    StageView* m_animation;
+    Theme m_theme = Theme::light();
+    QString m_name;
+    RunSetRow m_row;
+    bool m_opened = false;
+    double m_origin = 0, m_seconds = 0;
+    AxisRange m_range;
+    std::unique_ptr<Replay> m_replay;
+};
+
+} // namespace ringside
