@@ -2,7 +2,7 @@
 #include "views/compare/ready_made.h"
 
 #include "engine/scenario/cluster_links.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/scenario_json.h"
 #include "views/compare/comparison_words.h"
 
 namespace ringside {

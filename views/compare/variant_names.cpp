@@ -52,7 +52,7 @@ QStringList variantNames(const std::vector<Scenario>& scenarios) {
     const auto add = [&](const Phrase& phraseOf, bool onlyIfNeeded) {
         QStringList phrases, longer;
         for (const Scenario& scenario : scenarios) {
-            const QString name = names[phrases.size()];
+            const QString& name = names[phrases.size()];
             const QString phrase
                 = onlyIfNeeded && names.count(name) == 1 ? QString() : phraseOf(scenario);
             phrases << phrase;

@@ -35,7 +35,7 @@ std::set<int> scalingWorkers(const ClusterSettings& cluster, int maxWorkers) {
 /// The model with a data set that holds the global batch of this many workers.
 Modelled withEnoughSamples(Modelled model, int workers) {
     const Scenario resized = theory::withWorkers(model.scenario, workers);
-    model.scenario.data = asTimingStudy({resized, *model.computeSeconds}).data;
+    model.scenario.data = asTimingStudy({resized, model.computeSeconds.value_or(0)}).data;
     return model;
 }
 
@@ -52,7 +52,8 @@ ScalingCurves scalingCurves(
     for (const ArchitectureKind kind : kinds)
         curves.push_back({kind});
     for (const int workers : scalingWorkers(model.scenario.cluster, maxWorkers)) {
-        const ComputeDraws draws = computeDraws(model.scenario, workers, *model.computeSeconds);
+        const ComputeDraws draws
+            = computeDraws(model.scenario, workers, model.computeSeconds.value_or(0));
         for (ScalingCurve& curve : curves)
             if (auto known = forecast(model, curve.kind, workers, &draws))
                 curve.points.push_back({workers, std::move(*known)});

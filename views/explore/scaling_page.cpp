@@ -211,7 +211,8 @@ void ScalingPage::showModel(const Modelled& model) {
                                   : fastestSentence(m_curves, scenario.cluster.workers));
     m_crossover->setText(twoNetworks
             ? QString()
-            : crossoverSentence(scenario, fastestBySize(scenario, *model.computeSeconds)));
+            : crossoverSentence(
+                scenario, fastestBySize(scenario, model.computeSeconds.value_or(0))));
     showTable();
     showBody();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/lesson/lesson_controller.h"
 
+#include "engine/base/error.h"
 #include "views/lesson/lesson_summary.h"
 #include "views/widgets/background.h"
 
@@ -40,6 +41,13 @@ void LessonController::open(const LessonSource& source, const QString& student) 
             m_error = result.fault;
             emit prepared();
         });
+}
+
+const LessonQuestion& LessonController::question(Act act) const {
+    const std::optional<LessonQuestion>& asked = m_lesson->lesson().act(act).question;
+    if (!asked)
+        throw Error("this part of the lesson has no question");
+    return *asked;
 }
 
 ArchitectureKind LessonController::architecture() const {

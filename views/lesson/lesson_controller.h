@@ -47,7 +47,8 @@ public:
     const std::shared_ptr<PreparedLesson>& lesson() const { return m_lesson; }
     const QString& error() const { return m_error; }
     ArchitectureKind architecture() const;
-    const LessonQuestion& question(Act act) const { return *m_lesson->lesson().act(act).question; }
+    /// Throws if the act has none.
+    const LessonQuestion& question(Act act) const;
     const std::vector<Clue>& clues() const { return m_clues; }
 
     const LessonPlace& place() const { return m_place; }

@@ -50,7 +50,7 @@ struct SymbolShape {
 struct Symbol {
     std::vector<SymbolShape> shapes;
     double width = 1;
-    QString label = {}; ///< in the centre
+    QString label; ///< in the centre
     Ink labelInk = Ink::Text;
 };
 
