@@ -84,8 +84,7 @@ std::vector<FigureSeries> curveSeries(
         if (!curve.network.isEmpty()) {
             series.architecture.reset();
             for (QString* text : {&series.name, &series.endLabel})
-                text->replace(architectureShortName(curve.kind),
-                    architectureShortName(curve.kind) + QStringLiteral(", ") + curve.network);
+                text->replace(architectureShortName(curve.kind), curve.network);
         }
     return all;
 }
@@ -195,9 +194,9 @@ Figure unfittedFigure(ScalingQuantity quantity, const Scenario& scenario,
                 addRuns(figure, quantity, scenario, curve.kind, measurements);
         }
         for (FigureSeries& series : figure.series)
-            if (!curves.back().network.isEmpty() && series.architecture == curves.back().kind
+            if (curves.size() == 2 && !curves.back().network.isEmpty() && series.architecture
                 && !series.endLabel.isEmpty())
-                series.endLabel += QStringLiteral(", ") + networkName(scenario);
+                series.endLabel = networkName(scenario); // only the networks differ
         explainModelCurves(figure);
     }
     figure.marks = {{std::log2(scenario.cluster.workers), workersText(scenario.cluster.workers)}};

@@ -41,7 +41,9 @@ bool says(const QWidget& widget, const QString& text) {
 }
 
 QPushButton* buttonOf(const QWidget& widget) {
-    return widget.findChild<QPushButton*>();
+    const auto buttons = widget.findChildren<QPushButton*>();
+    return *std::ranges::find_if(
+        buttons, [](const QPushButton* button) { return button->text() != "⇄"; });
 }
 
 } // namespace
