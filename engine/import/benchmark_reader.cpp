@@ -1,96 +1,45 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/import/benchmark_reader.h"
 
+#include "engine/import/benchmark_line.h"
+
 #include <algorithm>
 #include <cctype>
-#include <charconv>
-#include <cmath>
 #include <optional>
-#include <span>
 #include <utility>
 
 namespace ringside {
 
 namespace {
 
-using Cells = std::span<const std::string>;
+using namespace benchmark_line;
 
-/// NaN unless the whole cell is a number.
-double cellNumber(std::string_view cell) {
-    double value = 0;
-    const auto [end, error] = std::from_chars(cell.data(), cell.data() + cell.size(), value);
-    return error == std::errc() && end == cell.data() + cell.size() && std::isfinite(value) ? value
-                                                                                            : NAN;
-}
-
-bool isCount(std::string_view cell) {
-    return !cell.empty() && cell.find_first_not_of("0123456789") == cell.npos;
-}
-
-bool isDecimal(std::string_view cell) {
-    return cell.find('.') != cell.npos && cellNumber(cell) >= 0;
-}
-
-bool isNcclType(std::string_view cell) {
-    constexpr std::string_view types[]{
-        "float", "half", "double", "bfloat", "int", "uint", "char", "f8", "fp8"};
-    return std::ranges::any_of(
-        types, [cell](std::string_view type) { return cell.starts_with(type); });
-}
-
-bool hasCell(Cells cells, std::string_view text) {
-    return std::ranges::find(cells, text) != cells.end();
-}
-
-/// -1 if no count follows `label`.
-int countAfter(Cells cells, std::string_view label) {
-    for (std::size_t i = 1; i < cells.size(); ++i)
-        if (cells[i - 1] == label && isCount(cells[i]) && cells[i].size() <= 6)
-            return std::stoi(cells[i]);
-    return -1;
-}
-
-/// Splits at white space, comment and Markdown marks, and after a launcher's "[1,0]<stdout>:".
-std::vector<std::string> splitCells(std::string_view line) {
-    std::vector<std::string> cells;
-    bool inCell = false, inColourCode = false;
-    for (const char c : line)
-        if (inColourCode || c == '\x1b') {
-            inColourCode = std::isalpha(c) == 0;
-        } else if (c <= ' ' || c == '#' || c == '|' || c == '`' || c == '>') {
-            inCell = false;
-        } else {
-            if (!inCell)
-                cells.emplace_back();
-            cells.back() += c;
-            inCell = c != ':' && c != ']';
+/// The rank count in the options of mpirun or srun; 0 if there is none.
+int launchedRanks(Cells options) {
+    for (const std::string_view flag : {"-np", "--np", "-n", "--n", "--ntasks"}) {
+        if (const int ranks = countAfter(options, flag); ranks > 0)
+            return ranks;
+        for (const std::string& option : options) {
+            if (!option.starts_with(flag))
+                continue;
+            const std::string value = option.substr(flag.size() + (option[flag.size()] == '='));
+            if (isCount(value) && value.size() <= 6)
+                return std::stoi(value);
         }
-    return cells;
-}
-
-/// Drops rank labels and timestamps.
-Cells withoutPrefix(Cells cells) {
-    std::size_t start = 0;
-    for (std::size_t i = 0; i < cells.size(); ++i)
-        if (cells[i].ends_with(':') || cells[i].ends_with(']') || cells[i].ends_with('Z')
-            || (i > 1 && cells[i - 1].size() == 3 && cells[i - 1].ends_with(':')
-                && cells[i - 2].ends_with(':')))
-            start = i + 1;
-    return cells.subspan(start);
-}
-
-/// NCCL's "host:pid:tid [0] NCCL INFO ..." can start in the middle of a row.
-std::string_view withoutLog(std::string_view line) {
-    std::size_t end = std::min(line.find(" NCCL INFO"), line.find(" NCCL WARN"));
-    if (end == line.npos)
-        return line;
-    for (int word = 0; word < 2; ++word) {
-        end = line.substr(0, end).rfind(' ');
-        if (end == line.npos)
-            return {};
     }
-    line = line.substr(0, end);
-    return line.ends_with(']') ? line.substr(0, line.rfind('[')) : line;
+    return 0;
+}
+
+/// The index of the next "size count type" at or after `from`; the cell count if there is none.
+std::size_t nextNcclRow(Cells cells, std::size_t from) {
+    for (std::size_t i = from; i + 2 < cells.size(); ++i)
+        if (isCount(cells[i]) && isCount(cells[i + 1]) && ncclTypeBytes(cells[i + 2]) > 0)
+            return i;
+    return cells.size();
+}
+
+bool hasTwoDecimals(std::string_view cell) {
+    return isDecimal(cell) && cell.size() - cell.find('.') > 2;
 }
 
 class BenchmarkParser {
@@ -103,28 +52,35 @@ public:
 
 private:
     void readLine();
-    void readCommand(Cells cells);
-    bool readHeading(Cells cells);
-    bool readNcclRow(Cells cells);
+    bool readCommand(Cells cells);
+    bool readOsuHeading(Cells cells, std::string_view line);
+    bool readNcclHeading(Cells cells);
+    void readNcclColumns(Cells cells);
+    bool readNcclRows(Cells cells);
     void readNcclTimes(Cells cells);
+    RowValidation readValidation(Cells cells);
+    void readNcclFragment(Cells cells);
     void readOsuRow(Cells cells);
+    void startOsuTable();
     void addRow(BenchmarkRow row);
     void skipRow(std::int64_t line);
     void dropPendingRow();
     void endTable();
 
-    std::string m_path, m_line, m_osuType;
+    std::string m_path, m_line, m_osuType, m_osuCommand;
     std::vector<BenchmarkRun> m_runs;
     BenchmarkRun m_run;
     std::optional<BenchmarkRow> m_pending; ///< its times have not been read yet
-    double m_timeUnit = 1e-6;
+    std::map<int, int> m_groupByRank;
+    std::size_t m_halfColumns = 0; ///< from one time column to the next; 0 without a heading
+    std::size_t m_osuPrefixCells = 0; ///< in the heading, then in the first row
     int m_launchedRanks = 0;
     std::int64_t m_lineNumber = 0, m_pendingLine = 0, m_rows = 0, m_skipped = 0, m_firstSkipped = 0;
     bool m_recognized = false, m_wrongResults = false, m_afterReturn = false, m_atEnd = false;
 };
 
 void BenchmarkParser::feed(std::string_view text) {
-    constexpr std::size_t maxLine = 8192;
+    constexpr std::size_t maxLine = 1U << 16;
     for (const char c : text) {
         if (c == '\r' || (c == '\n' && !m_afterReturn))
             readLine();
@@ -138,66 +94,79 @@ void BenchmarkParser::readLine() {
     ++m_lineNumber;
     if (m_line.empty())
         return;
-    if (m_run.rows.empty() && m_line.find("Init COMPLETE") != m_line.npos)
-        m_run.workers = std::max(m_run.workers, countAfter(splitCells(m_line), "nranks"));
-    const std::vector<std::string> cells = splitCells(withoutLog(m_line));
+    const std::string line = plainLine(m_line);
     m_line.clear();
-    if (readNcclRow(cells) || readHeading(cells))
-        return;
-    readCommand(cells);
-    const Cells values = withoutPrefix(cells);
-    if (values.empty() || std::isnan(cellNumber(values[0])))
+    if (!m_run.isOsu && m_run.rows.empty() && line.find("Init COMPLETE") != line.npos)
+        m_run.workers = std::max(m_run.workers, countAfter(splitCells(line), "nranks"));
+    const std::vector<std::string> cells = splitCells(withoutInsertions(line));
+    if (readNcclRows(cells) || readOsuHeading(cells, line) || readNcclHeading(cells)
+        || readCommand(cells))
         return;
     if (m_run.isOsu)
-        readOsuRow(values);
-    else if (m_pending)
-        readNcclTimes(values);
-    else if (!m_run.rows.empty() && (m_atEnd || values.size() > 8))
-        skipRow(m_lineNumber);
+        readOsuRow(cells);
+    else
+        readNcclFragment(cells);
 }
 
-void BenchmarkParser::readCommand(Cells cells) {
+bool BenchmarkParser::readCommand(Cells cells) {
+    std::size_t optionsStart = 0; // "mpirun -np 2 a : -np 2 b" starts 4 ranks
+    bool found = false;
     for (std::size_t i = 0; i < cells.size(); ++i) {
-        const bool started = (i > 0 && cells[i - 1] == "starting:")
-            || (i + 1 < cells.size() && cells[i + 1].starts_with('-'));
-        if (cells[i].ends_with("_perf") && started) {
+        const std::string program = cells[i].substr(cells[i].rfind('/') + 1, 60);
+        const bool printed = i > 0 && cells[i - 1] == "starting:";
+        const bool hasOptions = i + 1 < cells.size() && cells[i + 1].starts_with('-');
+        if (const std::string name = ncclTestName(program);
+            !name.empty() && (printed || hasOptions)) {
             endTable();
-            m_run.name = cells[i].substr(cells[i].rfind('/') + 1, 60);
-        } else if (cells[i].ends_with("_allreduce")) {
-            m_launchedRanks = std::max(
-                {0, countAfter(cells.first(i), "-np"), countAfter(cells.first(i), "-n")});
+            (printed ? m_run.name : m_run.command) = name;
+            found = true;
+        } else if (program.ends_with("_allreduce")) {
+            const int ranks = launchedRanks(cells.subspan(optionsStart, i - optionsStart));
+            m_launchedRanks = ranks + (optionsStart > 0 ? m_launchedRanks : 0);
+            m_osuCommand = "osu_allreduce";
+            optionsStart = i + 1;
+            found = true;
+        } else if (program.starts_with("osu_") && program.find('.') == program.npos
+            && optionsStart == 0 && (hasOptions || launchedRanks(cells.first(i)) > 0)) {
+            m_osuCommand = program;
+            found = true;
         }
     }
+    return found;
 }
 
-bool BenchmarkParser::readHeading(Cells cells) {
+void BenchmarkParser::startOsuTable() {
+    endTable();
+    m_run = {};
+    m_run.isOsu = true;
+    m_run.command = std::exchange(m_osuCommand, {});
+}
+
+bool BenchmarkParser::readOsuHeading(Cells cells, std::string_view line) {
     const auto osu = std::ranges::find(cells, "OSU"), test = std::find(osu, cells.end(), "Test");
-    if (test != cells.end() && osu == cells.end() - std::ssize(withoutPrefix(cells))) {
-        endTable();
-        m_run = {m_path, "OSU", true, 0, {}};
+    const auto size = std::ranges::find(cells, "Size");
+    if (test != cells.end()
+        && (osu == cells.end() - std::ssize(withoutPrefix(cells))
+            || line.find("# OSU") != line.npos)) {
+        startOsuTable();
+        m_osuPrefixCells = std::size_t(osu - cells.begin());
+        m_run.name = "OSU";
         std::for_each(
             osu + 1, test + 1, [this](const std::string& word) { m_run.name += ' ' + word; });
         if (hasCell(cells, "Allreduce"))
             m_run.workers = std::exchange(m_launchedRanks, 0);
-    } else if (hasCell(cells, "Size") && hasCell(cells, "Avg") && hasCell(cells, "Latency(us)")) {
-        if (!m_run.isOsu)
-            endTable();
-        m_run.isOsu = true;
+    } else if (size != cells.end() && hasCell(cells, "Avg") && hasCell(cells, "Latency(us)")) {
+        if (!m_run.isOsu || (!m_run.rows.empty() && !m_osuCommand.empty())) {
+            startOsuTable();
+            if (m_run.command == "osu_allreduce")
+                m_run.workers = std::exchange(m_launchedRanks, 0);
+        }
+        m_osuPrefixCells = std::size_t(size - cells.begin());
     } else if (m_run.isOsu && hasCell(cells, "Datatype:")) {
         m_osuType = cells.back().substr(0, std::min<std::size_t>(cells.back().find('.'), 30));
-    } else if (hasCell(cells, "nThread") && hasCell(cells, "nGpus")) {
-        endTable();
-        m_run.workers = 0;
-    } else if (const int rank = countAfter(cells, "Rank");
-               rank >= 0 && (hasCell(cells, "device") || hasCell(cells, "Pid"))) {
-        endTable();
-        m_run.workers = std::max(m_run.workers, rank + 1);
-        return true; // training logs have such lines too
-    } else if (hasCell(cells, "algbw") && hasCell(cells, "busbw") && hasCell(cells, "type")) {
-        endTable();
-        m_timeUnit = hasCell(cells, "res") ? 1e-3 : 1e-6; // the oldest layout has milliseconds
-        if (hasCell(cells, "cputime"))
-            m_run.name = "nccl-tests -C 1 (cputime)";
+    } else if (m_run.isOsu && !m_run.rows.empty()
+        && (line.find("# Size") != line.npos || line.find("#bytes") != line.npos)) {
+        endTable(); // another benchmark's table
     } else {
         return false;
     }
@@ -205,19 +174,57 @@ bool BenchmarkParser::readHeading(Cells cells) {
     return true;
 }
 
-bool BenchmarkParser::readNcclRow(Cells cells) {
-    for (std::size_t i = 2; i < cells.size(); ++i)
-        if (isCount(cells[i - 2]) && isCount(cells[i - 1]) && isNcclType(cells[i])) {
-            if (m_run.isOsu)
-                endTable();
-            dropPendingRow();
-            m_pending = BenchmarkRow{
-                cellNumber(cells[i - 2]), 0, cells[i].substr(0, 15), {}, cellNumber(cells[i - 1])};
-            m_pendingLine = m_lineNumber;
-            readNcclTimes(cells.subspan(i + 1));
-            return true;
-        }
-    return false;
+bool BenchmarkParser::readNcclHeading(Cells cells) {
+    if (hasCell(cells, "nThread") && hasCell(cells, "nGpus")) {
+        endTable();
+        m_run.workers = 0;
+        m_groupByRank.clear();
+        m_recognized = true;
+    } else if (const int rank = countAfter(cells, "Rank");
+               rank >= 0 && (hasCell(cells, "device") || hasCell(cells, "Pid"))) {
+        endTable(); // not a sign of a benchmark: training logs have such lines too
+        m_run.workers = std::max(m_run.workers, rank + 1);
+        if (const int group = countAfter(cells, "Group"); group >= 0)
+            m_groupByRank[rank] = group;
+    } else if (hasCell(cells, "algbw") && hasCell(cells, "busbw") && hasCell(cells, "type")) {
+        readNcclColumns(cells);
+    } else if (hasCell(cells, "bounds") && hasCell(cells, "FAILED")) {
+        m_wrongResults = true;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void BenchmarkParser::readNcclColumns(Cells cells) {
+    endTable();
+    m_recognized = true;
+    m_run.timeUnit = hasCell(cells, "res") ? 1e-3 : 1e-6; // the oldest layout has milliseconds
+    m_run.hasOperationColumn = hasCell(cells, "redop") || hasCell(cells, "op");
+    if (hasCell(cells, "cputime"))
+        m_run.name = "nccl-tests -C 1 (cputime)";
+    const auto first = std::ranges::find(cells, "algbw");
+    const auto second = std::find(first + 1, cells.end(), "algbw");
+    m_halfColumns = std::size_t(second - first) + (second == cells.end() ? 1 : 0);
+}
+
+/// A line has several rows if it lost its line breaks when it was pasted.
+bool BenchmarkParser::readNcclRows(Cells cells) {
+    std::size_t start = nextNcclRow(cells, 0);
+    if (start == cells.size())
+        return false;
+    if (m_run.isOsu)
+        endTable();
+    while (start < cells.size()) {
+        const std::size_t times = start + 3, end = nextNcclRow(cells, times);
+        dropPendingRow();
+        m_pending = BenchmarkRow{cellNumber(cells[start]), 0, cells[start + 2].substr(0, 15), {},
+            cellNumber(cells[start + 1])};
+        m_pendingLine = m_lineNumber;
+        readNcclTimes(cells.subspan(times, end - times));
+        start = end;
+    }
+    return true;
 }
 
 /// Reads "[redop] [root] time algbw busbw [#wrong]". The out-of-place columns come first.
@@ -229,39 +236,96 @@ void BenchmarkParser::readNcclTimes(Cells cells) {
         row.operation = cells[0].substr(0, 15);
         cells = cells.subspan(1);
     }
-    row.hasRoot = cells.size() > 4 && isCount(cells[0])
-        && std::ranges::all_of(cells.subspan(1, 3), isDecimal) && !isDecimal(cells[4]);
-    if (row.hasRoot || (!cells.empty() && cells[0] == "-1"))
+    const bool hasRoot = (cells.size() == 1 && isCount(cells[0]))
+        || (cells.size() > 4 && isCount(cells[0]) && isNumber(cells[1]) && isDecimal(cells[2])
+            && isDecimal(cells[3]) && !isDecimal(cells[4]));
+    row.hasRoot |= hasRoot;
+    if (hasRoot || (!cells.empty() && cells[0] == "-1"))
         cells = cells.subspan(1);
     while (!cells.empty() && cells[0] == "N/A")
         cells = cells.subspan(1);
     if (cells.size() < (m_atEnd ? 4U : 3U)
         || !(cellNumber(cells[1]) >= 0 && cellNumber(cells[2]) >= 0))
         return;
-    row.seconds = cellNumber(cells[0]) * m_timeUnit;
+    row.seconds = cellNumber(cells[0]) * m_run.timeUnit;
     row.algorithmBandwidth = cellNumber(cells[1]);
     row.busBandwidth = cellNumber(cells[2]);
-    for (const std::size_t column : {3U, 7U})
-        m_wrongResults |= cells.size() > 7 && cellNumber(cells[column]) >= 1;
+    row.validation = readValidation(cells);
     m_recognized |= row.operation == "sum" || row.operation == "none";
     addRow(std::move(row));
     m_pending.reset();
 }
 
+/// #wrong is the fourth column of each half. "-I 1" adds four more, all with decimals.
+RowValidation BenchmarkParser::readValidation(Cells cells) {
+    constexpr std::size_t column = 3;
+    const auto text = std::ranges::find_if(
+        cells, [](const std::string& cell) { return !isNumber(cell) && cell != "N/A"; });
+    cells = cells.first(std::size_t(text - cells.begin()));
+    const std::size_t half
+        = m_halfColumns > 0 ? m_halfColumns : std::max<std::size_t>(cells.size() / 8 * 4, 4);
+    if (half <= column || cells.size() == 2 * column)
+        return RowValidation::None;
+    for (const std::size_t i : {column, column + half})
+        m_wrongResults |= i < cells.size() && cellNumber(cells[i]) >= 1
+            && (isCount(cells[i]) || cells[i].find('e') != std::string::npos);
+    if (column + half >= cells.size() || cells[column] == "N/A")
+        return RowValidation::None;
+    return cells[column + half] == "N/A" ? RowValidation::OutOfPlaceOnly : RowValidation::Both;
+}
+
+/// The rest of a row that a log message interrupted, a damaged row, or unrelated text.
+void BenchmarkParser::readNcclFragment(Cells cells) {
+    const Cells values = withoutPrefix(cells);
+    if (m_pending) {
+        // An unknown prefix may precede the times.
+        const Cells times = !values.empty() && isNumber(values[0]) ? values : cells;
+        const Cells rest(std::ranges::find_if(times, isNumber), times.end());
+        if (rest.size() >= 3 && isDecimal(rest[1]))
+            readNcclTimes(rest);
+        return;
+    }
+    if (m_run.rows.empty() || values.empty() || !isCount(values[0]))
+        return;
+    const bool cutOff = m_atEnd
+        && (values.size() == 1 ? cells.size() == 1 : values.size() <= 3 && isCount(values[1]));
+    const bool damaged = values.size() > 8 && !isDecimal(values[1])
+        && 2 * std::ranges::count_if(values, isNumber) > std::ssize(values);
+    if (cutOff || damaged)
+        skipRow(m_lineNumber);
+}
+
 void BenchmarkParser::readOsuRow(Cells cells) {
-    // Times have two decimals, unless the file ends within one.
-    if (cells.size() < 2 || !isCount(cells[0])
-        || (m_atEnd && cells.size() == 2
-            && (!isDecimal(cells[1]) || cells[1].size() - cells[1].find('.') < 3)))
+    const std::size_t prefix = m_osuPrefixCells;
+    const bool hasHeadingPrefix
+        = cells.size() >= prefix + 2 && isCount(cells[prefix]) && isDecimal(cells[prefix + 1]);
+    const Cells values = hasHeadingPrefix ? cells.subspan(prefix) : withoutPrefix(cells);
+    if (values.empty() || !isCount(values[0]))
+        return;
+    const bool hasOtherPrefix = cells.size() - values.size() > prefix;
+    const bool onlyResults
+        = !hasOtherPrefix && std::ranges::all_of(values, [](const std::string& cell) {
+              return isNumber(cell) || cell == "Pass" || cell == "Fail" || cell.ends_with("nan");
+          });
+    // Times have two decimals, unless they were edited or the file ends within one.
+    const bool hasTime = values.size() > 1 && hasTwoDecimals(values[1]);
+    if (!onlyResults && !hasTime)
+        return; // prose
+    const bool continuesTable = m_run.rows.empty()
+        || (!hasOtherPrefix && cellNumber(values[0]) > m_run.rows.back().bytes);
+    if (values.size() < 2 || (m_atEnd && values.size() == 2 && !hasTime)
+        || (!continuesTable && !(onlyResults && isDecimal(values[1]))))
         return skipRow(m_lineNumber);
-    m_wrongResults |= hasCell(cells, "Fail");
-    addRow({cellNumber(cells[0]), cellNumber(cells[1]) * 1e-6, m_osuType, {}});
+    if (m_run.rows.empty())
+        m_osuPrefixCells = cells.size() - values.size();
+    m_wrongResults |= hasCell(values, "Fail");
+    addRow({cellNumber(values[0]), cellNumber(values[1]) * 1e-6, m_osuType, {}});
 }
 
 void BenchmarkParser::addRow(BenchmarkRow row) {
     if (row.bytes == 0)
         return;
-    if (!(row.bytes <= 1e13 && row.seconds >= 1e-9 && row.seconds <= 3600))
+    if (!row.isPlausible())
         return skipRow(m_lineNumber);
     if (++m_rows > 200'000)
         throw ImportError(ImportIssue::TooManyEvents, {m_path});
@@ -286,8 +350,12 @@ void BenchmarkParser::endTable() {
     if (m_runs.size() >= 10'000)
         throw ImportError(ImportIssue::TooManyEvents, {m_path});
     m_run.path = m_path;
+    if (!m_run.isOsu)
+        m_run.setGroups(m_groupByRank);
     m_runs.push_back(std::exchange(m_run, {}));
+    m_groupByRank.clear();
     m_osuType.clear();
+    m_halfColumns = 0;
 }
 
 std::vector<BenchmarkRun> BenchmarkParser::finish(ImportNotes& notes) {
@@ -311,7 +379,8 @@ bool startsAsBinary(std::string_view text) {
 } // namespace
 
 bool looksLikeBenchmark(std::string_view text) {
-    constexpr std::string_view hints[]{"OSU", "Latency(us)", "nThread", "busbw", " sum "};
+    constexpr std::string_view hints[]{
+        "OSU", "Latency(us)", "nThread", "busbw", " sum ", "\tsum\t"};
     if (startsAsBinary(text) || std::ranges::none_of(hints, [text](std::string_view hint) {
             return text.find(hint) != text.npos;
         }))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/import/benchmark_reader.h"
+#include "engine/import/benchmark_run.h"
 #include "engine/scenario/scenario.h"
 
 namespace ringside {

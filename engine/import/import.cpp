@@ -3,9 +3,12 @@
 
 #include "engine/base/input_guard.h"
 #include "engine/base/shown_text.h"
+#include "engine/import/benchmark_json.h"
+#include "engine/import/benchmark_reader.h"
 #include "engine/import/benchmark_table.h"
 #include "engine/import/import_files.h"
 #include "engine/import/job_model.h"
+#include "engine/import/link_fit.h"
 #include "engine/node/node.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/simulated/simulate.h"
@@ -41,22 +44,27 @@ ImportedFiles readFiles(
             if (options.progress && !options.progress(done / double(files.size())))
                 throw RunStopped();
         });
-        if (startsAsJson(reader.chunk()))
+        if (const ImportSyntax syntax = importSyntax(reader.chunk()); syntax == ImportSyntax::Trace)
             imported.traces.push_back(rankSteps(readRankTrace(reader)));
         else
-            std::ranges::move(
-                readBenchmarks(reader, notes), std::back_inserter(imported.benchmarks));
+            std::ranges::move(syntax == ImportSyntax::BenchmarkJson
+                    ? readJsonBenchmarks(reader, notes)
+                    : readBenchmarks(reader, notes),
+                std::back_inserter(imported.benchmarks));
     }
     return imported;
 }
 
-/// Makes it a timing study with enough samples for any worker count. `batch` is 0 if unknown.
-void setSampleCounts(ImportResult& result, std::int64_t batch) {
+/// Makes it a timing study with enough samples for any worker count.
+void setSampleCounts(ImportResult& result, BatchEstimate batch, int batchesPerStep) {
     Scenario& scenario = result.scenario;
-    if (batch > 0)
-        scenario.training.batch = int(std::min<std::int64_t>(batch, 1'000'000));
-    result.notes.push_back({batch > 0 ? ImportIssue::InferredBatch : ImportIssue::AssumedBatch,
-        {scenario.training.batch}});
+    ImportIssue source = ImportIssue::AssumedBatch;
+    if (batch.size > 0) {
+        scenario.training.batch
+            = int(std::min<std::int64_t>(std::int64_t(batch.size) * batchesPerStep, 1'000'000));
+        source = batch.isGuess ? ImportIssue::GuessedBatch : ImportIssue::InferredBatch;
+    }
+    result.notes.push_back({source, {scenario.training.batch}});
     if (scenario.data.samples)
         return;
     const std::int64_t samples = std::max<std::int64_t>(
@@ -72,23 +80,39 @@ ImportNote linkNote(ImportIssue issue, const ClusterSettings& cluster) {
         {{cluster.bandwidthBitsPerS, Unit::BitsPerSecond}, {cluster.latencyS, Unit::Seconds}}};
 }
 
+NoteArgument quantityArgument(const std::string& text) {
+    NoteArgument argument(text);
+    argument.isQuantity = true;
+    return argument;
+}
+
+void setTableLinks(ImportResult& result, const AllreduceTable& table) {
+    constexpr double maxLatency = 60;
+    ClusterSettings& cluster = result.scenario.cluster;
+    const AllreduceLine line = fitAllreduceLine(table);
+    const double latency = line.fixedSeconds / (2.0 * (cluster.workers - 1));
+    cluster.latencyS = std::min(std::round(latency * 1e12) / 1e12, maxLatency);
+    const double bytes = table.rows.back().first;
+    fitRingLinks(cluster, bytes, line.seconds(bytes), 1, 1);
+    ImportNote note = linkNote(ImportIssue::TableLinks, cluster);
+    note.arguments.push_back(quantityArgument(percentText(line.maxError)));
+    result.notes.push_back(std::move(note));
+    if (!line.isDetermined)
+        result.notes.push_back({ImportIssue::UndeterminedLinks});
+}
+
 void setPlaceholderWorkload(ImportResult& result, const AllreduceTable& table) {
     ClusterSettings& cluster = result.scenario.cluster;
     cluster.workers = std::min(table.workers, maxScenarioWorkers);
-    cluster.latencyS = table.rows.front().second / (2.0 * (cluster.workers - 1));
-    const auto [lastBytes, lastSeconds] = table.rows.back();
-    // The first time is latency only if its message is much smaller than the last.
-    fitRingLinks(
-        cluster, lastBytes, lastSeconds, 1, table.rows.front().first * 100 < lastBytes ? 0.9 : 0);
-    const double bytes = std::clamp(100e6, table.rows.front().first, lastBytes);
+    setTableLinks(result, table);
+    const double bytes = std::clamp(100e6, table.rows.front().first, table.rows.back().first);
     cluster.gradientBytes = bytes;
     cluster.compute.kind = ComputeKind::Fixed;
     cluster.compute.seconds = 0.1;
     result.scenario.training.steps = cluster.workers > 64 ? 2 : 10;
     result.notes.push_back(
         {ImportIssue::Workload, {{bytes, Unit::Bytes}, {cluster.compute.seconds, Unit::Seconds}}});
-    result.notes.push_back(linkNote(ImportIssue::TableLinks, cluster));
-    setSampleCounts(result, 0);
+    setSampleCounts(result, {}, 1);
 }
 
 void setJob(ImportResult& result, const TracedJob& job) {
@@ -98,15 +122,17 @@ void setJob(ImportResult& result, const TracedJob& job) {
     scenario.cluster = jobCluster(job);
     scenario.architecture = jobArchitecture(job);
     scenario.training.steps = Step(job.steps.size());
-    setSampleCounts(result, std::int64_t(job.batch) * step.batches);
+    setSampleCounts(result, job.batch, step.batches);
     result.parameterBuckets = parameterBuckets(job);
     ImportNotes& notes = result.notes;
-    notes.push_back({ImportIssue::Job,
+    notes.push_back({job.usesDdp ? ImportIssue::Job : ImportIssue::OtherJob,
         {job.workers, job.backend, job.steps.size(), {job.gradientBytes(), Unit::Bytes},
             step.buckets.size()}});
     notes.push_back(linkNote(ImportIssue::FittedLinks, scenario.cluster));
     if (step.elementBytes == 0)
         notes.push_back({ImportIssue::AssumedType});
+    if (step.elementBytes == 2)
+        notes.push_back({ImportIssue::HalfPrecisionBuckets});
     if (step.batches > 1)
         notes.push_back({ImportIssue::Accumulation, {step.batches}});
     if (!scenario.architecture.bucketBytes)
@@ -132,8 +158,8 @@ void replayJob(ImportResult& result, const TracedJob& job, const ImportOptions& 
         run.end.cluster.seconds() / double(job.steps.size())};
     for (const TracedGradient& bucket : job.firstStep().buckets)
         replay.bucketBytes.push_back(bucket.bytes);
-    NoteArgument error((replay.error() < 0 ? '-' : '+') + percentText(std::abs(replay.error())));
-    error.isQuantity = true;
+    const NoteArgument error = quantityArgument(
+        (replay.error() < 0 ? '-' : '+') + percentText(std::abs(replay.error())));
     result.notes.push_back({ImportIssue::Replay,
         {{replay.measuredSeconds, Unit::Seconds}, {replay.replayedSeconds, Unit::Seconds}, error}});
     if (std::abs(replay.error()) > 0.1)

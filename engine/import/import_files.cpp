@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/import/import_files.h"
 
+#include "engine/import/benchmark_json.h"
 #include "engine/import/benchmark_reader.h"
 #include "engine/import/chunk_reader.h"
 
@@ -53,14 +54,31 @@ std::vector<int> numbersInPaths(const std::vector<std::string>& paths, const cha
     return numbers;
 }
 
-} // namespace
-
+/// Whether the text starts with a JSON object or a list of objects.
 bool startsAsJson(std::string_view text) {
     constexpr auto spaces = " \t\r\n";
     std::size_t start = text.find_first_not_of(spaces);
     if (start != text.npos && text[start] == '[')
         start = text.find_first_not_of(spaces, start + 1);
     return start != text.npos && text[start] == '{';
+}
+
+bool hasTraceKeys(std::string_view text) {
+    const auto has = [text](std::string_view part) { return text.find(part) != text.npos; };
+    return has("\"traceEvents\"") || has("\"distributedInfo\"") || (has("\"ph\"") && has("\"ts\""));
+}
+
+} // namespace
+
+ImportSyntax importSyntax(std::string_view text) {
+    if (!startsAsJson(text))
+        return ImportSyntax::BenchmarkText;
+    if (hasTraceKeys(text))
+        return ImportSyntax::Trace;
+    if (hasBenchmarkKeys(text))
+        return ImportSyntax::BenchmarkJson;
+    // Notebooks and container logs keep the text output in JSON strings.
+    return looksLikeBenchmark(text) ? ImportSyntax::BenchmarkText : ImportSyntax::Trace;
 }
 
 ImportFormat importFormat(const std::string& path) {
@@ -73,11 +91,11 @@ ImportFormat importFormat(const std::string& path) {
         const auto has = [&text](std::string_view part) { return text.find(part) != text.npos; };
         if (has("\"ringside\"") && !has("\"traceEvents\""))
             return ImportFormat::None;
-        if (!startsAsJson(text))
-            return looksLikeBenchmark(text) ? ImportFormat::Benchmark : ImportFormat::None;
-        return has("\"traceEvents\"") || has("\"distributedInfo\"")
-                || (has("\"ph\"") && has("\"ts\""))
-            ? ImportFormat::Trace
+        const ImportSyntax syntax = importSyntax(text);
+        if (syntax == ImportSyntax::Trace)
+            return hasTraceKeys(text) ? ImportFormat::Trace : ImportFormat::None;
+        return syntax == ImportSyntax::BenchmarkJson || looksLikeBenchmark(text)
+            ? ImportFormat::Benchmark
             : ImportFormat::None;
     } catch (const FileError&) {
         return ImportFormat::None;

@@ -11,8 +11,10 @@ namespace ringside {
 
 enum class ImportFormat : std::uint8_t { None, Trace, Benchmark };
 
-/// Whether the text starts with a JSON object or a list of objects.
-bool startsAsJson(std::string_view text);
+enum class ImportSyntax : std::uint8_t { Trace, BenchmarkText, BenchmarkJson };
+
+/// Selects the reader for a file that starts with `text`. That reader may still reject it.
+ImportSyntax importSyntax(std::string_view text);
 
 /// Judges a regular file by its first chunk. Anything else, or an unreadable file, is None.
 ImportFormat importFormat(const std::string& path);

@@ -18,14 +18,19 @@ struct ImportPattern {
 constexpr ImportPattern importPatterns[]{
     {ImportIssue::Job,
         "DDP job with %1 ranks (%2). Steps used: %3. Gradient as sent: %4. Buckets: %5."},
+    {ImportIssue::OtherJob,
+        "Job with %1 ranks (%2). Steps used: %3. Allreduced per step: %4. Allreduces: %5."},
     {ImportIssue::Replay, "Step time: measured %1, replayed %2 (error %3)."},
     {ImportIssue::Table, "Allreduce times from %1 for %2 workers, from %3 to %4 (sizes: %5)."},
     {ImportIssue::FittedLinks,
         "All links have %1, fitted to the allreduce times in these traces. A latency of %2 is "
         "assumed."},
     {ImportIssue::TableLinks,
-        "Architectures without a ring allreduce use %1 and a latency of %2, fitted to the first "
-        "and last row."},
+        "Architectures without a ring allreduce use %1 and a latency of %2, fitted to all rows "
+        "(largest error: %3)."},
+    {ImportIssue::UndeterminedLinks,
+        "The measured sizes cannot separate latency from bandwidth, so both are rough estimates. "
+        "Measure small and large sizes."},
     {ImportIssue::TableReplacesLinks,
         "Ring allreduces take their times from the table, so bandwidth and latency do not affect "
         "them."},
@@ -33,11 +38,17 @@ constexpr ImportPattern importPatterns[]{
         "The workload is a placeholder: a gradient of %1 and %2 of computation per step."},
     {ImportIssue::InferredBatch,
         "The batch size, %1 per worker, was inferred from the first layer's input."},
+    {ImportIssue::GuessedBatch,
+        "A batch size of %1 per worker is assumed from the first layer's input, but that dimension "
+        "may be a sequence length. Check training.batch; it does not affect the step time."},
     {ImportIssue::AssumedBatch,
         "A batch size of %1 per worker is assumed. It does not affect the step time."},
     {ImportIssue::AssumedSamples,
         "A training set of %1 samples is assumed (data.samples). It affects only the epoch time."},
     {ImportIssue::AssumedType, "The traces name no data type, so 32-bit gradients are assumed."},
+    {ImportIssue::HalfPrecisionBuckets,
+        "Gradients are sent as 16-bit values, but architecture.bucket_bytes counts 32-bit values. "
+        "If the parameters have 16 bits too, it is twice DDP's bucket_cap_mb."},
     {ImportIssue::Accumulation, "Each step accumulates the gradients of %1 batches."},
     {ImportIssue::RecordedBuckets,
         "architecture.bucket_bytes can merge the recorded buckets, but cannot split them."},
@@ -45,13 +56,32 @@ constexpr ImportPattern importPatterns[]{
         "The worker count, %1, was inferred from the ratio of busbw to algbw."},
     {ImportIssue::LauncherWorkers,
         "The worker count, %1, was taken from the command line in the file."},
+    {ImportIssue::SplitGroups,
+        "The ranks ran in %1 groups at the same time (NCCL_TESTS_SPLIT). The table describes one "
+        "group."},
+    {ImportIssue::InferredTimeUnit, "The time unit, %1, was inferred from size / algbw."},
+    {ImportIssue::AssumedAllreduce,
+        "The output does not name its collective, and its columns also fit others. An allreduce is "
+        "assumed."},
     {ImportIssue::SkippedFiles, "Skipped because they are neither traces nor benchmarks: %1."},
     {ImportIssue::PoorReplay,
         "The replay is more than 10 % off, so predictions for this job are unreliable."},
+    {ImportIssue::NoDdp,
+        "The traces do not show DistributedDataParallel. Their allreduces are assumed to carry "
+        "gradients; if they carry activations, as in tensor parallelism, the scenario is wrong."},
+    {ImportIssue::OtherAllreduces,
+        "The allreduces do not add up to the model's gradients, as with tensor parallelism or a "
+        "compression hook. All are replayed as gradient buckets, so predictions are unreliable."},
+    {ImportIssue::PossibleSubgroup,
+        "The job has a process group with %1 of its %2 ranks, and the traces do not show which "
+        "group the allreduces use. All ranks are assumed; if they use a subgroup, the scenario is "
+        "wrong."},
     {ImportIssue::AssumedWorkers,
         "The traces do not state the world size. It is assumed to be %1, with no rank missing."},
     {ImportIssue::GuessedWorkers,
         "The ratio of busbw to algbw fits %1 to %2 workers; %3 are assumed."},
+    {ImportIssue::InconsistentWorkers,
+        "The ratio of busbw to algbw does not fit %1 workers. Check the worker count."},
     {ImportIssue::RepeatedRanks,
         "Only %1 of %2 ranks were recorded; the others repeat their compute times. Waiting for "
         "them counts as communication, so the bandwidth may be too low."},
@@ -66,6 +96,12 @@ constexpr ImportPattern importPatterns[]{
     {ImportIssue::SkippedBenchmark, "Skipped the results of %1."},
     {ImportIssue::SkippedRows,
         "%1: skipped incomplete or invalid rows, starting in line %2 (rows: %3)."},
+    {ImportIssue::SkippedResults, "%1: skipped incomplete or invalid results (results: %2)."},
+    {ImportIssue::InconsistentRows,
+        "%1: skipped rows whose time does not match size / algbw (rows: %2)."},
+    {ImportIssue::InconsistentTimes,
+        "%1: the times do not match size / algbw. They are used as printed; check whether the "
+        "columns were edited or show CPU time."},
     {ImportIssue::SeveralTypes,
         "There are several data types or operations; only the rows for %1 are used."},
     {ImportIssue::RepeatedSizes,
@@ -75,7 +111,7 @@ constexpr ImportPattern importPatterns[]{
         "%1: the benchmark reports wrong results, so its times may be invalid."},
     {ImportIssue::Unreadable, "%1 cannot be read: %2."},
     {ImportIssue::UnknownFormat,
-        "%1 is neither a PyTorch profiler trace nor the text output of all_reduce_perf or "
+        "%1 is neither a PyTorch profiler trace nor the text or JSON output of all_reduce_perf or "
         "osu_allreduce."},
     {ImportIssue::EmptyFolder,
         "The folder %1 contains no profiler traces and no benchmark output."},
@@ -114,6 +150,9 @@ constexpr ImportPattern importPatterns[]{
     {ImportIssue::NoKernels,
         "%1 has NCCL calls but not their GPU kernels. Record with ProfilerActivity.CPU and "
         "ProfilerActivity.CUDA."},
+    {ImportIssue::NoOperators,
+        "%1 has GPU kernels but no host operators: ProfilerActivity.CPU is missing. Record with it "
+        "and ProfilerActivity.CUDA."},
     {ImportIssue::MissingSizes,
         "%1 is missing the allreduce sizes. Record with record_shapes=True. PyTorch builds without "
         "Kineto, such as Debian's 1.13, omit them even then; the manual's import page has a "
@@ -121,6 +160,9 @@ constexpr ImportPattern importPatterns[]{
     {ImportIssue::Unsupported,
         "%1 contains unsupported collectives: %2. Only DDP's allreduce can be replayed, not FSDP, "
         "ZeRO, or pipeline or expert parallelism."},
+    {ImportIssue::ActivationAllreduces,
+        "%1 is not a trace of a DDP job: it has allreduces in the forward pass, as in tensor "
+        "parallelism. Only allreduces of gradients can be replayed."},
     {ImportIssue::Subgroup,
         "%1 has allreduces among %2 of its %3 ranks. Process subgroups, as in tensor parallelism, "
         "are unsupported."},

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/import/job_model.h"
 
+#include "engine/import/link_fit.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -104,15 +106,6 @@ std::optional<double> bucketCap(const TracedStep& step, double factor) {
 }
 
 } // namespace
-
-void fitRingLinks(ClusterSettings& cluster, double bytes, double seconds, std::size_t count,
-    double maxLatencyShare) {
-    const double hops = 2.0 * (cluster.workers - 1), allHops = hops * double(count);
-    cluster.latencyS = std::min(cluster.latencyS, maxLatencyShare * seconds / allHops);
-    const double sending = std::max(1e-12, seconds - allHops * cluster.latencyS);
-    cluster.bandwidthBitsPerS
-        = std::clamp(std::round(8 * bytes * hops / cluster.workers / sending), 1e3, 1e13);
-}
 
 ClusterSettings jobCluster(const TracedJob& job) {
     ClusterSettings cluster;

@@ -16,9 +16,4 @@ ArchitectureSettings jobArchitecture(const TracedJob& job);
 /// One bucket per parameter; none if the traces do not show them.
 Buckets parameterBuckets(const TracedJob& job);
 
-/// Sets the bandwidth at which `count` ring allreduces of `bytes` in total take `seconds`. The
-/// latency is lowered if it would explain more than `maxLatencyShare` of that time.
-void fitRingLinks(ClusterSettings& cluster, double bytes, double seconds, std::size_t count,
-    double maxLatencyShare);
-
 } // namespace ringside

@@ -70,7 +70,7 @@ public:
         for (const TraceSpan& gradient : trace.gradients)
             m_parameterSizes.insert(gradient.elements);
         for (const TraceSpan& iteration : iterations)
-            classify(collectivesOf(trace, iteration));
+            classify(iteration);
     }
     const TraceSpans& buckets() const { return m_buckets; }
     bool exchanges(double from, double to) const {
@@ -79,7 +79,12 @@ public:
     TracedStep step(double from, double to, int iterations) const;
 
 private:
-    void classify(const TraceSpans& collectives);
+    bool inHook(const TraceSpan& span) const {
+        return spanAround(m_trace.gradientHooks, span.issued) != nullptr;
+    }
+    bool inForwardPass(const TraceSpan& span, double from, double to) const;
+    void classify(const TraceSpan& iteration);
+    void compareWithGradients(TracedStep& step, double from, double to) const;
     std::vector<TracedGradient> parameters(const TracedStep& step, double from, double to) const;
 
     const RankTrace& m_trace;
@@ -87,13 +92,18 @@ private:
     TraceSpans m_buckets, m_others;
 };
 
-/// Separates gradients from losses, metrics, batch norm statistics and DDP's map of used
-/// parameters.
-void StepBuilder::classify(const TraceSpans& collectives) {
+/// Whether it lies between the start of a DDP forward pass in [from, to) and its backward pass.
+bool StepBuilder::inForwardPass(const TraceSpan& span, double from, double to) const {
+    const auto forwards = issuedBetween(m_trace.forwards, from, span.issued);
+    return !forwards.empty() && !m_trace.hasBackward(forwards.back().begin, span.issued)
+        && m_trace.hasBackward(span.issued, to);
+}
+
+/// Separates gradients from activations, losses, metrics, batch norm statistics and DDP's map of
+/// used parameters.
+void StepBuilder::classify(const TraceSpan& iteration) {
     constexpr double maxMetricElements = 16;
-    const auto inHook = [this](const TraceSpan& span) {
-        return spanAround(m_trace.gradientHooks, span.issued) != nullptr;
-    };
+    const TraceSpans collectives = collectivesOf(m_trace, iteration);
     double largestInHook = 0;
     for (const TraceSpan& span : collectives)
         if (inHook(span))
@@ -103,9 +113,25 @@ void StepBuilder::classify(const TraceSpans& collectives) {
             || (largestInHook == 0 && span.elements > 1
                 && m_parameterSizes.contains(span.elements));
         const bool isBucket = span.isAllreduce() && !span.isInteger && span.elements != 0
-            && (inHook(span) || gradientSized || (span.elements < 0 && largestInHook == 0));
+            && (inHook(span) || gradientSized || (span.elements < 0 && largestInHook == 0))
+            && (inHook(span) || !inForwardPass(span, iteration.begin, iteration.end));
         (isBucket ? m_buckets : m_others).push_back(span);
     }
+}
+
+void StepBuilder::compareWithGradients(TracedStep& step, double from, double to) const {
+    const auto buckets = issuedBetween(m_buckets, from, to);
+    double reduced = 0, computed = 0;
+    for (const TraceSpan& bucket : buckets) {
+        reduced += std::max(0.0, bucket.elements);
+        step.reducesOutsideHooks |= !inHook(bucket);
+    }
+    for (const TraceSpan& gradient : issuedBetween(m_trace.gradients, from, to))
+        computed += std::max(0.0, gradient.elements);
+    step.gradientRatio = computed > 0 ? reduced * step.batches / computed : 0;
+    const double first = buckets.front().issued;
+    step.reducesBeforeBackward
+        = !m_trace.hasBackward(from, first) && m_trace.hasBackward(first, to);
 }
 
 TracedStep StepBuilder::step(double from, double to, int iterations) const {
@@ -137,6 +163,7 @@ TracedStep StepBuilder::step(double from, double to, int iterations) const {
     step.batches = std::max(
         iterations, int(issuedBetween(m_trace.forwards, from, buckets.front().issued).size()));
     step.parameters = parameters(step, from, to);
+    compareWithGradients(step, from, to);
     for (const TraceSpan& other : issuedBetween(m_others, from, to))
         if (!other.collective.empty()) {
             step.otherBytes[std::string(other.collective)] += std::max(0.0, other.bytes());
@@ -202,7 +229,8 @@ RankSteps rankSteps(const RankTrace& trace) {
     const StepBuilder builder(trace, iterations);
     if (builder.buckets().empty())
         refuseWithoutBuckets(trace, !iterations.empty());
-    RankSteps rank{trace.path, trace.backend, trace.header, trace.batch,
+    RankSteps rank{trace.path, trace.backend, trace.header, trace.batch, !trace.forwards.empty(),
+        std::ranges::count(builder.buckets(), 0, &TraceSpan::groupSize) == 0,
         trace.header.baseTime + iterations.front().begin,
         trace.header.baseTime + iterations.back().end, {}};
     rank.header.worldSize = worldSizeOf(trace, builder.buckets());
@@ -216,6 +244,9 @@ RankSteps rankSteps(const RankTrace& trace) {
             if (!issuedBetween(trace.allreduceCalls, iteration.begin, iteration.end).empty()
                 && issuedBetween(trace.collectives, iteration.begin, iteration.end).empty())
                 accumulated = 0;
+            else if (!trace.backwardTimes.empty()
+                && !trace.hasBackward(iteration.begin, iteration.end))
+                --accumulated; // evaluation
             continue;
         }
         int index = 0;

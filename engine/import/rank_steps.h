@@ -26,6 +26,9 @@ struct TracedStep {
     std::vector<TracedGradient> parameters; ///< empty unless they add up to the buckets
     std::map<std::string, double> otherBytes; ///< by collective
     double otherSeconds = 0;
+    double gradientRatio = 0; ///< allreduced values per value of the gradients; 0 if unknown
+    bool reducesBeforeBackward = false;
+    bool reducesOutsideHooks = false; ///< DDP starts its allreduces in the gradients' hooks
 };
 
 /// The profiler's step number, and the index of the exchange within that step.
@@ -34,7 +37,9 @@ using TracedStepId = std::pair<double, int>;
 struct RankSteps {
     std::string path, backend;
     TraceHeader header;
-    int batch = 0;
+    BatchEstimate batch;
+    bool usesDdp = false;
+    bool statesGroupSize = false; ///< for every bucket
     double begin = 0, end = 0; ///< of the recording, in microseconds of Unix time if known
     std::map<TracedStepId, TracedStep> steps;
 };

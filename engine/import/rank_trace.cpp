@@ -78,7 +78,7 @@ private:
     TraceSpan& keep(TraceSpans& spans, const ProfilerEvent& event);
     void addHostEvent(const ProfilerEvent& event);
     void addCollective(const ProfilerEvent& event);
-    void inferBatch(const ProfilerEvent& event);
+    void mergeForwards();
     void linkKernels();
     void requireSupported() const;
 
@@ -86,7 +86,8 @@ private:
     TraceSpans m_ncclCalls, m_ncclKernels, m_metadata;
     std::set<std::string_view> m_called;
     std::size_t m_kept = 0;
-    double m_firstLayerTime = INFINITY;
+    BatchEstimator m_batch;
+    bool m_hasOperators = false, m_hasKernels = false;
 };
 
 TraceSpan& EventCollector::keep(TraceSpans& spans, const ProfilerEvent& event) {
@@ -103,10 +104,13 @@ TraceSpan& EventCollector::keep(TraceSpans& spans, const ProfilerEvent& event) {
 }
 
 void EventCollector::add(const ProfilerEvent& event) {
-    if (m_kept * sizeof(TraceSpan) + m_trace.device.memoryBytes() > 256U << 20)
+    const std::size_t bytes = m_kept * sizeof(TraceSpan)
+        + m_trace.backwardTimes.size() * sizeof(double) + m_trace.device.memoryBytes();
+    if (bytes > 256U << 20)
         throw ImportError(ImportIssue::TooManyEvents, {m_trace.path});
     const std::string_view category = event.category, name = event.name;
     if (category == "kernel" || category == "Kernel") {
+        m_hasKernels = true;
         if (name.substr(0, 9).find("nccl") == name.npos && !name.starts_with("rccl")
             && event.collective.empty())
             return m_trace.device.addKernel(
@@ -124,8 +128,12 @@ void EventCollector::add(const ProfilerEvent& event) {
 void EventCollector::addHostEvent(const ProfilerEvent& event) {
     constexpr std::string_view step = "ProfilerStep#";
     const std::string_view name = event.name;
+    if (name.starts_with("autograd::engine::evaluate_function")
+        || name == "torch::autograd::AccumulateGrad")
+        m_trace.backwardTimes.push_back(event.begin);
+    m_hasOperators |= name.starts_with("aten::");
     if (name.starts_with("aten::"))
-        inferBatch(event);
+        m_batch.add(event);
     else if (name.starts_with(step))
         keep(m_trace.steps, event).id
             = double(std::strtoll(event.name.c_str() + step.size(), nullptr, 10));
@@ -151,26 +159,30 @@ void EventCollector::addCollective(const ProfilerEvent& event) {
     if (collective.empty())
         return;
     m_called.insert(collective);
+    m_hasOperators = true;
     if (prefix != "c10d") {
         keep(prefix == "nccl" ? m_ncclCalls : m_trace.collectives, event).collective = collective;
         m_trace.backend = prefix;
     } else if (collective == "allreduce") {
         TraceSpan& call = keep(m_trace.allreduceCalls, event);
-        if (event.leadingDimension[0] < 0)
+        if (event.inputs[0].dimensions == 0)
             call.elements = -1; // older versions record [] for any list of tensors
     }
 }
 
-void EventCollector::inferBatch(const ProfilerEvent& event) {
-    if (event.begin >= m_firstLayerTime)
+/// A model can consist of several DDP modules, or call one several times per batch.
+void EventCollector::mergeForwards() {
+    if (m_trace.backwardTimes.empty())
         return;
-    const bool embedding = event.name == "aten::embedding"; // its first input is the weight
-    const double batch = event.leadingDimension[embedding ? 1 : 0];
-    if ((embedding || event.name == "aten::linear" || event.name.starts_with("aten::conv"))
-        && batch >= 1 && batch <= 1e6) {
-        m_firstLayerTime = event.begin;
-        m_trace.batch = int(batch);
-    }
+    TraceSpans passes;
+    for (const TraceSpan& call : m_trace.forwards)
+        if (passes.empty() || m_trace.hasBackward(passes.back().begin, call.begin)
+            || spanAround(m_trace.steps, passes.back().begin)
+                != spanAround(m_trace.steps, call.begin))
+            passes.push_back(call);
+        else
+            passes.back().end = std::max(passes.back().end, call.end);
+    m_trace.forwards = std::move(passes);
 }
 
 /// Finds each NCCL kernel's call by its launch, else by its external ID, else by their order.
@@ -215,6 +227,11 @@ void EventCollector::requireSupported() const {
         throw ImportError(ImportIssue::OneWorker, {m_trace.path});
     if (!m_ncclCalls.empty() && m_ncclKernels.empty())
         throw ImportError(ImportIssue::NoKernels, {m_trace.path});
+    const bool kernelsSuffice = !m_trace.steps.empty()
+        && std::ranges::any_of(
+            m_ncclKernels, [](const TraceSpan& kernel) { return kernel.elements > 0; });
+    if (m_hasKernels && !m_hasOperators && m_trace.forwards.empty() && !kernelsSuffice)
+        throw ImportError(ImportIssue::NoOperators, {m_trace.path});
 }
 
 RankTrace EventCollector::finish(const TraceHeader& header) {
@@ -224,6 +241,9 @@ RankTrace EventCollector::finish(const TraceHeader& header) {
              &m_trace.gradients, &m_trace.gradientHooks, &m_trace.allreduceCalls, &m_ncclCalls,
              &m_ncclKernels, &m_metadata})
         std::ranges::stable_sort(*spans, {}, &TraceSpan::issued);
+    std::ranges::sort(m_trace.backwardTimes);
+    m_trace.batch = m_batch.estimate();
+    mergeForwards();
     linkKernels();
     requireSupported();
     std::ranges::stable_sort(m_trace.collectives, {}, &TraceSpan::issued);
@@ -240,6 +260,11 @@ std::span<const TraceSpan> issuedBetween(const TraceSpans& spans, double from, d
 const TraceSpan* spanAround(const TraceSpans& spans, double time) {
     const auto next = std::ranges::upper_bound(spans, time, {}, &TraceSpan::issued);
     return next != spans.begin() && std::prev(next)->end >= time ? &*std::prev(next) : nullptr;
+}
+
+bool RankTrace::hasBackward(double from, double to) const {
+    const auto next = std::ranges::lower_bound(backwardTimes, from);
+    return next != backwardTimes.end() && *next < to;
 }
 
 RankTrace readRankTrace(ChunkReader& reader) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/import/batch_estimate.h"
 #include "engine/import/device_timeline.h"
 #include "engine/import/trace_parser.h"
 
@@ -40,13 +41,18 @@ const TraceSpan* spanAround(const TraceSpans& spans, double time);
 struct RankTrace {
     std::string path, backend;
     TraceHeader header;
-    TraceSpans steps, forwards, optimizerSteps;
+    TraceSpans steps, optimizerSteps;
+    TraceSpans forwards; ///< of DDP modules; calls without a backward pass between them are merged
+    std::vector<double> backwardTimes; ///< when the operators of backward passes start; sorted
     TraceSpans gradients; ///< one per parameter and backward pass
     TraceSpans gradientHooks; ///< DDP starts its allreduces within these
     TraceSpans allreduceCalls;
     TraceSpans collectives; ///< as executed, by a host thread or a GPU kernel
     DeviceTimeline device;
-    int batch = 0; ///< 0 if unknown
+    BatchEstimate batch;
+
+    /// Whether a backward operator starts in [from, to).
+    bool hasBackward(double from, double to) const;
 };
 
 /// Throws ImportError, also for collectives that DDP never uses.

@@ -44,7 +44,7 @@ private:
         for (char& c : text) {
             if (escaped)
                 c = '/';
-            else if (c < ' ')
+            else if (static_cast<unsigned char>(c) < ' ')
                 c = ' ';
             escaped = c == '\\';
         }
@@ -99,6 +99,7 @@ private:
         Document,
         Root,
         Distributed,
+        Groups,
         Events,
         Event,
         Arguments,
@@ -134,12 +135,16 @@ TraceHandler::Scope TraceHandler::objectScope() const {
         return Scope::Event;
     if (at(Scope::Event, "args"))
         return Scope::Arguments;
+    if (m_scope == Scope::Groups || at(Scope::Distributed, "pg_config"))
+        return Scope::Groups;
     return at(Scope::Root, "distributedInfo") ? Scope::Distributed : Scope::Ignored;
 }
 
 TraceHandler::Scope TraceHandler::arrayScope() const {
     if (m_scope == Scope::Document || at(Scope::Root, "traceEvents"))
         return Scope::Events;
+    if (at(Scope::Distributed, "pg_config"))
+        return Scope::Groups;
     if (m_scope == Scope::Inputs || m_scope == Scope::Shape)
         return Scope::Shape;
     if (at(Scope::Arguments, "Input Dims") || at(Scope::Arguments, "Input dims"))
@@ -201,8 +206,12 @@ bool TraceHandler::number(double value) {
         return true;
     if (m_scope == Scope::Shape) {
         m_shapeElements = std::clamp(m_shapeElements * value, 0.0, 1e19);
-        if (m_input < 2 && m_event.leadingDimension[m_input] < 0)
-            m_event.leadingDimension[m_input] = value;
+        if (m_input < m_event.inputs.size()) {
+            TensorShape& shape = m_event.inputs[m_input];
+            if (shape.dimensions < std::ssize(shape.leading))
+                shape.leading[std::size_t(shape.dimensions)] = value;
+            ++shape.dimensions;
+        }
         return true;
     }
     if (at(Scope::Event, "ts"))
@@ -221,6 +230,9 @@ bool TraceHandler::number(double value) {
         m_header.rank = int(std::clamp(value, -1.0, 1e6));
     else if (at(Scope::Distributed, "world_size"))
         m_header.worldSize = int(std::clamp(value, 0.0, 1e6));
+    else if (at(Scope::Groups, "pg_size") && value > 1
+        && (m_header.smallestGroup == 0 || value < m_header.smallestGroup))
+        m_header.smallestGroup = int(std::min(value, 1e6));
     else if (at(Scope::Root, "baseTimeNanoseconds"))
         m_header.baseTime = value / 1000;
     return true;

@@ -4,6 +4,7 @@
 #include "engine/import/import_files.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 
@@ -162,6 +163,22 @@ void checkOtherCollectives(const TracedJob& job, const std::string& path, Import
             {shortList(names), {job.mean(&TracedStep::otherSeconds), Unit::Seconds}}});
 }
 
+/// Any large allreduce is replayed as a gradient bucket, so this looks for signs that it is not.
+void checkDataParallel(const TracedJob& job, const TracesByRank& ranks, ImportNotes& notes) {
+    const TracedStep& step = job.steps.back().front();
+    const bool matchesGradients = std::abs(step.gradientRatio - 1) < 0.1;
+    if (!job.usesDdp && step.reducesBeforeBackward && !matchesGradients)
+        throw ImportError(ImportIssue::ActivationAllreduces, {ranks.begin()->second.path});
+    if (!job.usesDdp)
+        notes.push_back({ImportIssue::NoDdp});
+    else if (step.reducesOutsideHooks && step.gradientRatio > 0 && !matchesGradients)
+        notes.push_back({ImportIssue::OtherAllreduces});
+    for (const auto& [rank, trace] : ranks)
+        if (const int size = trace.header.smallestGroup;
+            !trace.statesGroupSize && size > 0 && size < job.workers)
+            return notes.push_back({ImportIssue::PossibleSubgroup, {size, job.workers}});
+}
+
 } // namespace
 
 double TracedJob::gradientBytes() const {
@@ -184,12 +201,13 @@ TracedJob tracedJob(
     const StepShape shape = commonShape(traces);
     TracesByRank ranks = groupByRank(std::move(traces));
     const RankSteps& first = ranks.begin()->second;
-    TracedJob job{jobWorkers(ranks, workers, allowMissingRanks, notes), first.batch, first.backend,
-        {}, commonSteps(ranks, shape, notes)};
+    TracedJob job{jobWorkers(ranks, workers, allowMissingRanks, notes), first.batch, first.usesDdp,
+        first.backend, {}, commonSteps(ranks, shape, notes)};
     for (const auto& [rank, trace] : ranks)
         job.ranks.push_back(rank);
     checkSameRun(ranks, job, notes);
     checkOtherCollectives(job, first.path, notes);
+    checkDataParallel(job, ranks, notes);
     return job;
 }
 

@@ -11,7 +11,8 @@ namespace ringside {
 /// The steps that all recorded ranks have in common. They all have the same buckets.
 struct TracedJob {
     int workers = 0;
-    int batch = 0; ///< per forward pass; 0 if unknown
+    BatchEstimate batch;
+    bool usesDdp = false; ///< whether the traces show DistributedDataParallel
     std::string backend;
     std::vector<int> ranks; ///< those recorded, in ascending order
     std::vector<std::vector<TracedStep>> steps; ///< [step][index into ranks]

@@ -1,0 +1,2 @@
+ringside_test(import_benchmarks)
+ringside_test(import_traces)
