@@ -251,7 +251,8 @@ void BenchmarkParser::readNcclTimes(Cells cells) {
     row.algorithmBandwidth = cellNumber(cells[1]);
     row.busBandwidth = cellNumber(cells[2]);
     row.validation = readValidation(cells);
-    m_recognized |= row.operation == "sum" || row.operation == "none";
+    m_recognized |= row.operation == "sum" || row.operation == "none"
+        || row.validation != RowValidation::None;
     addRow(std::move(row));
     m_pending.reset();
 }

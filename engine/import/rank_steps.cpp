@@ -128,7 +128,8 @@ void StepBuilder::compareWithGradients(TracedStep& step, double from, double to)
     }
     for (const TraceSpan& gradient : issuedBetween(m_trace.gradients, from, to))
         computed += std::max(0.0, gradient.elements);
-    step.gradientRatio = computed > 0 ? reduced * step.batches / computed : 0;
+    if (computed > 0 && !m_trace.hasReentrantCheckpoints)
+        step.gradientRatio = reduced * step.batches / computed;
     const double first = buckets.front().issued;
     step.reducesBeforeBackward
         = !m_trace.hasBackward(from, first) && m_trace.hasBackward(first, to);

@@ -131,6 +131,7 @@ void EventCollector::addHostEvent(const ProfilerEvent& event) {
     if (name.starts_with("autograd::engine::evaluate_function")
         || name == "torch::autograd::AccumulateGrad")
         m_trace.backwardTimes.push_back(event.begin);
+    m_trace.hasReentrantCheckpoints |= name.ends_with("CheckpointFunctionBackward");
     m_hasOperators |= name.starts_with("aten::");
     if (name.starts_with("aten::"))
         m_batch.add(event);

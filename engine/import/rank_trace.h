@@ -50,6 +50,7 @@ struct RankTrace {
     TraceSpans collectives; ///< as executed, by a host thread or a GPU kernel
     DeviceTimeline device;
     BatchEstimate batch;
+    bool hasReentrantCheckpoints = false; ///< then `gradients` includes those of activations
 
     /// Whether a backward operator starts in [from, to).
     bool hasBackward(double from, double to) const;

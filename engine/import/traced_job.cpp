@@ -169,9 +169,12 @@ void checkDataParallel(const TracedJob& job, const TracesByRank& ranks, ImportNo
     const bool matchesGradients = std::abs(step.gradientRatio - 1) < 0.1;
     if (!job.usesDdp && step.reducesBeforeBackward && !matchesGradients)
         throw ImportError(ImportIssue::ActivationAllreduces, {ranks.begin()->second.path});
+    // Unused parameters make DDP's own buckets larger than the gradients, but never smaller.
+    const bool unexplained
+        = (step.reducesOutsideHooks && !matchesGradients) || step.gradientRatio < 0.5;
     if (!job.usesDdp)
         notes.push_back({ImportIssue::NoDdp});
-    else if (step.reducesOutsideHooks && step.gradientRatio > 0 && !matchesGradients)
+    else if (step.gradientRatio > 0 && unexplained)
         notes.push_back({ImportIssue::OtherAllreduces});
     for (const auto& [rank, trace] : ranks)
         if (const int size = trace.header.smallestGroup;

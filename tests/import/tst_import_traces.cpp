@@ -12,7 +12,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-constexpr int parameterValues = 90'000;
+constexpr int parameterValues = 90000;
 
 /// Writes the events of one rank, one after the other.
 class TraceWriter {
@@ -89,9 +89,9 @@ void plainStep(TraceWriter& trace) {
 
 void tensorParallelStep(TraceWriter& trace) {
     trace.forward();
-    trace.allreduce(30'000);
+    trace.allreduce(30000);
     trace.backward(trace.usesDdp);
-    trace.allreduce(30'000);
+    trace.allreduce(30000);
 }
 
 } // namespace
@@ -196,10 +196,24 @@ private slots:
             TraceWriter().importSteps(tensorParallelStep).reports(ImportIssue::OtherAllreduces));
     }
 
+    void warnsAboutCompressionButNotAboutCheckpointing() {
+        for (const bool checkpoints : {false, true}) {
+            const Imported imported = TraceWriter().importSteps([&](TraceWriter& trace) {
+                trace.forward();
+                if (checkpoints)
+                    trace.add("CheckpointFunctionBackward");
+                for (int i = 1; i <= 5; ++i)
+                    trace.backward(i == 5);
+            });
+            QVERIFY(imported.reports(ImportIssue::Job));
+            QCOMPARE(imported.reports(ImportIssue::OtherAllreduces), !checkpoints);
+        }
+    }
+
     void anAllreduceInTheForwardPassIsNotABucket() {
         const Imported imported = TraceWriter().importSteps([](TraceWriter& trace) {
             trace.forward();
-            trace.allreduce(50'000);
+            trace.allreduce(50000);
             trace.backward();
         });
         QCOMPARE(imported.scenario().cluster.gradientBytes.value_or(0), 4.0 * parameterValues);
@@ -240,7 +254,7 @@ private slots:
         const QByteArray kernels
             = R"({"ph":"X","cat":"cuda_runtime","name":"cudaLaunchKernel","ts":10,"dur":5},)"
               R"({"ph":"X","cat":"kernel","name":"ncclDevKernel_AllReduce","ts":20,"dur":50}]})";
-        for (const char* step : {"", R"({"ph":"X","name":"ProfilerStep#1","ts":0,"dur":99},)"})
+        for (const char* step : {"", R"({"ph":"X","name":"ProfilerStep","ts":0,"dur":99},)"})
             QVERIFY(Imported({QByteArray(R"({"traceEvents":[)") + step + kernels})
                         .reports(ImportIssue::NoOperators));
     }
