@@ -3331,10 +3331,6 @@
         <translation>In %1 fehlen die Allreduce-Größen. Zeichnen Sie mit record_shapes=True auf. PyTorch ohne Kineto, etwa Debians 1.13, lässt sie auch dann weg; die Import-Seite des Handbuchs zeigt eine Abhilfe.</translation>
     </message>
     <message>
-        <source>%1 is neither a PyTorch profiler trace nor the text output of all_reduce_perf or osu_allreduce.</source>
-        <translation>%1 ist weder ein Trace des PyTorch-Profilers noch die Textausgabe von all_reduce_perf oder osu_allreduce.</translation>
-    </message>
-    <message>
         <source>%1 was measured with one worker, so it says nothing about the network. Use at least 2.</source>
         <translation>%1 wurde mit einem Worker gemessen und sagt daher nichts über das Netzwerk aus. Verwenden Sie mindestens 2.</translation>
     </message>
@@ -3361,10 +3357,6 @@
     <message>
         <source>Allreduce times from %1 for %2 workers, from %3 to %4 (sizes: %5).</source>
         <translation>Allreduce-Zeiten aus %1 für %2 Worker, von %3 bis %4 (Größen: %5).</translation>
-    </message>
-    <message>
-        <source>Architectures without a ring allreduce use %1 and a latency of %2, fitted to the first and last row.</source>
-        <translation>Architekturen ohne Ring-Allreduce verwenden %1 und eine Latenz von %2, angepasst an die erste und letzte Zeile.</translation>
     </message>
     <message>
         <source>Collectives that carry no gradients (%1) count as compute time. They take %2 per step.</source>
@@ -3473,6 +3465,78 @@
     <message>
         <source>%1 exceeds the limit of 2 GiB, unpacked. Record a shorter run.</source>
         <translation>%1 überschreitet entpackt die Grenze von 2 GiB. Zeichnen Sie einen kürzeren Lauf auf.</translation>
+    </message>
+    <message>
+        <source>%1 has GPU kernels but no host operators: ProfilerActivity.CPU is missing. Record with it and ProfilerActivity.CUDA.</source>
+        <translation>%1 enthält GPU-Kernel, aber keine Host-Operatoren: ProfilerActivity.CPU fehlt. Zeichnen Sie damit und mit ProfilerActivity.CUDA auf.</translation>
+    </message>
+    <message>
+        <source>%1 is neither a PyTorch profiler trace nor the text or JSON output of all_reduce_perf or osu_allreduce.</source>
+        <translation>%1 ist weder ein Trace des PyTorch-Profilers noch die Text- oder JSON-Ausgabe von all_reduce_perf oder osu_allreduce.</translation>
+    </message>
+    <message>
+        <source>%1 is not a trace of a DDP job: it has allreduces in the forward pass, as in tensor parallelism. Only allreduces of gradients can be replayed.</source>
+        <translation>%1 ist kein Trace eines DDP-Jobs: Er enthält Allreduces im Forward-Pass, wie beim Tensor-Parallelismus. Nur Allreduces von Gradienten lassen sich simulieren.</translation>
+    </message>
+    <message>
+        <source>%1: skipped incomplete or invalid results (results: %2).</source>
+        <translation>%1: Unvollständige oder ungültige Ergebnisse wurden übersprungen (Ergebnisse: %2).</translation>
+    </message>
+    <message>
+        <source>%1: skipped rows whose time does not match size / algbw (rows: %2).</source>
+        <translation>%1: Zeilen, deren Zeit nicht zu size / algbw passt, wurden übersprungen (Zeilen: %2).</translation>
+    </message>
+    <message>
+        <source>%1: the times do not match size / algbw. They are used as printed; check whether the columns were edited or show CPU time.</source>
+        <translation>%1: Die Zeiten passen nicht zu size / algbw. Sie werden unverändert verwendet; prüfen Sie, ob die Spalten bearbeitet wurden oder CPU-Zeit zeigen.</translation>
+    </message>
+    <message>
+        <source>A batch size of %1 per worker is assumed from the first layer&apos;s input, but that dimension may be a sequence length. Check training.batch; it does not affect the step time.</source>
+        <translation>Nach der Eingabe der ersten Schicht wird eine Batchgröße von %1 pro Worker angenommen, doch diese Dimension kann eine Sequenzlänge sein. Prüfen Sie training.batch; die Schrittzeit hängt nicht davon ab.</translation>
+    </message>
+    <message>
+        <source>Architectures without a ring allreduce use %1 and a latency of %2, fitted to all rows (largest error: %3).</source>
+        <translation>Architekturen ohne Ring-Allreduce verwenden %1 und eine Latenz von %2, angepasst an alle Zeilen (größter Fehler: %3).</translation>
+    </message>
+    <message>
+        <source>Gradients are sent as 16-bit values, but architecture.bucket_bytes counts 32-bit values. If the parameters have 16 bits too, it is twice DDP&apos;s bucket_cap_mb.</source>
+        <translation>Die Gradienten werden mit 16 Bit gesendet, architecture.bucket_bytes zählt aber 32-Bit-Werte. Haben auch die Parameter 16 Bit, ist es doppelt so groß wie bucket_cap_mb in DDP.</translation>
+    </message>
+    <message>
+        <source>Job with %1 ranks (%2). Steps used: %3. Allreduced per step: %4. Allreduces: %5.</source>
+        <translation>Job mit %1 Ranks (%2). Verwendete Schritte: %3. Allreduce-Volumen pro Schritt: %4. Allreduces: %5.</translation>
+    </message>
+    <message>
+        <source>The allreduces do not add up to the model&apos;s gradients, as with tensor parallelism or a compression hook. All are replayed as gradient buckets, so predictions are unreliable.</source>
+        <translation>Die Allreduces ergeben zusammen nicht die Gradienten des Modells, wie beim Tensor-Parallelismus oder mit einem Kompressions-Hook. Alle werden als Gradienten-Buckets simuliert; Vorhersagen sind daher unzuverlässig.</translation>
+    </message>
+    <message>
+        <source>The job has a process group with %1 of its %2 ranks, and the traces do not show which group the allreduces use. All ranks are assumed; if they use a subgroup, the scenario is wrong.</source>
+        <translation>Der Job hat eine Prozessgruppe mit %1 seiner %2 Ranks, und die Traces zeigen nicht, welche Gruppe die Allreduces verwenden. Angenommen werden alle Ranks; bei einer Untergruppe ist das Szenario falsch.</translation>
+    </message>
+    <message>
+        <source>The measured sizes cannot separate latency from bandwidth, so both are rough estimates. Measure small and large sizes.</source>
+        <translation>Die gemessenen Größen trennen Latenz und Bandbreite nicht; beide sind nur grob geschätzt. Messen Sie kleine und große Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The output does not name its collective, and its columns also fit others. An allreduce is assumed.</source>
+        <translation>Die Ausgabe nennt ihre kollektive Operation nicht, und ihre Spalten passen auch zu anderen. Angenommen wird ein Allreduce.</translation>
+    </message>
+    <message>
+        <source>The ranks ran in %1 groups at the same time (NCCL_TESTS_SPLIT). The table describes one group.</source>
+        <translation>Die Ranks liefen gleichzeitig in %1 Gruppen (NCCL_TESTS_SPLIT). Die Tabelle beschreibt eine Gruppe.</translation>
+    </message>
+    <message>
+        <source>The ratio of busbw to algbw does not fit %1 workers. Check the worker count.</source>
+        <translation>Das Verhältnis von busbw zu algbw passt nicht zu %1 Workern. Prüfen Sie die Anzahl der Worker.</translation>
+    </message>
+    <message>
+        <source>The time unit, %1, was inferred from size / algbw.</source>
+        <translation>Die Zeiteinheit, %1, wurde aus size / algbw abgeleitet.</translation>
+    </message>
+    <message>
+        <source>The traces do not show DistributedDataParallel. Their allreduces are assumed to carry gradients; if they carry activations, as in tensor parallelism, the scenario is wrong.</source>
+        <translation>Die Traces zeigen kein DistributedDataParallel. Es wird angenommen, dass ihre Allreduces Gradienten übertragen; sind es Aktivierungen wie beim Tensor-Parallelismus, ist das Szenario falsch.</translation>
     </message>
 </context>
 <context>

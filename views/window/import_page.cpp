@@ -171,7 +171,10 @@ void ImportPage::showNotes(const ImportNotes& notes) {
         else if (note.isAssumption())
             assumptions << importNoteText(note);
         else
-            addText(importNoteText(note), note.issue == ImportIssue::Job ? "" : "panelTitle");
+            addText(importNoteText(note),
+                note.issue == ImportIssue::Job || note.issue == ImportIssue::OtherJob
+                    ? ""
+                    : "panelTitle");
     for (const auto& [heading, texts] :
         {std::pair(tr("Warnings"), warnings), std::pair(tr("Assumptions"), assumptions)}) {
         if (!texts.isEmpty())
