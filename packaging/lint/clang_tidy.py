@@ -54,8 +54,11 @@ class ClangTidy:
     def flags_for(self, file: Path) -> list[str]:
         """A file that the build does not list borrows the longest command of the nearest directory."""
         path = file.resolve()
+        # The playground's Qt subset is built without Qt, which the sources beside it need.
+        usable = {source: command for source, command in self.commands.items()
+                  if source == path or "qt-subset.dir" not in command}
         for scope in (path, *path.parents):
-            if found := [command for source, command in self.commands.items() if source.is_relative_to(scope)]:
+            if found := [command for source, command in usable.items() if source.is_relative_to(scope)]:
                 return ["-xc++", f"-I{Path.cwd()}", *preprocessor_flags(max(found, key=len))]
         raise SystemExit("lint: compile_commands.json lists no C++ source")
 
