@@ -122,7 +122,6 @@ DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
     , m_cli(std::move(cli))
     , m_list(new QListWidget(this))
     , m_table(new QTableView(this))
-    , m_image(new QLabel)
     , m_model(new FigureTableModel(this)) {
     for (const ExportableChart& chart : charts)
         m_items.push_back({tr("Chart: %1").arg(chart.figure.title), "chart", {"CSV (*.csv)"},
@@ -145,7 +144,6 @@ DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
     m_table->setTabKeyNavigation(false);
     m_table->verticalHeader()->hide();
     m_table->horizontalHeader()->setResizeContentsPrecision(20);
-    (new QVBoxLayout(m_table))->addWidget(m_image, 0, Qt::AlignCenter);
     createLayout(m_table)->addRow(m_list);
     connect(m_list, &QListWidget::currentRowChanged, this, &DataExportForm::updatePreview);
     m_list->setCurrentRow(0);
@@ -167,8 +165,6 @@ void DataExportForm::showTable(const FigureTable& table, const QString& status) 
 
 void DataExportForm::updatePreview() {
     const QString id = selectedId();
-    m_image->setPixmap(id.isEmpty() ? selectedItem().image : QPixmap());
-    m_image->setHidden(m_image->pixmap().isNull());
     if (id.isEmpty())
         return showTable(selectedItem().table, {});
     if (m_runFile.isEmpty())

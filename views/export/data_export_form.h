@@ -34,7 +34,6 @@ private:
     QString m_cli;
     QListWidget* m_list;
     QTableView* m_table;
-    QLabel* m_image;
     FigureTableModel* m_model;
 };
 

@@ -3,8 +3,6 @@
 
 #include "views/figure/figure.h"
 
-#include <QPixmap>
-
 #include <functional>
 
 namespace ringside {
@@ -14,8 +12,7 @@ struct ExportItem {
     QString title, fileName;
     QStringList filters;
     std::function<QString(const QString& path)> save; ///< returns an error message, or nothing
-    FigureTable table; ///< the preview, unless there is an image
-    QPixmap image;
+    FigureTable table; ///< the preview
 };
 
 } // namespace ringside

@@ -277,7 +277,7 @@ void SweepRunner::onEnded(int code, const QString& text) {
     emit ended(code);
 }
 
-/// Measured during this session, or else taken from the wall times in the table.
+/// Measured since the sweep was opened, or else taken from the wall times in the table.
 RunsSoFar SweepRunner::pace() const {
     if (m_measuredPace.rough > 0)
         return m_measuredPace;
