@@ -4,6 +4,7 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/simulation_progress.h"
 #include "app/ringside-cli/summary.h"
+#include "app/ringside-cli/table_arguments.h"
 #include "engine/node/node.h"
 #include "engine/results/data_check.h"
 #include "engine/run/coordinator.h"
@@ -23,6 +24,7 @@ int tell(const RunResult& result, bool json) {
                 + nodeTable(result))
               << std::flush;
     sayMissed(result);
+    warnAboutMajorityClass(result);
     if (result.end.outcome == Outcome::Finished)
         return exitCode::done;
     say(sentence(reasonOf(result)));

@@ -10,6 +10,7 @@
 #include "app/ringside-cli/reserved_record.h"
 #include "app/ringside-cli/room_pages.h"
 #include "app/ringside-cli/summary.h"
+#include "app/ringside-cli/table_arguments.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
@@ -126,6 +127,8 @@ void tellResult(const RunOptions& arguments, const std::string& record, const En
             << summaryLine(result) << '\n'
             << workLines(result) << eagerLines(result) << roomLines(result)
             << "run file: " << record << std::endl;
+    if (!arguments.control)
+        warnAboutMajorityClass(result);
 }
 
 constexpr double slowestPace = 0.001;

@@ -115,8 +115,10 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     const bool sameBuiltIn = stored.base.name == arguments.base
         && std::ranges::count(builtInSweeps(), arguments.base, &BuiltInSweep::name) > 0;
     std::vector<std::string> settings = arguments.table.withLabel(arguments.settings);
-    if (stored.base.data.reader == 1) // the original command did not name the reader
-        settings.insert(settings.begin(), "data.reader=1");
+    // The original command did not name the reader.
+    if (const DataSettings& data = stored.base.data;
+        data.source == DataSource::Csv && data.reader < latestTableReader)
+        settings.insert(settings.begin(), "data.reader=" + std::to_string(data.reader));
     SweepPlan plan = begun || sameBuiltIn
         ? stored
         : basePlan(arguments.base, settings, arguments.table.task());

@@ -3,7 +3,9 @@
 
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
+#include "engine/data/majority_class.h"
 #include "engine/data/table_file.h"
+#include "engine/results/result.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/sample_count.h"
 
@@ -75,6 +77,21 @@ void reportTable(const Scenario& scenario) {
     if (reported.insert(lines).second)
         for (const std::string& line : lines)
             say(line);
+}
+
+void warnAboutMajorityClass(const RunResult& result) {
+    if (result.scenario.data.source != DataSource::Csv || result.evaluations.empty()
+        || result.end.outcome != Outcome::Finished)
+        return;
+    std::shared_ptr<const LoadedTable> table;
+    try {
+        table = loadTable(result.scenario);
+    } catch (const Error&) {
+        return; // the file has changed during the run
+    }
+    const double accuracy = result.evaluations.back().testAccuracy;
+    if (const std::string warning = majorityClassWarning(*table, accuracy); !warning.empty())
+        say("warning: " + warning);
 }
 
 } // namespace ringside

@@ -12,6 +12,8 @@ class App;
 
 namespace ringside {
 
+struct RunResult;
+
 /// --label and --task.
 class TableArguments {
 public:
@@ -30,5 +32,8 @@ void requireEqualTableShapes(const Scenario& first, const Scenario& other);
 /// Prints how the scenario's table is read, and its warnings, on standard error. It prints nothing
 /// for other data, or for a table that cannot be read: commands that need the data report that.
 void reportTable(const Scenario& scenario);
+
+/// Warns if a finished run on a table is no better than always predicting the largest class.
+void warnAboutMajorityClass(const RunResult& result);
 
 } // namespace ringside

@@ -70,20 +70,30 @@ bool fitsModel(const LoadedTable& table, const Scenario& scenario) {
     return checkAgainstModel(*table.train, scenario).empty();
 }
 
-/// Null unless the scenario could come from an earlier release and fits that release's reading.
-std::shared_ptr<const LoadedTable> legacyFallback(
-    const Scenario& scenario, TableTask task, TableNote note) {
+/// The table as another reader version reads it, if that fits model.layers; otherwise null. Version
+/// 1 has no settings, so it is tried only if the scenario leaves them at their defaults.
+std::shared_ptr<const LoadedTable> otherVersion(
+    const Scenario& scenario, TableTask task, const TableNote& legacyNote) {
+    const int named = scenario.data.reader;
     DataSettings plain{scenario.data.source, scenario.data.path, scenario.data.deal};
-    if (plain != scenario.data)
-        return nullptr;
-    plain.reader = 1;
-    try {
-        auto table = std::make_shared<LoadedTable>(*loadTable(plain, task));
-        table->report.notes.push_back(std::move(note));
-        return fitsModel(*table, scenario) ? table : nullptr;
-    } catch (const FileError&) {
-        return nullptr;
+    plain.reader = named;
+    for (const int version : {2, 1, latestTableReader}) { // the order keeps earlier choices
+        if (named == 1 || version == named || (version == 1 && plain != scenario.data))
+            continue;
+        DataSettings data = scenario.data;
+        data.reader = version;
+        std::shared_ptr<LoadedTable> table;
+        try {
+            table = std::make_shared<LoadedTable>(*loadTable(data, task));
+        } catch (const Error&) {
+            continue;
+        }
+        table->report.notes.push_back(
+            version == 1 ? legacyNote : tableNote(TableIssue::OtherReader, named, version));
+        if (fitsModel(*table, scenario))
+            return table;
     }
+    return nullptr;
 }
 
 } // namespace
@@ -109,7 +119,8 @@ std::shared_ptr<const LoadedTable> loadTable(const DataSettings& data, TableTask
     const bool settled
         = std::chrono::abs(std::chrono::system_clock::now().time_since_epoch() - version.changed)
         > std::chrono::milliseconds(20);
-    if (cache.size() > 1)
+    // A third entry is for a table that is tried with every reader version.
+    while (cache.size() > 2 || (cache.size() > 1 && cache.front().settings.reader == data.reader))
         cache.pop_front();
     auto table = readTableFile(data, task);
     if (settled)
@@ -127,15 +138,15 @@ std::shared_ptr<const LoadedTable> loadTable(const Scenario& scenario) {
         std::string_view cause = error.what();
         if (cause.starts_with(scenario.data.path + ": "))
             cause.remove_prefix(scenario.data.path.size() + 2);
-        if (auto legacy = legacyFallback(scenario, task, tableNote(TableIssue::LegacyOnly, cause)))
-            return legacy;
+        if (auto other = otherVersion(scenario, task, tableNote(TableIssue::LegacyOnly, cause)))
+            return other;
         throw;
     }
     if (fitsModel(*table, scenario))
         return table;
-    const auto legacy = legacyFallback(scenario, task,
+    const auto other = otherVersion(scenario, task,
         tableNote(TableIssue::LegacyReader, table->report.inputs.size(), table->report.outputs()));
-    return legacy ? legacy : table;
+    return other ? other : table;
 }
 
 } // namespace ringside

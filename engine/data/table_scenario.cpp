@@ -6,6 +6,8 @@
 #include "engine/scenario/field_lookup.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/table/arff_converter.h"
+#include "engine/table/table_format.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -15,13 +17,18 @@ namespace ringside {
 
 namespace {
 
-bool holdsScenarioOrRun(const std::string& path) {
+/// Empty unless the path is a regular file.
+std::string startOfFile(const std::string& path) {
     std::error_code ignored;
     if (!std::filesystem::is_regular_file(path, ignored))
-        return false;
-    std::string start(512, '\0');
+        return {};
+    std::string start(1 << 16, '\0');
     start.resize(std::size_t(
         std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start)).gcount()));
+    return start;
+}
+
+bool holdsScenarioOrRun(std::string start) {
     if (start.starts_with("SQLite format"))
         return true;
     start = decodeText(start).text;
@@ -44,15 +51,18 @@ Scenario withValidSettings(Scenario scenario, const std::vector<std::string>& as
 } // namespace
 
 bool isTable(const std::string& path) {
-    // The reader names the binary formats among these in its error message.
+    // The reader names the formats that it does not support in its error message.
     constexpr std::string_view extensions[]{".csv", ".tsv", ".tab", ".psv", ".txt", ".data", ".dat",
         ".all-data", ".train", ".test", ".tra", ".tes", ".trn", ".tst", ".xlsx", ".xls", ".ods",
-        ".parquet", ".zip", ".xz", ".bz2"};
+        ".parquet", ".zip", ".xz", ".bz2", ".arff", ".libsvm", ".svm", ".rds", ".rdata", ".rda",
+        ".tar", ".tgz", ".xml"};
     std::filesystem::path name = foldedText(std::filesystem::path(path).filename().string());
     if (name.extension() == ".gz")
         name = name.stem();
-    return std::ranges::count(extensions, name.extension().string()) > 0
-        && !holdsScenarioOrRun(path);
+    const std::string start = startOfFile(path);
+    return (std::ranges::count(extensions, name.extension().string()) > 0
+               || !binaryFormatName(start).empty() || isArff(start) || isLibsvm(start))
+        && !holdsScenarioOrRun(start.substr(0, 512));
 }
 
 Scenario tableTemplate(const std::string& path) {
@@ -62,6 +72,7 @@ Scenario tableTemplate(const std::string& path) {
     scenario.notes.clear();
     scenario.data.source = DataSource::Csv;
     scenario.data.path = std::filesystem::absolute(path).string();
+    scenario.data.reader = latestTableReader;
     scenario.model.layers[1] = hidden;
     scenario.training.batch = maxBatch;
     return scenario;

@@ -9,10 +9,12 @@
 
 namespace ringside {
 
-/// Whether the file has a table's extension, gzipped or not, and holds no scenario or run.
+/// Whether the file has a table's extension, gzipped or not, or starts like a known data format,
+/// and holds no scenario or run.
 bool isTable(const std::string& path);
 
-/// The first built-in scenario with the user's table as its data. The model is not fitted yet.
+/// The first built-in scenario with the user's table as its data, and the latest reader. The model
+/// is not fitted yet.
 Scenario tableTemplate(const std::string& path);
 
 /// Sets the input and output widths, the loss, the batch size and the learning rate to suit a

@@ -19,7 +19,7 @@ inline constexpr Condition<Scenario> anyTable{
     "Applies only when data.source is csv."};
 inline constexpr Condition<Scenario> currentTable{
     [](const Scenario& scenario) { return anyTable.of(scenario) && scenario.data.reader > 1; },
-    "Applies only when data.source is csv and data.reader is 2."};
+    "Applies only when data.source is csv and data.reader is not 1."};
 inline constexpr Condition<Scenario> hiddenLayers{
     [](const Scenario& scenario) { return scenario.model.layers.size() > 2; },
     "Applies only to models with hidden layers."};
@@ -110,9 +110,10 @@ inline constexpr auto fieldTable<DataSettings> = std::tuple{
         "share one test set."}
         .with(when::currentTable),
     Field{"reader", &DataSettings::reader, "Table reader version",
-        "Version 1 repeats runs of earlier releases: numeric inputs, the label last, and every "
-        "fifth row for testing.",
-        {1, 2}}
+        "New scenarios for a table use version 3. Version 2 reads numbers with units as text, does "
+        "not read ARFF, and takes the first column as the label less often. Version 1 has numeric "
+        "inputs, the label last, and every fifth row for testing.",
+        {1, 3}}
         .with(when::anyTable),
     Field{"samples", &DataSettings::samples, "Dataset size",
         "Number of training samples to assume instead of the dataset. This makes the scenario a "

@@ -11,6 +11,7 @@
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/recorded_scenario.h"
 #include "engine/scenario/relaxed_json.h"
+#include "engine/scenario/table_like_text.h"
 #include "engine/scenario/typed_values.h"
 #include "engine/scenario/validate.h"
 
@@ -144,9 +145,17 @@ Scenario readScenarioFile(const std::string& path, FieldPaths* formerFields, boo
     protectInput(path);
     const std::string_view embedded = scenarioIn(text);
     const bool isPage = embedded.size() < text.size(); // a page repeats a recorded run
-    Scenario scenario = readScenario(embedded, isPage, formerFields, checked);
-    locateData(scenario.data, path);
-    return scenario;
+    try {
+        Scenario scenario = readScenario(embedded, isPage, formerFields, checked);
+        locateData(scenario.data, path);
+        return scenario;
+    } catch (const ScenarioError&) {
+        if (const std::string_view content = tableLikeContent(embedded); !content.empty())
+            throw ScenarioError("",
+                path + " is not a scenario; it holds " + std::string(content)
+                    + ". To train on a table, save it as CSV with the extension .csv.");
+        throw;
+    }
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "engine/scenario/buckets.h"
 #include "engine/scenario/field_lookup.h"
 #include "engine/scenario/json_text.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/synonyms.h"
 
@@ -87,6 +88,18 @@ std::string caveat(const std::string& path, const Scenario& scenario) {
     return {};
 }
 
+bool endsDuringWarmup(const Scenario& scenario) {
+    const TrainingSettings& training = scenario.training;
+    if (training.warmupEpochs <= 0 || isTimingStudy(scenario))
+        return false;
+    if (!training.steps)
+        return training.warmupEpochs > training.epochs;
+    const auto samples = heardSampleCount(scenario);
+    return samples
+        && training.warmupEpochs * double(stepsPerEpoch(scenario, *samples))
+        > double(*training.steps);
+}
+
 } // namespace
 
 std::vector<std::string> lostSettings(const Scenario& original, const Scenario& variant) {
@@ -143,6 +156,9 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
             m_caveats.insert(std::move(warning));
         else if (m_tableUnused.empty())
             m_tableUnused = std::move(warning);
+    if (endsDuringWarmup(scenario))
+        m_caveats.insert("training.warmup_epochs is longer than the run, so the full learning rate "
+                         "is never reached.");
     for (const std::string& path : m_assigned)
         if (std::string warning = caveat(path, scenario); !warning.empty())
             m_caveats.insert(std::move(warning));

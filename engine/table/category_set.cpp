@@ -62,7 +62,7 @@ double CategorySet::add(std::string_view cell) {
     return double(entry->second);
 }
 
-void CategorySet::finish(TableColumn& column, bool exact, TableNotes& notes) const {
+void CategorySet::finish(TableColumn& column, bool exact) const {
     std::vector<std::string> texts(m_counts.size());
     for (const auto& [cell, index] : m_indices)
         texts[index] = cellText(cell);
@@ -75,7 +75,7 @@ void CategorySet::finish(TableColumn& column, bool exact, TableNotes& notes) con
         if (exact ? !texts[i].empty() : !isMissingCell(texts[i]))
             counts[texts[i]] += m_counts[i];
     if (!exact && 2 * counts.size() <= column.values.size()) {
-        const auto merged = mergedSpellings(counts, column.title(), notes);
+        const auto merged = mergedSpellings(counts, column.title(), column.notes);
         for (std::string& text : texts)
             if (const auto found = merged.find(text); found != merged.end()) {
                 counts.erase(text);

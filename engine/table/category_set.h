@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/table/table_column.h"
-#include "engine/table/table_note.h"
 
 #include <string_view>
 #include <unordered_map>
@@ -18,7 +17,7 @@ public:
 
     /// Sets the column's categories and replaces its provisional indices. Unless `exact`, spellings
     /// that differ only in case or a final period may be merged.
-    void finish(TableColumn& column, bool exact, TableNotes& notes) const;
+    void finish(TableColumn& column, bool exact) const;
 
 private:
     std::unordered_map<std::string_view, std::size_t> m_indices;

@@ -33,6 +33,11 @@ bool isListed(const std::string& word, std::string_view list) {
     return list.find(' ' + word + ' ') != list.npos;
 }
 
+bool hasListedWord(std::string_view name, std::string_view list) {
+    return std::ranges::any_of(
+        nameWords(name), [list](const std::string& word) { return isListed(word, list); });
+}
+
 } // namespace
 
 LabelHint labelHint(std::string_view name) {
@@ -67,6 +72,39 @@ bool isIdName(std::string_view name) {
             || isListed(joined,
                 " # index idx row rowid rownumber rownames no nr sno slno serialno passengerid "
                 "customerid userid patientid sampleid "));
+}
+
+bool isEventName(std::string_view name) {
+    return hasListedWord(name,
+        " default defaulted fraud fraudulent purchase purchased approved approval accepted admit "
+        "admitted stroke death died dead survival survived spam subscribed converted clicked left "
+        "bankrupt disease failure failed passed churn churned attrition satisfaction satisfied "
+        "success malignant cancer diabetes hired placed outcome diagnosis ");
+}
+
+bool isResultName(std::string_view name, bool compounds) {
+    const std::vector<std::string> words = nameWords(name);
+    return !words.empty() && (compounds || words.size() == 1) && !isAttributeName(name)
+        && isListed(words.back(),
+            " sales charges expenses salary wage profit revenue cost rent tip strength yield rings "
+            "cnt score rating grade risk status result outcome quality ");
+}
+
+bool isAttributeName(std::string_view name) {
+    return labelHint(name) == LabelHint::None
+        && hasListedWord(name,
+            " sex gender male female age race ethnicity married marital geschlecht year yr season "
+            "quarter month mnth week weekday day hour hr minute time date jahr monat region "
+            "country state city ");
+}
+
+bool isCounterName(std::string_view name) {
+    const std::vector<std::string> words = nameWords(name);
+    return words.size() == 2
+        && isListed(words.front(),
+            " sample row record serial case patient subject observation obs specimen participant "
+            "customer order invoice ")
+        && isListed(words.back(), " number no nr num # index ");
 }
 
 } // namespace ringside

@@ -8,8 +8,14 @@
 
 namespace ringside {
 
+std::string_view ColumnReader::withoutUnit(std::string_view cell) const {
+    const auto parts = m_column.unit.empty() ? std::nullopt : splitUnit(cell);
+    return parts ? parts->number : cell;
+}
+
 void ColumnReader::read(std::string_view cell, std::int64_t line) {
     constexpr std::size_t enoughEvidence = 8;
+    cell = withoutUnit(cell);
     auto value = cellNumber(cell, m_decimal ? m_decimal : '.');
     if (m_decimal == 0 && !value) {
         value = cellNumber(cell, ',');
@@ -22,10 +28,24 @@ void ColumnReader::read(std::string_view cell, std::int64_t line) {
     m_column.values.push_back(value.value_or(NAN));
     if (value || isMissingNumber(cell))
         return;
+    m_units.add(cell);
     if (m_texts++ == 0) {
         m_firstText = cell;
         m_firstTextLine = line;
     }
+}
+
+bool ColumnReader::restartWithoutUnit() {
+    if (m_categorical || m_texts == 0)
+        return false;
+    const auto numbers
+        = std::ranges::count_if(m_column.values, [](double value) { return !std::isnan(value); });
+    m_column.unit = m_units.commonUnit(std::size_t(numbers));
+    if (m_column.unit.empty())
+        return false;
+    m_column.values.clear();
+    *this = ColumnReader(std::move(m_column), m_decimal, false);
+    return true;
 }
 
 void ColumnReader::weighDecimal(std::string_view cell, double withPoint) {
@@ -44,7 +64,7 @@ char ColumnReader::provenDecimal() const {
 }
 
 /// For a column in which every mark is followed by three digits.
-char ColumnReader::guessDecimal(char fileDecimal, char separator, TableNotes& notes) const {
+char ColumnReader::guessDecimal(char fileDecimal, char separator) {
     const char mark = m_ambiguous.find(',') == m_ambiguous.npos ? '.' : ',';
     const bool besideIntegers = m_unmarked > 0; // "696" beside "1,411"
     const bool usualPoint = mark == '.' && fileDecimal != ',';
@@ -54,12 +74,13 @@ char ColumnReader::guessDecimal(char fileDecimal, char separator, TableNotes& no
     const char decimal = fileDecimal         ? fileDecimal
         : besideIntegers || separator == ',' ? other
                                              : mark;
-    notes.add(tableNote(TableIssue::GuessedDecimal, m_column.title(), quotedCell(m_ambiguous),
-        cellOfNumber(cellNumber(m_ambiguous, decimal).value_or(0))));
+    m_column.notes.add(tableNote(TableIssue::GuessedDecimal, m_column.title(),
+        quotedCell(m_ambiguous), cellOfNumber(cellNumber(m_ambiguous, decimal).value_or(0))));
     return decimal;
 }
 
-bool ColumnReader::decide(char fileDecimal, char separator, TableNotes& notes) {
+bool ColumnReader::decide(char fileDecimal, char separator) {
+    TableNotes& notes = m_column.notes;
     m_column.profile = profileOf(m_column.values);
     const std::size_t numbers = m_column.profile.present;
     // "5more" beside 2, 3 and 4 is a category; a rare text among numbers is a typo.
@@ -67,7 +88,11 @@ bool ColumnReader::decide(char fileDecimal, char separator, TableNotes& notes) {
     m_isText = m_categorical || (m_texts > 0 && m_texts >= numbers)
         || (frequent && m_column.looksLikeClasses());
     if (m_isText) {
-        if (!m_categorical && numbers > 0 && m_column.profile.distinct <= 100)
+        m_column.unit.clear();
+        if (const auto mixed = m_units.mixedUnitCells(); !m_categorical && !mixed.empty())
+            notes.add(tableNote(TableIssue::MixedUnits, m_column.title(), quotedCell(mixed[0]),
+                quotedCell(mixed[1])));
+        else if (!m_categorical && numbers > 0 && m_column.profile.distinct <= 100)
             notes.add(tableNote(TableIssue::MixedTypes, m_column.title(), quotedCell(m_firstText),
                 m_firstTextLine));
         const auto cells = std::move(m_leadingCells);
@@ -84,18 +109,19 @@ bool ColumnReader::decide(char fileDecimal, char separator, TableNotes& notes) {
         notes.add(tableNote(TableIssue::MixedDecimals, m_column.title()));
     if (m_ambiguous.empty())
         return false;
-    m_decimal = provenDecimal() ? provenDecimal() : guessDecimal(fileDecimal, separator, notes);
+    m_decimal = provenDecimal() ? provenDecimal() : guessDecimal(fileDecimal, separator);
     return m_decimal == ',';
 }
 
 void ColumnReader::reread(std::size_t row, std::string_view cell) {
     double& value = m_column.values[row];
-    value = m_isText ? m_categories.add(cell) : cellNumber(cell, m_decimal).value_or(value);
+    value = m_isText ? m_categories.add(cell)
+                     : cellNumber(withoutUnit(cell), m_decimal).value_or(value);
 }
 
-TableColumn ColumnReader::finish(TableNotes& notes) {
+TableColumn ColumnReader::finish() {
     if (m_isText)
-        m_categories.finish(m_column, m_categorical, notes);
+        m_categories.finish(m_column, m_categorical);
     if (m_isText || m_decimal == ',')
         m_column.profile = profileOf(m_column.values);
     return std::move(m_column);

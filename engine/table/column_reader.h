@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/table/category_set.h"
+#include "engine/table/cell_unit.h"
 
 #include <string_view>
 
@@ -19,6 +20,9 @@ public:
         , m_categorical(categorical) { }
 
     void read(std::string_view cell, std::int64_t line);
+    /// If the cells so far are numbers with a common unit, forgets them and returns true. The first
+    /// pass must then be repeated, and removes the unit.
+    bool restartWithoutUnit();
     /// '.' or ',' if the cells allow only that decimal mark, otherwise 0.
     char provenDecimal() const;
     /// True for cells such as "1.411" beside "696".
@@ -27,13 +31,14 @@ public:
     }
     /// Ends the first pass. `fileDecimal` is what the other columns prove. Returns true if a second
     /// pass is needed.
-    bool decide(char fileDecimal, char separator, TableNotes& notes);
+    bool decide(char fileDecimal, char separator);
     void reread(std::size_t row, std::string_view cell);
-    TableColumn finish(TableNotes& notes);
+    TableColumn finish();
 
 private:
+    std::string_view withoutUnit(std::string_view cell) const;
     void weighDecimal(std::string_view cell, double withPoint);
-    char guessDecimal(char fileDecimal, char separator, TableNotes& notes) const;
+    char guessDecimal(char fileDecimal, char separator);
 
     TableColumn m_column;
     char m_decimal;
@@ -45,6 +50,7 @@ private:
     std::int64_t m_firstTextLine = 0;
     std::vector<std::string_view> m_leadingCells; ///< those before the first number
     CategorySet m_categories;
+    UnitCounter m_units;
 };
 
 } // namespace ringside

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/table/column_roles.h"
 
-#include "engine/base/text_encoding.h"
 #include "engine/table/column_names.h"
+#include "engine/table/label_choice.h"
 
 #include <algorithm>
 #include <cmath>
@@ -11,8 +11,6 @@
 namespace ringside {
 
 namespace {
-
-using ColumnList = std::vector<const TableColumn*>;
 
 bool isIdColumn(const TableColumn& column, bool hasHeader) {
     const ColumnProfile& profile = column.profile;
@@ -34,65 +32,21 @@ bool isIdColumn(const TableColumn& column, bool hasHeader) {
     return first && !hasHeader && (profile.increasing || serials);
 }
 
+/// True for a counter that restarts, such as 1, 2, 3, ... within each site.
+bool countsWithinGroups(const TableColumn& column) {
+    std::size_t increments = 0;
+    for (std::size_t row = 1; row < column.values.size(); ++row)
+        increments += column.values[row] == column.values[row - 1] + 1;
+    return 5 * increments >= 4 * column.values.size() && !isAttributeName(column.name);
+}
+
 bool mayBeId(const TableColumn& column) {
     const ColumnProfile& profile = column.profile;
     if (column.isText() || !profile.whole || profile.present < 10)
         return false;
-    return profile.increasing || isIdName(column.name)
+    return profile.increasing || isIdName(column.name) || isCounterName(column.name)
+        || countsWithinGroups(column)
         || (column.index == 0 && profile.present >= 50 && profile.distinct == profile.sampled);
-}
-
-/// The label is first in many UCI sets and in MNIST.
-bool startsWithLabel(const ColumnList& columns, bool hasHeader) {
-    const TableColumn &first = *columns.front(), &last = *columns.back();
-    if (!first.looksLikeClasses() || last.profile.min == last.profile.max)
-        return false;
-    if (10 * last.profile.present < 9 * first.profile.present)
-        return true; // labels are rarely missing
-    if (last.isText())
-        return false;
-    const bool cornerPixel = columns.size() > 4 && last.profile.max > 20
-        && 10 * last.profile.mostFrequent > 8 * last.profile.sampled;
-    const bool onlyText = last.profile.distinct > 10
-        && first.categories.size() > last.profile.distinct
-        && std::ranges::count_if(columns, &TableColumn::isText) == 1;
-    return onlyText
-        || ((!hasHeader || columns.size() > 50) && (cornerPixel || suggestsRegression(last)));
-}
-
-/// Prefers a telling name, then the last column.
-const TableColumn& guessLabel(const ColumnList& columns, bool hasHeader, TableNotes& notes) {
-    const TableColumn* const last = columns.back();
-    const bool coordinates = std::ranges::any_of(
-        columns, [](auto* column) { return foldedText(column->name) == "x"; });
-    const auto hint = [&](const TableColumn* column) {
-        const bool isCoordinate = coordinates && foldedText(column->name) == "y";
-        return isCoordinate ? LabelHint::None : labelHint(column->name);
-    };
-    const auto rank = [&](const TableColumn* column) {
-        return std::tuple(hint(column), column == last, column->looksLikeClasses(),
-            -std::ptrdiff_t(column->index));
-    };
-    const TableColumn* label = std::ranges::max(columns, {}, rank);
-    if (hint(label) == LabelHint::Weak && last->looksLikeClasses()
-        && !(label == columns.front() && label->isText()))
-        label = last;
-    if (hint(label) == LabelHint::None && startsWithLabel(columns, hasHeader))
-        label = columns.front();
-    ColumnList others = columns;
-    std::erase(others, label);
-    const TableColumn* rival = std::ranges::max(others, {}, rank);
-    if (label->profile.min == label->profile.max)
-        throw TableError(TableIssue::OneClass, label->title(), rival->title());
-    const bool doubtful
-        = hint(label) == LabelHint::Weak && !label->looksLikeClasses() && rival->looksLikeClasses();
-    const bool named = !doubtful && hint(label) > hint(rival)
-        && (label == last || hint(label) == LabelHint::Certain);
-    const bool onlyFit = label == last && hint(rival) == LabelHint::None
-        && label->looksLikeClasses() && !rival->looksLikeClasses();
-    if (!named && !onlyFit)
-        notes.add(tableNote(TableIssue::GuessedLabel, label->title(), rival->title()));
-    return *label;
 }
 
 /// True if the input is the label under other names, such as "setosa" beside 0.
@@ -112,13 +66,38 @@ bool copiesLabel(const TableColumn& input, const TableColumn& label) {
 }
 
 ColumnRole inferRole(const TableColumn& column, bool hasHeader) {
-    constexpr std::size_t maxOneHot = 100;
     if (column.profile.present == 0)
         return ColumnRole::Empty;
     if (isIdColumn(column, hasHeader))
         return ColumnRole::Id;
-    return column.isFreeText() || column.categories.size() > maxOneHot ? ColumnRole::Text
-                                                                       : ColumnRole::Input;
+    return column.isFreeText() || column.categories.size() > maxOneHotCategories
+        ? ColumnRole::Text
+        : ColumnRole::Input;
+}
+
+/// Names the columns that were dropped automatically, and why.
+[[noreturn]] void refuseWithoutInputs(
+    const ParsedTable& table, const std::vector<ColumnRole>& roles) {
+    constexpr std::size_t maxListed = 5;
+    constexpr std::pair<ColumnRole, TableIssue> causes[]{{ColumnRole::Text, TableIssue::OnlyText},
+        {ColumnRole::Id, TableIssue::OnlyIds}, {ColumnRole::Constant, TableIssue::OnlyConstants},
+        {ColumnRole::Empty, TableIssue::OnlyEmpty}};
+    for (const auto& [role, issue] : causes) {
+        std::string titles, example;
+        std::size_t count = 0;
+        for (const TableColumn& column : table.columns) {
+            if (roles[column.index] != role || count == maxListed)
+                continue;
+            if (count++ > 0)
+                titles += ", ";
+            else if (column.isText())
+                example = quotedCell(column.categories.back());
+            titles += column.title();
+        }
+        if (count > 0)
+            throw TableError(issue, titles, example);
+    }
+    throw TableError(TableIssue::NoInputs);
 }
 
 const TableColumn& chooseLabel(const ParsedTable& table, const std::vector<ColumnRole>& roles,
@@ -129,7 +108,7 @@ const TableColumn& chooseLabel(const ParsedTable& table, const std::vector<Colum
     if (!named.empty())
         return table.columns[*named.begin()];
     for (const bool withIds : {false, true}) {
-        ColumnList candidates;
+        std::vector<const TableColumn*> candidates;
         for (const TableColumn& column : table.columns) {
             const ColumnRole role = roles[column.index];
             const bool constantText = column.categories.size() == 1 && table.headerLine > 0
@@ -143,9 +122,9 @@ const TableColumn& chooseLabel(const ParsedTable& table, const std::vector<Colum
                 candidates.push_back(&column);
         }
         if (candidates.size() > 1)
-            return guessLabel(candidates, table.headerLine > 0, notes);
+            return guessLabel(candidates, table.headerLine > 0, settings.reader, notes);
     }
-    throw TableError(TableIssue::NoInputs);
+    refuseWithoutInputs(table, roles);
 }
 
 void explainRole(
@@ -162,19 +141,6 @@ void explainRole(
 }
 
 } // namespace
-
-bool suggestsRegression(const TableColumn& label) {
-    const ColumnProfile& profile = label.profile;
-    if (label.isText() || label.looksLikeClasses())
-        return false;
-    if (!profile.whole)
-        return profile.distinct > std::min<std::size_t>(10, profile.sampled / 5);
-    const std::string name = foldedText(label.name);
-    const bool named = name.find("label") != name.npos || name.find("class") != name.npos;
-    const bool numbered = (profile.min == 0 || profile.min == 1)
-        && profile.max - profile.min + 1 == double(profile.distinct);
-    return 2 * profile.distinct > profile.sampled || !(named || numbered);
-}
 
 std::vector<ColumnRole> assignRoles(
     const ParsedTable& table, const DataSettings& settings, TableNotes& notes) {
@@ -199,6 +165,11 @@ std::vector<ColumnRole> assignRoles(
                 role = ColumnRole::Constant;
             explainRole(column, role, label, notes);
         }
+    if (std::ranges::count(roles, ColumnRole::Input) == 0)
+        refuseWithoutInputs(table, roles);
+    for (const TableColumn& column : table.columns)
+        if (roles[column.index] <= ColumnRole::Label)
+            notes.add(column.notes);
     return roles;
 }
 

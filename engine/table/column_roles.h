@@ -6,12 +6,9 @@
 
 namespace ringside {
 
-/// One role per column, with exactly one label. Adds a note for every guess. Throws TableError, or
-/// ScenarioError for an unknown column in the settings.
+/// One role per column, with exactly one label and at least one input. Adds a note for every guess.
+/// Throws TableError, or ScenarioError for an unknown column in the settings.
 std::vector<ColumnRole> assignRoles(
     const ParsedTable& table, const DataSettings& settings, TableNotes& notes);
-
-/// Whether a label column holds quantities rather than classes.
-bool suggestsRegression(const TableColumn& label);
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/table/header_finder.h"
 
+#include "engine/table/cell_unit.h"
 #include "engine/table/column_names.h"
 #include "engine/table/table_cell.h"
 
@@ -31,6 +32,7 @@ private:
         return record.cells.size() - std::size_t(std::ranges::count(record.cells, ""));
     }
     bool recurs(const TableRecord& record, std::size_t column) const;
+    bool sharesUnit(const TableRecord& record, std::size_t column) const;
 
     const std::vector<TableRecord>& m_records;
     const TableLayout& m_layout;
@@ -71,6 +73,12 @@ bool HeaderFinder::recurs(const TableRecord& record, std::size_t column) const {
     return std::ranges::any_of(m_fitting, [&](const TableRecord* other) {
         return other->cells[column] == record.cells[column] && other->cells != record.cells;
     });
+}
+
+bool HeaderFinder::sharesUnit(const TableRecord& record, std::size_t column) const {
+    const auto own = splitUnit(record.cells[column]),
+               other = splitUnit(m_fitting.back()->cells[column]);
+    return m_layout.allowsUnits && own && other && own->unit == other->unit;
 }
 
 std::size_t HeaderFinder::firstSample() const {
@@ -130,7 +138,7 @@ bool HeaderFinder::isHeader(const TableRecord& record) const {
             newNumbers += !recurs(record, column);
         } else if (!isMissingNumber(cell)) {
             ++texts;
-            if (recurs(record, column))
+            if (recurs(record, column) || sharesUnit(record, column))
                 ++recurringTexts;
             else if (cell.size() > 1 && labelHint(cell) >= LabelHint::Likely
                 && cell.find_first_of("0123456789") == cell.npos)

@@ -2,8 +2,10 @@
 #include "engine/table/parsed_table.h"
 
 #include "engine/base/text_encoding.h"
+#include "engine/table/arff_converter.h"
 #include "engine/table/column_reader.h"
 #include "engine/table/table_cell.h"
+#include "engine/table/table_format.h"
 #include "engine/table/table_layout.h"
 
 #include <algorithm>
@@ -14,14 +16,19 @@ namespace ringside {
 
 namespace {
 
-void requireTextFormat(std::string_view bytes) {
-    constexpr std::pair<std::string_view, const char*> formats[]{
-        {"PK\x03\x04", "ZIP (.xlsx, .ods, .zip)"}, {"\xD0\xCF\x11\xE0", "Excel (.xls)"},
-        {"PAR1\x15", "Parquet"}, {"\x93NUMPY", "NumPy"}, {"\x89HDF", "HDF5"}, {"\3757zXZ", "xz"},
-        {"BZh91AY", "bzip2"}, {"\x28\xB5\x2F\xFD", "Zstandard"}};
-    for (const auto& [magic, name] : formats)
-        if (bytes.starts_with(magic))
-            throw TableError(TableIssue::BinaryFile, name);
+/// Converts ARFF to CSV, with the settings to match, and rejects other formats that are not
+/// delimited text.
+void convertTextFormat(std::string& text, DataSettings& settings) {
+    if (settings.headerLine || !settings.separator.empty())
+        return;
+    if (isArff(text)) {
+        ConvertedArff converted = arffToCsv(text);
+        text = std::move(converted.csv);
+        settings.headerLine = converted.headerLine;
+        settings.separator = ",";
+    } else if (const std::string_view format = textFormatName(text); !format.empty()) {
+        throw TableError(TableIssue::TextFormat, format);
+    }
 }
 
 /// True for "Total,12,7" near the end of the file, unless its word also occurs in earlier rows.
@@ -78,7 +85,35 @@ void readRows(std::string_view text, const TableLayout& layout, std::vector<Colu
         throw TableError(TableIssue::NoRows);
 }
 
-void rereadColumns(std::string_view text, std::vector<ColumnReader>& readers, ParsedTable& table) {
+/// Calls visit(row, column, cell) for each cell of these columns.
+template <typename Visitor>
+void visitCells(std::string_view text, const ParsedTable& table,
+    const std::vector<std::size_t>& columns, const Visitor& visit) {
+    RecordScanner scanner(text, table.separator);
+    TableRecord record;
+    for (std::size_t row = 0;
+         !columns.empty() && row < table.lines.size() && scanner.next(record);) {
+        if (record.line != table.lines[row])
+            continue;
+        for (const std::size_t column : columns)
+            visit(row, column, record.cells[column]);
+        ++row;
+    }
+}
+
+void removeUnits(
+    std::string_view text, std::vector<ColumnReader>& readers, const ParsedTable& table) {
+    std::vector<std::size_t> pending;
+    for (std::size_t column = 0; column < readers.size(); ++column)
+        if (readers[column].restartWithoutUnit())
+            pending.push_back(column);
+    visitCells(text, table, pending, [&](std::size_t row, std::size_t column, auto cell) {
+        readers[column].read(cell, table.lines[row]);
+    });
+}
+
+void rereadColumns(
+    std::string_view text, std::vector<ColumnReader>& readers, const ParsedTable& table) {
     const auto points = std::ranges::count(readers, '.', &ColumnReader::provenDecimal),
                commas = std::ranges::count(readers, ',', &ColumnReader::provenDecimal);
     char decimal = points == commas ? '\0' : points > commas ? '.' : ',';
@@ -87,18 +122,10 @@ void rereadColumns(std::string_view text, std::vector<ColumnReader>& readers, Pa
         decimal = ',';
     std::vector<std::size_t> pending;
     for (std::size_t column = 0; column < readers.size(); ++column)
-        if (readers[column].decide(decimal, table.separator, table.notes))
+        if (readers[column].decide(decimal, table.separator))
             pending.push_back(column);
-    RecordScanner scanner(text, table.separator);
-    TableRecord record;
-    for (std::size_t row = 0;
-         !pending.empty() && row < table.lines.size() && scanner.next(record);) {
-        if (record.line != table.lines[row])
-            continue;
-        for (const std::size_t column : pending)
-            readers[column].reread(row, record.cells[column]);
-        ++row;
-    }
+    visitCells(text, table, pending,
+        [&](std::size_t row, std::size_t column, auto cell) { readers[column].reread(row, cell); });
 }
 
 /// An upper bound, found without parsing.
@@ -162,10 +189,14 @@ std::set<std::size_t> columnsNamed(
 }
 
 ParsedTable parseTable(std::string bytes, const DataSettings& settings) {
-    requireTextFormat(bytes);
-    const DecodedText decoded = decodeText(std::move(bytes), settings.encoding);
+    if (const std::string_view format = binaryFormatName(bytes); !format.empty())
+        throw TableError(TableIssue::BinaryFile, format);
+    DecodedText decoded = decodeText(std::move(bytes), settings.encoding);
+    DataSettings layoutSettings = settings;
+    if (settings.reader > 2)
+        convertTextFormat(decoded.text, layoutSettings);
     ParsedTable table;
-    const TableLayout layout = detectLayout(decoded.text, settings, table.notes);
+    const TableLayout layout = detectLayout(decoded.text, layoutSettings, table.notes);
     table.encoding = decoded.encoding;
     table.separator = layout.separator;
     table.headerLine = layout.header.line;
@@ -182,9 +213,10 @@ ParsedTable parseTable(std::string bytes, const DataSettings& settings) {
             categorical.contains(readers.size()));
     }
     readRows(decoded.text, layout, readers, table);
+    if (layout.allowsUnits)
+        removeUnits(decoded.text, readers, table);
     rereadColumns(decoded.text, readers, table);
-    std::ranges::transform(readers, table.columns.begin(),
-        [&](ColumnReader& reader) { return reader.finish(table.notes); });
+    std::ranges::transform(readers, table.columns.begin(), &ColumnReader::finish);
     while (table.columns.size() > 2 && table.columns.back().name.empty()
         && table.columns.back().profile.present == 0)
         table.columns.pop_back(); // from a separator at the end of each line

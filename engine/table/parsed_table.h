@@ -11,6 +11,9 @@
 
 namespace ringside {
 
+/// The value of data.reader in new scenarios. One that lacks the field keeps version 2.
+inline constexpr int latestTableReader = 3;
+
 inline constexpr std::size_t maxTableValues = 200'000'000;
 
 /// A table's typed columns, before any of them is chosen as the label.
@@ -21,7 +24,7 @@ struct ParsedTable {
     std::vector<TableColumn> columns;
     std::vector<std::int32_t> lines; ///< of each row in the file, from 1
     std::int64_t skippedRows = 0;
-    TableNotes notes;
+    TableNotes notes; ///< about the file; each column has its own
 };
 
 /// Parses a file's content. Throws TableError, or ScenarioError for a wrong setting.

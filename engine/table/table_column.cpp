@@ -2,7 +2,6 @@
 #include "engine/table/table_column.h"
 
 #include "engine/base/random.h"
-#include "engine/table/table_note.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/table/table_note.h"
+
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -8,6 +10,8 @@
 namespace ringside {
 
 inline constexpr std::size_t maxCategories = 65536;
+/// An input with more categories is dropped, unless data.keep names it.
+inline constexpr std::size_t maxOneHotCategories = 100;
 
 /// Statistics of a column's values, without the missing ones.
 struct ColumnProfile {
@@ -27,6 +31,8 @@ struct TableColumn {
         values; ///< per row: a number, an index into `categories`, or NaN if missing
     std::vector<std::string> categories; ///< sorted; empty for numbers
     ColumnProfile profile;
+    std::string unit; ///< removed from the cells, such as "kg"
+    TableNotes notes; ///< about the cells; reported only if the column is used
 
     bool isText() const { return !categories.empty(); }
     /// Text that rarely repeats, such as names. Above maxCategories, `values` is incomplete.

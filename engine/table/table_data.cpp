@@ -3,6 +3,7 @@
 
 #include "engine/base/random.h"
 #include "engine/table/column_roles.h"
+#include "engine/table/label_choice.h"
 #include "engine/table/table_cell.h"
 
 #include <algorithm>
@@ -98,6 +99,9 @@ std::vector<RowList> TableEncoder::rowsByClass(const RowList& rows) {
         if (members.size() == 1)
             m_notes.add(tableNote(TableIssue::RareClass, label().title(),
                 quotedCell(m_report.classes.back()), m_table.lines[members.front()]));
+        if (10 * members.size() >= 9 * rows.size())
+            m_notes.add(tableNote(TableIssue::DominantClass, quotedCell(m_report.classes.back()),
+                100 * members.size() / rows.size()));
         for (const std::uint32_t row : members)
             m_classOfRow[row] = std::int32_t(groups.size());
         groups.push_back(std::move(members));
@@ -131,7 +135,8 @@ void TableEncoder::addInputs(const TableColumn& column) {
     if (column.categories.size() > maxCategories)
         throw TableError(TableIssue::TooManyCategories, column.title(), maxCategories);
     if (!column.isText()) {
-        m_report.inputs.push_back({column.index, {}, scalingOf(column.values, m_train)});
+        m_report.inputs.push_back(
+            {column.index, {}, scalingOf(column.values, m_train), column.unit});
         m_categoryOfInput.push_back(NAN);
         return;
     }
@@ -211,10 +216,9 @@ TableData TableEncoder::encode(TableTask task) {
         if (m_report.inputs.size() > maxCategories)
             throw TableError(TableIssue::TooWide, maxCategories);
     }
-    if (m_report.inputs.empty())
-        throw TableError(TableIssue::NoInputs);
     if (rows.size() * m_report.inputs.size() > maxTableValues)
         throw TableError(TableIssue::TooLarge, maxTableValues / 1'000'000);
+    m_report.reader = m_settings.reader;
     m_report.encoding = m_table.encoding;
     m_report.separator = m_table.separator;
     m_report.headerLine = m_table.headerLine;

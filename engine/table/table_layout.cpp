@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/table/table_layout.h"
 
+#include "engine/table/cell_unit.h"
 #include "engine/table/header_finder.h"
 #include "engine/table/table_cell.h"
 
@@ -37,24 +38,26 @@ std::size_t commonWidth(const std::vector<TableRecord>& records) {
 }
 
 /// High if the records have equal widths and their cells are numbers.
-double separatorScore(const std::vector<TableRecord>& records) {
+double separatorScore(const std::vector<TableRecord>& records, bool allowsUnits) {
+    const auto isText = [allowsUnits](std::string_view cell) {
+        return cellType(cell) == CellType::Text && !(allowsUnits && splitUnit(cell));
+    };
     const std::size_t width = commonWidth(records);
     if (width < 2)
         return 0;
     double score = 0;
     for (const TableRecord& record : records)
         if (record.cells.size() == width)
-            score += 2
-                - double(std::ranges::count(record.cells, CellType::Text, cellType))
-                    / double(width);
+            score += 2 - double(std::ranges::count_if(record.cells, isText)) / double(width);
     return score / double(records.size());
 }
 
-char detectSeparator(std::string_view text, std::int64_t firstLine) {
+char detectSeparator(std::string_view text, std::int64_t firstLine, bool allowsUnits) {
     char best = ',';
     double bestScore = 0;
     for (const char separator : {'\t', ';', ',', '|', ' '}) {
-        double score = separatorScore(leadingRecords(text, separator, firstLine));
+        double score = separatorScore(
+            leadingRecords(text, separator, firstLine), allowsUnits && separator != ' ');
         if (separator == ' ' && best != '\t')
             score /= 2; // spaces also occur inside texts
         if (score > bestScore) {
@@ -97,9 +100,11 @@ TableLayout detectLayout(std::string_view text, const DataSettings& settings, Ta
     const bool declared = text.starts_with("sep=") && text.size() > 4; // Excel's convention
     const std::int64_t firstLine = std::max(settings.headerLine.value_or(0), declared ? 2 : 1);
     TableLayout layout;
+    layout.allowsUnits = settings.reader > 2;
     layout.separator = separatorCharacter(settings.separator);
     if (layout.separator == 0)
-        layout.separator = declared ? text[4] : detectSeparator(text, firstLine);
+        layout.separator
+            = declared ? text[4] : detectSeparator(text, firstLine, layout.allowsUnits);
     const std::vector<TableRecord> records = leadingRecords(text, layout.separator, firstLine);
     if (records.empty())
         throw TableError(TableIssue::NoRows);

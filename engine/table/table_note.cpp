@@ -32,6 +32,9 @@ constexpr IssuePattern issuePatterns[]{
         "column as categories, set data.categorical."},
     {TableIssue::MixedTypes,
         "Column %1 mixes numbers with text such as %2 in line %3, so it was read as text."},
+    {TableIssue::MixedUnits,
+        "Column %1 mixes units, such as %2 and %3, so it was read as text. To use it as a number, "
+        "convert it to one unit."},
     {TableIssue::MergedSpelling,
         "In column %1, %2 was read as %3. To keep both, add the column to data.categorical."},
     {TableIssue::SimilarSpelling, "In column %1, %2 and %3 count as different values."},
@@ -53,6 +56,8 @@ constexpr IssuePattern issuePatterns[]{
         "Input column %1 matches the label one to one, which inflates the accuracy. To leave it "
         "out, set data.drop."},
     {TableIssue::RareClass, "In label column %1, class %2 occurs only in line %3."},
+    {TableIssue::DominantClass,
+        "Class %1 has %2 % of the rows, so always predicting it already gives that accuracy."},
     {TableIssue::MissingLabels,
         "Skipped rows without a label in column %1, starting in line %2 (rows: %3)."},
     {TableIssue::MissingInputs,
@@ -65,8 +70,13 @@ constexpr IssuePattern issuePatterns[]{
     {TableIssue::LegacyOnly,
         "Only version 1 of the table reader (data.reader) accepts this file with these "
         "model.layers, so that version is used. The current version reports: %1"},
+    {TableIssue::OtherReader,
+        "This file and model.layers do not fit version %1 of the table reader (data.reader), so "
+        "version %2 is used."},
     {TableIssue::MoreNotes, "Similar warnings not shown: %1."},
     {TableIssue::BinaryFile, "The file is not text; its format is %1. Save or unpack it as CSV."},
+    {TableIssue::TextFormat,
+        "The file is not a delimited table; its format is %1. Save the table as CSV."},
     {TableIssue::NoRows, "The file contains no data rows."},
     {TableIssue::OneColumn,
         "Line %1 has one column, but an input and a label are needed. If the separator is not a "
@@ -77,8 +87,17 @@ constexpr IssuePattern issuePatterns[]{
     {TableIssue::TooWide, "The table has more than %1 columns or inputs."},
     {TableIssue::TooLarge, "The table has more than %1 million values. Use fewer rows or columns."},
     {TableIssue::TooFewRows, "At least 5 rows with a label are needed, but the table has %1."},
-    {TableIssue::NoInputs,
-        "No column is left as an input. Check data.separator, data.drop and data.keep."},
+    {TableIssue::NoInputs, "No column is left as an input. Check data.drop."},
+    {TableIssue::OnlyText,
+        "No column is left as an input. Dropped for having too many distinct text values, such as "
+        "%2: column %1. Convert text and dates to numbers, or set data.keep to one-hot encode "
+        "them."},
+    {TableIssue::OnlyIds,
+        "No column is left as an input. Dropped as a row number or ID: column %1. To use it, set "
+        "data.keep."},
+    {TableIssue::OnlyConstants,
+        "No column is left as an input. Dropped for having only one value: column %1."},
+    {TableIssue::OnlyEmpty, "No column is left as an input. Dropped for being empty: column %1."},
     {TableIssue::OneClass,
         "The label, column %1, has only one value. Set data.label to another column, such as %2."},
     {TableIssue::NotClasses,
@@ -115,6 +134,12 @@ void TableNotes::add(TableNote note) {
         m_notes.push_back(std::move(note));
     else
         ++m_omitted;
+}
+
+void TableNotes::add(const TableNotes& others) {
+    for (const TableNote& note : others.m_notes)
+        add(note);
+    m_omitted += others.m_omitted;
 }
 
 std::vector<TableNote> TableNotes::list() const {

@@ -21,6 +21,7 @@ enum class TableIssue : std::uint8_t {
     MixedDecimals,
     StrayText,
     MixedTypes,
+    MixedUnits,
     MergedSpelling,
     SimilarSpelling,
     DroppedId,
@@ -31,12 +32,15 @@ enum class TableIssue : std::uint8_t {
     ManyClasses,
     LabelCopy,
     RareClass,
+    DominantClass,
     MissingLabels,
     MissingInputs,
     LegacyReader,
     LegacyOnly,
+    OtherReader,
     MoreNotes,
     BinaryFile,
+    TextFormat,
     NoRows,
     OneColumn,
     Ragged,
@@ -44,6 +48,10 @@ enum class TableIssue : std::uint8_t {
     TooLarge,
     TooFewRows,
     NoInputs,
+    OnlyText,
+    OnlyIds,
+    OnlyConstants,
+    OnlyEmpty,
     OneClass,
     NotClasses,
     TextTarget,
@@ -78,6 +86,7 @@ TableNote tableNote(TableIssue issue, const Arguments&... arguments) {
 class TableNotes {
 public:
     void add(TableNote note);
+    void add(const TableNotes& others);
     std::vector<TableNote> list() const;
 
 private:

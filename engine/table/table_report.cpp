@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/table/table_report.h"
 
-#include "engine/table/table_column.h"
+#include "engine/table/parsed_table.h"
 
 #include <nlohmann/json.hpp>
 
@@ -55,16 +55,20 @@ std::vector<std::string> summaryLines(const TableReport& report) {
     rows << report.trainRows + std::ssize(report.testLines) << " rows (" << report.trainRows
          << " training, " << report.testLines.size() << " test), " << report.inputs.size()
          << (report.inputs.size() == 1 ? " input" : " inputs");
-    if (report.reader == 1)
-        rows << ", table reader version 1";
-    else
+    if (report.reader < latestTableReader)
+        rows << ", table reader version " << report.reader;
+    if (report.reader > 1)
         rows << (report.headerLine > 0 ? "" : ", no header")
              << (report.encoding == "UTF-8" ? "" : ", read as " + report.encoding);
     if (report.skippedRows > 0)
         rows << "; skipped rows: " << report.skippedRows;
     if (report.missingCells > 0)
         rows << "; filled cells: " << report.missingCells;
-    std::vector<std::string> lines{rows.str(), labelLine(report)}, encoded, dropped;
+    std::vector<std::string> lines{rows.str(), labelLine(report)}, encoded, withUnits, dropped;
+    for (const TableInput& input : report.inputs)
+        if (!input.unit.empty())
+            withUnits.push_back(
+                columnTitle(report, input.column) + " in " + quotedCell(input.unit));
     for (std::size_t i = 0; i < report.inputs.size(); ++i)
         if (const TableInput& input = report.inputs[i];
             !input.category.empty() && (i == 0 || report.inputs[i - 1].column != input.column))
@@ -75,6 +79,8 @@ std::vector<std::string> summaryLines(const TableReport& report) {
                 + roleIds[std::size_t(report.roles[column])] + ')');
     if (!encoded.empty())
         lines.push_back("categorical columns: " + abridgedList(encoded));
+    if (!withUnits.empty())
+        lines.push_back("numbers with units: " + abridgedList(withUnits));
     if (!dropped.empty())
         lines.push_back("dropped columns: " + abridgedList(dropped));
     return lines;
@@ -102,6 +108,8 @@ nlohmann::ordered_json reportToJson(const TableReport& report) {
         Object& entry = json["inputs"].emplace_back(columnJson(input.column));
         if (!input.category.empty())
             entry["category"] = input.category;
+        if (!input.unit.empty())
+            entry["unit"] = input.unit;
         entry.update(scalingJson(input.scaling));
     }
     for (std::size_t column = 0; column < report.roles.size(); ++column)

@@ -24,6 +24,7 @@ struct TableInput {
     std::size_t column = 0;
     std::string category; ///< if not empty, x is 1 where the cell has this text and 0 elsewhere
     ColumnScaling scaling;
+    std::string unit; ///< removed from the cells, such as "kg"
 };
 
 /// How a table was read.

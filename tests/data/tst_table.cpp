@@ -33,8 +33,9 @@ QByteArray tableText(const QByteArray& header, const QByteArray& row) {
 
 const QByteArray plain = tableText("a,b,kind\n", "%a,%b,%k\n");
 
-TableData read(
-    const QByteArray& text, const DataSettings& settings = {}, TableTask task = TableTask::Auto) {
+TableData read(const QByteArray& text, DataSettings settings = {}, TableTask task = TableTask::Auto,
+    int reader = latestTableReader) {
+    settings.reader = reader;
     return encodeTable(parseTable(text.toStdString(), settings), settings, task);
 }
 
@@ -89,6 +90,18 @@ private slots:
         add("padded title and units", "Trees,,\nYear,2024,\n,,\na,b,kind\ncm,cm,\n", "%a,%b,%k\n");
         add("quoted line break", "\"a\r\n(cm)\",b,kind\r\n", "%a,%b,%k\r\n");
         add("trailing separator", "a|b|kind\r", "%a|%b|%k|\r");
+        add("units", "a,b,kind\n", "%a kg,%b°C,%k\n");
+        add("units, no header", "", "%a\u00A0m²,USD %b,%k\n");
+        add("ARFF",
+            "% trees\r\n@RELATION trees\r\n@attribute 'a, cm' real\r\n@attribute b real\r\n"
+            "@attribute kind{ash,elm,oak}\r\n\r\n@data\r\n%\r\n",
+            "%a, %b,'%k'\r\n");
+        add("KEEL",
+            "@relation t\n@attribute a real [0, 61]\n@attribute b real [-21, 46]\n"
+            "@attribute kind {ash, elm, oak}\n@inputs a, b\n@outputs kind\n@data\n",
+            "%a\t%b %k\n");
+        QTest::newRow("units and decimal comma")
+            << tableText("a;b;kind\n", "%a kg;%b km/h;%k\n").replace('.', ',');
         QTest::newRow("decimal comma")
             << tableText("sep=;\na;b;kind\n", "%a;%b;%k\n").replace('.', ',');
         QTest::newRow("totals") << plain + "1830,700,Total\n";
@@ -158,6 +171,38 @@ private slots:
         QTest::newRow("thousands in every cell")
             << tableText("km;mass;kind\n172.253;1.411;oak\n", "1.%n;%n;%k\n") << "61 2 3"
             << "was read as 172253";
+        QTest::newRow("few values with a unit")
+            << tableText("memory,a,label\n", "1%c GB,%a,%m\n") << "60 2 2"
+            << "";
+        QTest::newRow("plural") << tableText("term,label\n1 Year,1\n", "2%c years,%m\n") << "61 1 2"
+                                << "";
+        QTest::newRow("only units, no header")
+            << tableText("", "%a kg,%b m,%n s,%a V,%k\n") << "60 4 3"
+            << "";
+        QTest::newRow("target with a unit") << tableText("a,price\n", "%a,%n EUR\n") << "60 1 0"
+                                            << "";
+        QTest::newRow("text among units")
+            << tableText("power,label\nnull bhp,oak\n", "%a bhp,%k\n") << "61 1 3"
+            << "\"null bhp\" in line 2";
+        QTest::newRow("mixed units") << tableText("disk,label\n1 TB,1\n", "1%c GB,%m\n") << "61 4 2"
+                                     << "mixes units, such as \"1 TB\" and \"10 GB\"";
+        QTest::newRow("number beside multiples")
+            << tableText("views,label\n950,1\n", "1%ck,%m\n") << "61 4 2"
+            << "read as text";
+        QTest::newRow("ordinals") << tableText("grade,label\n", "1%cth,%m\n") << "60 3 2"
+                                  << "";
+        QTest::newRow("counter per group")
+            << tableText("plot,a,label\n", "%i,%a,%k\n") + tableText("", "%i,%b,%k\n") << "120 2 3"
+            << "\"plot\" is an input, but may be a row number";
+        QTest::newRow("named counter") << tableText("a,Sample No,label\n", "%a,%n,%k\n") << "60 2 3"
+                                       << "\"Sample No\" is an input, but may be a row number";
+        QTest::newRow("clock") << tableText("minute,a,label\n", "%i,%a,%k\n")
+                + tableText("", "%i,%b,%k\n")
+                               << "120 2 3"
+                               << "";
+        QTest::newRow("dominant class")
+            << tableText("a,label\n1,fault\n2,fault\n", "%a,ok\n") << "62 1 2"
+            << "\"ok\" has 96 % of the rows";
         QTest::newRow("label twice") << tableText("a,tree,target\n", "%a,%k,%c\n") << "60 4 3"
                                      << "\"tree\" matches the label";
     }
@@ -174,6 +219,91 @@ private slots:
         const QString warnings = warningsOf(data);
         QVERIFY2(warning.isEmpty() ? warnings.isEmpty() : warnings.contains(warning),
             qPrintable(warnings));
+    }
+
+    void reportsOnlyUsedColumns() {
+        QByteArray text = "product,a,label\n";
+        for (const char* row : {"lamp %i,%a,%k\n", "LAMP %i,%a,%k\n", "desk %i,%a,%k\n"})
+            text += tableText("", row).repeated(2);
+        const std::vector<TableNote> notes = read(text).report.notes;
+        QCOMPARE(notes.size(), 1U);
+        QCOMPARE(notes[0].issue, TableIssue::DroppedText);
+        QVERIFY(warningsOf(read(text, {.keep = "product"})).contains("was read as \"lamp"));
+        QCOMPARE(warningsOf(read(plain + "1o,2,oak\n", {.drop = "a"})), "");
+    }
+
+    void choosesTheLabel_data() {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<int>("label"); // from 1
+        QTest::addColumn<QString>("rival");
+        const auto add = [](const char* name, const QByteArray& header, const QByteArray& row,
+                             int label, const char* rival = "") {
+            QTest::newRow(name) << tableText(header, row) << label << rival;
+        };
+        const QByteArray pixels = QByteArray("%n,").repeated(15);
+        add("pixels", "", "%c," + pixels + "0\n", 1);
+        add("rare corner pixel", "1," + QByteArray("7,").repeated(16) + "3\n",
+            "%c,0," + pixels + "0\n", 1);
+        add("series", "tree,q1,q2,q3\n", "%k,%a,%b,%m\n", 1);
+        add("classes only first", "wine,a,b,c,d\n", "%c,%a,%b,%n,%a\n", 1, "\"d\"");
+        add("named first", "species,a,sex,year\n", "%k,%a,%s,200%c\n", 1);
+        add("purchase", "Gender,Income,Type,Purchase\n", "%s,%a,%k,%m\n", 4);
+        add("loan", "Gender,Education,Property_Area,Loan_Status\n", "%s,%s,%k,%m\n", 4);
+        add("any two values last", "smoker,a,relapse\n", "%s,%a,%m\n", 3);
+        add("insurance", "sex,bmi,smoker,charges\n", "%s,%a,%m,%b\n", 4);
+        add("sex is no rival", "sex,a,b,c,d\n", "%s,%a,%b,%n,%a\n", 5);
+        add("price first", "price,area,furnishing\n", "%n,%a,%k\n", 3, "\"price\"");
+        add("two named", "a,Class,satisfaction\n", "%a,%k,%s\n", 2, "\"satisfaction\"");
+        add("attribute last", "tree,a,year\n", "%k,%a,200%c\n", 3, "\"tree\"");
+        add("mushrooms", "", "%s,%k,%k\n", 3, "1");
+    }
+    void choosesTheLabel() {
+        QFETCH(QByteArray, text);
+        const TableReport report = read(text).report;
+        QTEST(int(report.labelColumn()) + 1, "label");
+        const auto note
+            = std::ranges::find(report.notes, TableIssue::GuessedLabel, &TableNote::issue);
+        QTEST(note == report.notes.end() ? QString() : QString::fromStdString(note->arguments[1]),
+            "rival");
+    }
+
+    void version2KeepsItsReading() {
+        const auto report = [](const char* header, const char* row) {
+            return read(tableText(header, row), {}, TableTask::Auto, 2).report;
+        };
+        QCOMPARE(report("memory,a,label\n", "1%c GB,%a,%k\n").inputs.size(), 4U);
+        QCOMPARE(report("load,a,label\n", "%a kg,%b,%k\n").roles[0], ColumnRole::Text);
+        QCOMPARE(report("tree,q1,q2,q3\n", "%k,%a,%b,%m\n").labelColumn(), 3U);
+        QCOMPARE(report("wine,a,b,c,d\n", "%c,%a,%b,%n,%a\n").labelColumn(), 4U);
+        QCOMPARE(report("a,type,sales\n", "%a,%k,%b\n").labelColumn(), 1U);
+        QCOMPARE(report("", "%m 1:%c\n").classes[0], "1:0");
+    }
+
+    void namesTheFormat() {
+        const std::pair<QByteArray, const char*> files[]{{"+1 1:0.2\n-1 1:0.1 7:4e-2\n", "LIBSVM"},
+            {"# ranks\n2 qid:1 1:1 2:0 # first\n0 qid:1 1:0 2:1\n", "LIBSVM"},
+            {"@relation r\n@attribute a real\n@data\n{0 1}\n", "sparse ARFF"},
+            {"[\n {\"a\": 1, \"b\": 2}]", "JSON"}, {"\n<!DOCTYPE html>\n<p>a,b", "HTML"},
+            {"PK\x03\x04" + QByteArray(22, 0) + QByteArray("\5\0\0\0x.npy", 9), "NumPy (.npz)"},
+            {"\x80\x04\x95", "pickle"}, {"MATLAB 5.0 MAT-file", "MATLAB"}, {"BZh51AY&SY", "bzip2"}};
+        for (const auto& [text, format] : files) {
+            const QString error = errorOf(text);
+            QVERIFY2(error.contains(format) && error.contains("as CSV"), qPrintable(error));
+        }
+        QCOMPARE(errorOf(tableText("", "%c,2024-01-31 12:1%c\n")), "");
+    }
+
+    void namesTheDroppedInputs() {
+        const QByteArray messages = tableText("label,message\n", "%k,word %i\n");
+        for (const DataSettings& settings : {DataSettings{}, DataSettings{.label = "label"}})
+            QVERIFY(errorOf(messages, settings)
+                        .contains("values, such as \"word 9\": column \"message\""));
+        QVERIFY(errorOf(tableText("date,a\n", "%n-01-31,%a\n")).contains("column \"date\""));
+        QVERIFY(errorOf(tableText(",a,label\n", "row %i,%a,%k\n"), {.drop = "a"})
+                    .contains("or ID: column 1"));
+        QVERIFY(
+            errorOf(tableText("site,label\n", "east,%k\n")).contains("one value: column \"site\""));
+        QVERIFY(errorOf(plain, {.drop = "a,b"}).contains("Check data.drop"));
     }
 
     void parsesNumbers() {

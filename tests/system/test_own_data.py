@@ -27,6 +27,12 @@ def table(index=False):
     return "\n".join(lines) + "\n"
 
 
+def table_with_units():
+    """Reader version 2 makes four one-hot inputs of the first column, and version 3 one number."""
+    rows = (f"{2 << row % 4} GB,{row * 37 % 61}.5,{row % 4 // 2}\n" for row in range(80))
+    return "memory,price,label\n" + "".join(rows)
+
+
 def without_table_fields(scenario):
     """The scenario as earlier releases stored it."""
     return {**scenario, "data": {key: scenario["data"][key] for key in ("source", "path", "deal")}}
@@ -108,6 +114,60 @@ class OwnDataTest(unittest.TestCase):
         Path("old.json").write_text(json.dumps(without_table_fields(old["scenario"])))
         self.assertEqual(self.train("old.json")["weights_sha256"], old["weights_sha256"])
         self.assertIn("warning: model.layers fits only version 1", self.call("simulate", "old.json").stderr)
+
+    def test_version_2_is_kept(self):
+        Path("units.csv").write_text(table_with_units())
+        new = self.train("units.csv", *SHORT)
+        self.assertEqual([spec.get("unit") for spec in new["data"]["inputs"]], ["GB", None])
+        old = self.train("units.csv", *SHORT, "--set", "data.reader=2", "--record", "old.ringside")
+        self.assertEqual(len(old["data"]["inputs"]), 5)
+        Path("saved.json").write_text(json.dumps(old["scenario"]))
+        Path("written.json").write_text(json.dumps(without_table_fields(old["scenario"])))
+        for source in (["old.ringside"], ["saved.json"], ["written.json"],
+                       ["units.csv", *SHORT, "--set", "model.layers=5-16-2"]):
+            self.assertEqual(self.train(*source)["weights_sha256"], old["weights_sha256"], source)
+        Path("new.json").write_text(json.dumps(without_table_fields(new["scenario"])))
+        self.assertEqual(self.train("new.json")["weights_sha256"], new["weights_sha256"])
+        self.assertIn("so version 3 is used", self.call("simulate", "new.json").stderr)
+
+    def test_sweeps_resume_with_version_2(self):
+        Path("units.csv").write_text(table_with_units())
+        sweep = ["sweep", "units.csv", *SHORT, "--simulate", "--train", "--vary", "cluster.workers=2,4", "--out", "s"]
+        self.call(*sweep, "--set", "data.reader=2")
+        self.assertIn("5 inputs, table reader version 2", self.call(*sweep, "--resume", "--repeat", "2").stderr)
+
+    def test_other_formats_are_read_or_named(self):
+        header, rows = table().split("\n", 1)
+        attributes = "".join(f"@attribute {name} numeric\n" for name in header.split(","))
+        Path("trees.arff").write_text(f"@relation trees\n{attributes}@data\n{rows}")
+        self.assertEqual(*(self.train(name, *SHORT)["weights_sha256"] for name in ("trees.arff", "trees.csv")))
+        records = [{"a": row, "b": row % 2} for row in range(6)]
+        for name, content, code, text in (
+                ("a1a", b"+1 3:1\n-1 2:1 5:1\n", 3, "LIBSVM"), ("x.npy", b"\x93NUMPY\1\0", 3, "NumPy"),
+                ("records.json", json.dumps(records).encode(), 2, "not a scenario; it holds a JSON list"),
+                ("lines.jsonl", "\n".join(map(json.dumps, records)).encode(), 2, "JSON Lines"),
+                ("columns.json", json.dumps({"a": dict(enumerate("abcde")), "b": dict(enumerate("fghij"))}).encode(),
+                 2, "a table in JSON"),
+                ("trees.out", table().encode(), 2, "delimited text")):
+            Path(name).write_bytes(content)
+            self.assertRegex(self.call("simulate", name, code=code).stderr, text + ".* as CSV")
+        Path("typo.json").write_text('{"layrs": [196, 64, 32, 16, 10]}')
+        self.assertIn("layrs: is not a known field", self.call("simulate", "typo.json", code=2).stderr)
+
+    def test_accuracy_of_the_largest_class(self):
+        draw = random.Random(1)
+        rows = (f"{draw.random():.3f},{'ok' if row % 25 else 'fault'}\n" for row in range(250))
+        Path("noise.csv").write_text("x,label\n" + "".join(rows))
+        warning = 'always predicting "ok". That class has 96 % of the rows and gives a test accuracy of 0.9600'
+        self.assertIn(warning, self.call("simulate", "noise.csv", "--train").stderr)
+        self.assertIn(warning, self.call("run", "noise.csv", *SHORT, "--record", "a.ringside").stderr)
+        self.assertNotIn("always predicting", self.call("simulate", "trees.csv", "--train").stderr)
+
+    def test_a_run_that_ends_during_the_warmup(self):
+        for length, warns in (("epochs=2", True), ("epochs=5", False), ("steps=19", True), ("steps=20", False)):
+            error = self.call("simulate", "trees.csv", "--set", length, "--set", "warmup_epochs=5",
+                              "--set", "workers=2", "--set", "batch=9").stderr  # 4 steps per epoch
+            self.assertEqual("warmup_epochs is longer than the run" in error, warns, length)
 
     def test_idx_names(self):
         def write(train, test, dot):
