@@ -6837,10 +6837,6 @@
         <translation>Gilt nur für Modelle mit verborgenen Schichten.</translation>
     </message>
     <message>
-        <source>Applies only when data.source is csv and data.reader is 2.</source>
-        <translation>Gilt nur, wenn data.source csv und data.reader 2 ist.</translation>
-    </message>
-    <message>
         <source>Applies only when data.source is csv.</source>
         <translation>Gilt nur, wenn data.source csv ist.</translation>
     </message>
@@ -6927,10 +6923,6 @@
     <message>
         <source>The line with the column names, or 0 if there is none. Lines above it are skipped. If not set, it is inferred.</source>
         <translation>Die Zeile mit den Spaltennamen oder 0, wenn es keine gibt. Zeilen darüber werden übersprungen. Ohne Angabe wird sie erkannt.</translation>
-    </message>
-    <message>
-        <source>Version 1 repeats runs of earlier releases: numeric inputs, the label last, and every fifth row for testing.</source>
-        <translation>Version 1 wiederholt Läufe früherer Releases: numerische Eingaben, das Label zuletzt und jede fünfte Zeile zum Testen.</translation>
     </message>
     <message>
         <source>not set</source>
@@ -7219,6 +7211,14 @@
     <message>
         <source>ZeRO stage</source>
         <translation>ZeRO-Stufe</translation>
+    </message>
+    <message>
+        <source>Applies only when data.source is csv and data.reader is not 1.</source>
+        <translation>Gilt nur, wenn data.source csv und data.reader nicht 1 ist.</translation>
+    </message>
+    <message>
+        <source>New scenarios for a table use version 3. Version 2 reads numbers with units as text, does not read ARFF, and takes the first column as the label less often. Version 1 has numeric inputs, the label last, and every fifth row for testing.</source>
+        <translation>Neue Szenarien für eine Tabelle verwenden Version 3. Version 2 liest Zahlen mit Einheiten als Text, liest kein ARFF und wählt seltener die erste Spalte als Label. Version 1 hat numerische Eingaben, das Label zuletzt und jede fünfte Zeile zum Testen.</translation>
     </message>
 </context>
 <context>
@@ -9501,10 +9501,6 @@
         <translation>Viele Zeilen haben die falsche Anzahl Felder. Zeile %1: %3 erwartet, %2 gefunden. Anführungszeichen und data.separator prüfen.</translation>
     </message>
     <message>
-        <source>No column is left as an input. Check data.separator, data.drop and data.keep.</source>
-        <translation>Es bleibt keine Spalte als Eingabe übrig. data.separator, data.drop und data.keep prüfen.</translation>
-    </message>
-    <message>
         <source>Only version 1 of the table reader (data.reader) accepts this file with these model.layers, so that version is used. The current version reports: %1</source>
         <translation>Nur Version 1 des Tabellenlesers (data.reader) akzeptiert diese Datei mit diesen model.layers, daher wird diese verwendet. Die aktuelle Version meldet: %1</translation>
     </message>
@@ -9559,6 +9555,42 @@
     <message>
         <source>model.layers fits only version 1 of the table reader, so that version is used: the label is the last column, all others are inputs, and every fifth row is a test sample. The current version needs %1 inputs and %2 outputs.</source>
         <translation>model.layers passt nur zu Version 1 des Tabellenlesers, daher wird diese verwendet: Das Label ist die letzte Spalte, alle anderen sind Eingaben, und jede fünfte Zeile ist ein Test-Sample. Die aktuelle Version braucht %1 Eingaben und %2 Ausgaben.</translation>
+    </message>
+    <message>
+        <source>Class %1 has %2 % of the rows, so always predicting it already gives that accuracy.</source>
+        <translation>Die Klasse %1 umfasst %2 % der Zeilen. Wer immer sie vorhersagt, erreicht also bereits diese Genauigkeit.</translation>
+    </message>
+    <message>
+        <source>Column %1 mixes units, such as %2 and %3, so it was read as text. To use it as a number, convert it to one unit.</source>
+        <translation>Spalte %1 mischt Einheiten, etwa %2 und %3, und wurde daher als Text gelesen. Um sie als Zahl zu verwenden, in eine Einheit umrechnen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Check data.drop.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. data.drop prüfen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped as a row number or ID: column %1. To use it, set data.keep.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Als Zeilennummer oder ID weggelassen: Spalte %1. Um sie zu verwenden, data.keep setzen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped for being empty: column %1.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Weggelassen, weil sie leer ist: Spalte %1.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped for having only one value: column %1.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Weggelassen, weil sie nur einen Wert hat: Spalte %1.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped for having too many distinct text values, such as %2: column %1. Convert text and dates to numbers, or set data.keep to one-hot encode them.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Wegen zu vieler verschiedener Textwerte wie %2 weggelassen: Spalte %1. Texte und Datumsangaben in Zahlen umwandeln oder für eine One-Hot-Kodierung data.keep setzen.</translation>
+    </message>
+    <message>
+        <source>The file is not a delimited table; its format is %1. Save the table as CSV.</source>
+        <translation>Die Datei ist keine Tabelle mit Trennzeichen; ihr Format ist %1. Die Tabelle als CSV speichern.</translation>
+    </message>
+    <message>
+        <source>This file and model.layers do not fit version %1 of the table reader (data.reader), so version %2 is used.</source>
+        <translation>Diese Datei und model.layers passen nicht zu Version %1 des Tabellenlesers (data.reader), daher wird Version %2 verwendet.</translation>
     </message>
 </context>
 <context>
@@ -12166,10 +12198,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>%1 kann nicht geöffnet werden: %2</translation>
     </message>
     <message>
-        <source>Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)</source>
-        <translation>Tabellen (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)</translation>
-    </message>
-    <message>
         <source>Open a file</source>
         <translation>Datei öffnen</translation>
     </message>
@@ -12184,6 +12212,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Python files (*.py)</source>
         <translation>Python-Dateien (*.py)</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.arff *.gz)</source>
+        <translation>Tabellen (*.csv *.tsv *.tab *.txt *.data *.dat *.arff *.gz)</translation>
     </message>
 </context>
 <context>

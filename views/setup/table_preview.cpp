@@ -127,7 +127,7 @@ void TablePreview::setScenario(const Scenario& scenario) {
 
 void TablePreview::fit(Scenario scenario, TableTask task) {
     m_scenario = std::move(scenario);
-    m_scenario.data.reader = DataSettings().reader;
+    m_scenario.data.reader = latestTableReader;
     read(task);
 }
 

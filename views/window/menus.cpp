@@ -146,7 +146,7 @@ void FileMenu::choose() {
         {tr("Supported files (*.ringside *.json *.csv *.html *.py *.gz *.txt *.log *.out)"),
             tr("Python files (*.py)"),
             tr("Profiler traces and benchmarks (*.json *.gz *.txt *.log *.out)"),
-            tr("Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.gz)"), tr("All files (*)")});
+            tr("Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.arff *.gz)"), tr("All files (*)")});
     connect(dialog, &QFileDialog::filesSelected, m_opener, &FileOpener::open);
     dialog->open();
 }
