@@ -52,7 +52,7 @@ python::Grade gradeSubmission(const python::Assignment& assignment,
         return {0, {"Not graded: no Python file was found. Archives and notebooks are not read"}};
     try {
         const PythonCode code = readPythonFile(submission.file);
-        python::Grade grade = assignment.grade(assignment.check(launcher, code));
+        python::Grade grade = assignment.grade(assignment.check(launcher, {code}));
         if (const python::Assignment* other = python::assignmentOf(code);
             grade.points == 0 && other && other != &assignment && definesStep(code))
             grade.deductions.push_back(std::string("The file looks like one for ") + other->name);
@@ -82,9 +82,7 @@ int gradeAssignment(const AssignmentArguments& arguments) {
         target, TableFormat::Csv, {"student", "file", "points", "max_points", "feedback"});
     for (const python::Submission& submission : submissions) {
         const python::Grade grade = gradeSubmission(arguments.assignment(), launcher, submission);
-        std::string feedback = grade.points > 0 ? "The result is correct." : "";
-        for (const std::string& reason : grade.deductions)
-            feedback += (feedback.empty() ? "" : " ") + sentence(reason);
+        const std::string feedback = python::feedbackText(grade);
         table.row({submission.student, submission.file.lexically_relative(folder).string(),
             submission.isPython ? Cell(std::int64_t{grade.points}) : Cell(),
             std::int64_t{python::maxPoints}, shownText(feedback)});

@@ -9,6 +9,7 @@
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 
+#include <algorithm>
 #include <iostream>
 #include <sstream>
 
@@ -65,15 +66,20 @@ std::string printedOutputText(const python::CheckResult& result) {
 
 std::string pythonCheckText(
     const python::CheckResult& result, const python::Assignment* assignment) {
+    const bool needsBuffering = std::ranges::count(result.warnings, python::unbufferedDeadlockKind,
+                                    &python::Finding::kind)
+        > 0;
     std::string text = result.file
         + (result.failure ? " is not correct.\n" + sentence(python::failureText(result)) + '\n'
-                          : " is correct for 1 to 8 workers.\n\n" + pythonCostTable(result));
+                          : " is correct for 1 to 8 workers"
+                    + std::string(needsBuffering ? ", but only with buffered sends" : "") + ".\n\n"
+                    + pythonCostTable(result));
     if (assignment && !result.failure) {
         const python::Grade grade = assignment->grade(result);
         text += std::string("\nPoints in the assignment ") + assignment->name + ": "
             + std::to_string(grade.points) + " of " + std::to_string(python::maxPoints) + ".\n";
-        for (const std::string& reason : grade.deductions)
-            text += sentence(reason) + '\n';
+        for (const python::Criterion& criterion : grade.criteria)
+            text += "  " + python::feedbackText({.criteria = {criterion}}) + '\n';
     } else {
         for (const python::Finding& warning : result.warnings)
             text += "Warning: " + sentence(warning.text) + '\n';
@@ -82,18 +88,26 @@ std::string pythonCheckText(
 }
 
 int checkPythonFile(const PythonCheckArguments& arguments) {
-    const PythonCode code = readPythonFile(arguments.file);
+    const python::Program program{readPythonFile(arguments.file)};
+    const PythonCode& code = program.code;
     Interruption interruption;
     const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
     const python::Assignment* assignment = python::assignmentOf(code);
     const python::CheckResult result = assignment
-        ? assignment->check(launcher, code)
-        : python::checkStep(launcher, code, parallelismOf(code));
+        ? assignment->check(launcher, program)
+        : python::checkStep(launcher, program, parallelismOf(code));
     nlohmann::ordered_json json = python::checkToJson(result);
-    json["assignment"] = json["points"] = nullptr;
-    if (assignment)
-        json.update(
-            {{"assignment", assignment->name}, {"points", assignment->grade(result).points}});
+    json["assignment"] = json["points"] = json["max_points"] = nullptr;
+    json["criteria"] = nlohmann::ordered_json::array();
+    if (assignment) {
+        const python::Grade grade = assignment->grade(result);
+        json.update({{"assignment", assignment->name}, {"points", grade.points},
+            {"max_points", python::maxPoints}});
+        for (const python::Criterion& criterion : grade.criteria)
+            json["criteria"].push_back(
+                {{"id", criterion.id}, {"title", criterion.title}, {"points", criterion.points},
+                    {"max_points", criterion.maxPoints}, {"reason", criterion.reason}});
+    }
     std::cout << (arguments.json ? jsonText(json, 2) + '\n'
                                  : shownText(pythonCheckText(result, assignment)))
               << std::flush;

@@ -4,7 +4,7 @@
 #include "app/ringside-cli/python_arguments.h"
 #include "app/ringside-cli/run_processes.h"
 #include "app/ringside-cli/scenario_argument.h"
-#include "engine/python/rank_process.h"
+#include "engine/python/python_launcher.h"
 
 #include <memory>
 

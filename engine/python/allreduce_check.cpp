@@ -7,6 +7,7 @@
 #include "engine/scenario/quantity_text.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside::python {
 
@@ -15,6 +16,8 @@ namespace {
 constexpr int unevenLength = 101; // a prime
 /// Of the gradient whose cost is reported; every number of workers divides it.
 constexpr int costLength = 13'440;
+/// Each of up to seven float32 additions errs by at most 6e-8 of the sum of the magnitudes.
+constexpr double roundingTolerance = 1e-6;
 
 Scenario networkOf(int workers) {
     Scenario network;
@@ -40,69 +43,110 @@ std::vector<BuiltInTime> builtInTimes(int workers) {
         {"recursive-doubling", timeOf(recursiveDoublingAllreduce)}, {"p2p", timeOf(direct)}};
 }
 
-Traffic run(Checker& checker, Gradients& gradients) {
-    const auto workers = static_cast<int>(gradients.size());
-    CheckResult& result = checker.result();
-    result.length = static_cast<int>(gradients.front().size());
-    result.test = countText(workers, "worker", "workers") + " and " + std::to_string(result.length)
-        + " elements";
-    return checker.run(networkOf(workers), [&](Node& node) {
-        return checker.program().allreduce(
-            node, gradients[static_cast<std::size_t>(node.rank())], 0);
-    });
-}
+/// The tests for one number of workers. Seeded inputs come first, because their failures can be
+/// repeated and explained; the code could recompute them, so secret ones follow.
+class AllreduceTests {
+public:
+    AllreduceTests(Checker& checker, int workers)
+        : m_checker(checker)
+        , m_workers(workers)
+        , m_destinations(static_cast<std::size_t>(workers)) { }
 
-/// Repeats the last test with marked inputs, and keeps its first output.
-RankFailed diagnosis(Checker& checker, const WrongElement& wrong) {
-    CheckResult& result = checker.result();
-    const std::vector<std::string> output = result.output;
-    Gradients marked = markedGradients(result.workers, result.length);
-    run(checker, marked);
-    result.output = output;
-    return RankFailed({"wrong-sum", explainWrongSum(wrong, marked), wrong.rank});
-}
+    /// A short gradient comes first, because it is the easiest to debug.
+    void runAll() {
+        for (const int length : {2 * m_workers, m_workers, 2 * m_workers + 1, unevenLength})
+            checkSeeded(GradientPattern::Integers, length);
+        for (Step step = 1; step <= 2; ++step) // finds state that wrongly carries over
+            checkSeeded(GradientPattern::Integers, unevenLength, step);
+        checkSeeded(GradientPattern::EqualRanks, unevenLength);
+        checkSeeded(GradientPattern::OneRankOnly, unevenLength);
+        checkSeeded(GradientPattern::Fractions, unevenLength);
+        checkSeeded(GradientPattern::Integers, costLength);
+        checkSeeded(GradientPattern::Fractions, costLength);
+        if (m_workers == 1)
+            return;
+        checkSecret(unevenLength);
+        const Traffic traffic = checkSecret(costLength);
+        m_checker.result().costs.push_back({.workers = m_workers,
+            .bytes = traffic.busiestBytes,
+            .optimalBytes = leastTotalBytes(costLength) / m_workers,
+            .seconds = traffic.seconds,
+            .builtIn = builtInTimes(m_workers),
+            .destinations = m_destinations});
+    }
 
-Traffic checkSum(Checker& checker, int workers, int length) {
-    const Gradients inputs = integerGradients(workers, length);
-    Gradients results = inputs;
-    Traffic traffic = run(checker, results);
-    if (const std::optional<WrongElement> wrong = firstWrongElement(inputs, results))
-        throw diagnosis(checker, *wrong);
-    return traffic;
-}
+private:
+    /// Patarasuk and Yuan, Journal of Parallel and Distributed Computing 69, 2009.
+    double leastTotalBytes(int length) const { return 4.0 * length * 2 * (m_workers - 1); }
 
-void checkRounding(Checker& checker, int workers) {
-    const Gradients inputs = fractionalGradients(workers, unevenLength);
-    Gradients results = inputs;
-    run(checker, results);
-    if (const std::optional<WrongElement> wrong = firstWrongElement(inputs, results, 1e-5))
-        throw diagnosis(checker, *wrong);
-    if (std::ranges::count(results, results.front()) < workers)
-        checker.warn({"rounding",
-            "the workers add in different orders, so their sums differ by rounding and their "
-            "model replicas would drift apart"});
-}
+    Traffic run(Gradients& gradients, Step step = 0) {
+        CheckResult& result = m_checker.result();
+        result.length = static_cast<int>(gradients.front().size());
+        result.test = countText(m_workers, "worker", "workers") + " and "
+            + countText(result.length, "element", "elements")
+            + (step > 0 ? ", in call " + std::to_string(step + 1) + " of the function" : "");
+        Traffic traffic = m_checker.run(networkOf(m_workers), [&](Node& node) {
+            return m_checker.program().allreduce(
+                node, gradients[static_cast<std::size_t>(node.rank())], step);
+        });
+        for (std::size_t rank = 0; rank < m_destinations.size(); ++rank)
+            for (const Request& request : m_checker.program().logs()[rank].requests)
+                if (request.isSend && std::cmp_not_equal(request.peer, rank))
+                    m_destinations[rank].insert(request.peer);
+        return traffic;
+    }
 
-/// The shortest gradient comes first, because it is the easiest to debug.
-void checkWorkers(Checker& checker, int workers) {
-    checkSum(checker, workers, 2 * workers);
-    checkSum(checker, workers, unevenLength);
-    checkRounding(checker, workers);
-    const Traffic traffic = checkSum(checker, workers, costLength);
-    if (workers > 1)
-        checker.result().costs.push_back(
-            {workers, traffic.busiestBytes, 4.0 * costLength * 2 * (workers - 1) / workers,
-                traffic.seconds, builtInTimes(workers)});
-}
+    /// Repeats the last test with marked inputs, and keeps its first output.
+    RankFailed diagnosis(const WrongElement& wrong, Step step) {
+        if (step > 0)
+            return RankFailed({"wrong-sum",
+                wrongSumText(wrong) + ". The first call is correct, so check what is kept from it",
+                wrong.rank});
+        CheckResult& result = m_checker.result();
+        const std::vector<std::string> output = result.output;
+        Gradients marked = markedGradients(m_workers, result.length);
+        run(marked);
+        result.output = output;
+        return RankFailed({"wrong-sum", explainWrongSum(wrong, marked), wrong.rank});
+    }
+
+    void checkSeeded(GradientPattern pattern, int length, Step step = 0) {
+        const bool rounds = pattern == GradientPattern::Fractions;
+        const Gradients inputs
+            = seededGradients(pattern, m_workers, length, static_cast<unsigned>(step));
+        Gradients results = inputs;
+        run(results, step);
+        if (const auto wrong = firstWrongElement(inputs, results, rounds ? roundingTolerance : 0))
+            throw diagnosis(*wrong, step);
+        if (std::ranges::count(results, results.front()) < m_workers)
+            m_checker.warn({"rounding",
+                "the workers add in different orders, so their sums differ by rounding and their "
+                "model replicas would drift apart"});
+    }
+
+    Traffic checkSecret(int length) {
+        const Gradients inputs = secretGradients(m_workers, length);
+        Gradients results = inputs;
+        Traffic traffic = run(results);
+        if (firstWrongElement(inputs, results, secretToleranceFactor * roundingTolerance))
+            throw RankFailed(secretInputFailure("wrong-sum"));
+        requireEnoughTraffic(traffic, leastTotalBytes(length));
+        return traffic;
+    }
+
+    Checker& m_checker;
+    int m_workers;
+    std::vector<std::set<Rank>> m_destinations;
+};
 
 } // namespace
 
-CheckResult checkAllreduce(const PythonLauncher& launcher, const PythonCode& code) {
-    Checker checker(launcher, code);
+CheckResult checkAllreduce(const PythonLauncher& launcher, const Program& program) {
+    Checker checker(launcher, program);
     checker.result().workload = byteText(4.0 * costLength);
     try {
         for (int workers = 1; workers <= maxCheckedWorkers; ++workers)
-            checkWorkers(checker, workers);
+            AllreduceTests(checker, workers).runAll();
     } catch (const RankFailed& failed) {
         checker.result().failure = failed.finding;
     }

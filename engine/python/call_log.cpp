@@ -113,7 +113,7 @@ std::optional<Finding> unbufferedDeadlock(const Logs& logs, const std::string& f
             const CallLog& log = logs[rank];
             std::size_t& at = positions[rank];
             const auto canFinish = [&](const Request& request) {
-                return request.peer == static_cast<Rank>(rank) // a collective of one rank
+                return request.peer == static_cast<Rank>(rank) // needs no other rank
                     || isPosted(keyOfMatch(static_cast<Rank>(rank), request));
             };
             for (; at < log.waits.size() && canFinish(log.requests[log.waits[at].request]); ++at)
@@ -124,8 +124,9 @@ std::optional<Finding> unbufferedDeadlock(const Logs& logs, const std::string& f
     if (finished)
         return std::nullopt;
     Finding finding = followWaits(logs, positions, file);
-    finding.kind = "unbuffered-deadlock";
-    finding.text = "this works only because Ringside buffers sends, and can hang in MPI or NCCL: "
+    finding.kind = unbufferedDeadlockKind;
+    finding.text = "this works only because Ringside buffers sends. It hangs with gloo, and can "
+                   "with MPI or NCCL: "
         + finding.text + ". Use isend, and wait for it after the receive";
     return finding;
 }

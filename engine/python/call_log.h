@@ -47,6 +47,7 @@ struct CallLog {
 
 /// Why the ranks that have not returned wait forever: a cycle, or a chain to a rank that returned.
 Finding explainDeadlock(const std::vector<CallLog>&, const std::string& file);
+inline constexpr const char* unbufferedDeadlockKind = "unbuffered-deadlock";
 /// The deadlock of a finished call if a send waited until its receive is posted.
 std::optional<Finding> unbufferedDeadlock(const std::vector<CallLog>&, const std::string& file);
 /// The first message that nobody received and the first request that nobody waited for.

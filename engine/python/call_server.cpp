@@ -17,6 +17,22 @@ namespace {
 constexpr std::size_t maxRequests = 20'000, maxSentValues = 16 << 20, maxModelCalls = 200'000;
 constexpr int collectiveTag = -1;
 
+/// "20,000"
+std::string groupedText(std::size_t number) {
+    std::string digits = std::to_string(number);
+    for (std::size_t end = digits.size(); end > 3; end -= 3)
+        digits.insert(end - 3, ",");
+    return digits;
+}
+
+std::string valuesAsMebibytes(std::size_t values) {
+    return std::to_string(values * sizeof(float) >> 20) + " MiB";
+}
+
+std::string limitText(const std::string& limit) {
+    return "exceeded the limit of " + limit + " per step; is this an endless loop?";
+}
+
 class CallServer {
 public:
     explicit CallServer(const UserCall& call)
@@ -26,10 +42,10 @@ public:
 
     Task<> serve() {
         const std::string layout = m_call.model ? m_call.model->layout() : "";
+        const StartArguments start{
+            m_node.rank(), m_node.workers(), static_cast<std::int32_t>(m_call.step)};
         m_process.write({.operation = m_call.model ? Operation::Model : Operation::Ready,
-                            .peer = m_node.rank(),
-                            .tag = m_node.workers(),
-                            .number = static_cast<std::int32_t>(m_call.step)},
+                            .arguments = std::bit_cast<FrameHeader::Arguments>(start)},
             m_call.model ? std::as_bytes(std::span(layout)) : std::as_bytes(m_call.gradient));
         while (!m_log.returned) {
             const Frame frame = m_process.read();
@@ -88,8 +104,8 @@ private:
     const Request& addRequest(Request request) {
         m_sentValues += request.isSend ? request.length : 0;
         if (m_log.requests.size() >= maxRequests || m_sentValues > maxSentValues)
-            throw CodeError("exceeded the limit of 20,000 sends and receives, or 64 MiB, per "
-                            "step; is this an endless loop?",
+            throw CodeError(limitText(groupedText(maxRequests) + " sends and receives, or "
+                                + valuesAsMebibytes(maxSentValues) + ','),
                 request.line);
         request.sequence = m_counts[{request.isSend, request.peer, request.tag}]++;
         return m_log.requests.emplace_back(request);
@@ -99,24 +115,27 @@ private:
         const FrameHeader& header = frame.header;
         const bool isSend = header.operation == Operation::Send;
         const std::vector<float> values = floatsOf(frame.payload);
-        requireValid((isSend || header.operation == Operation::Receive) && header.peer >= 0
-                && header.peer < m_node.workers() && header.peer != m_node.rank() && header.tag >= 0
-                && header.number >= 0 && std::ssize(values) <= maxPythonValues,
+        const auto [peer, tag, length] = header.as<TransferArguments>();
+        requireValid((isSend || header.operation == Operation::Receive) && peer >= 0
+                && peer < m_node.workers() && tag >= 0 && length >= 0
+                && std::ssize(values) <= maxPythonValues,
             header);
-        const Request& request = addRequest(
-            {isSend ? CallKind::Send : CallKind::Receive, isSend, header.peer, header.tag,
-                header.line, isSend ? values.size() : static_cast<std::size_t>(header.number)});
+        const Request& request = addRequest({isSend ? CallKind::Send : CallKind::Receive, isSend,
+            peer, tag, header.line, isSend ? values.size() : static_cast<std::size_t>(length)});
         record(request.kind, header.line, &request);
-        if (isSend)
-            m_node.send(header.peer, {MessageKind::Python, m_call.step, header.tag}, values,
+        if (isSend && peer == m_node.rank()) // a local copy, which takes no time
+            m_received[{peer, tag}].push_back(values);
+        else if (isSend)
+            m_node.send(peer, {MessageKind::Python, m_call.step, tag}, values,
                 {4.0 * static_cast<double>(values.size())});
     }
 
     /// The group of a collective: its ranks in rising order, with this one among them.
     std::vector<Rank> groupOf(const Frame& frame) const {
         const FrameHeader& header = frame.header;
-        const auto size = static_cast<std::size_t>(header.number);
-        requireValid(header.number > 0 && size * sizeof(Rank) <= frame.payload.size(), header);
+        const std::int32_t groupSize = header.as<CollectiveArguments>().groupSize;
+        const auto size = static_cast<std::size_t>(groupSize);
+        requireValid(groupSize > 0 && size * sizeof(Rank) <= frame.payload.size(), header);
         std::vector<Rank> ranks(size);
         std::memcpy(ranks.data(), frame.payload.data(), size * sizeof(Rank));
         requireValid(ranks.front() >= 0 && ranks.back() < m_node.workers()
@@ -130,15 +149,16 @@ private:
     void startCollective(const Frame& frame) {
         const FrameHeader& header = frame.header;
         const std::vector<Rank> ranks = groupOf(frame);
-        requireValid(m_call.model && header.tag >= static_cast<int>(CallKind::AllReduce)
-                && header.tag <= static_cast<int>(CallKind::Barrier) && header.peer >= 0
-                && header.peer < header.number,
+        const auto arguments = header.as<CollectiveArguments>();
+        requireValid(m_call.model && arguments.kind >= static_cast<int>(CallKind::AllReduce)
+                && arguments.kind <= static_cast<int>(CallKind::Barrier) && arguments.source >= 0
+                && arguments.source < arguments.groupSize,
             header);
         const auto ring = std::make_shared<RingCollective>(m_node);
-        ring->kind = static_cast<CallKind>(header.tag);
-        ring->size = header.number;
+        ring->kind = static_cast<CallKind>(arguments.kind);
+        ring->size = arguments.groupSize;
         ring->index = static_cast<int>(std::ranges::find(ranks, m_node.rank()) - ranks.begin());
-        ring->source = header.peer;
+        ring->source = arguments.source;
         ring->next = ranks[static_cast<std::size_t>((ring->index + 1) % ring->size)];
         ring->previous
             = ranks[static_cast<std::size_t>((ring->index + ring->size - 1) % ring->size)];
@@ -147,12 +167,14 @@ private:
         const std::size_t length
             = ring->values.size() * (ring->kind == CallKind::AllGather ? ranks.size() : 1);
         if (std::cmp_greater(length, maxPythonValues))
-            throw CodeError("the result of this collective exceeds 16 MiB", header.line);
+            throw CodeError(
+                "the result of this collective exceeds " + valuesAsMebibytes(maxPythonValues),
+                header.line);
         const auto tagOf = [&](bool isSend, Rank peer) {
             const Request& request
                 = addRequest({ring->kind, isSend, peer, collectiveTag, header.line, length});
             return Tag{MessageKind::PythonCollective, m_call.step,
-                static_cast<std::int32_t>(request.sequence * callKindIds.size()) + header.tag};
+                static_cast<std::int32_t>(request.sequence * callKindIds.size()) + arguments.kind};
         };
         ring->sendTag = tagOf(true, ring->next);
         ring->receiveTag = tagOf(false, ring->previous);
@@ -162,10 +184,8 @@ private:
     }
 
     Task<> wait(FrameHeader header) {
-        const auto index = static_cast<std::size_t>(header.number);
-        requireValid(
-            header.number >= 0 && index < m_log.requests.size() && m_log.waits.size() < maxRequests,
-            header);
+        const auto index = static_cast<std::size_t>(header.as<WaitArguments>().request);
+        requireValid(index < m_log.requests.size() && m_log.waits.size() < maxRequests, header);
         const Request request = m_log.requests[index];
         requireValid(!isCollective(request.kind) || m_collectives.contains(index), header);
         m_log.waits.push_back({index, m_log.requests.size(), header.line});
@@ -173,10 +193,10 @@ private:
         std::vector<float> values;
         if (isCollective(request.kind))
             co_await finishCollective(index, values);
-        else if (request.isSend)
-            co_await m_node.sendsDone();
-        else
+        else if (!request.isSend)
             co_await receive(request, values);
+        else if (request.peer != m_node.rank())
+            co_await m_node.sendsDone();
         if (!request.isSend) // Python takes no cluster time, so it may run ahead after a send
             m_process.write({}, std::as_bytes(std::span(values)));
     }
@@ -202,6 +222,9 @@ private:
 
     Task<> receive(const Request& request, std::vector<float>& values) {
         std::vector<std::vector<float>>& received = m_received[{request.peer, request.tag}];
+        if (request.peer == m_node.rank() && received.size() <= request.sequence)
+            throw CodeError(
+                "waits for a message from its own rank, which it has not sent", request.line);
         while (received.size() <= request.sequence) {
             const Message message = co_await m_node.receive(
                 request.peer, {MessageKind::Python, m_call.step, request.tag});
@@ -220,9 +243,8 @@ private:
     Task<> callModel(const Frame& frame) {
         requireValid(m_call.model && frame.header.line >= 0, frame.header);
         if (++m_modelCalls > maxModelCalls)
-            throw CodeError("exceeded the limit of 200,000 calls of model per step; is this an "
-                            "endless loop?",
-                frame.header.line);
+            throw CodeError(
+                limitText(groupedText(maxModelCalls) + " calls of model"), frame.header.line);
         const std::span<const float> values = co_await m_call.model->serve(frame);
         m_process.write({}, std::as_bytes(values));
     }

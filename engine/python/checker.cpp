@@ -2,6 +2,7 @@
 #include "engine/python/checker.h"
 
 #include "engine/python/call_server.h"
+#include "engine/scenario/quantity_text.h"
 #include "engine/sim/virtual_cluster.h"
 #include "engine/strategies/run_plan.h"
 
@@ -30,17 +31,29 @@ Traffic simulateOnce(const Scenario& scenario, const NodeProgram& program) {
     for (Rank rank = 0; rank < workers; ++rank) {
         const NodeAccount account = cluster.node(rank).account();
         traffic.busiestBytes = std::max(traffic.busiestBytes, account.bytesSent.value);
+        traffic.totalBytes += account.bytesSent.value;
         traffic.microbatches.push_back(static_cast<int>(account.peakMicrobatches));
     }
     return traffic;
 }
 
-Checker::Checker(const PythonLauncher& launcher, const PythonCode& code)
-    : m_program(launcher, code, 0, maxCheckedWorkers)
-    , m_result{.file = code.fileName} { }
+Checker::Checker(const PythonLauncher& launcher, const Program& program)
+    : m_launcher(launcher)
+    , m_source(program)
+    , m_program(program.code)
+    , m_result{.file = program.code.fileName} { }
+
+/// Starting interpreters takes most of the time, and most wrong code fails with two of them.
+void Checker::startRanks(int workers) {
+    if (workers > m_program.ranks())
+        m_program.addRanks(
+            m_launcher.start((workers <= 2 ? 2 : maxCheckedWorkers) - m_program.ranks(), m_source,
+                TypePromotion::NumPy2));
+}
 
 Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
     m_result.workers = scenario.cluster.workers;
+    startRanks(m_result.workers);
     const std::vector<CallLog>& logs = m_program.logs();
     std::optional<Finding> failure;
     Traffic traffic;
@@ -74,6 +87,20 @@ Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
 void Checker::warn(const Finding& finding) {
     if (std::ranges::count(m_result.warnings, finding.kind, &Finding::kind) == 0)
         m_result.warnings.push_back(finding);
+}
+
+Finding secretInputFailure(const std::string& kind) {
+    return {kind,
+        "the result is correct for the fixed test inputs, but wrong for random ones. It must be "
+        "computed from this worker's input and the messages that it receives"};
+}
+
+void requireEnoughTraffic(const Traffic& traffic, double neededBytes) {
+    if (traffic.totalBytes < neededBytes)
+        throw RankFailed({"too-few-bytes",
+            "the result is correct, but the workers sent only " + byteText(traffic.totalBytes)
+                + " and it needs at least " + byteText(neededBytes)
+                + ". All data between workers must go through comm"});
 }
 
 std::string countText(int count, const std::string& one, const std::string& many) {

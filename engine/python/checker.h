@@ -3,12 +3,17 @@
 
 #include "engine/python/python_program.h"
 
+#include <set>
 #include <string_view>
 
 namespace ringside::python {
 
 inline constexpr int maxCheckedWorkers = 8;
 inline constexpr double checkBandwidthBitsPerS = 1e8, checkLatencyS = 1e-4;
+
+/// Tests with secret inputs are this much more tolerant than the seeded ones before them, so that
+/// the verdict on a small error does not vary.
+inline constexpr double secretToleranceFactor = 30;
 
 struct BuiltInTime {
     std::string_view architecture;
@@ -24,6 +29,8 @@ struct Cost {
     std::vector<BuiltInTime> builtIn; ///< the one to match first
     /// Pipelines: by rank, the most micro-batches stored at once, and the same under 1F1B.
     std::vector<int> microbatches, builtInMicrobatches;
+    /// Allreduces: by rank, the other ranks that it sent to in any test.
+    std::vector<std::set<Rank>> destinations;
 };
 
 struct CheckResult {
@@ -38,7 +45,7 @@ struct CheckResult {
 };
 
 struct Traffic {
-    double seconds = 0, busiestBytes = 0;
+    double seconds = 0, busiestBytes = 0, totalBytes = 0;
     std::vector<int> microbatches;
 };
 /// Starts a node's activity; whatever that refers to must live until simulateOnce() returns.
@@ -49,7 +56,8 @@ Traffic simulateOnce(const Scenario&, const NodeProgram&);
 /// What the checks of allreduce and step functions share: the interpreters, and the result so far.
 class Checker {
 public:
-    Checker(const PythonLauncher&, const PythonCode&);
+    /// Both must outlive the checker.
+    Checker(const PythonLauncher&, const Program&);
 
     const PythonProgram& program() const { return m_program; }
     CheckResult& result() { return m_result; }
@@ -59,9 +67,19 @@ public:
     void warn(const Finding&);
 
 private:
+    void startRanks(int workers);
+
+    const PythonLauncher& m_launcher;
+    const Program& m_source;
     PythonProgram m_program;
     CheckResult m_result;
 };
+
+/// The failure of code that passed a test with seeded inputs, but not with secret ones. Its text
+/// has no values, so that the feedback is the same each time.
+Finding secretInputFailure(const std::string& kind);
+/// Throws RankFailed if the workers have sent less than the result needs.
+void requireEnoughTraffic(const Traffic&, double neededBytes);
 
 /// "1 worker", "2 workers"
 std::string countText(int count, const std::string& one, const std::string& many);

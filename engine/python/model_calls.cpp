@@ -50,17 +50,18 @@ std::string ModelCalls::layout() const {
 
 Task<std::span<const float>> ModelCalls::serve(const Frame& frame) {
     const FrameHeader& header = frame.header;
-    requireValid(header.tag >= 0 && header.tag < m_partition.grid().microbatches
-            && header.number >= 0 && header.number <= static_cast<int>(ModelCall::Apply),
+    const ModelCall call = header.as<ModelArguments>().call;
+    const int microbatch = header.as<ModelArguments>().microbatch;
+    requireValid(microbatch >= 0 && microbatch < m_partition.grid().microbatches
+            && call >= ModelCall::Input && call <= ModelCall::Apply,
         header);
-    const auto call = static_cast<ModelCall>(header.number);
     if (call == ModelCall::Gradient)
         co_return gradientOf(header);
     if (m_applied)
         throw CodeError("model.apply() has already ended this step", header.line);
     if (call == ModelCall::Input) {
         requireOwn(0, header.line);
-        m_model.loadInput(header.tag);
+        m_model.loadInput(microbatch);
     } else if (call == ModelCall::Loss) {
         applyLoss(frame);
     } else if (call == ModelCall::Apply) {
@@ -71,7 +72,7 @@ Task<std::span<const float>> ModelCalls::serve(const Frame& frame) {
             == static_cast<int>(PassKind::WeightGradient));
         const PassKind kind = call == ModelCall::Forward
             ? PassKind::Forward
-            : static_cast<PassKind>(header.number - static_cast<int>(ModelCall::Loss));
+            : static_cast<PassKind>(static_cast<int>(call) - static_cast<int>(ModelCall::Loss));
         co_await runPass(kind, frame);
     }
     co_return m_model.signal();
@@ -95,10 +96,11 @@ void ModelCalls::takeSignal(const Frame& frame, int width) {
 }
 
 void ModelCalls::requirePossible(PassKind kind, const FrameHeader& header) {
-    requireOwn(header.peer, header.line);
-    const Progress progress = m_progress[{header.tag, header.peer}];
+    const auto arguments = header.as<ModelArguments>();
+    requireOwn(arguments.layer, header.line);
+    const Progress progress = m_progress[{arguments.microbatch, arguments.layer}];
     const auto fail = [&](const char* text) {
-        throw CodeError(passText(header.peer, header.tag) + ": " + text, header.line);
+        throw CodeError(passText(arguments.layer, arguments.microbatch) + ": " + text, header.line);
     };
     if (kind == PassKind::WeightGradient && progress < Progress::InputGradient)
         fail("backward_weight() needs backward_input() first");
@@ -110,16 +112,18 @@ void ModelCalls::requirePossible(PassKind kind, const FrameHeader& header) {
 
 Task<> ModelCalls::runPass(PassKind kind, const Frame& frame) {
     const FrameHeader& header = frame.header;
+    const auto arguments = header.as<ModelArguments>();
     requirePossible(kind, header);
     const bool forward = kind == PassKind::Forward;
-    const LayerShard& shard = m_shards.at(header.peer);
+    const LayerShard& shard = m_shards.at(arguments.layer);
     m_model.signal().clear();
     if (kind != PassKind::WeightGradient)
         takeSignal(frame, forward ? shard.inputs : shard.outputs);
     m_node.trace().call({m_node.rank(), m_node.now(), m_stage.step(),
-        forward ? CallKind::Forward : CallKind::Backward, false, noRank, header.tag, header.line});
+        forward ? CallKind::Forward : CallKind::Backward, false, noRank, arguments.microbatch,
+        header.line});
 
-    const PipelinePass pass{kind, header.tag, chunkOf(m_partition, shard.layer)};
+    const PipelinePass pass{kind, arguments.microbatch, chunkOf(m_partition, shard.layer)};
     if (pass != m_pass)
         endPass();
     m_pass = pass;
@@ -176,22 +180,25 @@ void ModelCalls::endPass() {
 
 void ModelCalls::applyLoss(const Frame& frame) {
     const FrameHeader& header = frame.header;
+    const auto arguments = header.as<ModelArguments>();
     requireOwn(m_partition.layers() - 1, header.line);
-    if (!m_losses.insert(header.tag).second)
-        throw CodeError("the loss of micro-batch " + to_string(header.tag) + " is already computed",
+    if (!m_losses.insert(arguments.microbatch).second)
+        throw CodeError(
+            "the loss of micro-batch " + to_string(arguments.microbatch) + " is already computed",
             header.line);
     takeSignal(frame, m_partition.width(m_partition.layers()));
-    m_model.applyLoss(header.tag);
+    m_model.applyLoss(arguments.microbatch);
 }
 
 std::span<const float> ModelCalls::gradientOf(const FrameHeader& header) const {
+    const auto arguments = header.as<ModelArguments>();
     std::span<const float> gradient = m_model.gradient();
-    if (header.peer < 0)
+    if (arguments.layer < 0)
         return gradient;
-    requireOwn(header.peer, header.line);
-    for (auto shard = m_shards.begin(); shard->first < header.peer; ++shard)
+    requireOwn(arguments.layer, header.line);
+    for (auto shard = m_shards.begin(); shard->first < arguments.layer; ++shard)
         gradient = gradient.subspan(static_cast<std::size_t>(shard->second.parameters()));
-    return gradient.first(static_cast<std::size_t>(m_shards.at(header.peer).parameters()));
+    return gradient.first(static_cast<std::size_t>(m_shards.at(arguments.layer).parameters()));
 }
 
 void ModelCalls::apply(const Frame& frame) {

@@ -6,6 +6,7 @@
 #include "engine/strategies/replica.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace ringside::python {
@@ -15,7 +16,11 @@ PythonProgram::PythonProgram(
     : m_code(std::move(code))
     , m_first(first)
     , m_output(std::move(output))
-    , m_processes(launcher.start(count, m_code)) { }
+    , m_processes(launcher.start(count, {m_code}, TypePromotion::Installed)) { }
+
+void PythonProgram::addRanks(std::vector<std::unique_ptr<RankProcess>> processes) {
+    std::ranges::move(processes, std::back_inserter(m_processes));
+}
 
 Task<> PythonProgram::call(
     Node& node, Step step, std::span<float> gradient, ModelCalls* model) const {

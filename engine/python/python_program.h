@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/python/call_log.h"
-#include "engine/python/rank_process.h"
+#include "engine/python/python_launcher.h"
 #include "engine/strategies/user_code.h"
 
 namespace ringside::python {
@@ -16,6 +16,13 @@ public:
 
     /// Starts the interpreters of `count` ranks from `first`.
     PythonProgram(const PythonLauncher&, PythonCode, Rank first, int count, Output = {});
+    /// Without interpreters, for a caller that adds them when it needs them.
+    explicit PythonProgram(PythonCode code)
+        : m_code(std::move(code)) { }
+
+    int ranks() const { return static_cast<int>(m_processes.size()); }
+    /// Adds interpreters for the next ranks.
+    void addRanks(std::vector<std::unique_ptr<RankProcess>>);
 
     const PythonCode& code() const override { return m_code; }
     Task<> train(Node&, Replica&) const override;
@@ -37,7 +44,7 @@ private:
     Task<> call(Node&, Step, std::span<float> gradient, class ModelCalls*) const;
 
     PythonCode m_code;
-    Rank m_first;
+    Rank m_first = 0;
     Output m_output;
     std::vector<std::unique_ptr<RankProcess>> m_processes;
     mutable std::vector<CallLog> m_logs, m_previousLogs;

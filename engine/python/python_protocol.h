@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <array>
+#include <bit>
 #include <cstdint>
 #include <string>
 
@@ -8,17 +10,18 @@ namespace ringside::python {
 
 /// What a rank asks for. Send and Receive get no reply; each creates the next request, from 0.
 enum class Operation : std::int32_t {
-    Ready, ///< NumPy is loaded. Reply: the file's name, a zero byte, and its source.
-    Send, ///< payload: the values
-    Receive, ///< number: how many values
-    Wait, ///< number: the request. Reply, except for a send: the received values.
+    /// NumPy is loaded. Payload: a PythonInstallation as JSON. Reply: the Program as JSON.
+    Ready,
+    Send, ///< TransferArguments; payload: the values
+    Receive, ///< TransferArguments
+    Wait, ///< WaitArguments. Reply, except for a send: the received values.
     Done, ///< payload: the result of an allreduce
     Error, ///< payload: the text
     Warning,
-    /// tag: the CallKind; peer: the source's index in a broadcast; number: the group's size;
-    /// payload: its ranks, then the values. Creates two requests, of which the second is awaited.
+    /// CollectiveArguments; payload: the group's ranks, then the values. Creates two requests, of
+    /// which the second is awaited.
     Collective,
-    Model, ///< number: the ModelCall; peer: the layer; tag: the micro-batch. Reply: the values.
+    Model, ///< ModelArguments. Reply: the values.
 };
 
 enum class ModelCall : std::int32_t {
@@ -32,15 +35,43 @@ enum class ModelCall : std::int32_t {
     Apply, ///< payload: the gradient, or nothing for the worker's own
 };
 
-/// Precedes every payload in both directions, in the machine's byte order. A frame to an idle rank
-/// calls the user's function: `peer` is its rank, `tag` the number of workers, `number` the step.
-/// The payload is its gradient, or with Operation::Model the layout of its model as JSON.
+/// Of a frame to an idle rank, which calls the user's function. The payload is its gradient, or
+/// with Operation::Model the layout of its model as JSON.
+struct StartArguments {
+    std::int32_t rank, workers, step;
+};
+struct TransferArguments {
+    std::int32_t peer, tag;
+    std::int32_t length; ///< of a receive, in values
+};
+struct WaitArguments {
+    std::int32_t request;
+    std::array<std::int32_t, 2> unused;
+};
+struct CollectiveArguments {
+    std::int32_t kind; ///< a CallKind
+    std::int32_t groupSize;
+    std::int32_t source; ///< of a broadcast, as an index into the group
+};
+struct ModelArguments {
+    ModelCall call;
+    std::int32_t layer, microbatch;
+};
+
+/// Precedes every payload in both directions, in the machine's byte order.
 struct FrameHeader {
+    using Arguments = std::array<std::int32_t, 3>;
+
     Operation operation = Operation::Ready;
-    std::int32_t peer = 0, tag = 0;
     std::int32_t line = 0; ///< in the user's file; 0 if unknown
-    std::int32_t number = 0;
     std::int32_t payloadBytes = 0;
+    Arguments arguments{};
+
+    /// The arguments as the type that `operation` names.
+    template <typename Named>
+    Named as() const {
+        return std::bit_cast<Named>(arguments);
+    }
 };
 
 struct Frame {

@@ -16,11 +16,12 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <csignal>
 #include <cstring>
 #include <ctime>
 #include <optional>
-#include <sstream>
+#include <thread>
 #include <utility>
 
 namespace ringside::python {
@@ -31,23 +32,13 @@ constexpr int maxPayloadBytes = 4 * (maxPythonValues + maxPythonWorkers);
 constexpr std::size_t keptOutputBytes = 1000, maxOutputBytes = 8 << 20;
 /// Between two calls. Waiting for a processor counts as neither.
 constexpr int maxBusySeconds = 10, maxIdleSeconds = 10;
+constexpr int maxStartSeconds = 120;
 constexpr int pollMilliseconds = 100;
 constexpr rlim_t maxAddressSpace = 4ULL << 30;
 
 void requireSystemCall(bool succeeded) {
     if (!succeeded)
         throw Error(std::string("cannot start Python: ") + std::strerror(errno));
-}
-
-std::vector<std::string> childEnvironment() {
-    std::vector<std::string> variables{"PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1",
-        "OMP_NUM_THREADS=1", "OPENBLAS_NUM_THREADS=1", "MKL_NUM_THREADS=1"};
-    for (char** entry = environ; *entry; ++entry) {
-        const std::string_view text = *entry, name = text.substr(0, text.find('=') + 1);
-        if (std::ranges::none_of(variables, [&](const auto& set) { return set.starts_with(name); }))
-            variables.emplace_back(text);
-    }
-    return variables;
 }
 
 std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
@@ -76,20 +67,28 @@ std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
     _exit(127);
 }
 
-std::vector<std::string> pythonCandidates() {
-    const char* const chosen = std::getenv("RINGSIDE_PYTHON");
-    const std::string name = chosen && *chosen ? chosen : "python3";
-    if (name.find('/') != std::string::npos)
-        return {std::filesystem::absolute(name)};
-    const char* const path = std::getenv("PATH");
-    std::istringstream folders(path ? path : "");
-    std::vector<std::string> programs;
-    // A relative entry could name a program among the submissions.
-    for (std::string folder; std::getline(folders, folder, ':');)
-        if (const std::string program = std::filesystem::path(folder) / name;
-            folder.starts_with('/') && access(program.c_str(), X_OK) == 0)
-            programs.push_back(program);
-    return programs;
+/// The process that wrote the next data of a socket with SO_PASSCRED; -1 if there is none.
+pid_t senderOf(int socket) {
+    char first = 0;
+    iovec data{&first, 1};
+    alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(ucred))> control{};
+    msghdr message{};
+    message.msg_iov = &data;
+    message.msg_iovlen = 1;
+    message.msg_control = control.data();
+    message.msg_controllen = control.size();
+    const cmsghdr* header = recvmsg(socket, &message, MSG_PEEK | MSG_DONTWAIT) > 0
+        ? CMSG_FIRSTHDR(&message)
+        : nullptr;
+    if (!header || header->cmsg_type != SCM_CREDENTIALS)
+        return -1;
+    ucred sender{};
+    std::memcpy(&sender, CMSG_DATA(header), sizeof sender);
+    return sender.pid;
+}
+
+std::string mebibyteText(std::size_t bytes) {
+    return std::to_string(bytes >> 20) + " MiB";
 }
 
 } // namespace
@@ -119,7 +118,8 @@ ScratchFolder::~ScratchFolder() {
 
 RankProcess::RankProcess(const InterpreterSetup& setup)
     : m_keepGoing(setup.keepGoing)
-    , m_folder(setup.parentFolder) {
+    , m_folder(setup.parentFolder)
+    , m_isSandboxed(setup.command.isSandboxed) {
     try {
         start(setup);
     } catch (...) {
@@ -136,14 +136,17 @@ void RankProcess::start(const InterpreterSetup& setup) {
     m_lineFile = memfd_create("line", MFD_CLOEXEC);
     requireSystemCall(m_lineFile >= 0 && ftruncate(m_lineFile, sizeof(std::int32_t)) == 0);
     std::array<int, 2> sockets{-1, -1}, output{-1, -1};
+    const int on = 1;
     const int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
     const bool opened = input >= 0
         && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets.data()) == 0
+        && setsockopt(sockets[0], SOL_SOCKET, SO_PASSCRED, &on, sizeof on) == 0
         && pipe2(output.data(), O_CLOEXEC) == 0 && fcntl(output[0], F_SETFL, O_NONBLOCK) == 0;
     m_socket = sockets[0];
     m_outputPipe = output[0];
-    std::vector<std::string> arguments{setup.program, "-c", workerScript},
-        variables = childEnvironment();
+    std::vector<std::string> arguments = setup.command.arguments,
+                             variables = setup.command.environment;
+    arguments.insert(arguments.end(), {"-c", workerScript});
     const std::vector<char*> argv = nullTerminated(arguments), envp = nullTerminated(variables);
     const pid_t parent = getpid();
     m_pid = opened ? fork() : -1;
@@ -167,11 +170,17 @@ void RankProcess::release() {
         close(descriptor);
 }
 
+Frame RankProcess::awaitReady() {
+    awaitSocket(POLLIN);
+    m_interpreter = senderOf(m_socket);
+    return read();
+}
+
 Frame RankProcess::read() {
     Frame frame;
     transfer(std::as_writable_bytes(std::span(&frame.header, 1)), {});
     if (frame.header.payloadBytes < 0 || frame.header.payloadBytes > maxPayloadBytes)
-        fail("sent a message of more than 16 MiB");
+        fail("sent a message of more than " + mebibyteText(maxPayloadBytes));
     frame.payload.resize(static_cast<std::size_t>(frame.header.payloadBytes));
     transfer(std::as_writable_bytes(std::span(frame.payload)), {});
     return frame;
@@ -219,11 +228,16 @@ void RankProcess::awaitSocket(short event) {
         // Short sleeps in a loop use a little processor time.
         idlePolls += timedOut && used - before < 0.002 ? 1 : 0;
         if (m_outputBytes > maxOutputBytes)
-            fail("wrote more than 8 MiB of output");
+            fail("wrote more than " + mebibyteText(maxOutputBytes) + " of output");
         if (used - *start > maxBusySeconds)
-            fail("computed for more than 10 s without communicating or returning");
-        if (idlePolls * pollMilliseconds > maxIdleSeconds * 1000)
-            fail("slept or was blocked for more than 10 s outside a call of comm");
+            fail("computed for more than " + std::to_string(maxBusySeconds)
+                + " s without communicating or returning");
+        // Before the first frame, a sandboxed interpreter's processor time is unknown.
+        const int idleLimit
+            = m_isSandboxed && m_interpreter <= 0 ? maxStartSeconds : maxIdleSeconds;
+        if (idlePolls * pollMilliseconds > idleLimit * 1000)
+            fail("slept or was blocked for more than " + std::to_string(idleLimit)
+                + " s outside a call of comm");
     }
 }
 
@@ -250,7 +264,8 @@ std::string RankProcess::takeOutput() {
 double RankProcess::processorSeconds() const {
     clockid_t clock = 0;
     timespec time{};
-    if (clock_getcpuclockid(m_pid, &clock) != 0 || clock_gettime(clock, &time) != 0)
+    if (clock_getcpuclockid(m_interpreter > 0 ? m_interpreter : m_pid, &clock) != 0
+        || clock_gettime(clock, &time) != 0)
         return 0;
     return static_cast<double>(time.tv_sec) + 1e-9 * static_cast<double>(time.tv_nsec);
 }
@@ -261,51 +276,23 @@ void RankProcess::fail(const std::string& text) const {
 }
 
 void RankProcess::failAfterExit() const {
-    kill(m_pid, SIGKILL); // in case it only closed the socket; an exit keeps its status
     siginfo_t end{};
-    waitid(P_PID, static_cast<id_t>(m_pid), &end, WEXITED | WNOWAIT);
-    if (end.si_code == CLD_EXITED)
+    const auto hasEnded = [&](int options) {
+        return waitid(P_PID, static_cast<id_t>(m_pid), &end, WEXITED | WNOWAIT | options) != 0
+            || end.si_pid != 0;
+    };
+    // A sandbox needs a moment to pass the status on.
+    for (int ms = 0; m_isSandboxed && ms < maxIdleSeconds * 1000 && !hasEnded(WNOHANG); ++ms)
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    kill(m_pid, SIGKILL); // in case it only closed the socket; an exit keeps its status
+    hasEnded(0);
+    constexpr int signalOffset = 128;
+    const bool exited = end.si_code == CLD_EXITED;
+    if (exited && !(m_isSandboxed && end.si_status > signalOffset))
         fail("Python exited with code " + std::to_string(end.si_status)
             + " before the function returned");
-    fail("Python crashed with signal " + std::to_string(end.si_status) + " ("
-        + strsignal(end.si_status) + ')');
-}
-
-PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
-    : m_setup{.keepGoing = std::move(keepGoing)} {
-    std::string tried;
-    for (const std::string& program : pythonCandidates()) {
-        try {
-            m_setup.program = program;
-            RankProcess(m_setup).read();
-            return;
-        } catch (const CodeError&) {
-            tried += (tried.empty() ? " Tried: " : ", ") + program;
-        }
-    }
-    throw ScenarioError("Python",
-        "running Python code needs Python 3.10 or later with NumPy. Install it (on Debian: apt "
-        "install "
-        "python3-numpy; or pip install numpy), or set RINGSIDE_PYTHON to an interpreter that has "
-        "it."
-            + tried);
-}
-
-PythonLauncher::PythonLauncher(std::string program, std::filesystem::path folder)
-    : m_setup{std::move(program), std::move(folder), false} { }
-
-std::vector<std::unique_ptr<RankProcess>> PythonLauncher::start(
-    int count, const PythonCode& code) const {
-    std::vector<std::unique_ptr<RankProcess>> processes(static_cast<std::size_t>(count));
-    for (auto& process : processes) // they load NumPy in parallel
-        process = std::make_unique<RankProcess>(m_setup);
-    const std::string payload = code.fileName + '\0' + code.source;
-    for (const auto& process : processes) {
-        process->read();
-        process->write({}, std::as_bytes(std::span(payload)));
-        process->takeOutput();
-    }
-    return processes;
+    const int signal = exited ? end.si_status - signalOffset : end.si_status;
+    fail("Python crashed with signal " + std::to_string(signal) + " (" + strsignal(signal) + ')');
 }
 
 } // namespace ringside::python

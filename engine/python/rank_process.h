@@ -3,13 +3,12 @@
 
 #include "engine/base/error.h"
 #include "engine/python/python_protocol.h"
-#include "engine/scenario/scenario.h"
+#include "engine/python/sandbox.h"
 
 #include <sys/types.h>
 
 #include <filesystem>
 #include <functional>
-#include <memory>
 #include <span>
 
 namespace ringside::python {
@@ -41,7 +40,7 @@ private:
 };
 
 struct InterpreterSetup {
-    std::string program;
+    InterpreterCommand command;
     std::filesystem::path parentFolder = std::filesystem::temp_directory_path();
     /// False in a node process, whose group the coordinator kills even if the node cannot clean up.
     bool ownGroup = true;
@@ -57,7 +56,9 @@ public:
     RankProcess(const RankProcess&) = delete;
     RankProcess& operator=(const RankProcess&) = delete;
 
-    /// Both throw CodeError if the interpreter dies, hangs or floods its output.
+    /// The first frame, which the interpreter sends before it has seen any user code. Like read()
+    /// and write(), this throws CodeError if the interpreter dies, hangs or floods its output.
+    Frame awaitReady();
     Frame read();
     void write(FrameHeader, std::span<const std::byte> payload);
     /// The start of what it printed since the last call.
@@ -75,32 +76,12 @@ private:
 
     std::function<bool()> m_keepGoing;
     ScratchFolder m_folder;
+    bool m_isSandboxed;
     pid_t m_pid = -1;
+    pid_t m_interpreter = -1; ///< in a sandbox, a descendant of m_pid
     int m_socket = -1, m_outputPipe = -1, m_lineFile = -1;
     std::string m_output;
     std::size_t m_outputBytes = 0;
-};
-
-/// The permission to run code. Create one only when the user has asked for that.
-class PythonLauncher {
-public:
-    /// Uses $RINGSIDE_PYTHON, or the first python3 on PATH that has NumPy. Throws ScenarioError,
-    /// which says what to install.
-    explicit PythonLauncher(std::function<bool()> keepGoing = {});
-
-    /// For a node process, from the nodeArguments() of its coordinator's launcher.
-    PythonLauncher(std::string program, std::filesystem::path folder);
-
-    /// Interpreters that have received the source and wait for their first call.
-    std::vector<std::unique_ptr<RankProcess>> start(int count, const PythonCode&) const;
-    /// The command line that passes this permission to a node process. The interpreters work below
-    /// `folder`, which the caller removes even if a node is killed.
-    std::vector<std::string> nodeArguments(const ScratchFolder& folder) const {
-        return {"--python", m_setup.program, folder.path()};
-    }
-
-private:
-    InterpreterSetup m_setup;
 };
 
 } // namespace ringside::python

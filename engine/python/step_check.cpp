@@ -2,6 +2,7 @@
 #include "engine/python/step_check.h"
 
 #include "engine/python/call_server.h"
+#include "engine/python/test_gradients.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/strategies/stage_worker.h"
@@ -16,8 +17,11 @@ namespace {
 /// The second step finds state that wrongly carries over. The learning rate is so small that a
 /// wrong gradient in the first does not change the loss.
 constexpr Step testSteps = 2;
-constexpr double testLearningRate = 1e-7, tolerance = 1e-3;
+constexpr double testLearningRate = 1e-7, seededTolerance = 1e-3;
 constexpr int costMicrobatches = 12;
+/// Of the built-in algorithm's bytes. Replicas may exchange gradients in half precision, but the
+/// activations of a split model must be exact.
+constexpr double leastSplitTraffic = 0.9, leastReplicaTraffic = 0.45;
 
 /// Unequal widths expose buffers of the wrong shape, and few numbers of workers divide them.
 Scenario testScenario(const ParallelGrid& grid, bool isPipeline) {
@@ -77,7 +81,8 @@ private:
 };
 
 /// Empty if the gradients agree.
-std::string gradientMismatch(std::span<const float> actual, std::span<const float> expected) {
+std::string gradientMismatch(
+    std::span<const float> actual, std::span<const float> expected, double tolerance) {
     double product = 0, norm = 0;
     for (std::size_t i = 0; i < actual.size(); ++i) {
         product += double{actual[i]} * expected[i];
@@ -106,7 +111,8 @@ const char* forwardHint(const ParallelGrid& grid) {
           "PARALLELISM = \"tensor\" or \"pipeline\"";
 }
 
-void requireEqualLoss(TestModel& actual, TestModel& expected, const ParallelGrid& grid) {
+void requireEqualLoss(
+    TestModel& actual, TestModel& expected, const ParallelGrid& grid, double tolerance) {
     for (Rank rank = 0; rank < grid.workers(); ++rank) {
         const double loss = actual.of(rank).loss(), wanted = expected.of(rank).loss();
         if (std::abs(loss - wanted) > 0.01 * tolerance * wanted)
@@ -118,7 +124,8 @@ void requireEqualLoss(TestModel& actual, TestModel& expected, const ParallelGrid
 }
 
 /// The last layer comes first, because errors spread backwards from there.
-void requireEqualGradients(TestModel& actual, TestModel& expected, const Scenario& scenario) {
+void requireEqualGradients(
+    TestModel& actual, TestModel& expected, const Scenario& scenario, double tolerance) {
     const ModelPartition partition(scenario);
     for (int layer = partition.layers() - 1; layer >= 0; --layer)
         for (Rank rank = 0; rank < scenario.cluster.workers; ++rank) {
@@ -128,7 +135,7 @@ void requireEqualGradients(TestModel& actual, TestModel& expected, const Scenari
                 const std::string mismatch = shard.layer != layer
                     ? ""
                     : gradientMismatch(actual.of(rank).gradient().subspan(offset, count),
-                        expected.of(rank).gradient().subspan(offset, count));
+                        expected.of(rank).gradient().subspan(offset, count), tolerance);
                 offset += count;
                 if (mismatch.empty())
                     continue;
@@ -145,20 +152,51 @@ void requireEqualGradients(TestModel& actual, TestModel& expected, const Scenari
         }
 }
 
-Cost checkLayout(Checker& checker, const ParallelGrid& grid, bool isPipeline) {
-    Scenario scenario = testScenario(grid, isPipeline);
-    checker.result().test = layoutText(grid, isPipeline);
+struct TestLayout {
+    ParallelGrid grid;
+    bool isPipeline = false;
+};
+
+struct Trained {
+    Traffic own, builtIn;
+};
+
+/// The code could recompute seeded weights and samples, but only their failures can be repeated.
+enum class Seed : std::uint8_t { Fixed, Secret };
+
+Trained checkLayout(Checker& checker, const TestLayout& layout, Seed seed, Step steps = testSteps) {
+    Scenario scenario = testScenario(layout.grid, layout.isPipeline);
+    scenario.training.steps = steps;
+    if (seed == Seed::Secret)
+        scenario.seed = secretSeed();
+    checker.result().test = layoutText(layout.grid, layout.isPipeline)
+        + (steps == testSteps ? "" : ", in step " + std::to_string(steps));
     TestModel actual(scenario), expected(scenario);
-    const Traffic own = checker.run(
+    Trained trained;
+    trained.own = checker.run(
         scenario, [&](Node& node) { return checker.program().train(node, actual.addStage(node)); });
-    const Traffic builtIn = expected.trainBuiltIn();
-    requireEqualLoss(actual, expected, grid);
-    requireEqualGradients(actual, expected, scenario);
-    Cost cost{grid.workers(), own.busiestBytes / testSteps, builtIn.busiestBytes / testSteps,
+    trained.builtIn = expected.trainBuiltIn();
+    const double tolerance = seededTolerance * (seed == Seed::Secret ? secretToleranceFactor : 1);
+    try {
+        requireEqualLoss(actual, expected, layout.grid, tolerance);
+        requireEqualGradients(actual, expected, scenario, tolerance);
+    } catch (const RankFailed& failed) {
+        throw seed == Seed::Secret ? RankFailed(secretInputFailure(failed.finding.kind)) : failed;
+    }
+    requireEnoughTraffic(trained.own,
+        trained.builtIn.totalBytes
+            * (layout.grid.replicas > 1 ? leastReplicaTraffic : leastSplitTraffic));
+    return trained;
+}
+
+Cost costOf(const TestLayout& layout, const Trained& trained) {
+    Scenario scenario = testScenario(layout.grid, layout.isPipeline);
+    const Traffic &own = trained.own, &builtIn = trained.builtIn;
+    Cost cost{layout.grid.workers(), own.busiestBytes / testSteps, builtIn.busiestBytes / testSteps,
         own.seconds / testSteps,
-        {{isPipeline ? "1f1b" : architecture(scenario.architecture.kind).id,
+        {{layout.isPipeline ? "1f1b" : architecture(scenario.architecture.kind).id,
             builtIn.seconds / testSteps}}};
-    if (isPipeline) {
+    if (layout.isPipeline) {
         scenario.architecture.schedule = PipelineSchedule::GPipe;
         cost.builtIn.push_back({"gpipe", TestModel(scenario).trainBuiltIn().seconds / testSteps});
         cost.microbatches = own.microbatches;
@@ -169,23 +207,30 @@ Cost checkLayout(Checker& checker, const ParallelGrid& grid, bool isPipeline) {
 
 /// Costs are reported for the first of pipeline, tensor and data parallelism that is supported.
 void checkWorkers(Checker& checker, int workers, Parallelism supported) {
-    std::optional<Cost> cost;
+    std::vector<TestLayout> layouts;
     if (supported.data)
-        cost = checkLayout(checker, {.replicas = workers}, false);
+        layouts.push_back({{.replicas = workers}});
     if (supported.tensor)
-        cost = checkLayout(checker, {.tensorRanks = workers}, false);
+        layouts.push_back({{.tensorRanks = workers}});
     if (supported.pipeline)
         for (const int microbatches : {1, 3, costMicrobatches})
-            cost = checkLayout(checker, {.stages = workers, .microbatches = microbatches}, true);
-    if (cost && workers > 1)
-        checker.result().costs.push_back(*cost);
+            layouts.push_back({{.stages = workers, .microbatches = microbatches}, true});
+    for (const TestLayout& layout : layouts)
+        checkLayout(checker, layout, Seed::Fixed);
+    if (layouts.empty() || workers == 1)
+        return;
+    const TestLayout& last = layouts.back();
+    if (workers == 3) // a test compares only its last step
+        for (const Step steps : {Step{1}, testSteps + 1})
+            checkLayout(checker, last, Seed::Fixed, steps);
+    checker.result().costs.push_back(costOf(last, checkLayout(checker, last, Seed::Secret)));
 }
 
 } // namespace
 
 CheckResult checkStep(
-    const PythonLauncher& launcher, const PythonCode& code, Parallelism supported) {
-    Checker checker(launcher, code);
+    const PythonLauncher& launcher, const Program& program, Parallelism supported) {
+    Checker checker(launcher, program);
     checker.result().workload = std::string("one step of an 8-layer MLP ")
         + (supported.pipeline      ? "in a pipeline with 12 micro-batches"
                 : supported.tensor ? "under tensor parallelism"
@@ -198,7 +243,7 @@ CheckResult checkStep(
         for (int workers = 1; workers <= maxCheckedWorkers; ++workers)
             checkWorkers(checker, workers, supported);
         if (combined.workers() > 2)
-            checkLayout(checker, combined, supported.pipeline);
+            checkLayout(checker, {combined, supported.pipeline}, Seed::Fixed);
     } catch (const RankFailed& failed) {
         checker.result().failure = failed.finding;
     }

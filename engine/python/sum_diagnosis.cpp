@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/python/sum_diagnosis.h"
 
-#include "engine/scenario/object_reader.h"
-
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <cmath>
-#include <random>
 
 namespace ringside::python {
 
@@ -13,14 +12,25 @@ namespace {
 
 using std::to_string;
 
-template <typename Value>
-Gradients gradientsOf(int workers, int length, Value value) {
-    Gradients gradients(
-        static_cast<std::size_t>(workers), std::vector<float>(static_cast<std::size_t>(length)));
-    for (Rank rank = 0; rank < workers; ++rank)
-        for (float& element : gradients[static_cast<std::size_t>(rank)])
-            element = value(rank);
-    return gradients;
+/// The shortest text that reads back as the same float.
+std::string floatText(float value) {
+    std::array<char, 32> buffer{};
+    return {buffer.data(), std::to_chars(buffer.data(), buffer.data() + buffer.size(), value).ptr};
+}
+
+std::vector<float> columnOf(const Gradients& gradients, std::size_t index) {
+    std::vector<float> column;
+    for (const std::vector<float>& gradient : gradients)
+        column.push_back(gradient[index]);
+    return column;
+}
+
+/// " (the sum of 3, -4)"
+std::string termsText(const WrongElement& wrong) {
+    std::string text;
+    for (const float term : wrong.terms)
+        text += (text.empty() ? "" : ", ") + floatText(term);
+    return wrong.terms.size() < 2 ? "" : " (the sum of " + text + ')';
 }
 
 /// Which ranks are missing or counted too often; empty if the value is no sum of marks.
@@ -40,46 +50,35 @@ std::string contributionsText(float marked, int workers) {
 
 } // namespace
 
-Gradients integerGradients(int workers, int length) {
-    std::mt19937 random(static_cast<unsigned>(workers));
-    return gradientsOf(
-        workers, length, [&](Rank) { return static_cast<float>(1 + random() % 99); });
-}
-
-Gradients fractionalGradients(int workers, int length) {
-    std::mt19937 random(static_cast<unsigned>(workers));
-    return gradientsOf(
-        workers, length, [&](Rank) { return static_cast<float>(1 + random() % 999) / 997; });
-}
-
-Gradients markedGradients(int workers, int length) {
-    return gradientsOf(
-        workers, length, [](Rank rank) { return static_cast<float>(1 << 2 * rank); });
-}
-
 std::optional<WrongElement> firstWrongElement(
     const Gradients& inputs, const Gradients& results, double tolerance) {
     for (std::size_t rank = 0; rank < results.size(); ++rank)
         for (std::size_t i = 0; i < results[rank].size(); ++i) {
-            double sum = 0;
-            for (const std::vector<float>& input : inputs)
+            double sum = 0, magnitude = 0;
+            for (const std::vector<float>& input : inputs) {
                 sum += input[i];
-            if (!(std::abs(results[rank][i] - sum) <= tolerance * sum))
-                return WrongElement{
-                    static_cast<Rank>(rank), i, static_cast<float>(sum), results[rank][i]};
+                magnitude += std::abs(input[i]);
+            }
+            if (!(std::abs(results[rank][i] - sum) <= tolerance * magnitude))
+                return WrongElement{static_cast<Rank>(rank), i, static_cast<float>(sum),
+                    results[rank][i], columnOf(inputs, i)};
         }
     return std::nullopt;
+}
+
+std::string wrongSumText(const WrongElement& wrong) {
+    return "wrong sum: on W" + to_string(wrong.rank) + ", grad[" + to_string(wrong.index) + "] is "
+        + floatText(wrong.found) + " instead of " + floatText(wrong.expected) + termsText(wrong);
 }
 
 std::string explainWrongSum(const WrongElement& wrong, const Gradients& markedResults) {
     const auto workers = static_cast<int>(markedResults.size());
     const float marked = markedResults[static_cast<std::size_t>(wrong.rank)][wrong.index];
     const int markedSum = ((1 << 2 * workers) - 1) / 3;
-    const std::string text = "wrong sum: on W" + to_string(wrong.rank) + ", grad["
-        + to_string(wrong.index) + "] is " + numberText(wrong.found) + " instead of "
-        + numberText(wrong.expected);
+    const std::string text = wrongSumText(wrong);
     const auto isMean = [&](float value, float sum) {
-        return workers > 1 && std::abs(value * static_cast<float>(workers) - sum) < 1e-5F * sum;
+        return workers > 1
+            && std::abs(value * static_cast<float>(workers) - sum) < 1e-5F * std::abs(sum);
     };
     if (isMean(wrong.found, wrong.expected) && isMean(marked, static_cast<float>(markedSum)))
         return text + ". That is the mean; do not divide by the number of workers";
@@ -89,8 +88,9 @@ std::string explainWrongSum(const WrongElement& wrong, const Gradients& markedRe
             + ". grad is unchanged on all workers. Update arrays in place, with += or [:] =";
     if (marked == static_cast<float>(markedSum))
         return text
-            + ". Every worker is counted once, so values are rounded or come from other positions; "
-              "check the chunk indices";
+            + ". With equal, positive elements the result is correct, so check the chunk indices, "
+              "and "
+              "anything that depends on a value's sign or size";
     const std::string contributions = contributionsText(marked, workers);
     std::string hint = contributions.empty() ? "" : ": " + contributions;
     const auto complete = std::ranges::find(markedResults, static_cast<float>(markedSum),

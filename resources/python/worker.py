@@ -11,25 +11,27 @@ import struct
 import sys
 import traceback
 from collections.abc import Callable, Iterable
+from importlib.machinery import ModuleSpec
 from types import FrameType
-from typing import Any, NoReturn
+from typing import Any, NoReturn, cast
 
 import numpy as np
 
 READY, SEND, RECEIVE, WAIT, DONE, ERROR, WARNING, COLLECTIVE, MODEL = range(9)
 ALL_REDUCE, ALL_GATHER, REDUCE_SCATTER, BROADCAST, BARRIER = range(2, 7)
 INPUT, FORWARD, LOSS, BACKWARD, BACKWARD_INPUT, BACKWARD_WEIGHT, GRADIENT, APPLY = range(8)
-HEADER = struct.Struct("6i")  # operation, peer, tag, line, number, payload bytes
+HEADER = struct.Struct("6i")  # operation, line, payload bytes, three arguments
 MAX_LINES, MAX_OUTPUT, MAX_TAG = 3_000_000, 1_000_000, 2**30
+KEYWORDS = {"dest": "dst", "source": "src", "root": "src", "tensor": "array", "buf": "array"}  # of mpi4py and PyTorch
 
 channel = socket.socket(fileno=3)
 incoming, outgoing = channel.makefile("rb"), channel.makefile("wb", 1 << 16)
 current_line = memoryview(mmap.mmap(4, 4)).cast("i")  # the parent reads it after a crash or a hang
 
 
-def tell(operation: int, payload: bytes = b"", peer: int = 0, tag: int = 0, number: int = 0, line: int = 0) -> None:
+def tell(operation: int, payload: bytes = b"", arguments: tuple[int, int, int] = (0, 0, 0), line: int = 0) -> None:
     """Buffered until the next listen(), because waking the parent costs more than a call itself."""
-    outgoing.write(HEADER.pack(operation, peer, tag, line or current_line[0], number, len(payload)) + payload)
+    outgoing.write(HEADER.pack(operation, line or current_line[0], len(payload), *arguments) + payload)
 
 
 def listen() -> tuple[int, int, int, int, bytes]:
@@ -37,7 +39,7 @@ def listen() -> tuple[int, int, int, int, bytes]:
     header = incoming.read(HEADER.size)
     if len(header) < HEADER.size:
         os._exit(0)
-    operation, rank, size, _, step, length = HEADER.unpack(header)
+    operation, _, length, rank, size, step = HEADER.unpack(header)
     return operation, rank, size, step, incoming.read(length)
 
 
@@ -62,15 +64,17 @@ class LimitedOutput(io.TextIOBase):
 class LineCounter:
     """Limits executed lines rather than seconds, so that the verdict does not depend on the machine."""
 
-    def __init__(self, file: str) -> None:
-        self.file = file
+    def __init__(self, file: str, modules: Iterable[str]) -> None:
+        self.file, self.files = file, {file, *modules}
         self.count = 0
 
     def trace(self, frame: FrameType, event: str, _: Any) -> Any:
-        if frame.f_code.co_filename != self.file:
+        file = frame.f_code.co_filename
+        if file not in self.files:
             return None
         if event == "line":
-            current_line[0] = frame.f_lineno
+            if file == self.file:
+                current_line[0] = frame.f_lineno
             self.count += 1
             if self.count > MAX_LINES:
                 fail(f"executed more than {MAX_LINES:,} lines without returning; is this an endless loop?")
@@ -78,6 +82,8 @@ class LineCounter:
 
 
 def require_array(array: Any, name: str, hint: str = "", filled: bool = False) -> None:
+    if isinstance(array, np.generic):
+        hint += "; for one element, use a slice such as grad[i:i+1]"
     if not isinstance(array, np.ndarray):
         raise TypeError(f"{name} must be a NumPy array, not {type(array).__name__}{hint}")
     if array.dtype != np.float32:
@@ -107,7 +113,7 @@ class Request:
         if self._step != Request.step:
             raise RuntimeError("this request belongs to an earlier step; wait for it before the function returns")
         self._done = True
-        tell(WAIT, number=self._number)
+        tell(WAIT, b"", (self._number, 0, 0))
         if self._sent is None:
             self._array[...] = np.frombuffer(listen()[-1], np.float32).reshape(self._array.shape)
         elif self._array.tobytes() != self._sent:
@@ -129,12 +135,12 @@ class PointToPoint:
     def isend(self, array: Any, dst: int, tag: int = 0) -> Request:
         self._check(array, "dst", dst, tag)
         values = array.tobytes()
-        tell(SEND, values, self._ranks[dst], tag)
+        tell(SEND, values, (self._ranks[dst], tag, 0))
         return Request(array, values)
 
     def irecv(self, array: Any, src: int, tag: int = 0) -> Request:
         self._check(array, "src", src, tag)
-        tell(RECEIVE, peer=self._ranks[src], tag=tag, number=array.size)
+        tell(RECEIVE, b"", (self._ranks[src], tag, array.size))
         return Request(array, None)
 
     def send(self, array: Any, dst: int, tag: int = 0) -> None:
@@ -154,8 +160,6 @@ class PointToPoint:
         require_array(array, "the first argument", hint, filled=role == "src")
         self._check_rank(peer, role)
         require_integer(tag, "tag")
-        if peer == self.rank:
-            raise ValueError(f"{role} is {peer}, this worker's own rank")
         if not 0 <= tag <= MAX_TAG:
             raise ValueError(f"tag is {tag}, but must be from 0 to {MAX_TAG}")
 
@@ -201,7 +205,7 @@ class Comm(PointToPoint):
         if kind in (ALL_GATHER, REDUCE_SCATTER) and whole.size != self.size * part.size:
             raise ValueError(f"the {'output' if kind == ALL_GATHER else 'input'} has {whole.size} elements, but "
                              f"needs {self.size} x {part.size}, one part per rank")
-        tell(COLLECTIVE, np.array(self._ranks, np.int32).tobytes() + array.tobytes(), source, kind, self.size)
+        tell(COLLECTIVE, np.array(self._ranks, np.int32).tobytes() + array.tobytes(), (kind, self.size, source))
         Request.count += 1  # its send, which nobody waits for
         request = Request(output, None)
         if async_op:
@@ -284,17 +288,57 @@ class Model:
         require_integer(microbatch, "microbatch")
         if not 0 <= microbatch < self.num_microbatches:
             raise ValueError(f"microbatch is {microbatch}, but must be from 0 to {self.num_microbatches - 1}")
-        tell(MODEL, values, layer, microbatch, call)
+        tell(MODEL, values, (call, layer, microbatch))
         return np.frombuffer(listen()[-1], np.float32).copy()
 
 
-def user_function(file: str, source: str, rank: int, signature: str) -> Any:
+class Program:
+    """The user's file, and the importer of its modules. They arrive as text, so no rank reads the user's folder."""
+
+    def __init__(self, description: dict[str, Any]) -> None:
+        self.file: str = description["file"]
+        self.source: str = description["source"]
+        self.modules: dict[str, str] = description["modules"]
+        self._imported: list[str] = []
+
+    def load(self) -> None:
+        for name in self._imported:
+            sys.modules.pop(name, None)
+        self._imported.clear()
+        module = sys.modules["submission"] = type(sys)("submission")
+        vars(module).update(__file__=os.path.abspath(self.file), __package__="submission", __path__=[])
+        exec(compile(self.source, self.file, "exec", dont_inherit=True), vars(module))
+
+    def find_spec(self, name: str, *_: Any) -> ModuleSpec | None:
+        stem = name.removeprefix("submission.").replace(".", "/")
+        file = next((file for file in (f"{stem}/__init__.py", f"{stem}.py") if file in self.modules), None)
+        is_package = file != f"{stem}.py" and any(other.startswith(f"{stem}/") for other in self.modules)
+        if not file and not is_package:
+            return None
+        return ModuleSpec(name, cast(Any, self), origin=file, is_package=is_package)
+
+    def create_module(self, _: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: Any) -> None:
+        self._imported.append(module.__name__)
+        if file := module.__spec__.origin:
+            module.__file__ = os.path.abspath(file)
+            exec(compile(self.modules[file], file, "exec", dont_inherit=True), vars(module))
+
+
+def seed_generators(rank: int) -> None:
+    """NumPy's generators take their entropy from randbits when they get no seed."""
+    random.seed(rank)
+    np.random.seed(rank)
+    vars(np.random.bit_generator).update(randbits=random.Random(rank).getrandbits)
+
+
+def user_function(program: Program, rank: int, signature: str) -> Any:
     """Loads the file in step 0, so that state carries over between steps but not between tests."""
     if Request.step == 0:
-        random.seed(rank)
-        np.random.seed(rank)
-        sys.modules["submission"] = type(sys)("submission")
-        exec(compile(source, file, "exec", dont_inherit=True), vars(sys.modules["submission"]))
+        seed_generators(rank)
+        program.load()
     function = getattr(sys.modules["submission"], signature.partition("(")[0], None)
     if not callable(function):
         current_line[0] = 0
@@ -302,26 +346,31 @@ def user_function(file: str, source: str, rank: int, signature: str) -> Any:
     return function
 
 
-def run(file: str, source: str) -> bytes:
+def run(program: Program) -> bytes:
     operation, rank, size, Request.step, values = listen()
     Request.count = LimitedOutput.written = current_line[0] = 0
-    sys.settrace(LineCounter(file).trace)
+    sys.settrace(LineCounter(program.file, program.modules).trace)
     if operation == MODEL:
-        user_function(file, source, rank, "step(comm, model)")(Comm(rank, [*range(size)]), Model(json.loads(values)))
+        user_function(program, rank, "step(comm, model)")(Comm(rank, [*range(size)]), Model(json.loads(values)))
         return b""
     grad = np.frombuffer(values, np.float32).copy()
-    returned = user_function(file, source, rank, "allreduce(comm, grad)")(PointToPoint(rank, [*range(size)]), grad)
+    returned = user_function(program, rank, "allreduce(comm, grad)")(PointToPoint(rank, [*range(size)]), grad)
     if isinstance(returned, np.ndarray) and not np.array_equal(returned, grad):
         tell(WARNING, b"the returned array is ignored; leave the sum in grad, for example with grad[:] = result")
     return grad.tobytes()
 
 
-def report(error: BaseException, file: str) -> NoReturn:
-    if isinstance(error, SyntaxError) and error.filename == file:
-        fail(f"{type(error).__name__}: {error.msg}", error.lineno or 0)
-    lines = [line for frame, line in traceback.walk_tb(error.__traceback__) if frame.f_code.co_filename == file]
-    current_line[0] = lines[-1] if lines else 0
+def report(error: BaseException, program: Program) -> NoReturn:
+    places = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
     text = f"{type(error).__name__}: {error}".removesuffix(": ")
+    if isinstance(error, SyntaxError) and error.filename in (program.file, *program.modules):
+        places.append((str(error.filename), error.lineno or 0))
+        text = f"{type(error).__name__}: {error.msg}"
+    places = [place for place in places if place[0] == program.file or place[0] in program.modules]
+    current_line[0] = next((line for file, line in reversed(places) if file == program.file), 0)
+    if places and places[-1][0] != program.file:
+        text += " (at {}:{})".format(*places[-1])
+    keyword = re.search(r"unexpected keyword argument '(\w+)'", text)
     if "dtype('O')" in text or "NoneType" in text:
         text += (". Note that send(), recv() and wait() return None; recv() fills the array that you pass"
                  if "allreduce" in vars(sys.modules["submission"]) else
@@ -330,25 +379,40 @@ def report(error: BaseException, file: str) -> NoReturn:
     elif re.search(r"init_process_group|torch|mpi4py|name 'dist'", text):
         text = text.rstrip(".") + ". Use only comm and NumPy here"
     elif re.search(r"(Comm|PointToPoint)\.\w+\(\)", text):
-        text = re.sub(r"\b(Comm|PointToPoint)\.", "comm.", text) + (
+        own_name = KEYWORDS.get(keyword[1]) if keyword else None
+        text = re.sub(r"\b(Comm|PointToPoint)\.", "comm.", text).partition(". Did you mean")[0] + (
+            f". Here it is called {own_name}" if own_name else
             ". Pass the array first; collectives always sum, and a group is a comm of its own. See ringside.pyi")
+    elif isinstance(error, ModuleNotFoundError):
+        text += ". Modules beside the file work in ringside-cli check and in grading; training needs a single file"
     elif text == "BdbQuit":
         text = "the debugger cannot read from the keyboard here; use print()"
     fail(text)
+
+
+def installation() -> dict[str, Any]:
+    """What a sandbox must show. Outside a virtual environment, links to the interpreter may lead through any folder."""
+    return {"executable": sys.executable if sys.prefix != sys.base_prefix else os.path.realpath(sys.executable),
+            "numpy_folder": os.path.dirname(os.path.dirname(np.__file__)),
+            "prefixes": [sys.prefix, sys.base_prefix, os.path.realpath(sys.base_prefix)]}
 
 
 def main() -> None:
     api = sys.modules["ringside"] = type(sys)("ringside")
     vars(api).update(Comm=Comm, Model=Model, Request=Request)
     vars(sys).update(stdout=LimitedOutput(), stderr=LimitedOutput())
-    tell(READY)
-    file, source = listen()[-1].decode(errors="replace").split("\0", 1)
+    tell(READY, json.dumps(installation()).encode())
+    description = json.loads(listen()[-1])
+    if description["numpy2_promotion"] and np.__version__.startswith("1.") and "_set_promotion_state" in vars(np):
+        vars(np)["_set_promotion_state"]("weak")
+    program = Program(description)
+    sys.meta_path.insert(0, program)
     while True:
         try:
-            tell(DONE, run(file, source))
+            tell(DONE, run(program))
         except BaseException as error:
             sys.settrace(None)
-            report(error, file)
+            report(error, program)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/python/program.h"
+#include "engine/python/rank_process.h"
+
+#include <memory>
+#include <optional>
+
+namespace ringside::python {
+
+/// Under NumPy 1, a float32 array divided by a float64 scalar stays float32; under NumPy 2 it does
+/// not. Checks use the rules of NumPy 2 with both, so that a grade does not depend on the version.
+enum class TypePromotion : std::uint8_t { Installed, NumPy2 };
+
+/// The permission to run code. Create one only when the user has asked for that.
+class PythonLauncher {
+public:
+    /// Uses $RINGSIDE_PYTHON, or the first python3 on PATH that has NumPy. Throws ScenarioError,
+    /// which says what to install.
+    explicit PythonLauncher(std::function<bool()> keepGoing = {});
+
+    /// For a node process, from the nodeArguments() of its coordinator's launcher.
+    PythonLauncher(std::string program, std::filesystem::path folder);
+
+    /// Starts all later interpreters in a sandbox each, in which the `hidden` paths cannot be read.
+    /// If that does not work here, returns the reason and changes nothing.
+    std::optional<std::string> isolate(const std::vector<std::filesystem::path>& hidden);
+
+    /// Interpreters that have received the source and wait for their first call.
+    std::vector<std::unique_ptr<RankProcess>> start(int count, const Program&, TypePromotion) const;
+    /// The command line that passes this permission to a node process. The interpreters work below
+    /// `folder`, which the caller removes even if a node is killed.
+    std::vector<std::string> nodeArguments(const ScratchFolder& folder) const {
+        return {"--python", m_program, folder.path()};
+    }
+
+private:
+    std::string m_program;
+    PythonInstallation m_installation;
+    InterpreterSetup m_setup;
+};
+
+} // namespace ringside::python

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/python/sandbox.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <sstream>
+#include <string_view>
+#include <unistd.h>
+
+namespace ringside::python {
+
+namespace {
+
+namespace fs = std::filesystem;
+using Words = std::vector<std::string>;
+
+constexpr std::size_t workingFolderBytes = 64 << 20;
+
+/// For results that do not depend on the machine.
+Words fixedVariables() {
+    return {"PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1", "OMP_NUM_THREADS=1",
+        "OPENBLAS_NUM_THREADS=1", "MKL_NUM_THREADS=1"};
+}
+
+void append(Words& words, const Words& more) {
+    words.insert(words.end(), more.begin(), more.end());
+}
+
+bool isWithin(const fs::path& path, const fs::path& folder) {
+    return std::ranges::mismatch(path, folder).in2 == folder.end();
+}
+
+std::string librarySearchPath() {
+    const char* const path = std::getenv("LD_LIBRARY_PATH");
+    return path ? path : "";
+}
+
+/// A prefix is not shown whole, because it may be a home folder or the course's folder.
+std::vector<fs::path> visiblePaths(const PythonInstallation& python) {
+    std::vector<fs::path> candidates{"/usr", "/bin", "/lib", "/lib64", "/nix/store", "/gnu/store",
+        "/etc/alternatives", "/etc/ld.so.cache"};
+    for (const std::string& prefix : python.prefixes)
+        for (const char* part : {"bin", "lib", "lib64", "pyvenv.cfg"})
+            candidates.push_back(fs::path(prefix) / part);
+    candidates.emplace_back(python.numpyFolder);
+    candidates.emplace_back(python.executable);
+    std::istringstream libraries(librarySearchPath());
+    for (std::string folder; std::getline(libraries, folder, ':');)
+        candidates.emplace_back(folder);
+    std::vector<fs::path> visible;
+    for (const fs::path& path : candidates) {
+        const auto contains = [&](const fs::path& folder) { return isWithin(path, folder); };
+        if (std::error_code error; path.is_absolute() && path.has_relative_path()
+            && fs::exists(path, error) && std::ranges::none_of(visible, contains))
+            visible.push_back(path);
+    }
+    return visible;
+}
+
+/// Covers each hidden path that lies in a visible folder, also where a link leads to that folder.
+Words mountArguments(const std::vector<fs::path>& visible, const std::vector<fs::path>& hidden) {
+    Words mounts;
+    for (const fs::path& path : visible)
+        append(mounts, {"--ro-bind", path, path});
+    std::vector<fs::path> secrets;
+    std::error_code error;
+    for (const fs::path& path : hidden)
+        if (const fs::path real = fs::canonical(path, error); !error)
+            secrets.push_back(real);
+    std::ranges::sort(secrets, std::greater()); // contents before their folder
+    for (const fs::path& secret : secrets)
+        for (const fs::path& folder : visible) {
+            const fs::path real = fs::canonical(folder, error);
+            if (error || !isWithin(secret, real))
+                continue;
+            const std::string place = folder / secret.lexically_relative(real);
+            append(mounts,
+                fs::is_directory(secret, error) ? Words{"--tmpfs", place, "--remount-ro", place}
+                                                : Words{"--ro-bind", "/dev/null", place});
+        }
+    return mounts;
+}
+
+} // namespace
+
+InterpreterCommand plainCommand(const std::string& python) {
+    Words variables = fixedVariables();
+    for (char** entry = environ; *entry; ++entry) {
+        const std::string_view text = *entry, name = text.substr(0, text.find('=') + 1);
+        if (name != "PWD=" && name != "OLDPWD="
+            && std::ranges::none_of(
+                variables, [&](const auto& set) { return set.starts_with(name); }))
+            variables.emplace_back(text);
+    }
+    return {{python}, variables};
+}
+
+std::vector<InterpreterCommand> sandboxedCommands(const std::string& bubblewrap,
+    const PythonInstallation& python, const std::vector<fs::path>& hidden) {
+    Words variables = fixedVariables();
+    append(variables,
+        {"PATH=/usr/bin:/bin", "HOME=/tmp", "LC_ALL=C.UTF-8", "PYTHONPATH=" + python.numpyFolder});
+    if (!librarySearchPath().empty())
+        variables.push_back("LD_LIBRARY_PATH=" + librarySearchPath());
+    const Words mounts = mountArguments(visiblePaths(python), hidden);
+    std::vector<InterpreterCommand> commands;
+    for (const bool mountsProc : {true, false})
+        for (const bool limitsSize : {true, false}) {
+            // Started by root, bubblewrap would otherwise keep all capabilities.
+            Words words{bubblewrap, "--unshare-all", "--die-with-parent", "--cap-drop", "ALL",
+                "--dev", "/dev", "--remount-ro", "/dev"};
+            if (mountsProc)
+                append(words, {"--proc", "/proc", "--remount-ro", "/proc"});
+            if (limitsSize)
+                append(words, {"--size", std::to_string(workingFolderBytes)});
+            append(words, {"--tmpfs", "/tmp"});
+            append(words, mounts);
+            append(words, {"--remount-ro", "/", "--chdir", "/tmp", python.executable});
+            commands.push_back({words, variables, true});
+        }
+    return commands;
+}
+
+} // namespace ringside::python
