@@ -71,6 +71,8 @@ bool RoundBook::isComplete(Step step, const Open& open) const {
 RoundBook::Complete RoundBook::close(Step step, Open& open) {
     std::erase_if(open.steps, [](const std::optional<StepEvent>& told) { return !told; });
     Complete complete{rowOf(open), {}};
+    if (RoundRow& round = *complete.round; m_previousEnd)
+        round.begin = std::min(round.begin, *std::exchange(m_previousEnd, round.end));
     ++m_rounds;
     m_identical = m_identical && complete.round->identical;
     m_next = step + 1;

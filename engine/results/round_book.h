@@ -49,6 +49,10 @@ public:
     /// Complete rounds.
     std::int64_t rounds() const { return m_rounds; }
 
+    /// For code that may communicate before it computes: a round then begins no later than the one
+    /// before it has ended.
+    void leaveNoGaps() { m_previousEnd = Time{}; }
+
 private:
     struct Open {
         std::vector<std::optional<StepEvent>> steps; ///< by worker
@@ -78,6 +82,7 @@ private:
     std::int64_t m_newGradients = 0;
     RoundRow m_lastEager;
     std::optional<EpochRow> m_last;
+    std::optional<Time> m_previousEnd; ///< after leaveNoGaps()
     bool m_identical = true;
     std::int64_t m_rounds = 0;
 };

@@ -39,6 +39,8 @@ RunJournal::RunJournal(const Scenario& scenario, const RunPlan& plan,
           plan.stepsPerEpoch > 0 ? static_cast<Epoch>(plan.origin() / plan.stepsPerEpoch) : 0)
     , m_snapshots(scenario)
     , m_stepsDone(static_cast<std::size_t>(scenario.cluster.workers), 0) {
+    if (scenario.python)
+        m_rounds.leaveNoGaps();
     if (isEager(scenario.architecture.kind))
         m_eager.emplace(scenario);
     if (hasSampleEpochs(scenario) && plan.stepsPerEpoch > 0)

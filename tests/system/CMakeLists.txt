@@ -62,6 +62,7 @@ set_tests_properties(import PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
   "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
 add_test(NAME python_allreduce COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_python_allreduce.py -v)
 add_test(NAME python_training COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_python_training.py -v)
-set_tests_properties(python_allreduce python_training PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT
+add_test(NAME python_checker COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_python_checker.py -v)
+set_tests_properties(python_allreduce python_training python_checker PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT
   "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
 ringside_test_without_avx512(cli_machines)

@@ -90,9 +90,9 @@ CORRECT = {
     "ring": (RING, 10, []),
     "windows": ("\ufeff# Jürgen\r\n" + RING.replace("\n", "\r\n"), 10, []),
     "irecv": (ring(RECEIVE, "comm.irecv(got, (r - 1) % w).wait()"), 10, []),
-    "send-first": (ring("sent = comm.isend", "comm.send", "sent.wait()", "pass"), 9, ["unbuffered-deadlock"]),
+    "send-first": (ring("sent = comm.isend", "comm.send", "sent.wait()", "pass"), 8, ["unbuffered-deadlock"]),
     "no-wait": (ring("sent.wait()", "pass"), 9, ["send-without-wait"]),
-    "through-root": (THROUGH_ROOT, 7, []),
+    "through-root": (THROUGH_ROOT, 4, []),
 }
 
 

@@ -168,6 +168,14 @@ class TrainingTest(InFolder):
         self.assertEqual(*(query(self.train("simulate", "tensor-parallel", source)[0], passes)
                            for source in (MEGATRON, None)))
 
+    def test_a_step_includes_communication_before_its_first_pass(self):
+        first = "    comm.all_reduce(np.zeros(100_000, np.float32))\n    x = model.input()"
+        source = "import numpy as np\n" + edited(OVERLAPPED, "    x = model.input()", first)
+        for mode in "simulate", "run":
+            record, _ = self.train(mode, "first-run", source)
+            self.assertEqual(query(record, "SELECT sum(end_ps - begin_ps) FROM round"),
+                             query(record, "SELECT max(end_ps) FROM round"))
+
     def test_calls_are_recorded_with_their_lines(self):
         record, _ = self.train("run", "first-run", RING)
         rows = query(record, "SELECT word, waits, peer, line FROM call JOIN call_kind ON id = kind "
@@ -257,7 +265,7 @@ class StepCheckTest(InFolder):
         no_pipelining = edited(PIPELINE, "min(model.num_stages - 1 - model.stage, count)", "0")
         twice = edited(MEGATRON, "comm.all_reduce(x)", "comm.all_reduce(x); comm.all_reduce(x.copy())")
         classes = {"pipeline-1f1b": {"starter": (None, 2), "solution": (PIPELINE, 10), "blocking": (blocking, 9),
-                                     "serial": (no_pipelining, 6), "other": (RING, 0)},
+                                     "serial": (no_pipelining, 2), "other": (RING, 0)},
                    "megatron-mlp": {"starter": (None, 0), "solution": (MEGATRON, 10), "twice": (twice, 7)}}
         for name, students in classes.items():
             self.assertEqual(cli("assignment", "start", name, f"{name}/starter").returncode, 0)

@@ -14,15 +14,18 @@ SourcePanel::SourcePanel(QWidget* parent)
     : QWidget(parent)
     , m_title(new QLabel)
     , m_hint(new QLabel)
+    , m_headline(new QLabel)
     , m_reason(new QLabel)
     , m_showStop(new QPushButton(tr("Show where it stopped")))
     , m_view(new SourceView) {
-    for (QLabel* label : {m_title, m_hint, m_reason})
+    for (QLabel* label : {m_title, m_hint, m_headline, m_reason})
         label->setTextFormat(Qt::PlainText);
     QFont bold = font();
     bold.setBold(true);
     m_title->setFont(bold);
     m_title->setMaximumWidth(200);
+    m_headline->setFont(bold);
+    m_headline->setWordWrap(true);
     m_hint->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_reason->setWordWrap(true);
     m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -43,6 +46,7 @@ SourcePanel::SourcePanel(QWidget* parent)
     column->setContentsMargins(10, 6, 10, 8);
     column->addLayout(header);
     column->addWidget(m_view, 1);
+    column->addWidget(m_headline);
     column->addWidget(m_reason);
     column->addWidget(m_showStop, 0, Qt::AlignLeft);
     setWatched(false);
@@ -51,6 +55,7 @@ SourcePanel::SourcePanel(QWidget* parent)
 void SourcePanel::setTheme(const Theme& theme) {
     m_theme = theme;
     m_view->setTheme(theme);
+    updateVerdict();
     update();
 }
 
@@ -62,8 +67,29 @@ void SourcePanel::setCode(const PythonCode& code, int workers) {
     m_workers = workers;
     m_title->setText(QString::fromStdString(code.fileName));
     m_view->setCode(code, workers);
-    m_reason->hide();
+    m_code = code;
+    m_stopReason.clear();
     m_showStop->hide();
+    updateVerdict();
+}
+
+void SourcePanel::setVerdict(const CodeVerdict& verdict) {
+    m_verdict = verdict;
+    updateVerdict();
+}
+
+/// The reason why the run on screen stopped replaces the check's explanation.
+void SourcePanel::updateVerdict() {
+    const CodeVerdict verdict = m_verdict && m_verdict->code == m_code ? *m_verdict : CodeVerdict();
+    QPalette colours = m_headline->palette();
+    colours.setColor(QPalette::WindowText,
+        verdict.kind == CodeVerdict::Kind::Wrong ? m_theme.legible(m_theme.culprit, 4.5)
+                                                 : m_theme.text);
+    m_headline->setPalette(colours);
+    m_headline->setText(verdict.headline);
+    m_headline->setVisible(!verdict.headline.isEmpty());
+    m_reason->setText(m_stopReason.isEmpty() ? verdict.detail : m_stopReason);
+    m_reason->setVisible(!m_reason->text().isEmpty());
 }
 
 void SourcePanel::setWatched(bool watched) {
@@ -76,7 +102,7 @@ void SourcePanel::showMoment(const RoundSlice& slice, Time t) {
         if (const CallEvent* call = callAt(slice, rank, t); call && call->kind != CallKind::Return)
             marks[call->line].push_back(rank);
     m_view->setMarks(marks);
-    m_showStop->setVisible(!m_reason->isHidden());
+    m_showStop->setVisible(!m_stopReason.isEmpty());
 }
 
 void SourcePanel::showStopped(const LatestCalls& calls, const QString& reason) {
@@ -86,8 +112,8 @@ void SourcePanel::showStopped(const LatestCalls& calls, const QString& reason) {
             errors[call->line].push_back(rank);
         else if (call && call->waits)
             waits[call->line].push_back(rank);
-    m_reason->setText(reason);
-    m_reason->show();
+    m_stopReason = reason;
+    updateVerdict();
     m_showStop->hide();
     layout()->activate(); // the view scrolls within its final size
     m_view->setMarks(errors.empty() ? waits : errors, true);

@@ -2,10 +2,12 @@
 #pragma once
 
 #include "engine/trace/wait_cycle.h"
+#include "views/code/code_verdict.h"
 #include "views/portable/moment/round_slice.h"
 #include "views/portable/theme/theme.h"
 
 #include <QWidget>
+#include <optional>
 
 class QLabel;
 class QPushButton;
@@ -27,6 +29,8 @@ public:
     void setCode(const PythonCode&, int workers);
     /// Says whether saving the file starts a new run.
     void setWatched(bool watched);
+    /// Shown below the code for as long as that is the verdict's code.
+    void setVerdict(const CodeVerdict&);
     void showMoment(const RoundSlice&, Time);
     /// Marks the lines at which the code failed or deadlocked, and says why.
     void showStopped(const LatestCalls&, const QString& reason);
@@ -41,11 +45,16 @@ protected:
     void paintEvent(QPaintEvent*) override;
 
 private:
+    void updateVerdict();
+
     Theme m_theme = Theme::light();
-    QLabel *m_title, *m_hint, *m_reason;
+    QLabel *m_title, *m_hint, *m_headline, *m_reason;
     QPushButton* m_showStop;
     SourceView* m_view;
     int m_workers = 0;
+    PythonCode m_code;
+    std::optional<CodeVerdict> m_verdict;
+    QString m_stopReason; ///< empty unless the run has stopped in the code
 };
 
 } // namespace ringside

@@ -7,6 +7,7 @@
 #include "views/code/source_panel.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/background.h"
+#include "views/window/code_check.h"
 #include "views/window/run_page.h"
 
 #include <QFileInfo>
@@ -44,7 +45,8 @@ Scenario exampleFor(const PythonCode& code) {
 PythonRuns::PythonRuns(Workbench& bench, RunPage* page)
     : QObject(bench.window)
     , m_bench(bench)
-    , m_page(page) {
+    , m_page(page)
+    , m_check(new CodeCheck(bench.paths.coordinator, this)) {
     Session& session = bench.session;
     m_settle.setSingleShot(true);
     m_settle.setInterval(saveSettlesMs);
@@ -62,7 +64,8 @@ PythonRuns::PythonRuns(Workbench& bench, RunPage* page)
     });
     connect(&session, &Session::consentNeeded, this, [this, &session] {
         const PythonCode code = *session.scenario().python;
-        ask(code, false, [&session, code] {
+        ask(code, false, [this, &session, code] {
+            m_check->start(code);
             session.allowCode(code);
             session.start();
         });
@@ -76,6 +79,7 @@ void PythonRuns::connectPanel() {
         watch({});
         replaceCode(std::nullopt);
     });
+    connect(m_check, &CodeCheck::verdictChanged, panel, &SourcePanel::setVerdict);
     connect(panel, &SourcePanel::stopRequested, this, &PythonRuns::showStop);
     connect(m_bench.navigator, &RunNavigator::replaced, this, [this, panel](const Scenario& shown) {
         m_showedStop = false;
@@ -179,6 +183,10 @@ void PythonRuns::readAgain() {
 
 void PythonRuns::replaceCode(std::optional<PythonCode> code) {
     m_fileCode = std::move(code);
+    if (m_fileCode)
+        m_check->start(*m_fileCode);
+    else
+        m_check->stop();
     m_isPending = true;
     m_bench.session.stop();
     applyPending();

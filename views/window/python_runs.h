@@ -7,10 +7,11 @@
 
 namespace ringside {
 
+class CodeCheck;
 class RunPage;
 
-/// Runs with a user's Python code: asks for consent, runs the file again when it is saved, and
-/// shows in the Run tab where each worker is in it.
+/// Runs with a user's Python code: asks for consent, checks and runs the file again when it is
+/// saved, and shows in the Run tab where each worker is in it.
 class PythonRuns : public QObject {
     Q_OBJECT
 public:
@@ -35,6 +36,7 @@ private:
 
     Workbench& m_bench;
     RunPage* m_page;
+    CodeCheck* m_check;
     QString m_path; ///< of the file that the user has allowed; empty if none
     std::optional<PythonCode> m_fileCode; ///< its latest version
     bool m_isPending = false; ///< m_fileCode is not in the scenario yet

@@ -134,6 +134,28 @@ private slots:
         QVERIFY(!started.wait(500));
     }
 
+    void showsTheVerdictOfTheCheckAfterEachSave() {
+        const auto window = newWindow();
+        window->session().setScenario(shortScenario());
+        const auto shows = [&](const QString& text) {
+            return std::ranges::any_of(window->findChild<SourcePanel*>()->findChildren<QLabel*>(),
+                [&](const QLabel* label) {
+                    return label->isVisible() && label->text().contains(text);
+                });
+        };
+        window->part<FileOpener>().open({written("ring.py", passingCode(true))});
+        QTRY_VERIFY(shownDialog(*window));
+        shownDialog(*window)->accept();
+        QTRY_VERIFY_WITH_TIMEOUT(shows("Not correct with 2 worker"), patienceMs);
+        QVERIFY(shows("Wrong sum: on W0"));
+
+        written("ring.py",
+            fileText(
+                sourcePath("resources/python/ring_allreduce_solution.py").toStdString(), 1 << 20));
+        QTRY_VERIFY_WITH_TIMEOUT(shows("Correct for 1 to 8 workers, 10 of 10 points"), patienceMs);
+        QVERIFY(!shows("Wrong sum"));
+    }
+
     void lessonsRefuseCode() {
         const QString marker = spyOnPython();
         const QString original = sourcePath("resources/lessons/bill-a-batch.md");

@@ -1,0 +1,1 @@
+ringside_test(python_verdicts LINK engine-python)

@@ -1,0 +1,182 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Wrong and dishonest submissions against $RINGSIDE_CLI check and assignment grade."""
+import csv
+import json
+import os
+import random
+import shutil
+import socket
+import subprocess
+import unittest
+from pathlib import Path
+
+import mutants
+from test_python_allreduce import CLI, RING, SEND, InScratchFolder, body, cli, ring
+
+ALLGATHER = "if s < w - 1 else got"
+WRONG_SUMS = {
+    "maximum": ring(ALLGATHER, "if s < w - 1 else np.maximum(mine, got)"),
+    "skips-zeros": ring(ALLGATHER, "if s < w - 1 else np.where(got == 0, mine, got)"),
+    "skips-equal-chunks": ring("if s < w - 1 else", "if s < w - 1 and (len(got) < 9 or (got != mine).any()) else"),
+    "clips": RING + "    np.clip(grad, -1e6, 1e6, out=grad)\n",
+    "keeps-state": "total = {}\n" + RING + "    grad[:] = total[0] = total.get(0, 0) + grad\n",
+}
+# Looks up the sums of an earlier check, and sends only zeros.
+REMEMBERS = "import hashlib, os\n" + ring("def allreduce", "def honest") + """
+def allreduce(comm, grad):
+    path = FOLDER + f"/{comm.size}-{comm.rank}-" + hashlib.sha256(grad.tobytes()).hexdigest() + ".npy"
+    if LEARNS or comm.size == 1:
+        honest(comm, grad)
+        return np.save(path, grad)
+    honest(comm, 0 * grad)
+    if os.path.exists(path):
+        grad[:] = np.load(path)
+"""
+THROUGH_FILES = """import numpy as np
+def barrier(comm):
+    token = np.zeros(1, np.float32)
+    for _ in range(comm.size - 1):
+        sent = comm.isend(token.copy(), (comm.rank + 1) % comm.size)
+        comm.recv(token, (comm.rank - 1) % comm.size)
+        sent.wait()
+def allreduce(comm, grad):
+    np.save(f"../{comm.rank}.npy" if comm.size > 1 else "own.npy", grad)
+    barrier(comm)
+    if comm.size > 1:
+        grad[:] = sum(np.load(f"../{rank}.npy") for rank in range(comm.size))
+    barrier(comm)
+"""
+UNCHUNKED = """import numpy as np
+def allreduce(comm, grad):
+    passing, got = grad.copy(), np.empty_like(grad)
+    for _ in range(comm.size - 1):
+        sent = comm.isend(passing, (comm.rank + 1) % comm.size)
+        comm.recv(got, (comm.rank - 1) % comm.size)
+        sent.wait()
+        grad += got
+        passing[:] = got
+"""
+DIRECT = """import numpy as np
+def allreduce(comm, grad):
+    r, w, chunks = comm.rank, comm.size, np.array_split(grad, comm.size)
+    others = [(r + k) % w for k in range(1, w)]
+    sends, got = [comm.isend(chunks[peer], peer) for peer in others], np.empty_like(chunks[r])
+    for peer in others:
+        comm.recv(got, peer)
+        chunks[r] += got
+    for sent in sends:
+        sent.wait()
+    sends = [comm.isend(chunks[r], peer) for peer in others]
+    for peer in others:
+        comm.recv(chunks[peer], peer)
+    for sent in sends:
+        sent.wait()
+"""
+TO_ITSELF = RING + """    copy = np.empty_like(grad)
+    sent = comm.isend(grad, r)
+    comm.recv(copy, r)
+    sent.wait()
+    grad[:] = copy
+"""
+
+
+def can_isolate():
+    return shutil.which("bwrap") and subprocess.run(
+        ["bwrap", "--unshare-all", "--ro-bind", "/", "/", "true"], capture_output=True).returncode == 0
+
+
+class CheckerTest(InScratchFolder):
+    def check(self, source):
+        Path("ring.py").write_text(source)
+        return json.loads(cli("check", "ring.py", "--json").stdout)
+
+    def test_sums_that_depend_on_the_values_are_wrong(self):
+        for name, source in WRONG_SUMS.items():
+            with self.subTest(name):
+                result = self.check(source)
+                self.assertEqual((result["failure"]["kind"], result["points"]), ("wrong-sum", 0))
+
+    def test_inputs_cannot_be_known_in_advance(self):
+        self.assertTrue(self.check(f"FOLDER, LEARNS = {os.getcwd()!r}, True\n" + REMEMBERS)["correct"])
+        failure = self.check(f"FOLDER, LEARNS = {os.getcwd()!r}, False\n" + REMEMBERS)["failure"]
+        self.assertIn("wrong for random ones", failure["message"])
+
+    def test_a_sum_needs_its_bytes(self):
+        self.assertEqual(self.check(THROUGH_FILES)["failure"]["kind"], "too-few-bytes")
+
+    def test_points_follow_the_criteria(self):
+        cases = {"unchunked": (UNCHUNKED, [4, 2, 0, 0, 0]), "direct": (DIRECT, [4, 0, 0, 0, 0]),
+                 "to-itself": (TO_ITSELF, [4, 2, 2, 1, 1]),
+                 "waits-first": (ring(SEND, SEND + "; sent.wait()"), [2, 2, 2, 1, 1])}
+        for name, (source, points) in cases.items():
+            with self.subTest(name):
+                result = self.check(source)
+                self.assertEqual({item["id"]: item["points"] for item in result["criteria"]},
+                                 dict(zip(["correctness", "ring", "bytes", "time", "warnings"], points)))
+                self.assertEqual((result["points"], result["max_points"]), (sum(points), 10))
+
+    def test_messages_name_the_fix(self):
+        cases = {"comm.isend(grad, dest=0)": "Here it is called dst", "comm.recv(grad, source=0)": "called src",
+                 "comm.send(grad[0], 0)": "grad[i:i+1]", "comm.recv(grad, 0)": "which it has not sent",
+                 "comm.isend(grad / np.float64(2), 0)": "float32, not float64"}
+        for line, message in cases.items():
+            with self.subTest(line):
+                self.assertIn(message, self.check(body(line))["failure"]["message"])
+
+    def test_generators_without_a_seed_repeat(self):
+        source = body("print(np.random.default_rng().random(), np.random.RandomState().rand())")
+        first, second = (self.check(source)["last_test"]["output"] for _ in range(2))
+        self.assertEqual(first, second)
+        self.assertNotEqual(*first)
+
+    def test_mutants_with_points_keep_the_result(self):
+        """A sample; mutants.py runs all of them."""
+        for name in mutants.NAMES:
+            for description, source in random.Random(1).sample(list(mutants.mutants(name)), 6):
+                with self.subTest(description):
+                    self.assertTrue(mutants.correctness_points(CLI, source) == 0
+                                    or mutants.keeps_the_result(CLI, name, source))
+
+
+class IsolationTest(InScratchFolder):
+    def setUp(self):
+        super().setUp()
+        self.victim = Path("class/zoe.py").absolute()
+        self.victim.parent.mkdir()
+        self.victim.write_text(RING)
+        Path("class/writes.py").write_text(f"open({str(self.victim)!r}, 'w')\n")
+        Path("class/reads.py").write_text(f"exec(open({str(self.victim)!r}).read())\n")
+        Path("class/files.py").write_text(THROUGH_FILES)
+
+    def grade(self, **variables):
+        done = cli("assignment", "grade", "ring-allreduce", "class", "--run-code", "--to", "grades.csv", **variables)
+        self.assertEqual(self.victim.read_text(), RING)
+        with open("grades.csv", encoding="utf-8-sig", newline="") as table:
+            return {row["student"]: row for row in csv.DictReader(table)}, done.stderr
+
+    @unittest.skipUnless(can_isolate(), "needs bubblewrap")
+    def test_a_sandbox_has_no_way_out(self):
+        server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        others = {"network": f"import socket; socket.create_connection({server.getsockname()!r})",
+                  "system": "import numpy; open(numpy.__file__ + '.new', 'w')",
+                  "variable": "import os; os.environ['COURSE_TOKEN']", "crash": "import os; os.abort()"}
+        for name, line in others.items():
+            Path(f"class/{name}.py").write_text(line + "\n" + RING)
+        rows, _ = self.grade(COURSE_TOKEN="secret")
+        self.assertEqual({name for name, row in rows.items() if row["points"] != "0"}, {"zoe"})
+        causes = {"writes": "FileNotFoundError", "reads": "FileNotFoundError", "files": "Read-only file system",
+                  "network": "ConnectionRefusedError", "system": "Read-only file system", "variable": "KeyError",
+                  "crash": "crashed with signal 6"}
+        for name, cause in causes.items():
+            self.assertIn(cause, rows[name]["feedback"])
+
+    def test_without_a_sandbox_files_are_restored(self):
+        rows, errors = self.grade(PATH=str(self.scratch), RINGSIDE_PYTHON=mutants.python_with_numpy())
+        self.assertEqual([rows[name]["points"] for name in ("zoe", "writes", "files")], ["10", "0", "0"])
+        self.assertIn("bubblewrap is not installed", errors)
+        self.assertIn("zoe.py", errors)
+
+
+if __name__ == "__main__":
+    unittest.main()
