@@ -10735,6 +10735,36 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
 </context>
 <context>
+    <name>VerdictText</name>
+    <message>
+        <source>Checking the code …</source>
+        <translation>Code wird geprüft …</translation>
+    </message>
+    <message>
+        <source>The check could not run</source>
+        <translation>Die Prüfung konnte nicht ausgeführt werden</translation>
+    </message>
+    <message numerus="yes">
+        <source>✗ Not correct with %n worker(s)</source>
+        <translation>
+            <numerusform>✗ Nicht korrekt mit %n Worker</numerusform>
+            <numerusform>✗ Nicht korrekt mit %n Workern</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>✓ Correct for 1 to 8 workers</source>
+        <translation>✓ Korrekt für 1 bis 8 Worker</translation>
+    </message>
+    <message>
+        <source>! Correct result</source>
+        <translation>! Korrektes Ergebnis</translation>
+    </message>
+    <message>
+        <source>%1, %2 of %3 points</source>
+        <translation>%1, %2 von %3 Punkten</translation>
+    </message>
+</context>
+<context>
     <name>WaitCause</name>
     <message>
         <source>straggler</source>

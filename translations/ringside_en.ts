@@ -303,6 +303,16 @@
     </message>
 </context>
 <context>
+    <name>VerdictText</name>
+    <message numerus="yes">
+        <source>✗ Not correct with %n worker(s)</source>
+        <translation>
+            <numerusform>✗ Not correct with %n worker</numerusform>
+            <numerusform>✗ Not correct with %n workers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>WhatIfText</name>
     <message numerus="yes">
         <source>(Based on simulations of %n step(s).)</source>

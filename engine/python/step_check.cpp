@@ -17,7 +17,10 @@ namespace {
 /// The second step finds state that wrongly carries over. The learning rate is so small that a
 /// wrong gradient in the first does not change the loss.
 constexpr Step testSteps = 2;
-constexpr double testLearningRate = 1e-7, seededTolerance = 1e-3;
+constexpr double testLearningRate = 1e-7;
+/// Relative errors. Replicas may exchange their gradients in half precision.
+constexpr double lossTolerance = 1e-5, splitGradientTolerance = 2e-5,
+                 replicaGradientTolerance = 1e-3;
 constexpr int costMicrobatches = 12;
 /// Of the built-in algorithm's bytes. Replicas may exchange gradients in half precision, but the
 /// activations of a split model must be exact.
@@ -58,12 +61,26 @@ std::string layoutText(const ParallelGrid& grid, bool isPipeline) {
         : text;
 }
 
+/// The code could recompute seeded weights and samples, but only their failures can be repeated.
+/// Sparse and Large put exact zeros, and values around a million, into the activations.
+enum class TestInput : std::uint8_t { Seeded, Sparse, Large, Secret };
+
+std::shared_ptr<const Dataset> testData(const Scenario& scenario, TestInput input) {
+    Dataset data = *loadData(scenario, Part::Train);
+    for (std::size_t i = 0; i < data.values.size(); ++i)
+        if (input == TestInput::Large)
+            data.values[i] *= 1e6F;
+        else if (input == TestInput::Sparse && i / static_cast<std::size_t>(data.features) % 4 == 0)
+            data.values[i] = 0;
+    return std::make_shared<const Dataset>(std::move(data));
+}
+
 /// The workers' parts of the model, which outlive the simulation that trains them.
 class TestModel {
 public:
-    explicit TestModel(Scenario scenario)
+    explicit TestModel(Scenario scenario, TestInput input = TestInput::Seeded)
         : m_scenario(std::move(scenario))
-        , m_data(loadData(m_scenario, Part::Train))
+        , m_data(testData(m_scenario, input))
         , m_plan(planOf(m_scenario, m_data->samples, 0)) { }
 
     Stage& addStage(Node& node) { return m_stages.emplace_back(node, m_scenario, m_plan, m_data); }
@@ -115,7 +132,7 @@ void requireEqualLoss(
     TestModel& actual, TestModel& expected, const ParallelGrid& grid, double tolerance) {
     for (Rank rank = 0; rank < grid.workers(); ++rank) {
         const double loss = actual.of(rank).loss(), wanted = expected.of(rank).loss();
-        if (std::abs(loss - wanted) > 0.01 * tolerance * wanted)
+        if (std::abs(loss - wanted) > tolerance * wanted)
             throw RankFailed({"wrong-loss",
                 'W' + std::to_string(rank) + " has the loss " + fixedText(loss, 5) + ", expected "
                     + fixedText(wanted, 5) + ", so the forward pass is wrong. " + forwardHint(grid),
@@ -161,31 +178,36 @@ struct Trained {
     Traffic own, builtIn;
 };
 
-/// The code could recompute seeded weights and samples, but only their failures can be repeated.
-enum class Seed : std::uint8_t { Fixed, Secret };
-
-Trained checkLayout(Checker& checker, const TestLayout& layout, Seed seed, Step steps = testSteps) {
+Trained checkLayout(
+    Checker& checker, const TestLayout& layout, TestInput input, Step steps = testSteps) {
     Scenario scenario = testScenario(layout.grid, layout.isPipeline);
     scenario.training.steps = steps;
-    if (seed == Seed::Secret)
+    if (input == TestInput::Secret)
         scenario.seed = secretSeed();
+    else if (input != TestInput::Seeded)
+        scenario.model.activation = Activation::Relu;
     checker.result().test = layoutText(layout.grid, layout.isPipeline)
-        + (steps == testSteps ? "" : ", in step " + std::to_string(steps));
-    TestModel actual(scenario), expected(scenario);
+        + (steps == testSteps || input != TestInput::Seeded ? ""
+                                                            : ", in step " + std::to_string(steps))
+        + (input == TestInput::Sparse ? ", with zeros in the input" : "")
+        + (input == TestInput::Large ? ", with large inputs" : "");
+    TestModel actual(scenario, input), expected(scenario, input);
     Trained trained;
     trained.own = checker.run(
         scenario, [&](Node& node) { return checker.program().train(node, actual.addStage(node)); });
     trained.builtIn = expected.trainBuiltIn();
-    const double tolerance = seededTolerance * (seed == Seed::Secret ? secretToleranceFactor : 1);
+    const double factor = input == TestInput::Secret ? secretToleranceFactor : 1;
+    const bool hasReplicas = layout.grid.replicas > 1;
     try {
-        requireEqualLoss(actual, expected, layout.grid, tolerance);
-        requireEqualGradients(actual, expected, scenario, tolerance);
+        requireEqualLoss(actual, expected, layout.grid, factor * lossTolerance);
+        requireEqualGradients(actual, expected, scenario,
+            factor * (hasReplicas ? replicaGradientTolerance : splitGradientTolerance));
     } catch (const RankFailed& failed) {
-        throw seed == Seed::Secret ? RankFailed(secretInputFailure(failed.finding.kind)) : failed;
+        throw input == TestInput::Secret ? RankFailed(secretInputFailure(failed.finding.kind))
+                                         : failed;
     }
     requireEnoughTraffic(trained.own,
-        trained.builtIn.totalBytes
-            * (layout.grid.replicas > 1 ? leastReplicaTraffic : leastSplitTraffic));
+        trained.builtIn.totalBytes * (hasReplicas ? leastReplicaTraffic : leastSplitTraffic));
     return trained;
 }
 
@@ -216,14 +238,17 @@ void checkWorkers(Checker& checker, int workers, Parallelism supported) {
         for (const int microbatches : {1, 3, costMicrobatches})
             layouts.push_back({{.stages = workers, .microbatches = microbatches}, true});
     for (const TestLayout& layout : layouts)
-        checkLayout(checker, layout, Seed::Fixed);
+        checkLayout(checker, layout, TestInput::Seeded);
     if (layouts.empty() || workers == 1)
         return;
     const TestLayout& last = layouts.back();
+    if (workers == 2) // two terms add alike in any order, so rounding cannot switch a ReLU
+        for (const TestInput input : {TestInput::Sparse, TestInput::Large})
+            checkLayout(checker, last, input, 1);
     if (workers == 3) // a test compares only its last step
         for (const Step steps : {Step{1}, testSteps + 1})
-            checkLayout(checker, last, Seed::Fixed, steps);
-    checker.result().costs.push_back(costOf(last, checkLayout(checker, last, Seed::Secret)));
+            checkLayout(checker, last, TestInput::Seeded, steps);
+    checker.result().costs.push_back(costOf(last, checkLayout(checker, last, TestInput::Secret)));
 }
 
 } // namespace
@@ -243,7 +268,7 @@ CheckResult checkStep(
         for (int workers = 1; workers <= maxCheckedWorkers; ++workers)
             checkWorkers(checker, workers, supported);
         if (combined.workers() > 2)
-            checkLayout(checker, {combined, supported.pipeline}, Seed::Fixed);
+            checkLayout(checker, {combined, supported.pipeline}, TestInput::Seeded);
     } catch (const RankFailed& failed) {
         checker.result().failure = failed.finding;
     }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mutates the assignments' solutions, and decides without the checker whether a mutant changes the result."""
 import ast
+import concurrent.futures
 import contextlib
 import copy
 import functools
@@ -101,6 +102,7 @@ def python_with_numpy():
                 if python and subprocess.run([python, "-c", "import numpy"], capture_output=True).returncode == 0)
 
 
+@functools.cache
 def trained_weights(cli, scenario, source):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "code.py").write_text(source or "")
@@ -123,7 +125,9 @@ def main(cli):
     wrong = 0
     for name in NAMES:
         cases = list(mutants(name))
-        survivors = [(description, source) for description, source in cases if correctness_points(cli, source) > 0]
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+            points = pool.map(lambda case: correctness_points(cli, case[1]), cases)
+            survivors = [case for case, earned in zip(cases, points) if earned > 0]
         print(f"{name}: {len(cases)} mutants, {len(survivors)} with points for correctness", flush=True)
         for description, source in survivors:
             same = keeps_the_result(cli, name, source)

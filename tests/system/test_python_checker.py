@@ -22,11 +22,12 @@ WRONG_SUMS = {
     "clips": RING + "    np.clip(grad, -1e6, 1e6, out=grad)\n",
     "keeps-state": "total = {}\n" + RING + "    grad[:] = total[0] = total.get(0, 0) + grad\n",
 }
-# Looks up the sums of an earlier check, and sends only zeros.
-REMEMBERS = "import hashlib, os\n" + ring("def allreduce", "def honest") + """
+# Looks up the sums of an earlier check by its own input and the number of the call, and sends only zeros.
+REMEMBERS = "import hashlib, os, sys\n" + ring("def allreduce", "def honest") + """
 def allreduce(comm, grad):
-    path = FOLDER + f"/{comm.size}-{comm.rank}-" + hashlib.sha256(grad.tobytes()).hexdigest() + ".npy"
-    if LEARNS or comm.size == 1:
+    sys.calls = getattr(sys, "calls", 0) + 1
+    path = FOLDER + f"/{sys.calls}-{comm.rank}-" + hashlib.sha256(grad.tobytes()).hexdigest() + ".npy"
+    if LEARNS:
         honest(comm, grad)
         return np.save(path, grad)
     honest(comm, 0 * grad)

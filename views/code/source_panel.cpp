@@ -55,7 +55,6 @@ SourcePanel::SourcePanel(QWidget* parent)
 void SourcePanel::setTheme(const Theme& theme) {
     m_theme = theme;
     m_view->setTheme(theme);
-    updateVerdict();
     update();
 }
 
@@ -81,11 +80,6 @@ void SourcePanel::setVerdict(const CodeVerdict& verdict) {
 /// The reason why the run on screen stopped replaces the check's explanation.
 void SourcePanel::updateVerdict() {
     const CodeVerdict verdict = m_verdict && m_verdict->code == m_code ? *m_verdict : CodeVerdict();
-    QPalette colours = m_headline->palette();
-    colours.setColor(QPalette::WindowText,
-        verdict.kind == CodeVerdict::Kind::Wrong ? m_theme.legible(m_theme.culprit, 4.5)
-                                                 : m_theme.text);
-    m_headline->setPalette(colours);
     m_headline->setText(verdict.headline);
     m_headline->setVisible(!verdict.headline.isEmpty());
     m_reason->setText(m_stopReason.isEmpty() ? verdict.detail : m_stopReason);
