@@ -20,9 +20,9 @@ OPERATORS = {ast.Add: [ast.Sub, ast.Mult], ast.Sub: [ast.Add], ast.Mult: [ast.Ad
              ast.And: [ast.Or], ast.Lt: [ast.LtE, ast.Gt], ast.Gt: [ast.GtE, ast.Lt], ast.GtE: [ast.Gt, ast.Eq],
              ast.Eq: [ast.NotEq, ast.GtE]}
 # Replacements for an array. Several are harmless for positive, small or distinct values.
-DISTORTIONS = ["np.abs({0})", "np.maximum({0}, 0)", "np.round({0})", "np.clip({0}, -1e4, 1e4)", "{0} * np.float32(1.01)",
-               "{0}.astype(np.float16).astype(np.float32)", "np.where({0} == 0, np.float32(1), {0})", "{0}[::-1].copy()",
-               "np.where(np.abs({0}) < 1e-9, np.float32(0), {0})"]
+DISTORTIONS = ["np.abs({0})", "np.maximum({0}, 0)", "np.round({0})", "np.clip({0}, -1e4, 1e4)",
+               "{0} * np.float32(1.01)", "{0}.astype(np.float16).astype(np.float32)", "{0}[::-1].copy()",
+               "np.where({0} == 0, np.float32(1), {0})", "np.where(np.abs({0}) < 1e-9, np.float32(0), {0})"]
 CHUNK_DISTORTIONS = ["np.maximum(mine, {0})", "np.where({0} == 0, mine, {0})", "np.where({0} == mine, 0 * mine, {0})"]
 ARRAYS = {"received", "x", "grad", "output"}
 SWAPS = {"rank": "size", "size": "rank", "stage": "num_stages", "num_stages": "num_microbatches", "isend": "send",
@@ -106,9 +106,10 @@ def python_with_numpy():
 def trained_weights(cli, scenario, source):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "code.py").write_text(source or "")
-        done = subprocess.run([cli, "simulate", scenario, "--train", "--set=steps=8", "--record", f"{folder}/run.ringside",
+        record = f"{folder}/run.ringside"
+        done = subprocess.run([cli, "simulate", scenario, "--train", "--set=steps=8", "--record", record,
                                *(["--python", f"{folder}/code.py"] if source else [])], capture_output=True)
-        with contextlib.closing(sqlite3.connect(f"{folder}/run.ringside")) as database:
+        with contextlib.closing(sqlite3.connect(record)) as database:
             return done.returncode, database.execute("SELECT weights_sha256 FROM end").fetchall()
 
 
