@@ -81,6 +81,9 @@ std::string pythonCheckText(
         for (const python::Criterion& criterion : grade.criteria)
             text += "  " + python::feedbackText({.criteria = {criterion}}) + '\n';
     } else {
+        if (assignment)
+            text += std::string("Points in the assignment ") + assignment->name + ": 0 of "
+                + std::to_string(python::maxPoints) + ".\n";
         for (const python::Finding& warning : result.warnings)
             text += "Warning: " + sentence(warning.text) + '\n';
     }

@@ -21,9 +21,10 @@ std::string majorityClassWarning(const LoadedTable& table, double testAccuracy) 
     const double baseline = double(std::ranges::count(test, label)) / double(test.size());
     if (testAccuracy > baseline + std::sqrt(baseline * (1 - baseline) / double(test.size())) + 1e-6)
         return {};
+    const double percent = 100 * double(*largest) / double(train.size() + test.size());
     return "the model is not clearly better than always predicting "
         + quotedCell(table.report.classes[std::size_t(label)]) + ". That class has "
-        + std::to_string(100 * *largest / (train.size() + test.size()))
+        + std::to_string(std::min(99L, std::lround(percent)))
         + " % of the rows and gives a test accuracy of " + fixedText(baseline, 4) + '.';
 }
 

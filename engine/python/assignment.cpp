@@ -165,7 +165,8 @@ Grade Assignment::grade(const CheckResult& result) const {
 
 std::span<const Assignment> assignments() {
     constexpr GradingRule bytes{"bytes", "Bytes", 2, tooManyBytes},
-        time{"time", "Time", 1, tooSlow}, warnings{"warnings", "No warnings", 1, otherWarnings};
+        time{"time", "Time", 1, tooSlow},
+        warnings{"warnings", "No other warnings", 1, otherWarnings};
     static const Assignment all[]{
         {"ring-allreduce", "ring.py", ringHandout, ringStarter, checkAllreduce, 4,
             {{"ring", "Ring", 2, notARing, true}, bytes, time, warnings}},

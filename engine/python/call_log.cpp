@@ -127,7 +127,7 @@ std::optional<Finding> unbufferedDeadlock(const Logs& logs, const std::string& f
     finding.kind = unbufferedDeadlockKind;
     finding.text = "this works only because Ringside buffers sends. It hangs with gloo, and can "
                    "with MPI or NCCL: "
-        + finding.text + ". Use isend, and wait for it after the receive";
+        + finding.text + ". Send with isend, and call its wait() only after the receive";
     return finding;
 }
 
