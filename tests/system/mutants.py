@@ -92,7 +92,8 @@ def correctness_points(cli, source):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "mutant.py").write_text(source)
         done = subprocess.run([cli, "check", "--json", f"{folder}/mutant.py"], capture_output=True, timeout=600)
-    return json.loads(done.stdout)["criteria"][0]["points"]
+    result = json.loads(done.stdout)
+    return result["criteria"][0]["points"] if result["criteria"] else int(result["correct"])
 
 
 @functools.cache
@@ -122,9 +123,9 @@ def keeps_the_result(cli, name, source):
     return trained_weights(cli, scenario, source) == trained_weights(cli, scenario, None)
 
 
-def main(cli):
+def main(cli, *names):
     wrong = 0
-    for name in NAMES:
+    for name in names or NAMES:
         cases = list(mutants(name))
         with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
             points = pool.map(lambda case: correctness_points(cli, case[1]), cases)
@@ -138,4 +139,4 @@ def main(cli):
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]))
+    sys.exit(main(*sys.argv[1:]))
