@@ -98,9 +98,13 @@ set_search_paths() {
     for plugin in "$lib"/plugins/*/*.so; do patchelf --remove-rpath "$plugin"; done
     for program in ringside ringside-draw; do patchelf --add-needed libringside-resources.so "$top/bin/$program"; done
     for program in "$top"/bin/ringside*; do patchelf --force-rpath --set-rpath '$ORIGIN/../lib/ringside' "$program"; done
-    # Prefer the system's libexpat: Debian 12's is the only bundled library that needs glibc 2.36.
+    # Prefer the system's libexpat and libarchive: Debian 12's are the only bundled libraries that need glibc 2.36.
     mkdir "$lib/fallback"
-    mv "$lib"/libexpat.so.* "$lib/fallback"
+    mv "$lib"/libexpat.so.* "$lib"/libarchive.so.* "$lib/fallback"
+    for program in ringside-cli ringside-draw; do
+        patchelf --force-rpath --set-rpath \
+            "\$ORIGIN/../lib/ringside:/usr/lib/$(uname -m)-linux-gnu:/usr/lib64:\$ORIGIN/../lib/ringside/fallback" "$top/bin/$program"
+    done
     patchelf --set-rpath "\$ORIGIN:/usr/lib/$(uname -m)-linux-gnu:/usr/lib64:\$ORIGIN/fallback" "$lib/libfontconfig.so.1"
 }
 

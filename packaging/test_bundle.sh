@@ -50,7 +50,7 @@ if git -C "$root" ls-files 2>/dev/null | sort | comm -23 - "$work/source" | grep
 fi
 
 # This also covers the Wayland plugins, which are not started below.
-system='ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s|expat)\.so.*'
+system='ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s|expat|archive)\.so.*'
 for needed in $(find "$top/bin" "$top/lib" -type f ! -name qt.conf -exec objdump -p {} + |
     awk '$1 == "NEEDED" { print $2 }' | sort -u | grep -vxE "$system"); do
     [ -f "$top/lib/ringside/$needed" ] || fail "$needed is not in the archive"

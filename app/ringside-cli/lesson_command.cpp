@@ -2,10 +2,12 @@
 #include "app/ringside-cli/command_runs.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/exports.h"
+#include "app/ringside-cli/lesson_hand_ins.h"
 #include "app/ringside-cli/lesson_texts.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
+#include "engine/base/shown_text.h"
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_check.h"
 #include "engine/lesson/lesson_files.h"
@@ -35,6 +37,7 @@ struct GradeArguments {
     std::string lessons;
     std::vector<std::string> only;
     std::string feedback;
+    GradeExportArguments exports;
 };
 
 /// Cluster seconds of the longest run that is made for real, in class mode.
@@ -147,22 +150,50 @@ int writeFeedback(const std::string& folder, const GradeBook& book, SimulatedFac
     return code;
 }
 
-int gradeFiles(const GradeArguments& arguments) {
-    std::vector<HandInFile> files;
-    bool anyFile = false;
-    for (const std::string& path : arguments.files) {
-        files.push_back(loadHandIn(path));
-        if (!files.back().error.empty())
-            say("warning: " + files.back().error);
-        std::error_code ignored;
-        anyFile = anyFile || std::filesystem::is_regular_file(path, ignored);
+ExportedGrade exportedLessonGrade(const GradeBook& book, const StudentGrade& student) {
+    if (student.lessons.empty())
+        return {std::nullopt, submissions::shortList(student.remarks), {}};
+    ExportedGrade grade{student.points(), {}, {}};
+    for (std::size_t i = 0; i < book.lessons.size(); ++i)
+        grade.criteria.push_back({book.lessons[i]->name, book.lessons[i]->title,
+            student.lessons[i].points(), lessonPoints, {}});
+    return grade;
+}
+
+/// Adds what is known about each row's origin, and returns the names of its columns.
+std::vector<std::string> addOrigins(GradeBook& book, const LessonHandIns& handIns) {
+    for (std::size_t i = 0; i < book.students.size(); ++i) {
+        StudentGrade& student = book.students[i];
+        const submissions::Submission& submission = handIns.submissions[i];
+        student.remarks.insert(
+            student.remarks.end(), handIns.remarks[i].begin(), handIns.remarks[i].end());
+        student.showsPoints = handIns.isNamedFile[i] || !student.typedId.empty();
+        student.extraCells
+            = {shownText(submission.path), std::to_string(book.lessons.size() * lessonPoints)};
+        for (const std::string& cell : identityCells(submission.identity))
+            student.extraCells.push_back(shownText(cell));
     }
+    std::vector<std::string> columns = identityColumns();
+    columns.insert(columns.begin(), {"file", "max_points"});
+    return columns;
+}
+
+int gradeFiles(const GradeArguments& arguments) {
+    const LessonHandIns handIns = loadLessonHandIns(arguments.files, arguments.exports);
     const std::vector<Lesson> lessons = lessonsToGrade(arguments);
+    const GradeExport exports(arguments.exports, handIns.submissions,
+        arguments.only.size() == 1 ? arguments.only[0] : "");
     SimulatedFacts facts;
-    const GradeBook book = gradeHandIns(files, lessons, facts, arguments.only);
-    std::cout << gradesCsv(book) << std::flush;
-    if (!anyFile)
+    GradeBook book = gradeHandIns(handIns.files, lessons, facts, arguments.only);
+    const std::vector<std::string> extraColumns = addOrigins(book, handIns);
+    std::cout << gradesCsv(book, extraColumns) << std::flush;
+    if (!handIns.anyFile)
         return exitCode::fileTrouble;
+    std::vector<ExportedGrade> grades;
+    grades.reserve(book.students.size());
+    for (const StudentGrade& student : book.students)
+        grades.push_back(exportedLessonGrade(book, student));
+    exports.write(grades, int(book.lessons.size()) * lessonPoints);
     return arguments.feedback.empty() ? exitCode::done
                                       : writeFeedback(arguments.feedback, book, facts);
 }
@@ -184,9 +215,12 @@ void addCheck(CLI::App& command, Chosen& chosen) {
 
 void addGrade(CLI::App& command, Chosen& chosen) {
     const auto [grade, arguments] = addCommand(command, chosen, "grade",
-        "Grade homework against recomputed answers. Writes one CSV row per submitted file",
+        "Grade homework against recomputed answers. Writes one CSV row per file, or per student in "
+        "a folder",
         gradeFiles);
-    addValue(grade, "FILE", arguments.files, "Answer files that the students handed in (*.answers)")
+    addValue(grade, "FILE", arguments.files,
+        "Answer files (*.answers), or a folder or zip file with them, such as a download from "
+        "Canvas or Moodle")
         ->required();
     addValue(grade, "--lessons", arguments.lessons, "Also load custom lessons from this folder",
         "FOLDER");
@@ -194,6 +228,7 @@ void addGrade(CLI::App& command, Chosen& chosen) {
         ->allow_extra_args(false);
     addValue(grade, "--to", arguments.feedback,
         "Write a feedback file for each student to this folder", "FOLDER");
+    addGradeExportOptions(grade, arguments.exports);
 }
 
 struct PageArguments {

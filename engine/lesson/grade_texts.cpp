@@ -66,18 +66,25 @@ std::string studentFileName(const std::string& id) {
     return name.replace(others, QStringLiteral("-")).toStdString();
 }
 
-std::string gradesCsv(const GradeBook& book) {
+std::string gradesCsv(const GradeBook& book, const std::vector<std::string>& extraColumns) {
+    const auto endOfRow = [](const std::vector<std::string>& cells) {
+        std::string text;
+        for (const std::string& cell : cells)
+            text += ',' + csvText(cell);
+        return text + "\r\n";
+    };
     std::string text = "student,points,of";
     for (const Lesson* lesson : book.lessons)
         text += ',' + csvText(lesson->name);
-    text += ",remarks\r\n";
+    text += ",remarks" + endOfRow(extraColumns);
     for (const StudentGrade& student : book.students) {
-        text += csvText(student.student) + ',' + std::to_string(student.points()) + ','
+        text += csvText(student.student) + ','
+            + (student.showsPoints ? std::to_string(student.points()) : "") + ','
             + std::to_string(book.lessons.size() * lessonPoints);
         for (std::size_t i = 0; i < book.lessons.size(); ++i)
             text += ','
                 + (student.lessons.empty() ? "" : std::to_string(student.lessons[i].points()));
-        text += ',' + csvText(joined(student.remarks)) + "\r\n";
+        text += ',' + csvText(joined(student.remarks)) + endOfRow(student.extraCells);
     }
     return text;
 }

@@ -33,6 +33,8 @@ struct StudentGrade {
     std::string name;
     std::vector<LessonGrade> lessons; ///< as in GradeBook; empty: the file cannot be read
     std::vector<std::string> remarks; ///< sentences without a full stop: reasons to talk
+    bool showsPoints = true; ///< false: the CSV leaves them empty
+    std::vector<std::string> extraCells; ///< for the CSV's extra columns
     int points() const;
 };
 
@@ -58,8 +60,8 @@ GradeBook gradeHandIns(const std::vector<HandInFile>& files, const std::vector<L
 /// A student ID as a file name: letters and digits of any script, and hyphens for all else.
 std::string studentFileName(const std::string& id);
 
-/// student,points,of,LESSON...,remarks: a row a student.
-std::string gradesCsv(const GradeBook&);
+/// student,points,of,LESSON...,remarks: a row a student. The extra columns follow those.
+std::string gradesCsv(const GradeBook&, const std::vector<std::string>& extraColumns = {});
 /// What a student gets back: own numbers, right answers, and the thoughts behind wrong ones.
 std::string feedbackText(
     const GradeBook&, const StudentGrade&, const QuantityWords&, SimulatedFacts&);

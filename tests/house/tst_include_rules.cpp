@@ -40,12 +40,13 @@ Rules projectRules() {
             {"zmq", {"engine/hosts", "engine/process"}}, {"Eigen/", {"engine/nn"}},
             {"sqlite3", {"engine/record", "engine/library", "engine/fork"}},
             {"zlib", {"engine/data", "engine/import"}}, {"utf8proc", {"engine/base"}},
+            {"archive", {"engine/submissions"}}, {"yaml-cpp/", {"engine/submissions"}},
             {"nlohmann/",
                 {"engine/prediction", "engine/scenario", "engine/process", "engine/record",
                     "engine/results", "engine/library", "engine/compare", "engine/export",
                     "engine/run", "engine/hosts", "engine/explain", "engine/sweep", "engine/lesson",
-                    "engine/table", "engine/data", "engine/import", "engine/python", "views",
-                    "app"}},
+                    "engine/table", "engine/data", "engine/import", "engine/python",
+                    "engine/submissions", "views", "app"}},
             {"CLI/", {"app"}}},
         qtSubsetHeaders()};
     const QRegularExpression depends(R"(ringside_depends\(([^)]*)\))");

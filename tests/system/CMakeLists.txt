@@ -65,3 +65,6 @@ add_test(NAME python_training COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tes
 set_tests_properties(python_allreduce python_training PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT
   "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
 ringside_test_without_avx512(cli_machines)
+add_test(NAME lms_grading COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lms_grading.py -v)
+set_tests_properties(lms_grading PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
+  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")

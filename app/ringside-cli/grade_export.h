@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/python/assignment.h"
+#include "engine/submissions/download.h"
+#include "engine/submissions/gradebook_match.h"
+
+#include <CLI/CLI.hpp>
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// The options that `assignment grade` and `lesson grade` share.
+struct GradeExportArguments {
+    std::string gradebook, gradebookTo, gradebookColumn, gradescope;
+
+    submissions::PlainFolder plainFolder() const {
+        return gradescope.empty() ? submissions::PlainFolder::Class
+                                  : submissions::PlainFolder::OneStudent;
+    }
+};
+void addGradeExportOptions(CLI::App&, GradeExportArguments&);
+
+/// Reads a folder or an archive, protects its files from being overwritten, and prints warnings.
+submissions::Download loadDownload(
+    const std::string& source, const submissions::ExpectedFile&, const GradeExportArguments&);
+
+/// The CSV columns lms, lms_id, name, email and late.
+std::vector<std::string> identityColumns();
+std::vector<std::string> identityCells(const submissions::Identity&);
+
+struct ExportedGrade {
+    std::optional<int> points; ///< nothing if the submission was not graded
+    std::string remark; ///< what the criteria do not say
+    std::vector<python::Criterion> criteria;
+};
+
+/// The filled-in gradebook and Gradescope's results.
+class GradeExport {
+public:
+    /// Checks all that it can before grading starts. Throws FileError and ScenarioError.
+    GradeExport(GradeExportArguments, std::span<const submissions::Submission>,
+        const std::string& assignment);
+    /// One grade per submission.
+    void write(std::span<const ExportedGrade>, int maxPoints) const;
+
+private:
+    GradeExportArguments m_arguments;
+    std::optional<submissions::Gradebook> m_gradebook;
+    submissions::GradebookMatch m_match;
+};
+
+} // namespace ringside

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/ringside-cli/grade_export.h"
+#include "engine/lesson/grading.h"
+#include "engine/submissions/submission.h"
+
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// What `lesson grade` has read. The vectors have one element per row.
+struct LessonHandIns {
+    std::vector<HandInFile> files;
+    std::vector<submissions::Submission> submissions; ///< whose path is the row's file
+    std::vector<std::vector<std::string>> remarks; ///< on the choice among a student's files
+    std::vector<bool> isNamedFile; ///< rather than found in a folder or an archive
+    bool anyFile = false;
+};
+
+/// A file gives one row, and a folder or an archive one per student.
+LessonHandIns loadLessonHandIns(const std::vector<std::string>& paths, const GradeExportArguments&);
+
+} // namespace ringside

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/submissions/notebook.h"
+
+#include "engine/base/error.h"
+#include "engine/base/text_encoding.h"
+#include "engine/scenario/json_text.h"
+#include "engine/scenario/python_code.h"
+#include "engine/submissions/names.h"
+#include "engine/submissions/python_lines.h"
+#include "engine/submissions/required_code.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace ringside::submissions {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr std::string_view cellMarker = "# %% cell ";
+constexpr std::string_view whitespace = " \t\r\n";
+
+std::string_view withoutLeadingSpace(std::string_view text) {
+    return text.substr(std::min(text.find_first_not_of(whitespace), text.size()));
+}
+
+/// The position after the JSON string that starts at `start`.
+std::size_t endOfJsonString(std::string_view text, std::size_t start) {
+    for (std::size_t i = start + 1; i < text.size(); ++i) {
+        if (text[i] == '"')
+            return i + 1;
+        if (text[i] == '\\')
+            ++i;
+    }
+    return text.size();
+}
+
+/// Empties the objects and arrays that hold no code. They are most of a notebook, and may have NaN
+/// or half a surrogate pair, which the parser rejects. Line numbers stay the same.
+std::string withoutOutputs(std::string_view text) {
+    std::string result;
+    std::string_view lastString;
+    int skippedDepth = 0;
+    for (std::size_t i = 0; i < text.size();) {
+        const char c = text[i];
+        const std::string_view token = text.substr(i, c == '"' ? endOfJsonString(text, i) - i : 1);
+        const bool opens = c == '{' || c == '[';
+        if (skippedDepth > 0)
+            skippedDepth += int(opens) - int(c == '}' || c == ']');
+        if (skippedDepth == 0 || c == '\n')
+            result += token;
+        if (skippedDepth == 0 && opens
+            && (lastString == "\"outputs\"" || lastString == "\"metadata\""
+                || lastString == "\"attachments\""))
+            skippedDepth = 1;
+        if (c != ':' && whitespace.find(c) == whitespace.npos)
+            lastString = token;
+        i += token.size();
+    }
+    return result;
+}
+
+json parseNotebook(std::string_view text) {
+    if (text.find("\n<<<<<<< ") != text.npos)
+        throw FileError("the notebook has an unresolved Git merge conflict");
+    const std::string reduced = withoutOutputs(text.substr(0, text.find_last_not_of('\x1A') + 1));
+    try {
+        return parsedJson(reduced);
+    } catch (const json::parse_error& error) {
+        const auto before = std::string_view(reduced).substr(0, error.byte);
+        throw FileError("the notebook is damaged or incomplete (invalid JSON in line "
+            + std::to_string(std::ranges::count(before, '\n') + 1) + ')');
+    } catch (const json::exception&) {
+        throw FileError("the notebook is damaged (invalid JSON)");
+    }
+}
+
+std::string sourceOfCell(const json& cell) {
+    const json source = cell.value("source", cell.value("input", json())); // "input" in format 3
+    std::string text;
+    for (const json& line : source) { // a string iterates over itself
+        if (!line.is_string())
+            throw FileError("the notebook is damaged (the source of a cell is not text)");
+        text += line.get_ref<const std::string&>();
+    }
+    return withUnixLineEnds(text);
+}
+
+/// Nothing if the text is not JSON.
+std::optional<std::vector<std::string>> codeCellsOf(std::string_view text) {
+    const std::string_view start = withoutLeadingSpace(text);
+    if (foldedText(start.substr(0, 14)) == "<!doctype html" || start.starts_with("<html"))
+        throw FileError("it is a web page, not Python code or a notebook");
+    if (start.starts_with("%PDF-") || start.starts_with("PK\3\4") || start.starts_with("{\\rtf"))
+        throw FileError("it is a PDF, RTF or zip file, not Python code or a notebook");
+    if (!start.starts_with('{'))
+        return std::nullopt;
+    const json notebook = parseNotebook(text);
+    std::vector<std::string> cells;
+    bool hasCells = false;
+    for (const json& sheet : notebook.value("worksheets", json::array({notebook}))) {
+        if (!sheet.contains("cells") || !sheet["cells"].is_array())
+            continue;
+        hasCells = true;
+        for (const json& cell : sheet["cells"])
+            if (cell.contains("cell_type") && cell["cell_type"] == "code")
+                cells.push_back(sourceOfCell(cell));
+    }
+    if (!hasCells)
+        throw FileError("it is JSON, but not a notebook: it has no cells");
+    return cells;
+}
+
+/// IPython accepts a cell that is indented as a whole.
+std::string dedented(const std::string& cell) {
+    const std::vector<LogicalLine> lines = logicalLines(cell);
+    if (lines.empty() || lines[0].indent == 0)
+        return cell;
+    const std::string_view indent = lines[0].text.substr(0, lines[0].indent);
+    std::string result;
+    for (const std::string_view line : splitAt(cell, '\n'))
+        (result += line.substr(line.starts_with(indent) ? indent.size() : 0)) += '\n';
+    result.pop_back();
+    return result;
+}
+
+/// `words` are those of the line "%%writefile [-a] PATH".
+void addWrittenFile(
+    std::vector<std::string_view> words, const std::string& body, std::vector<PythonCode>& files) {
+    const bool append = std::erase(words, "-a") + std::erase(words, "--append") > 0;
+    std::string path(words.back());
+    std::erase_if(path, [](char c) { return c == '"' || c == '\''; });
+    if (path.starts_with('/') || path.starts_with('.')) // such as Colab's /content
+        path = baseName(path);
+    if (kindOfName(path) != FileKind::Python)
+        return;
+    auto file = std::ranges::find(files, path, &PythonCode::fileName);
+    if (file == files.end())
+        file = files.insert(file, {path, {}});
+    file->source
+        = (append ? file->source : "") + withoutMagics(body) + (body.ends_with('\n') ? "" : "\n");
+}
+
+/// The part of a cell that the notebook's kernel runs as Python.
+std::string pythonOfCell(const std::string& cell, std::vector<PythonCode>& files) {
+    const std::vector<LogicalLine> lines = logicalLines(cell);
+    if (lines.empty() || !lines[0].tokens[0].starts_with("%%"))
+        return dedented(withoutMagics(cell));
+    const std::string_view magic = lines[0].tokens[0];
+    std::vector<std::string_view> words = splitAt(magic, ' ');
+    std::erase(words, "");
+    const std::size_t bodyStart = magic.data() + magic.size() + 1 - cell.data();
+    if (words[0] == "%%writefile" || words[0] == "%%file")
+        addWrittenFile(words, cell.substr(std::min(bodyStart, cell.size())), files);
+    const bool runsBody = words[0] == "%%time" || words[0] == "%%capture" || words[0] == "%%prun";
+    return runsBody ? withoutMagics(cell) : "";
+}
+
+} // namespace
+
+std::string withOnlyCode(std::string bytes) {
+    std::string text = decodeText(std::move(bytes)).text;
+    if (withoutLeadingSpace(text).empty())
+        throw FileError("it is empty");
+    if (const auto cells = codeCellsOf(text)) {
+        json list = json::array();
+        for (const std::string& source : *cells)
+            list.push_back({{"cell_type", "code"}, {"source", source}});
+        text = jsonText(json{{"cells", std::move(list)}});
+    }
+    if (text.size() > maxPythonSourceBytes)
+        throw FileError("it has more than 1 MiB of code");
+    return text;
+}
+
+std::vector<PythonCode> pythonFilesIn(const std::string& name, std::string bytes) {
+    const std::string text = decodeText(std::move(bytes)).text;
+    auto cells = codeCellsOf(text);
+    if (!cells)
+        return {{name, withoutMagics(withUnixLineEnds(text))}};
+    std::vector<PythonCode> files;
+    for (std::string& cell : *cells)
+        cell = pythonOfCell(cell, files);
+    PythonCode notebook{name, {}};
+    int number = 0;
+    for (const std::string& cell : withOnlyRequiredCode(*cells))
+        notebook.source += std::string(cellMarker) + std::to_string(++number) + '\n' + cell + '\n';
+    files.insert(files.begin(), std::move(notebook));
+    return files;
+}
+
+std::string withCellLocations(std::string message, const PythonCode& code) {
+    if (!code.source.starts_with(cellMarker))
+        return message;
+    const std::vector<std::string_view> lines = splitAt(code.source, '\n');
+    const std::string prefix = code.fileName + ':';
+    for (std::size_t at = 0; (at = message.find(prefix, at)) != message.npos; ++at) {
+        const std::size_t start = at + prefix.size();
+        const std::string digits
+            = message.substr(start, message.find_first_not_of("0123456789", start) - start);
+        const std::size_t line = digits.empty() || digits.size() > 7 ? 0 : std::stoul(digits);
+        if (line == 0 || line > lines.size())
+            continue;
+        std::size_t marker = line - 1;
+        while (!lines[marker].starts_with(cellMarker))
+            --marker;
+        message.replace(start - 1, digits.size() + 1,
+            " (cell " + std::string(lines[marker].substr(cellMarker.size())) + ", line "
+                + std::to_string(line - 1 - marker) + ')');
+    }
+    return message;
+}
+
+} // namespace ringside::submissions

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ringside::submissions {
+
+inline constexpr std::size_t maxNotebookBytes = 64 << 20;
+
+/// A notebook with the same code, without outputs and text cells. Python source is returned as it
+/// is. Throws FileError with only the cause.
+std::string withOnlyCode(std::string bytes);
+
+/// The code in a Python file or a notebook, which are told apart by their contents. The first is
+/// named `name`: the file without magics, or the code cells, each after a line "# %% cell N". The
+/// others are what the notebook's %%writefile cells write. Throws FileError with only the cause.
+std::vector<PythonCode> pythonFilesIn(const std::string& name, std::string bytes);
+
+/// In a message about code from a notebook, turns "ring.ipynb:12" into "ring.ipynb (cell 3, line
+/// 4)". Only code cells are counted.
+std::string withCellLocations(std::string message, const PythonCode&);
+
+} // namespace ringside::submissions

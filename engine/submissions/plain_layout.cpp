@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/submissions/plain_layout.h"
+
+#include "engine/base/text_encoding.h"
+#include "engine/scenario/json_text.h"
+#include "engine/submissions/file_contents.h"
+#include "engine/submissions/program_choice.h"
+#include "engine/submissions/python_lines.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace ringside::submissions {
+
+namespace {
+
+/// The entries of a folder that have one name, such as ada.py and ada.ipynb.
+struct Branch {
+    std::string name;
+    std::vector<const Entry*> entries;
+};
+
+std::vector<Branch> branchesOf(
+    std::span<const Entry* const> entries, const ExpectedFile& expected) {
+    std::vector<Branch> branches;
+    std::map<std::string, std::size_t> indexByName;
+    for (const Entry* entry : entries) {
+        if (!canBeSubmission(*entry, expected))
+            continue;
+        const std::string name
+            = entry->kind == FileKind::Folder ? entry->name : stemOf(entry->name);
+        const auto [found, isNew] = indexByName.emplace(name, branches.size());
+        if (isNew)
+            branches.push_back({name, {}});
+        branches[found->second].entries.push_back(entry);
+    }
+    return branches;
+}
+
+template <typename Predicate>
+bool anyFileIn(const Entry& entry, const Predicate& predicate) {
+    return (entry.text && predicate(entry))
+        || std::ranges::any_of(
+            entry.children, [&](const auto& child) { return anyFileIn(*child.second, predicate); });
+}
+
+/// Whether it has a file that defines the assignment's function, or an empty one in its place.
+bool holdsAnswer(const Branch& branch, const ExpectedFile& expected) {
+    const auto isAnswer = [&](const Entry& file) {
+        return file.kind != FileKind::Metadata
+            && decodeText(*file.text).text.find("def " + expected.function) != std::string::npos;
+    };
+    return std::ranges::any_of(branch.entries, [&](const Entry* entry) {
+        return (entry->text && entry->text->empty()) || anyFileIn(*entry, isAnswer);
+    });
+}
+
+std::size_t countExpectedIn(const Branch& branch, const ExpectedFile& expected) {
+    std::size_t count = 0;
+    for (const Entry* entry : branch.entries)
+        count = std::max(count, countExpectedFiles(*entry, expected));
+    return count;
+}
+
+/// Whether it names a part of a project rather than a student. With `numbered`, "hw2" does too.
+bool isProjectName(const std::string& name, const ExpectedFile& expected, bool numbered) {
+    static constexpr std::string_view known[]{"allreduce", "app", "archive", "assignment",
+        "attempt", "backup", "bench", "benchmark", "bin", "build", "check", "code", "config",
+        "conftest", "copy", "data", "debug", "demo", "dist", "doc", "docs", "draft", "example",
+        "examples", "exercise", "figures", "final", "helper", "helpers", "homework", "hw", "images",
+        "impl", "lab", "lib", "main", "mlp", "my", "naive", "new", "notebook", "notebooks", "notes",
+        "old", "output", "plot", "plots", "project", "python", "report", "results", "ringside",
+        "run", "scratch", "scripts", "setup", "solution", "source", "src", "starter", "submission",
+        "task", "template", "tmp", "tools", "train", "util", "utils", "v", "version", "work"};
+    std::vector<std::string> words = wordsOf(name);
+    if (!words.empty() && (words[0] == "test" || words[0] == "tests" || words.back() == "test"))
+        return true;
+    if (numbered) {
+        for (std::string& word : words)
+            word.erase(word.find_last_not_of("0123456789") + 1);
+        std::erase(words, "");
+    }
+    return !words.empty() && std::ranges::all_of(words, [&](const std::string& word) {
+        return std::ranges::count(known, word) > 0 || word == stemOf(expected.name);
+    });
+}
+
+/// The top-level names that the folder's own files import.
+std::set<std::string> importsIn(const Entry& folder) {
+    std::set<std::string> names;
+    for (const auto& [key, child] : folder.children)
+        if (child->text && child->kind == FileKind::Python)
+            for (const std::string& module : importedModules(decodeText(*child->text).text))
+                names.insert(module.substr(0, module.find('.')));
+    return names;
+}
+
+bool holdsGroup(const Branch& branch, const ExpectedFile& expected) {
+    return std::ranges::any_of(branch.entries, [&](const Entry* entry) {
+        return entry->kind == FileKind::Folder && isGroupFolder(*entry, expected);
+    });
+}
+
+bool isStrayStarter(const Entry& entry, const ExpectedFile& expected) {
+    return hasExpectedName(entry, expected) && entry.text
+        && isStarter(decodeText(*entry.text).text, expected);
+}
+
+bool isGroupOfPrograms(const Entry& folder, const ExpectedFile& expected) {
+    bool hasStarter = false;
+    for (const auto& [key, child] : folder.children) {
+        if (isStrayStarter(*child, expected))
+            hasStarter = true;
+        else if (hasExpectedName(*child, expected))
+            return false;
+    }
+    std::vector<Branch> branches = branchesOf(childrenOf(folder), expected);
+    if (branches.size() == 1)
+        return holdsGroup(branches[0], expected);
+    std::size_t copies = 0;
+    for (const Branch& branch : branches)
+        copies += countExpectedIn(branch, expected);
+    const std::set<std::string> imported = importsIn(folder);
+    std::erase_if(branches, [&](const Branch& branch) {
+        return isProjectName(branch.name, expected, copies == 1)
+            || (imported.contains(branch.name) && !holdsAnswer(branch, expected));
+    });
+    const auto hasFile
+        = [&](const Branch& branch) { return countExpectedIn(branch, expected) > 0; };
+    if (copies == 1 && !hasStarter && std::ranges::none_of(branches, hasFile))
+        return false;
+    // Beside the assignment's file, only another answer is evidence of another student.
+    if (copies == 1 || hasStarter)
+        std::erase_if(branches, [&](const Branch& branch) {
+            return !hasFile(branch) && !holdsAnswer(branch, expected);
+        });
+    return branches.size() > 1 || (branches.size() == 1 && holdsGroup(branches[0], expected));
+}
+
+/// A hand-in without a readable student ID counts as another student's.
+bool isGroupOfAnswers(const Entry& folder) {
+    std::vector<SubmittedFile> files;
+    collectFiles(folder, {}, {}, files);
+    std::set<std::string> students;
+    for (const SubmittedFile& file : files) {
+        if (file.kind != FileKind::Answers)
+            continue;
+        const auto handIn = parsedJsonIfAny(file.text ? decodeText(*file.text).text : "");
+        students.insert(handIn.contains("student") ? jsonText(handIn["student"]) : file.path);
+    }
+    return students.size() > 1;
+}
+
+Submission submissionOf(const Branch& branch, const std::string& path) {
+    Submission submission{branch.name, {}, childPath(path, branch.entries[0]->name), {}};
+    for (const Entry* entry : branch.entries)
+        collectFiles(*entry, entry->kind == FileKind::Folder ? "" : entry->name,
+            childPath(path, entry->name), submission.files);
+    return submission;
+}
+
+} // namespace
+
+std::vector<const Entry*> childrenOf(const Entry& folder) {
+    std::vector<const Entry*> children;
+    children.reserve(folder.children.size());
+    for (const auto& [key, child] : folder.children)
+        children.push_back(child.get());
+    return children;
+}
+
+bool canBeSubmission(const Entry& entry, const ExpectedFile& expected) {
+    return !entry.name.starts_with("__") && !(entry.isEnvironment && entry.children.empty())
+        && (entry.isContainer() || isExpectedKind(entry.kind, expected));
+}
+
+bool isGroupFolder(const Entry& folder, const ExpectedFile& expected) {
+    return expected.name.empty() ? isGroupOfAnswers(folder) : isGroupOfPrograms(folder, expected);
+}
+
+std::vector<Submission> plainSubmissions(std::span<const Entry* const> entries,
+    const std::string& path, const ExpectedFile& expected, std::vector<std::string>& ignored) {
+    for (const Entry* entry : entries)
+        if (!canBeSubmission(*entry, expected))
+            ignored.push_back(childPath(path, entry->name));
+    std::vector<Submission> found;
+    for (Branch& branch : branchesOf(entries, expected)) {
+        const auto group = std::ranges::find(branch.entries, FileKind::Folder, &Entry::kind);
+        if (group != branch.entries.end() && isGroupFolder(**group, expected)) {
+            const std::string groupPath = childPath(path, branch.name);
+            std::vector<const Entry*> members;
+            for (const Entry* child : childrenOf(**group)) {
+                if (!expected.name.empty() && isStrayStarter(*child, expected))
+                    ignored.push_back(childPath(groupPath, child->name));
+                else
+                    members.push_back(child);
+            }
+            for (Submission& member : plainSubmissions(members, groupPath, expected, ignored)) {
+                member.student = childPath(branch.name, member.student);
+                found.push_back(std::move(member));
+            }
+            branch.entries.erase(group);
+        }
+        if (!branch.entries.empty())
+            found.push_back(submissionOf(branch, path));
+    }
+    return found;
+}
+
+} // namespace ringside::submissions

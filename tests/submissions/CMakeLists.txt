@@ -1,0 +1,3 @@
+ringside_test(submissions)
+ringside_test(notebook)
+ringside_test(gradebook)

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/error.h"
+#include "engine/base/export_file.h"
+#include "engine/scenario/json_text.h"
+#include "engine/submissions/notebook.h"
+#include "engine/submissions/program_files.h"
+
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringside;
+using namespace ringside::submissions;
+
+namespace {
+
+std::string notebookOf(const std::vector<std::string>& cells) {
+    std::string list = R"({"cell_type": "markdown", "source": ["def allreduce"]})";
+    for (const std::string& cell : cells)
+        list += R"(, {"cell_type": "code", "outputs": [{"x": NaN, "y": "]\ud83d"}], "source": )"
+            + jsonText(nlohmann::json(cell)) + '}';
+    return "{\"cells\": [" + list + "]}";
+}
+
+QStringList codeLinesOf(const std::vector<std::string>& cells) {
+    return QString::fromStdString(
+        pythonFilesIn("n.ipynb", withOnlyCode(notebookOf(cells)))[0].source)
+        .split('\n')
+        .filter(QRegularExpression("^[^#]"));
+}
+
+} // namespace
+
+class TestNotebook : public QObject {
+    Q_OBJECT
+private slots:
+    void magicsBecomeBlankLines() {
+        const std::string kept = "x = (a\n  % b\n  != c)\ns = '''\n!keep\n'''\n";
+        QCOMPARE(pythonFilesIn("r.py",
+                     "%%writefile r.py\r\n!pip install it's\nif a:\n  %time f()\ny = !ls\nnp.sum?\n"
+                         + kept)[0]
+                     .source,
+            "\n\nif a:\n  pass\n\n\n" + kept);
+    }
+
+    void onlyRequiredStatementsRun() {
+        const QStringList required{"import numpy as np", "TAG, (A, B) = 1, (2, 3)", "table = {}",
+            "table[0] = A", "def init():", "    global late", "    late = 1", "init()", "@wrap",
+            "def allreduce(comm, grad, n=B):", "    for i in np.arange(late):",
+            "        size = f'{TAG}'", "        print(table, size, comm, grad, i)"};
+        QCOMPARE(codeLinesOf({"import matplotlib.pyplot as plt\npip install x",
+                     required.join('\n').toStdString(), "comm = Fake(\nsize = 1/0",
+                     "grad = load()\nnp.testing.assert_equal(1, 2)\nallreduce(comm, grad)",
+                     "for i in range(9):\n    fail()\nelse:\n    step = 1", "%%bash\nTAG=2"}),
+            required);
+        QCOMPARE(codeLinesOf({"%%time\nPARALLELISM = 'tensor'", "  def step(c, m):\n    pass"}),
+            (QStringList{"PARALLELISM = 'tensor'", "def step(c, m):", "  pass"}));
+    }
+
+    void linesAreReportedByCell() {
+        const PythonCode code
+            = pythonFilesIn("n.ipynb", notebookOf({"a\nb", "\ndef allreduce(c, g):\n  x"}))[0];
+        QCOMPARE(code.source.substr(code.source.find("def")), "def allreduce(c, g):\n  x\n");
+        QCOMPARE(withCellLocations("at n.ipynb:7: no; n.ipynb:99", code),
+            "at n.ipynb (cell 2, line 3): no; n.ipynb:99");
+    }
+
+    void writtenFilesAndNeighboursFormTheProgram() {
+        const QTemporaryDir folder;
+        const std::string root = folder.path().toStdString() + '/';
+        writeFile(root + "b.py", "n = 1");
+        writeFile(root + "unused.py", "");
+        writeFile(root + "n.ipynb",
+            notebookOf(
+                {"%%writefile a.py\nfrom b import n", "%%writefile /content/ring.py\nimport a",
+                    "%%writefile -a ring.py\ndef allreduce(c, g): pass\n",
+                    "!ringside-cli check ring.py"}));
+        const python::Program expected{{"ring.py", "import a\ndef allreduce(c, g): pass\n"},
+            {{"a.py", "from b import n\n"}, {"b.py", "n = 1"}}};
+        QVERIFY(readProgramFile(root + "n.ipynb") == expected);
+    }
+
+    void otherFormsAreReadOrRefused() {
+        QCOMPARE(
+            pythonFilesIn("n",
+                R"({"worksheets": [{"cells": [{"cell_type": "code", "input": ["allreduce", " = 1"]}]}]})")
+                [0]
+                    .source,
+            "# %% cell 1\nallreduce = 1\n");
+        QCOMPARE(withOnlyCode("x = 1"), "x = 1");
+        for (const char* text : {"", "{\"cells\": [", "{}", "\n<!DOCTYPE html>",
+                 R"({"cells": [{"cell_type": "code", "source": 1}]})"})
+            QVERIFY_THROWS_EXCEPTION(FileError, withOnlyCode(text));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestNotebook)
+#include "tst_notebook.moc"
