@@ -266,9 +266,10 @@ void readRows(const Sheet& sheet, std::size_t column, Gradebook& book) {
             throw FileError("line " + std::to_string(record.line)
                 + " has more cells than the header; is a name with a comma missing its quotes?");
         GradebookRow row = rowOf(sheet, columns, record, column);
-        const bool isMaximum = std::ranges::any_of(record.cells, [](std::string_view cell) {
-            return cell.size() < 30 && headerKey(cell) == "pointspossible";
-        });
+        // Canvas's row "Points Possible", whatever its label has become.
+        const bool isMaximum = sheet.kind == SheetKind::Canvas && row.id.empty()
+            && (headerKey(row.name) == "pointspossible"
+                || (book.rows.empty() && !book.maxGrade && gradeNumber(row.grade)));
         if (isMaximum && !row.grade.empty())
             setMaxGrade(book, row.grade, row.line);
         if (isMaximum || row.grade == book.column

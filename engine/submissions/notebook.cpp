@@ -77,6 +77,13 @@ json parseNotebook(std::string_view text) {
     }
 }
 
+bool isCodeCell(const json& cell) {
+    const json type = cell.is_object() ? cell.value("cell_type", json()) : json();
+    if (type != "code" && type != "markdown" && type != "raw" && type != "heading")
+        throw FileError("the notebook is damaged (a cell has no valid cell_type)");
+    return type == "code";
+}
+
 std::string sourceOfCell(const json& cell) {
     const json source = cell.value("source", cell.value("input", json())); // "input" in format 3
     std::string text;
@@ -105,7 +112,7 @@ std::optional<std::vector<std::string>> codeCellsOf(std::string_view text) {
             continue;
         hasCells = true;
         for (const json& cell : sheet["cells"])
-            if (cell.contains("cell_type") && cell["cell_type"] == "code")
+            if (isCodeCell(cell))
                 cells.push_back(sourceOfCell(cell));
     }
     if (!hasCells)
@@ -169,6 +176,8 @@ std::string withOnlyCode(std::string bytes) {
         for (const std::string& source : *cells)
             list.push_back({{"cell_type", "code"}, {"source", source}});
         text = jsonText(json{{"cells", std::move(list)}});
+    } else if (text.find("\"cell_type\"") != text.npos) {
+        throw FileError("the notebook is damaged (there is text before its JSON)");
     }
     if (text.size() > maxPythonSourceBytes)
         throw FileError("it has more than 1 MiB of code");

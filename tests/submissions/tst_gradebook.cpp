@@ -79,6 +79,11 @@ private slots:
                     .text.starts_with("\xEF\xBB\xBF"));
     }
 
+    void theMaximumNeedsNoEnglishLabel() {
+        QCOMPARE(parseGradebook("Student,ID,R (1)\nMögliche Punkte,,25\nA,1,", "", "").maxGrade,
+            std::optional(25.0));
+    }
+
     void unusableFilesAreRefused() {
         for (const char* text : {"", "PK\3\4", "a,b\n1,2\n", "Student,ID,Section\nA,1,B\n",
                  "Student,ID,R (1)\nDoe, Jane,1,5\n",

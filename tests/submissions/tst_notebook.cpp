@@ -88,7 +88,8 @@ private slots:
                     .source,
             "# %% cell 1\nallreduce = 1\n");
         QCOMPARE(withOnlyCode("x = 1"), "x = 1");
-        for (const char* text : {"", "{\"cells\": [", "{}", "\n<!DOCTYPE html>",
+        for (const char* text : {"", "{\"cells\": [", "{}", "// x\n{\"cell_type\": 1}",
+                 R"({"cells": [{"cell_type": "Code"}]})", "\n<!DOCTYPE html>",
                  R"({"cells": [{"cell_type": "code", "source": 1}]})"})
             QVERIFY_THROWS_EXCEPTION(FileError, withOnlyCode(text));
     }
