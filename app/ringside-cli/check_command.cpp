@@ -8,6 +8,8 @@
 #include "engine/python/step_check.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/submissions/notebook.h"
+#include "engine/submissions/program_files.h"
 
 #include <algorithm>
 #include <iostream>
@@ -91,14 +93,18 @@ std::string pythonCheckText(
 }
 
 int checkPythonFile(const PythonCheckArguments& arguments) {
-    const python::Program program{readPythonFile(arguments.file)};
+    const python::Program program = submissions::readProgramFile(arguments.file);
     const PythonCode& code = program.code;
     Interruption interruption;
     const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
     const python::Assignment* assignment = python::assignmentOf(code);
-    const python::CheckResult result = assignment
+    python::CheckResult result = assignment
         ? assignment->check(launcher, program)
         : python::checkStep(launcher, program, parallelismOf(code));
+    if (result.failure)
+        result.failure->text = submissions::withCellLocations(result.failure->text, code);
+    for (python::Finding& warning : result.warnings)
+        warning.text = submissions::withCellLocations(warning.text, code);
     nlohmann::ordered_json json = python::checkToJson(result);
     json["assignment"] = json["points"] = json["max_points"] = nullptr;
     json["criteria"] = nlohmann::ordered_json::array();
@@ -126,7 +132,7 @@ void addCheckCommand(CLI::App& program, Chosen& chosen) {
         "and cost. Exits with 0 if it is correct, and with 1 if not. The file runs with your "
         "permissions; this is not a sandbox",
         checkPythonFile);
-    addValue(command, "FILE", arguments.file, "The Python file")->required();
+    addValue(command, "FILE", arguments.file, "The Python file or Jupyter notebook")->required();
     command.add_flag("--json", arguments.json, "Print the result as JSON");
 }
 

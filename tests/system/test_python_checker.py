@@ -125,6 +125,14 @@ class CheckerTest(InScratchFolder):
             with self.subTest(line):
                 self.assertIn(message, self.check(body(line))["failure"]["message"])
 
+    def test_notebooks_and_modules_are_read(self):
+        Path("helpers.py").write_text("def half(x):\n    return x / 0\n")
+        cells = ["!pip install numpy\nfrom helpers import half", "def allreduce(comm, grad):\n    half(1)", "plot()"]
+        Path("ring.ipynb").write_text(json.dumps(
+            {"nbformat": 4, "cells": [{"cell_type": "code", "source": cell} for cell in cells]}))
+        self.assertIn("ring.ipynb (cell 2, line 2): ZeroDivisionError: division by zero (at helpers.py:2)",
+                      cli("check", "ring.ipynb").stdout)
+
     def test_generators_without_a_seed_repeat(self):
         source = body("print(np.random.default_rng().random(), np.random.RandomState().rand())")
         first, second = (self.check(source)["last_test"]["output"] for _ in range(2))
