@@ -62,8 +62,8 @@ std::string layoutText(const ParallelGrid& grid, bool isPipeline) {
 }
 
 /// The code could recompute seeded weights and samples, but only their failures can be repeated.
-/// Sparse and Large put exact zeros, and values around a million, into the activations.
-enum class TestInput : std::uint8_t { Seeded, Sparse, Large, Secret };
+/// Sparse, Large and Tiny put exact zeros, and values around 1e6 and 1e-12, into the messages.
+enum class TestInput : std::uint8_t { Seeded, Sparse, Large, Tiny, Secret };
 
 std::shared_ptr<const Dataset> testData(const Scenario& scenario, TestInput input) {
     Dataset data = *loadData(scenario, Part::Train);
@@ -72,6 +72,10 @@ std::shared_ptr<const Dataset> testData(const Scenario& scenario, TestInput inpu
             data.values[i] *= 1e6F;
         else if (input == TestInput::Sparse && i / static_cast<std::size_t>(data.features) % 4 == 0)
             data.values[i] = 0;
+    if (input == TestInput::Tiny)
+        for (std::vector<float>* numbers : {&data.values, &data.targets})
+            for (float& number : *numbers)
+                number *= 1e-12F;
     return std::make_shared<const Dataset>(std::move(data));
 }
 
@@ -186,10 +190,16 @@ Trained checkLayout(
         scenario.seed = secretSeed();
     else if (input != TestInput::Seeded)
         scenario.model.activation = Activation::Relu;
+    if (input == TestInput::Tiny) { // only in a regression do gradients shrink with the data
+        scenario.data.source = DataSource::Hyperplane;
+        scenario.model.layers.back() = 1;
+        scenario.model.loss = Loss::MeanSquaredError;
+    }
     checker.result().test = layoutText(layout.grid, layout.isPipeline)
         + (steps == testSteps || input != TestInput::Seeded ? ""
                                                             : ", in step " + std::to_string(steps))
         + (input == TestInput::Sparse ? ", with zeros in the input" : "")
+        + (input == TestInput::Tiny ? ", with tiny inputs" : "")
         + (input == TestInput::Large ? ", with large inputs" : "");
     TestModel actual(scenario, input), expected(scenario, input);
     Trained trained;
@@ -243,7 +253,7 @@ void checkWorkers(Checker& checker, int workers, Parallelism supported) {
         return;
     const TestLayout& last = layouts.back();
     if (workers == 2) // two terms add alike in any order, so rounding cannot switch a ReLU
-        for (const TestInput input : {TestInput::Sparse, TestInput::Large})
+        for (const TestInput input : {TestInput::Sparse, TestInput::Large, TestInput::Tiny})
             checkLayout(checker, last, input, 1);
     if (workers == 3) // a test compares only its last step
         for (const Step steps : {Step{1}, testSteps + 1})
