@@ -188,9 +188,9 @@ Trained checkLayout(
     scenario.training.steps = steps;
     if (input == TestInput::Secret)
         scenario.seed = secretSeed();
-    else if (input != TestInput::Seeded)
+    if (input != TestInput::Seeded && input != TestInput::Secret) {
+        // In a ReLU regression with zero biases, activations and gradients scale with the data.
         scenario.model.activation = Activation::Relu;
-    if (input == TestInput::Tiny) { // only in a regression do gradients shrink with the data
         scenario.data.source = DataSource::Hyperplane;
         scenario.model.layers.back() = 1;
         scenario.model.loss = Loss::MeanSquaredError;

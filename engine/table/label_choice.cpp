@@ -178,9 +178,6 @@ const TableColumn* LabelChooser::rivalOfLast(const ColumnList& others) const {
         return other > own || (other == own && isBinaryColumn(best) && !m_last.looksLikeClasses())
             ? &best
             : nullptr;
-    if (isAttributeName(m_last.name) && others.front() == &m_first && m_first.isText()
-        && other <= LabelHint::Weak && !best.looksLikeClasses())
-        return &m_first;
     if (other > LabelHint::None || isAttributeName(m_last.name))
         return &best;
     if (isBinaryColumn(m_last))

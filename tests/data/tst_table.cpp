@@ -254,7 +254,6 @@ private slots:
         add("sex is no rival", "sex,a,b,c,d\n", "%s,%a,%b,%n,%a\n", 5);
         add("price first", "price,area,furnishing\n", "%n,%a,%k\n", 3, "\"price\"");
         add("two named", "a,Class,satisfaction\n", "%a,%k,%s\n", 2, "\"satisfaction\"");
-        add("classes first", "tier,price,brand\n", "%k,%a,%s\n", 3, "\"tier\"");
         add("attribute last", "tree,a,year\n", "%k,%a,200%c\n", 3, "\"tree\"");
         add("mushrooms", "", "%s,%k,%k\n", 3, "1");
     }
