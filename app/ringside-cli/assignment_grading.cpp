@@ -30,6 +30,7 @@ struct GradedSubmission {
     std::string path;
     ExportedGrade grade;
     std::string feedback;
+    std::string choice = {}; ///< which file was graded, if there were several
 };
 
 /// Grades each distinct program once.
@@ -74,7 +75,7 @@ GradedSubmission gradeOneSubmission(const submissions::Submission& submission,
         grade.deductions.push_back(choice.remark);
     return {choice.path,
         {grade.points, python::feedbackText({0, grade.deductions, {}}), grade.criteria},
-        python::feedbackText(grade)};
+        python::feedbackText(grade), choice.remark};
 }
 
 void requireGradingOptions(const AssignmentGradingOptions& options) {
@@ -177,7 +178,8 @@ int gradeSubmissions(
             const std::optional<int> points = grades.emplace_back(result.grade).points;
             std::cout << shownText(submission.student + ": "
                 + (points ? std::to_string(*points) + " of " + std::to_string(python::maxPoints)
-                          : result.feedback))
+                          : result.feedback)
+                + (result.choice.empty() ? "" : ". " + result.choice))
                       << std::endl;
         }
     } catch (...) {

@@ -127,8 +127,14 @@ std::string choiceRemark(const std::vector<Candidate>& candidates, const python:
     }
     if (others.empty() && errors.empty() && !main.isWritten)
         return {};
-    return "Graded " + main.description() + (others.empty() ? "" : ", not " + shortList(others))
-        + '.' + (errors.empty() ? "" : ' ' + shortList(errors, 1) + '.');
+    const bool hasNamesake = std::ranges::any_of(candidates, [&](const Candidate& other) {
+        return other.name == main.name && other.file != main.file && !other.isWritten;
+    });
+    const std::string graded = hasNamesake && !main.isWritten
+        ? std::string(baseName(main.file->path))
+        : main.description();
+    return "Graded " + graded + (others.empty() ? "" : ", not " + shortList(others)) + '.'
+        + (errors.empty() ? "" : ' ' + shortList(errors, 1) + '.');
 }
 
 } // namespace

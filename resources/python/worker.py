@@ -384,7 +384,7 @@ def report(error: BaseException, program: Program) -> NoReturn:
             f". Here it is called {own_name}" if own_name else
             ". Pass the array first; collectives always sum, and a group is a comm of its own. See ringside.pyi")
     elif isinstance(error, ModuleNotFoundError):
-        text += ". Modules beside the file work in ringside-cli check and in grading; training needs a single file"
+        text += ". Hand in your own modules with the file. Training, unlike check, needs all code in one file"
     elif text == "BdbQuit":
         text = "the debugger cannot read from the keyboard here; use print()"
     fail(text)
