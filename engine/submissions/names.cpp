@@ -22,7 +22,8 @@ std::pair<std::string_view, FileKind> extensionOf(std::string_view name) {
         {".7z", Archive}, {".rar", Archive}};
     for (const auto& entry : extensions)
         if (const std::size_t length = entry.first.size(); name.size() > length
-            && strncasecmp(&name[name.size() - length], entry.first.data(), length) == 0)
+            && strncasecmp(&name[name.size() - length], std::string(entry.first).c_str(), length)
+                == 0)
             return entry;
     return {{}, Other};
 }

@@ -120,7 +120,7 @@ std::string withoutMagics(std::string_view source) {
     bool opensBlock = false;
     for (const LogicalLine& line : logicalLines(source)) {
         if (line.isMagic) {
-            result.append(copied, line.text.data());
+            result.append(copied, &line.text.front());
             if (opensBlock)
                 result += std::string(line.text.substr(0, line.indent)) + "pass";
             result.append(std::size_t(std::ranges::count(line.text, '\n')), '\n');

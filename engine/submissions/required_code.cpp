@@ -182,8 +182,8 @@ void addStatements(std::size_t cell, std::string_view source, std::vector<Statem
             return line.tokens[0] == "from"
                 && (line.tokens.back() == "*" || tokenAt(line.tokens, 1) == "__future__");
         });
-        statements.push_back({cell, {block[0].text.data(), last.data() + last.size()},
-            analyzeScope(block), unknownNames});
+        statements.push_back(
+            {cell, {&block[0].text.front(), &last.back() + 1}, analyzeScope(block), unknownNames});
     }
 }
 

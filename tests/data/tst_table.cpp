@@ -66,6 +66,43 @@ QByteArray encoded(const QByteArray& text, QStringConverter::Encoding encoding, 
 
 class TestTable : public QObject {
     Q_OBJECT
+    static void addUnitAndCounterRows() {
+        QTest::newRow("few values with a unit")
+            << tableText("memory,a,label\n", "1%c GB,%a,%m\n") << "60 2 2"
+            << "";
+        QTest::newRow("plural") << tableText("term,label\n1 Year,1\n", "2%c years,%m\n") << "61 1 2"
+                                << "";
+        QTest::newRow("only units, no header")
+            << tableText("", "%a kg,%b m,%n s,%a V,%k\n") << "60 4 3"
+            << "";
+        QTest::newRow("target with a unit") << tableText("a,price\n", "%a,%n EUR\n") << "60 1 0"
+                                            << "";
+        QTest::newRow("text among units")
+            << tableText("power,label\nnull bhp,oak\n", "%a bhp,%k\n") << "61 1 3"
+            << "\"null bhp\" in line 2";
+        QTest::newRow("mixed units") << tableText("disk,label\n1 TB,1\n", "1%c GB,%m\n") << "61 4 2"
+                                     << "mixes units, such as \"1 TB\" and \"10 GB\"";
+        QTest::newRow("number beside multiples")
+            << tableText("views,label\n950,1\n", "1%ck,%m\n") << "61 4 2"
+            << "read as text";
+        QTest::newRow("ordinals") << tableText("grade,label\n", "1%cth,%m\n") << "60 3 2"
+                                  << "";
+        QTest::newRow("counter per group")
+            << tableText("plot,a,label\n", "%i,%a,%k\n") + tableText("", "%i,%b,%k\n") << "120 2 3"
+            << "\"plot\" is an input, but may be a row number";
+        QTest::newRow("named counter") << tableText("a,Sample No,label\n", "%a,%n,%k\n") << "60 2 3"
+                                       << "\"Sample No\" is an input, but may be a row number";
+        QTest::newRow("clock") << tableText("minute,a,label\n", "%i,%a,%k\n")
+                + tableText("", "%i,%b,%k\n")
+                               << "120 2 3"
+                               << "";
+        QTest::newRow("dominant class")
+            << tableText("a,label\n1,fault\n2,fault\n", "%a,ok\n") << "62 1 2"
+            << "\"ok\" has 96 % of the rows";
+        QTest::newRow("label twice") << tableText("a,tree,target\n", "%a,%k,%c\n") << "60 4 3"
+                                     << "\"tree\" matches the label";
+    }
+
 private slots:
     void readsEveryFormAlike_data() {
         QTest::addColumn<QByteArray>("text");
@@ -171,40 +208,7 @@ private slots:
         QTest::newRow("thousands in every cell")
             << tableText("km;mass;kind\n172.253;1.411;oak\n", "1.%n;%n;%k\n") << "61 2 3"
             << "was read as 172253";
-        QTest::newRow("few values with a unit")
-            << tableText("memory,a,label\n", "1%c GB,%a,%m\n") << "60 2 2"
-            << "";
-        QTest::newRow("plural") << tableText("term,label\n1 Year,1\n", "2%c years,%m\n") << "61 1 2"
-                                << "";
-        QTest::newRow("only units, no header")
-            << tableText("", "%a kg,%b m,%n s,%a V,%k\n") << "60 4 3"
-            << "";
-        QTest::newRow("target with a unit") << tableText("a,price\n", "%a,%n EUR\n") << "60 1 0"
-                                            << "";
-        QTest::newRow("text among units")
-            << tableText("power,label\nnull bhp,oak\n", "%a bhp,%k\n") << "61 1 3"
-            << "\"null bhp\" in line 2";
-        QTest::newRow("mixed units") << tableText("disk,label\n1 TB,1\n", "1%c GB,%m\n") << "61 4 2"
-                                     << "mixes units, such as \"1 TB\" and \"10 GB\"";
-        QTest::newRow("number beside multiples")
-            << tableText("views,label\n950,1\n", "1%ck,%m\n") << "61 4 2"
-            << "read as text";
-        QTest::newRow("ordinals") << tableText("grade,label\n", "1%cth,%m\n") << "60 3 2"
-                                  << "";
-        QTest::newRow("counter per group")
-            << tableText("plot,a,label\n", "%i,%a,%k\n") + tableText("", "%i,%b,%k\n") << "120 2 3"
-            << "\"plot\" is an input, but may be a row number";
-        QTest::newRow("named counter") << tableText("a,Sample No,label\n", "%a,%n,%k\n") << "60 2 3"
-                                       << "\"Sample No\" is an input, but may be a row number";
-        QTest::newRow("clock") << tableText("minute,a,label\n", "%i,%a,%k\n")
-                + tableText("", "%i,%b,%k\n")
-                               << "120 2 3"
-                               << "";
-        QTest::newRow("dominant class")
-            << tableText("a,label\n1,fault\n2,fault\n", "%a,ok\n") << "62 1 2"
-            << "\"ok\" has 96 % of the rows";
-        QTest::newRow("label twice") << tableText("a,tree,target\n", "%a,%k,%c\n") << "60 4 3"
-                                     << "\"tree\" matches the label";
+        addUnitAndCounterRows();
     }
     void reportsGuesses() {
         QFETCH(QByteArray, text);

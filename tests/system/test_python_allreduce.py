@@ -67,7 +67,7 @@ MISTAKES = {
     "swapped-arguments": (ring("got, (r - 1) % w", "(r - 1) % w, got"), "error", 9, "the order is (array, src)"),
     "float64": (ring("empty_like(mine)", "empty(len(mine))"), "error", 9, "float32, not float64"),
     "equal-buffers": (ring("empty_like(mine)", "empty_like(chunks[0])"), "error", 9,
-                      "receives into an array of length 51, but W1 at ring.py:8 sent length 50"),
+                      "receives into an array of length 3, but W1 at ring.py:8 sent length 2"),
     "even-split": (ring("array_split", "split"), "error", 4, "does not result in an equal division"),
     "mpi-name": (ring("comm.rank", "comm.Get_rank()"), "error", 3, "comm has no Get_rank"),
     "syntax": (ring("(w - 1)):", "(w - 1))"), "error", 5, "SyntaxError"),
