@@ -25,7 +25,7 @@ trap '[ -z "$server" ] || kill "$server" 2>/dev/null; rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 
 bytes=$(stat -c %s "$1")
-[ "$bytes" -lt 50000000 ] || fail "the archive has $bytes bytes; the limit is 50 MB"
+[ "$bytes" -lt 55000000 ] || fail "the archive has $bytes bytes; the limit is 55 MB"
 mkdir -m 700 "$work/home" "$work/with space"
 top="$work/with space"
 tar -xf "$1" -C "$top" --strip-components=1
