@@ -30,7 +30,7 @@ struct GradedSubmission {
     std::string path;
     ExportedGrade grade;
     std::string feedback;
-    std::string choice = {}; ///< which file was graded, if there were several
+    std::string choice; ///< which file was graded, if there were several
 };
 
 /// Grades each distinct program once.
@@ -65,7 +65,7 @@ GradedSubmission gradeOneSubmission(const submissions::Submission& submission,
     const submissions::ExpectedFile& expected, ProgramGrader& grader) {
     const submissions::ProgramChoice choice = submissions::chooseProgram(submission, expected);
     if (!choice.program)
-        return {choice.path, {std::nullopt, choice.remark, {}}, choice.remark};
+        return {choice.path, {std::nullopt, choice.remark, {}}, choice.remark, {}};
     python::Grade grade = grader.grade(*choice.program);
     for (python::Criterion& criterion : grade.criteria)
         criterion.reason = submissions::withCellLocations(criterion.reason, choice.program->code);
