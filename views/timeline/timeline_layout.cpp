@@ -20,7 +20,8 @@ constexpr int mostNameColumns = 3;
 TimelineLayout layoutTimeline(const QRectF& area, int lanes, bool withKey) {
     TimelineLayout layout;
     layout.area = area;
-    layout.lanes = std::max(lanes, 1);
+    layout.lanes = lanes;
+    const int rows = std::max(lanes, 1); // without a run, the plot keeps the height of one lane
     layout.compact = area.height() < compactHeight;
     layout.header
         = QRectF(area.left() + margin, area.top() + 2, area.width() - 2 * margin, titleHeight);
@@ -29,7 +30,7 @@ TimelineLayout layoutTimeline(const QRectF& area, int lanes, bool withKey) {
         left, layout.header.bottom() - 2, width, layout.compact ? compactLine : lineHeight);
     const double spare = area.bottom() - axisHeight - layout.line.bottom() - 4;
     const bool hasKey = withKey
-        && spare - TimelineLayout::keyLineHeight >= readableName * std::min(layout.lanes, 9);
+        && spare - TimelineLayout::keyLineHeight >= readableName * std::min(rows, 9);
     const double keyHeight = hasKey ? TimelineLayout::keyLineHeight : 0;
     layout.key = QRectF(
         layout.header.left(), area.bottom() - keyHeight - 2, layout.header.width(), keyHeight);
@@ -37,11 +38,11 @@ TimelineLayout layoutTimeline(const QRectF& area, int lanes, bool withKey) {
 
     const double room = layout.axis.top() - layout.line.bottom();
     const double height = std::max(room - 2, 4.0);
-    layout.pitch = std::min(height / layout.lanes, tallestLane);
+    layout.pitch = std::min(height / rows, tallestLane);
     if (layout.pitch > 8)
         layout.pitch = std::floor(layout.pitch); // boxes of whole pixels are sharp
     layout.box = layout.pitch > 8 ? std::round(layout.pitch * 0.82) : layout.pitch * 0.8;
-    layout.plot = QRectF(left, layout.line.bottom(), width, layout.pitch * layout.lanes);
+    layout.plot = QRectF(left, layout.line.bottom(), width, layout.pitch * rows);
     const int apart = std::max(1, int(std::ceil(readableName / std::max(layout.pitch, 0.5))));
     layout.nameColumns = std::min(apart, mostNameColumns);
     layout.labelEvery = apart <= mostNameColumns ? 1 : apart;

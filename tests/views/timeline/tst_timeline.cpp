@@ -46,6 +46,21 @@ private slots:
         QApplication::setFont(font);
     }
 
+    void hasNoLaneBeforeTheFirstRun() {
+        RunStore store(1000);
+        LensPlayer player;
+        RunNavigator navigator(store, &player);
+        TimelineView view(&navigator);
+        view.resize(748, 270);
+        view.QWidget::show();
+        const QPointF centre = view.layoutOfLanes().plot.center();
+        QVERIFY(!view.layoutOfLanes().laneAt(centre.y()));
+        QMouseEvent move(QEvent::MouseMove, centre, centre, Qt::NoButton, {}, {});
+        QCoreApplication::sendEvent(&view, &move);
+        QTest::mouseClick(&view, Qt::LeftButton, {}, centre.toPoint());
+        QVERIFY(!view.selectedWait());
+    }
+
     void aClickOnAWaitNamesTheCulprit() {
         const Scenario scenario = smallScenario(ArchitectureKind::Ring, 4, true);
         TimelineBench bench(scenario);

@@ -17,6 +17,7 @@
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTest>
+#include <QPointer>
 
 using namespace ringside;
 
@@ -64,6 +65,15 @@ void explore(QWidget& widget) {
         }
 }
 
+/// Guarded, because showing a tooltip deletes the previous one.
+QList<QPointer<QWidget>> visibleWidgets() {
+    QList<QPointer<QWidget>> visible;
+    for (QWidget* widget : QApplication::allWidgets())
+        if (widget->isVisible() && !widget->inherits("QTipLabel"))
+            visible << widget;
+    return visible;
+}
+
 } // namespace
 
 class ForeignFiles : public QObject {
@@ -98,12 +108,27 @@ private slots:
             action->trigger();
             QTest::qWait(30);
             window.grab();
-            for (QWidget* widget : QApplication::allWidgets())
-                if (widget->isVisible() && ++widgets)
+            for (const QPointer<QWidget>& widget : visibleWidgets())
+                if (widget && ++widgets)
                     explore(*widget);
         }
         QVERIFY(widgets > 100);
         QVERIFY(!m_bait.wasOpened());
+    }
+    void pagesWithoutARunTakeTheMouse() {
+        MainWindow window(
+            {QStringLiteral("none"), m_folder.filePath("empty")}, m_folder.filePath("empty.ini"));
+        window.resize(1280, 800);
+        window.show();
+        for (const Tab tab : {Tab::Run, Tab::Compare, Tab::WhatIf}) {
+            window.tabs().select(tab);
+            window.grab();
+            const QList<QPointer<QWidget>> widgets = visibleWidgets();
+            QVERIFY(widgets.size() > 10);
+            for (const QPointer<QWidget>& widget : widgets)
+                if (widget && widget->hasMouseTracking())
+                    explore(*widget);
+        }
     }
     void importsTracesAndThenABenchmark() {
         // moc cannot parse a raw string that spans lines.
