@@ -29,8 +29,8 @@ TimelineLayout layoutTimeline(const QRectF& area, int lanes, bool withKey) {
     layout.line = QRectF(
         left, layout.header.bottom() - 2, width, layout.compact ? compactLine : lineHeight);
     const double spare = area.bottom() - axisHeight - layout.line.bottom() - 4;
-    const bool hasKey = withKey
-        && spare - TimelineLayout::keyLineHeight >= readableName * std::min(rows, 9);
+    const bool hasKey
+        = withKey && spare - TimelineLayout::keyLineHeight >= readableName * std::min(rows, 9);
     const double keyHeight = hasKey ? TimelineLayout::keyLineHeight : 0;
     layout.key = QRectF(
         layout.header.left(), area.bottom() - keyHeight - 2, layout.header.width(), keyHeight);

@@ -14,10 +14,10 @@
 
 #include <QAbstractScrollArea>
 #include <QMouseEvent>
+#include <QPointer>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTest>
-#include <QPointer>
 
 using namespace ringside;
 
