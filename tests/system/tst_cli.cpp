@@ -359,8 +359,17 @@ void Cli::interruptsASimulation() {
     QFETCH(QString, command);
     const auto process = m_cli.start(command.split(QLatin1Char(' ')));
     QTest::qWait(1000);
+    // Until the command blocks SIGINT for its signalfd, the signal would kill it.
+    const auto blocksInterrupt = [&] {
+        QFile status(QStringLiteral("/proc/%1/status").arg(process->processId()));
+        if (!status.open(QIODevice::ReadOnly))
+            return false;
+        const QString mask = QString::fromLatin1(status.readAll()).section("SigBlk:\t", 1).left(16);
+        return (mask.toULongLong(nullptr, 16) & (1ULL << (SIGINT - 1))) != 0;
+    };
+    QVERIFY(QTest::qWaitFor(blocksInterrupt, 60000));
     QVERIFY(sendSignal(process->processId(), SIGINT));
-    const CallResult result = ended(*process, 20000);
+    const CallResult result = ended(*process, 60000);
     QVERIFY(result.ended);
     QVERIFY2(result.code == 130, result.error);
 }

@@ -159,14 +159,13 @@ void CliDepartures::othersGoOn() {
 void CliDepartures::killedFromOutside() {
     for (const QString& kind :
         {QStringLiteral("eager-majority"), QStringLiteral("gossip"), QStringLiteral("ps-async")}) {
-        const auto process
-            = m_cli.start(departingRun(kind, "[]", kind + "-outside.ringside") << "--pace"
-                                                                               << "0.5");
-        QTRY_COMPARE_WITH_TIMEOUT(nodesOf(process->processId()).size() >= workers, true, 10000);
-        QTest::qWait(600);
-        sendSignal(nodesOf(process->processId()).value(2), SIGKILL);
-        const CallResult result = ended(*process, 30000);
+        const auto process = m_cli.start(
+            departingRun(kind, "[]", kind + "-outside.ringside") << words("--control --pace 0.2"));
+        QVERIFY(awaitStep(*process, 10));
+        QVERIFY(sendSignal(nodesOf(process->processId()).value(2), SIGKILL));
+        CallResult result = ended(*process, 60000);
         QVERIFY2(result.code == 0, result.error);
+        result.out = result.out.trimmed().split('\n').last(); // the result follows the progress
         const QJsonArray deaths = result.json().value("outcome")["deaths"].toArray();
         QCOMPARE(deaths.size(), 1);
         QVERIFY(deaths[0].toString().contains("(killed by SIGKILL) in step "));

@@ -125,6 +125,7 @@ void CliExport::exportsACutRecord() {
     const auto process = m_cli.start(
         smallRun() << words("--set training.steps=100000 --control --record cut.ringside"));
     QVERIFY(awaitStep(*process, 10));
+    QVERIFY(awaitStep(*process, 200)); // unlike a fixed delay, this takes longer under load
     QTest::qWait(200); // a commit
     process->kill();
     QVERIFY(process->waitForFinished(10000));

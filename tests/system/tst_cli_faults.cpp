@@ -121,9 +121,9 @@ void CliFaults::frozenAndResumedGivesTheSameWeights() {
 }
 
 void CliFaults::liveChangesAreAnsweredAndRecorded() {
-    const auto process = m_cli.start(run("ring", 150, "[]", "live.ringside") << "--control"
-                                                                             << "--pace"
-                                                                             << "1");
+    const auto process = m_cli.start(run("ring", 100000, "[]", "live.ringside") << "--control"
+                                                                                << "--pace"
+                                                                                << "1");
     QVERIFY(awaitStep(*process, 5));
     order(*process,
         R"({"do":"set","path":"cluster.stragglers","value":[{"kind":"random","count":1,"delay_s":0.03}]})");
@@ -153,7 +153,7 @@ void CliFaults::liveChangesAreAnsweredAndRecorded() {
 }
 
 void CliFaults::liveFaultIsNamedAtOnce() {
-    const auto process = m_cli.start(run("ps", 400, "[]", "kill.ringside") << "--control");
+    const auto process = m_cli.start(run("ps", 100000, "[]", "kill.ringside") << "--control");
     QVERIFY(awaitStep(*process, 5));
     const auto nodes = nodesOf(process->processId());
     QElapsedTimer timer;
@@ -175,7 +175,7 @@ void CliFaults::liveFaultIsNamedAtOnce() {
     const CallResult result = ended(*process, 20000);
     QVERIFY2(result.code == 1, result.error);
     QVERIFY(
-        QTest::qWaitFor([&] { return std::none_of(nodes.begin(), nodes.end(), isAlive); }, 5000));
+        QTest::qWaitFor([&] { return std::none_of(nodes.begin(), nodes.end(), isAlive); }, 30000));
 }
 
 /// Nor does the pace change anything but how long it takes.

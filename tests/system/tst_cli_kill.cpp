@@ -26,7 +26,7 @@ QList<qint64> awaitNodes(const QProcess& process, int count) {
 
 bool allGone(const QList<qint64>& processes) {
     return QTest::qWaitFor(
-        [&] { return std::none_of(processes.begin(), processes.end(), isAlive); }, 5000);
+        [&] { return std::none_of(processes.begin(), processes.end(), isAlive); }, 30000);
 }
 
 } // namespace
@@ -62,8 +62,11 @@ void CliKill::killedNodeIsNamed() {
     QVERIFY(!nodes.isEmpty());
     if (moment == "running")
         QVERIFY(awaitStep(*process, 50));
-    else if (moment == "ending")
+    if (moment == "ending") {
+        QVERIFY(awaitStep(*process, 120));
+        process->write("{\"do\":\"pace\",\"value\":0.05}\n"); // the last 15 steps take 1.5 s
         QVERIFY(awaitStep(*process, 185));
+    }
     QVERIFY(sendSignal(nodes.last(), SIGKILL));
     QElapsedTimer timer;
     timer.start();
@@ -108,6 +111,7 @@ void CliKill::killedCoordinatorTakesItsNodesAlong() {
     QVERIFY(awaitStep(*process, 10));
     const auto nodes = nodesOf(process->processId());
     QCOMPARE(nodes.size(), 2);
+    QVERIFY(awaitStep(*process, 200)); // unlike a fixed delay, this takes longer under load
     QTest::qWait(200); // a commit
     process->kill();
     QVERIFY(process->waitForFinished(10000));

@@ -211,7 +211,7 @@ void TestCliMachines::aKilledMachineEndsTheRunByName() {
 
 /// Where others can go on without a node, they can without a machine.
 void TestCliMachines::othersGoOnWithoutALostMachine() {
-    Lab lab(QStringList{"first-run", "--control"}
+    Lab lab(QStringList{"first-run", "--control", "--pace", "2"}
             + set({"training.steps=500", "model.layers=[196,10]", "architecture.kind=gossip",
                 "architecture.on_death=continue"}),
         2);
@@ -229,7 +229,7 @@ void TestCliMachines::othersGoOnWithoutALostMachine() {
 void TestCliMachines::aRunOverMachinesObeysOrders() {
     CommandLine commands;
     const QString record = commands.path("run.ringside"), twin = commands.path("twin.ringside");
-    Lab lab(QStringList{"first-run", "--control", "--pace", "1", "--record", record}
+    Lab lab(QStringList{"first-run", "--control", "--pace", "0.2", "--record", record}
             + set({"training.steps=60"}),
         2);
     QVERIFY(awaitStep(*lab.run, 5));

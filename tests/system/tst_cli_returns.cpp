@@ -46,7 +46,7 @@ void CliReturns::startedAnewByHand() {
                                                << "training.steps=200"
                                                << "--control"
                                                << "--pace"
-                                               << "1");
+                                               << "0.25");
     QVERIFY(awaitStep(*process, 5));
     for (const char* order : {R"({"do":"fault","node":"worker-2","action":"kill"})",
              R"({"do":"fault","node":"worker-2","action":"restart"})",

@@ -350,7 +350,7 @@ void TestCliSameRows::runEqualsSimulation() {
 /// the second.
 void TestCliSameRows::whatIsChangedByHandCanBeRepeated() {
     const QString run = m_commands.path("hand.ringside"), twin = m_commands.path("again.ringside");
-    const auto process = m_commands.start({"run", "first-run", "--control", "--pace", "1",
+    const auto process = m_commands.start({"run", "first-run", "--control", "--pace", "0.2",
         "--record", run, "--set", "training.steps=60", "--set",
         R"(changes=[{"at":{"cluster_s":0.05},"path":"cluster.latency_s","value":0.002},)"
         R"({"at":{"cluster_s":1},"path":"cluster.jitter_s","value":0.001}])"});

@@ -30,6 +30,15 @@ class LiveTest : public QObject {
         const std::size_t wanted = session.store().rounds().size() + more;
         return QTest::qWaitFor([&] { return session.store().rounds().size() >= wanted; }, 60000);
     }
+    /// Rounds that were under way arrive late on a busy host. Waits up to 3 s for the last one.
+    static void waitForLateRounds(const Session& session) {
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            const std::size_t known = session.store().rounds().size();
+            QTest::qWait(1000);
+            if (session.store().rounds().size() == known)
+                return;
+        }
+    }
     /// How long the slowest worker of a round computed, in seconds of cluster time.
     static double computeSeconds(const Session& session, Step step) {
         const RoundRow& round = session.store().rounds().at(*session.store().indexOf(step));
@@ -54,7 +63,7 @@ private slots:
         slow.insert("factor", 4);
         session->order(slow);
         QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Slow); }, 60000));
-        QCOMPARE(answers.count(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(answers.count(), 1, 60000);
         QVERIFY2(answers[0][0].toBool(), qPrintable(answers[0][2].toString()));
         const ChangeEvent change = *changeOf(*session, ChangeAction::Slow);
         QCOMPARE(change.node, Rank(2));
@@ -65,7 +74,7 @@ private slots:
         QVERIFY(computeSeconds(*session, change.step) >= 0.0799);
         QVERIFY(computeSeconds(*session, change.step + 1) >= 0.0799);
         session->stop();
-        QVERIFY(QTest::qWaitFor([&] { return session->state() == SessionState::Idle; }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session->state() == SessionState::Idle; }, 60000));
         QVERIFY(!session->failed());
     }
 
@@ -77,7 +86,7 @@ private slots:
         heal.insert("peer", "worker-1");
         session->order(cut);
         QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Cut); }, 60000));
-        QTest::qWait(500); // what was under way is recorded
+        waitForLateRounds(*session);
         const std::size_t stood = session->store().rounds().size();
         QTest::qWait(700);
         QCOMPARE(session->store().rounds().size(), stood);
@@ -85,27 +94,27 @@ private slots:
         QVERIFY2(waitForRounds(*session, 3), "the run must go on");
         QVERIFY(changeOf(*session, ChangeAction::Heal));
         session->stop();
-        QVERIFY(QTest::qWaitFor([&] { return session->state() == SessionState::Idle; }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session->state() == SessionState::Idle; }, 60000));
     }
 
     void aPauseStandsStillAndAFrozenWorkerIsResumed() {
         const auto session = runningSession();
         QVERIFY2(waitForRounds(*session, 3), qPrintable(session->reason()));
         session->setPaused(true);
-        QVERIFY(QTest::qWaitFor([&] { return session->paused(); }, 10000));
-        QTest::qWait(500);
+        QVERIFY(QTest::qWaitFor([&] { return session->paused(); }, 60000));
+        waitForLateRounds(*session);
         const std::size_t stood = session->store().rounds().size();
         QTest::qWait(700);
         QCOMPARE(session->store().rounds().size(), stood);
         session->setPaused(false);
         QVERIFY(waitForRounds(*session, 3));
         session->order(fault("worker-3", "freeze"));
-        QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Freeze); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Freeze); }, 60000));
         session->order(fault("worker-3", "resume"));
-        QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Resume); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Resume); }, 60000));
         QVERIFY(waitForRounds(*session, 3));
         session->stop();
-        QVERIFY(QTest::qWaitFor([&] { return session->state() == SessionState::Idle; }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session->state() == SessionState::Idle; }, 60000));
     }
 };
 

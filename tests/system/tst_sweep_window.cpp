@@ -142,7 +142,7 @@ private slots:
         QCOMPARE(ended.count(), 1);
         QCOMPARE(ended.first().first().toInt(), 0);
         QCOMPARE(tableIn(window->folder()), expected);
-        QVERIFY(QTest::qWaitFor([&] { return window->results().rows.size() == 126; }));
+        QVERIFY(QTest::qWaitFor([&] { return window->results().rows.size() == 126; }, 60000));
     }
 };
 

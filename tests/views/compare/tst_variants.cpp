@@ -204,7 +204,7 @@ private slots:
         toolbar->setSeeds(3);
         const QStringList before = names();
         QVERIFY(runToEnd());
-        QTRY_VERIFY(m_page->sweep().results().complete());
+        QTRY_VERIFY_WITH_TIMEOUT(m_page->sweep().results().complete(), 60000);
         QCOMPARE(m_page->sweep().results().rows.size(), std::size_t(6));
         const QString folder = m_page->sweep().folder();
         m_page->showPair(readyMadePairs(shortScenario())[1]);

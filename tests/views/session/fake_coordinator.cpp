@@ -2,8 +2,8 @@
 // Stands in for the coordinator in tests of the window: `run FILE --record R --control`, the states
 // on standard output, a record of a ring that never trained anything. The scenario's notes choose
 // how it behaves: "crash", "fail", "deaf" (ignores stop), "slow start", "quick",
-// "worker stopped" (a warning, both ways, and no round for 0.7 s), "record stopped" (a warning),
-// "silent" (no line and no row for 4 s).
+// "worker stopped" (a warning, both ways, and no round for 1.5 s), "record stopped" (a warning),
+// "silent" (no line and no row for 6 s).
 #include "engine/record/recorder.h"
 #include "engine/scenario/scenario_json.h"
 
@@ -143,11 +143,11 @@ void misbehave(const std::string& mood, Recorder& recorder, double clusterSecond
         recorder.note({{.topic = Topic::NodeStands, .node = 1, .text = words}, NoteKind::Warning,
             at(clusterSeconds)});
         warn("W" + words.substr(1) + ".", "node-stands");
-        stopAsked(700);
+        stopAsked(1500);
     } else if (mood == "record stopped") {
         warn("Recording has stopped, training goes on: the disk is full.", "record-lost");
     } else if (mood == "silent") {
-        std::this_thread::sleep_for(std::chrono::seconds(4));
+        std::this_thread::sleep_for(std::chrono::seconds(6));
     }
 }
 

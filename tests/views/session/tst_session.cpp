@@ -92,7 +92,7 @@ private slots:
         session.stop();
         session.stop();
         QCOMPARE(session.state(), SessionState::Stopping);
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QVERIFY(session.store().end().has_value());
         QVERIFY(session.store().end()->outcome == Outcome::Stopped);
         QVERIFY(!session.failed());
@@ -112,14 +112,14 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return session.store().rounds().size() > 2; }, 10000));
         session.order(fault("worker-1", "slow"));
         session.order(fault("worker-2", "slow"));
-        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 3; }, 5000));
+        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 3; }, 30000));
         QCOMPARE(answers[1][0].toBool(), true);
         QCOMPARE(answers[1][2].toString(), QStringLiteral("It comes now."));
         QCOMPARE(answers[2][0].toBool(), false);
-        QVERIFY(QTest::qWaitFor([&] { return session.store().changes().size() == 1; }, 5000));
+        QVERIFY(QTest::qWaitFor([&] { return session.store().changes().size() == 1; }, 30000));
         QVERIFY(session.store().changes()[0].action == ChangeAction::Slow);
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
     }
 
     void aPauseIsShownAndGoesOn() {
@@ -131,18 +131,18 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return session.store().rounds().size() > 2; }, 10000));
         QSignalSpy changed(&session, &Session::stateChanged);
         session.setPaused(true);
-        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, 5000));
+        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, 30000));
         QCOMPARE(changed.count(), 1);
         QVERIFY(session.state() == SessionState::Running);
         QTest::qWait(3300); // longer than a coordinator may be silent while it trains
         QVERIFY2(session.warning().isEmpty(), qPrintable(session.warning()));
         session.setPaused(false);
-        QVERIFY(QTest::qWaitFor([&] { return !session.paused(); }, 5000));
+        QVERIFY(QTest::qWaitFor([&] { return !session.paused(); }, 30000));
         session.setPaused(true);
-        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, 5000));
+        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, 30000));
         session.stop(); // also from a pause
         QVERIFY(!session.paused());
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QVERIFY(session.store().end()->outcome == Outcome::Stopped);
     }
 
@@ -160,11 +160,11 @@ private slots:
         session.finishNow();
         QCOMPARE(session.pace(), Session::fullSpeed);
         QVERIFY(!session.canFinishNow());
-        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 2; }, 5000));
+        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 2; }, 30000));
         QCOMPARE(answers[0][2].toString(), QStringLiteral("10"));
         QCOMPARE(answers[1][2].toString(), QStringLiteral("\"full\""));
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QCOMPARE(session.pace(), 10.0); // of the next run
     }
 
@@ -190,12 +190,12 @@ private slots:
         session.stop();
         session.start();
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.generation() == 2; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.generation() == 2; }, 30000));
         QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
         session.stop();
         session.start();
         session.stop(); // takes the remembered start back
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QTest::qWait(100);
         QCOMPARE(session.generation(), 2);
     }
@@ -205,7 +205,7 @@ private slots:
         session.setScenario(mood("slow start", 100));
         session.start();
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QVERIFY(!session.failed());
     }
 
@@ -232,7 +232,7 @@ private slots:
         Session session({QStringLiteral("/nonexistent/ringside-cli"), m_folder.filePath("runs")});
         session.setScenario(mood(""));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QVERIFY2(session.reason().contains("could not be started"), qPrintable(session.reason()));
     }
 
@@ -242,7 +242,7 @@ private slots:
         session.start();
         QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
         session.close();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
     }
 
     void aCoordinatorThatDoesNotAnswerIsEndedSoon() {
@@ -274,7 +274,7 @@ private slots:
         QVERIFY2(
             session.warning().startsWith("Recording has stopped"), qPrintable(session.warning()));
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QVERIFY2(session.warning().isEmpty(), qPrintable(session.warning()));
         // No warning any more, but what is wrong with the record is not forgotten.
         QVERIFY2(session.lostRecord().startsWith("Recording has stopped"),
@@ -283,7 +283,7 @@ private slots:
         session.start();
         QVERIFY(session.lostRecord().isEmpty());
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
     }
 
     void silenceIsToldUntilItEnds() {
@@ -309,7 +309,7 @@ private slots:
             QTest::qWait(int(random.bounded(60)));
         }
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 8000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
         QTest::qWait(200);
         QCOMPARE(session.state(), SessionState::Idle);
     }

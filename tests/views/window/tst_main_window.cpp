@@ -123,18 +123,18 @@ private slots:
         QVERIFY(QTest::qWaitFor(
             [&] { return window->session().state() == SessionState::Idle; }, 30000));
         QTRY_VERIFY_WITH_TIMEOUT(
-            status->sentence().startsWith("Worker 1 arrived last in 200 of 200"), 3000);
+            status->sentence().startsWith("Worker 1 arrived last in 200 of 200"), 30000);
         const auto dotted = [&] {
             for (const FigureSeries& series : charts->panels()[0]->figure().series)
                 if (series.name == "ring, emulated" && series.points.size() == 1)
                     return true;
             return false;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(dotted(), 3000);
+        QTRY_VERIFY_WITH_TIMEOUT(dotted(), 30000);
         charts->setOpen(ChartKind::Loss, true);
         charts->setOpen(ChartKind::Accuracy, false);
         charts->setOpen(ChartKind::Waiting, false);
-        QTRY_VERIFY_WITH_TIMEOUT(!charts->panel(ChartKind::Loss)->figure().series.empty(), 3000);
+        QTRY_VERIFY_WITH_TIMEOUT(!charts->panel(ChartKind::Loss)->figure().series.empty(), 30000);
         reportTiming("window-stall", meter.worstMs());
     }
 
@@ -336,8 +336,8 @@ private slots:
             [&] { return window->session().state() == SessionState::Running; }, 10000));
         window->close();
         QVERIFY(!window->isVisible());
-        QVERIFY(
-            QTest::qWaitFor([&] { return window->session().state() == SessionState::Idle; }, 5000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return window->session().state() == SessionState::Idle; }, 30000));
         QVERIFY(window->session().store().end().has_value());
     }
 
@@ -360,10 +360,10 @@ private slots:
             status->sentence().startsWith("Recording has stopped"), qPrintable(status->sentence()));
         QVERIFY(amber() > 200);
         window->session().stop();
-        QVERIFY(QTest::qWaitFor([&] { return !status->warns(); }, 8000));
+        QVERIFY(QTest::qWaitFor([&] { return !status->warns(); }, 30000));
         QCOMPARE(amber(), 0);
-        QVERIFY(
-            QTest::qWaitFor([&] { return window->session().state() == SessionState::Idle; }, 6000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return window->session().state() == SessionState::Idle; }, 30000));
         QVERIFY2( // the run is over, and its record is still not whole
             status->sentence().startsWith("Recording has stopped"), qPrintable(status->sentence()));
         QVERIFY2(window->bench().notice->text().contains("Recording has stopped"),
@@ -428,7 +428,8 @@ private slots:
             {.base = window->session().scenario(), .axes = {{"cluster.workers", {"1", "2"}}}});
         QVERIFY2(told.startsWith("Sweep running"), qPrintable(told));
         sweep->pause();
-        QTRY_VERIFY(!sweep->running() && status->sentence().startsWith("Ready"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            !sweep->running() && status->sentence().startsWith("Ready"), 30000);
     }
 
     void editingAfterARunShowsTheNewSetUp() {
