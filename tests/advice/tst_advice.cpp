@@ -186,6 +186,7 @@ void TestAdvice::accuracyComesWhenTrainingSaysSo() {
     QVERIFY(advice.goal && advice.goal->accuracy >= 0.5 && advice.goal->epochs >= 1);
     for (const Remedy remedy : {Remedy::Bandwidth, Remedy::Batch}) {
         const Advised* row = rowOf(advice, remedy);
+        QVERIFY(row && (row->goal || remedy != Remedy::Bandwidth));
         Scenario scenario = row->setup.scenario;
         scenario.training.epochs = 3 * advice.goal->epochs;
         const RunResult run = simulate(scenario, {.train = true});

@@ -113,6 +113,7 @@ private slots:
     void rowsAgreeWithTheirSimulation() {
         const LayoutReport report = rankTransformerLayouts(
             preset("llama-3-8b", {"workers=16", "training.accumulation_steps=2"}));
+        QVERIFY(!report.rows.empty());
         for (const Layout& row : report.rows) {
             const Scenario& scenario = row.setup.scenario;
             const RunResult run = simulate(scenario, {.causes = false});

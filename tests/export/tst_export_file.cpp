@@ -44,6 +44,7 @@ private slots:
     void keepsTheOldFileOnAFullDisk();
     void keepsTheOldFileUnderAFileLimit();
     void refusesOtherPlaces();
+    void refusesAReadOnlyFolder();
     void followsLinks();
     void replacesLinksThatNobodyNamed();
     void readsRegularFilesOnly();
@@ -115,8 +116,11 @@ void ExportFileTest::refusesOtherPlaces() {
         failureOf(m_folder->path().toStdString()).find("not a regular file") != std::string::npos);
     QVERIFY(mkfifo(path("pipe").c_str(), 0600) == 0);
     QVERIFY(failureOf(path("pipe")).find("not a regular file") != std::string::npos);
+}
+
+void ExportFileTest::refusesAReadOnlyFolder() {
     if (geteuid() == 0)
-        return; // may write anywhere
+        QSKIP("The superuser can write to any folder.");
     QVERIFY(chmod(m_folder->path().toLocal8Bit().constData(), 0500) == 0);
     QVERIFY(failureOf(path("a")).find("ermission") != std::string::npos);
     QVERIFY(chmod(m_folder->path().toLocal8Bit().constData(), 0700) == 0);

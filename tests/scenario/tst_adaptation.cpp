@@ -165,6 +165,7 @@ private slots:
             "microbatches=3", "racks=2", "zero_stage=1", "quorum=3", "on_death=continue",
             "layers=196-32-32-10", "data_parallel=2", "tensor_parallel=2"};
         QRandomGenerator random(2);
+        int compared = 0;
         for (int walk = 0; walk < 300; ++walk) {
             ScenarioRequest request(example("first-run"));
             for (int step = 0; step < 4; ++step)
@@ -176,11 +177,14 @@ private slots:
             const Adaptation there = request.withArchitecture(other).adapted();
             QVERIFY2(there.errors.empty(), errorText(there).c_str());
             const ScenarioRequest back = request.withArchitecture(other).withArchitecture(own);
-            if (request.adapted().errors.empty())
+            if (request.adapted().errors.empty()) {
                 QCOMPARE(scenarioToText(back.adapted().scenario),
                     scenarioToText(request.adapted().scenario));
+                ++compared;
+            }
             QCOMPARE(ScenarioRequest::fromText(request.toText()), request);
         }
+        QVERIFY2(compared > 30, qPrintable(QString::number(compared)));
     }
 
     void anEditUnderOneArchitectureDoesNotKeepItsAdjustments() {

@@ -170,6 +170,22 @@ private slots:
                 QVERIFY(buckets == 1 ? std::abs(step - plain) < 1e-3 * plain : step < plain);
             }
     }
+    /// In pushesHideToo(), the latency is below the tolerance and the update time is zero.
+    void overlappedPushesPayLatencyAndUpdateTime() {
+        for (const auto& [latency, update] : {std::pair{0.2, 0.0}, {1e-4, 0.4}}) {
+            Scenario scenario = overlapping(ArchitectureKind::Ps, 4, {4, {}});
+            scenario.cluster.segmentBytes = 8192;
+            scenario.cluster.latencyS = latency;
+            scenario.architecture.updateS = update;
+            const double formula = theory::stepSeconds(
+                ArchitectureKind::Ps, theory::constantsOf(scenario, 0, 0.0698));
+            const double begin = simulated(scenario).seconds;
+            scenario.training.steps = 13; // 8 more
+            const double step = (simulated(scenario).seconds - begin) / 8;
+            QVERIFY2(std::abs(step / formula - 1) < 0.01,
+                qPrintable(QStringLiteral("step %1, formula %2").arg(step).arg(formula)));
+        }
+    }
     void stepsThatOverlap_data() {
         QTest::addColumn<int>("kind");
         QTest::addColumn<int>("workers");

@@ -93,6 +93,7 @@ void PlainRings::tellTheSame() {
         scenario.faults = {{.clusterS = 1e6, .node = "worker-0", .action = FaultAction::Slow}};
         QVERIFY(!PlainRing::of(scenario, planOf(scenario, 0, 0), slow));
         run(scenario, slow);
+        QVERIFY(!quick.rows.empty());
         const auto [one, other] = std::ranges::mismatch(quick.rows, slow.rows);
         if (one != quick.rows.end() && other != slow.rows.end())
             QCOMPARE(QStringLiteral("seed %1: ").arg(seed) + *one,

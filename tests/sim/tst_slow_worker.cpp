@@ -142,6 +142,22 @@ private slots:
         QCOMPARE(predicted(ring) > predicted(majority), simulated(ring) > simulated(majority));
     }
 
+    /// In isInTheFormula() and sharedQuota(), the latency is below the tolerance.
+    void latencyDominates() {
+        for (const auto& [kind, quota] : {std::pair{ArchitectureKind::Ps, Quota::PerWorker},
+                 {ArchitectureKind::PsAsync, Quota::PerWorker},
+                 {ArchitectureKind::PsAsync, Quota::Shared}}) {
+            Scenario scenario = scenarioFor(kind, 4, 2.2, 0);
+            scenario.architecture.quota = quota;
+            scenario.cluster.latencyS = 0.1;
+            scenario.training.steps = 200;
+            const double actual = simulated(scenario), expected = predicted(scenario);
+            QVERIFY2(std::abs(expected - actual) <= 0.05 * actual,
+                qPrintable(
+                    QStringLiteral("predicted %1 s, simulated %2 s").arg(expected).arg(actual)));
+        }
+    }
+
     void sharedQuota() {
         for (const int workers : {2, 4, 8}) {
             Scenario scenario = scenarioFor(ArchitectureKind::PsAsync, workers, 2.2, 0);

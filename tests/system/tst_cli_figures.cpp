@@ -36,6 +36,8 @@ private slots:
     void interruptedReportsLeaveNothing();
     void refusesWrongOptions();
     void filmsKeepTheClock();
+    void videosKeepTheClock();
+    void animationsDoNotReplaceSpecialFiles_data();
     void animationsDoNotReplaceSpecialFiles();
     void pagesRepeatTheirRun();
 
@@ -299,19 +301,29 @@ void CliFigures::pagesRepeatTheirRun() {
         QCOMPARE(m_cli.call(words("export f.ringside --what page") + words(rest)).code, 2);
 }
 
+void CliFigures::animationsDoNotReplaceSpecialFiles_data() {
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<QString>("taken");
+    QTest::newRow("png") << "pipe.png"
+                         << "pipe-0002.png";
+    QTest::newRow("mp4") << "pipe.mp4"
+                         << "pipe.mp4";
+    QTest::newRow("gif") << "pipe.gif"
+                         << "pipe.gif";
+}
+
 void CliFigures::animationsDoNotReplaceSpecialFiles() {
-    std::vector<std::pair<QString, QString>> outputs{{"pipe.png", "pipe-0002.png"}};
-    if (!QStandardPaths::findExecutable("ffmpeg").isEmpty())
-        outputs.insert(outputs.end(), {{"pipe.mp4", "pipe.mp4"}, {"pipe.gif", "pipe.gif"}});
-    for (const auto& [name, taken] : outputs) {
-        const std::string pipe = m_cli.path(taken).toStdString();
-        QCOMPARE(mkfifo(pipe.c_str(), 0600), 0);
-        const CallResult result
-            = m_cli.call(words("export f.ringside --what animation --rounds 3 --to") << name);
-        QCOMPARE(result.code, 3);
-        QVERIFY2(result.error.contains("not a regular file"), result.error.constData());
-        QVERIFY(std::filesystem::is_fifo(pipe));
-    }
+    QFETCH(QString, name);
+    QFETCH(QString, taken);
+    if (!name.endsWith(".png") && QStandardPaths::findExecutable("ffmpeg").isEmpty())
+        QSKIP("ffmpeg is not installed.");
+    const std::string pipe = m_cli.path(taken).toStdString();
+    QCOMPARE(mkfifo(pipe.c_str(), 0600), 0);
+    const CallResult result
+        = m_cli.call(words("export f.ringside --what animation --rounds 3 --to") << name);
+    QCOMPARE(result.code, 3);
+    QVERIFY2(result.error.contains("not a regular file"), result.error.constData());
+    QVERIFY(std::filesystem::is_fifo(pipe));
 }
 
 void CliFigures::filmsKeepTheClock() {
@@ -328,8 +340,16 @@ void CliFigures::filmsKeepTheClock() {
     QCOMPARE(m_cli.call(words("export f.ringside --what animation --to a.avi")).code, 2);
     QCOMPARE(
         m_cli.call(words("export f.ringside --what animation --rounds 4000 --to a.png")).code, 2);
+}
+
+void CliFigures::videosKeepTheClock() {
     if (QStandardPaths::findExecutable("ffprobe").isEmpty())
         QSKIP("ffmpeg is not installed.");
+    const QStringList film = words("--what animation --rounds 3..4 --size 320x180px --fps 5");
+    write(film, "frame.png");
+    const qsizetype frames
+        = QDir(m_cli.path(".")).entryList({QStringLiteral("frame-*.png")}).size();
+    QVERIFY(frames > 0);
     for (const char* name : {"a.mp4", "a.gif"}) {
         write(film, name);
         QProcess probe;

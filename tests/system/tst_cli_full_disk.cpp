@@ -50,10 +50,8 @@ private slots:
                        .arg(ending);
         add("export DISK/old.ringside --what chart:accuracy --to chart.svg --keep-recipe");
         add("export r.ringside --what animation --size 320x180px --to DISK/old.png");
-        if (!QStandardPaths::findExecutable(QStringLiteral("ffmpeg")).isEmpty()) {
-            add("export r.ringside --what animation --size 320x180px --to DISK/old.gif");
-            add("export r.ringside --what animation --size 320x180px --to DISK/old.mp4");
-        }
+        add("export r.ringside --what animation --size 320x180px --to DISK/old.gif");
+        add("export r.ringside --what animation --size 320x180px --to DISK/old.mp4");
         add("export r.ringside --what page --to DISK/old.html");
         add("report r.ringside --to DISK/report");
         add("run first-run --record DISK/new.ringside");
@@ -71,6 +69,9 @@ private slots:
     }
     void savesNothingAndSaysSo() {
         QFETCH(QString, arguments);
+        if ((arguments.endsWith(".gif") || arguments.endsWith(".mp4"))
+            && QStandardPaths::findExecutable(QStringLiteral("ffmpeg")).isEmpty())
+            QSKIP("ffmpeg is not installed.");
         const SmallDisk disk("size=4m"); // a sweep is begun on it
         for (const char* ending : {"json", "csv", "svg", "pdf", "png", "gif", "mp4", "html"})
             QVERIFY(disk.put(QStringLiteral("old.%1").arg(ending), "old"));

@@ -144,7 +144,8 @@ private slots:
     }
 
     void idealBubbleEqualsTheSimulatedIdleTime() {
-        for (const PipelineSchedule schedule : {GPipe, OneFOneB, ZeroBubbleH1, Interleaved})
+        for (const PipelineSchedule schedule : {GPipe, OneFOneB, ZeroBubbleH1, Interleaved}) {
+            int compared = 0;
             for (int stages = 1; stages <= 6; ++stages)
                 for (const int microbatches : {1, 2, 3, 4, 6, 12})
                     if (const Scenario scenario = textbook(schedule, stages, microbatches);
@@ -153,7 +154,10 @@ private slots:
                         QVERIFY2(
                             std::abs(theory::idealBubbleFraction(gridOf(scenario)) - idle) < 1e-5,
                             described(scenario));
+                        ++compared;
                     }
+            QVERIFY(compared > 0);
+        }
     }
 
     void randomSplitsAgreeWhereTheFormulaClaimsTo() {
@@ -166,6 +170,7 @@ private slots:
             const ArchitectureKind kind = scenario.architecture.kind;
             const theory::Constants constants = constantsFor(scenario);
             const theory::Prediction prediction = theory::predict(kind, constants);
+            QVERIFY(!prediction.corrected.terms.empty());
             for (const theory::Term& term : prediction.corrected.terms)
                 QCOMPARE(theory::unitOf(term.symbol, theory::Notation::ModelParallel),
                     theory::secondsPerEpoch);
