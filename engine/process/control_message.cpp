@@ -75,6 +75,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangedMessage, generation, event)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HaltedMessage, generation, attempt, standing, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(KilledMessage, generation, at, step, returns, planned, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BegunMessage, generation, at, rank, step)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoppedMessage, nextSequence)
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ConnectMessage, absent, restarted, contacts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ReconnectMessage, rank, incarnation, contact)
@@ -97,7 +98,7 @@ template <typename Messages>
 constexpr auto types = nullptr;
 template <>
 constexpr std::array types<NodeMessage>{"hello", "ready", "calibrated", "failed", "final",
-    "changed", "halted", "killed", "begun", "bye"};
+    "changed", "halted", "killed", "begun", "stopped", "bye"};
 template <>
 constexpr std::array types<CoordinatorMessage>{"connect", "reconnect", "clock", "calibrate",
     "start", "change", "halt", "depart", "lost", "heard", "end", "give_up", "pause", "continue",

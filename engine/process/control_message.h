@@ -15,10 +15,11 @@ namespace ringside {
 
 /// What coordinator and node say to each other: JSON text, one object a frame.
 /// A run: hello (all) > connect > ready (all) > calibrate > calibrated (one) > start > final (all)
-/// > exit > bye. A node that is started anew while the others train: hello > connect (others:
+/// > stop > stopped (all) > exit > bye.
+/// A node that is started anew while the others train: hello > connect (others:
 /// reconnect) > ready > (others: halt > halted > depart) start.
 
-inline constexpr int controlProtocol = 1;
+inline constexpr int controlProtocol = 2;
 inline constexpr std::size_t maxControlFrame = 65536;
 
 /// Where nodes on other machines reach a node's data socket. Without emulation alone: else all
@@ -89,10 +90,15 @@ struct BegunMessage {
     Rank rank = noRank; ///< who is to be started anew
     Step step = 0;
 };
-/// Last words, after exit or stop.
+/// The reply to stop: the node sends no further telemetry.
+struct StoppedMessage {
+    std::uint64_t nextSequence = 0; ///< see TelemetryBatch
+};
+/// Last words, after exit.
 struct ByeMessage { };
-using NodeMessage = std::variant<HelloMessage, ReadyMessage, CalibratedMessage, FailedMessage,
-    FinalMessage, ChangedMessage, HaltedMessage, KilledMessage, BegunMessage, ByeMessage>;
+using NodeMessage
+    = std::variant<HelloMessage, ReadyMessage, CalibratedMessage, FailedMessage, FinalMessage,
+        ChangedMessage, HaltedMessage, KilledMessage, BegunMessage, StoppedMessage, ByeMessage>;
 
 // coordinator -> node
 // ------------------------------------------------------------------------------
@@ -167,7 +173,8 @@ struct PauseMessage {
 struct ContinueMessage {
     std::int64_t shiftNanoseconds = 0;
 };
-/// Abandon the step, send final, then bye, and exit.
+/// Abandon the step, and send the remaining telemetry, final and stopped. The node does not exit,
+/// because closing its sockets would discard telemetry that the coordinator has not read yet.
 struct StopMessage { };
 /// The run is over: say bye and exit.
 struct ExitMessage { };

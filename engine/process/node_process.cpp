@@ -141,8 +141,10 @@ int NodeProcess::run() {
         sendReports();
         if (m_generation && (m_stopping || (!m_saidFinal && m_generation->over())))
             endGeneration();
-        if (m_stopping && !m_generation)
-            m_exit = true;
+        if (std::exchange(m_stopping, false)) {
+            m_sentControl = true;
+            m_endpoint.sendControl(StoppedMessage{m_nextSequence});
+        }
         if (more || m_sentControl || m_exit)
             continue;
         if (m_generation) {
@@ -363,6 +365,7 @@ void NodeProcess::endGeneration() {
     const bool goesOn
         = !m_coupling && m_configuration.scenario.architecture.onDeath == OnDeath::Continue;
     const FinalMessage final = m_generation->finish();
+    m_nextSequence = final.nextSequence;
     const bool keeps = goesOn && !m_stopping && final.complete;
     if (!keeps) {
         m_waiter.remove(m_generation->computeDescriptor());

@@ -76,6 +76,7 @@ private:
     int m_edgesOpen = 0;
     bool m_connected = false, m_saidReady = false;
     std::int64_t m_lookForPeersAt = 0; ///< ns; 0: not any more
+    std::uint64_t m_nextSequence = 0; ///< of telemetry, when the generation ended
     bool m_stopping = false, m_exit = false;
     bool m_sentControl = false;
     bool m_saidFinal = false; ///< of a generation that is kept: others may need its last sum

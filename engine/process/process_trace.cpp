@@ -82,7 +82,7 @@ bool ProcessTrace::sendBatch(Time upTo) {
     m_batch.dropped = m_dropped;
     m_stuck = !m_endpoint.sendTelemetry(m_batch);
     if (!m_stuck) {
-        m_sequence += m_batch.rows.size();
+        m_sequence = m_batch.nextSequence();
         m_waiting.erase(m_waiting.begin(), end);
         return true;
     }

@@ -52,8 +52,8 @@ struct TelemetryRow {
 
 /// Rows of one node on their way to the coordinator.
 ///
-/// Rows are numbered as they are handed to the socket: a batch carries rows firstSequence ..
-/// firstSequence + rows.size() - 1, so a gap between two batches is what the transport lost.
+/// Rows are numbered as they are handed to the socket, and an account counts as one row. A batch
+/// starts at firstSequence, so a gap between two batches is what the transport lost.
 /// `dropped` is what the node itself gave up before (animation rows while the queue was full), over
 /// the run. produced = delivered + lost + dropped.
 struct TelemetryBatch {
@@ -65,6 +65,8 @@ struct TelemetryBatch {
     Time upTo; ///< with this batch, everything has been sent that was told before
     std::vector<TelemetryRow> rows; ///< in the order of their telling
     std::optional<NodeAccount> account;
+
+    std::uint64_t nextSequence() const { return firstSequence + rows.size() + (account ? 1 : 0); }
 };
 
 /// Replaces `frame` by the batch: a header, then one tagged record of fixed size a row (a slice is

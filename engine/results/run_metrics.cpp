@@ -73,9 +73,18 @@ std::string incompleteTotalsReason(const RunResult& result) {
                return note.topic == Topic::RowsLost || note.topic == Topic::Thinned
                    || note.topic == Topic::Summarised || note.topic == Topic::NotRecorded;
            });
-    return rowsMissing ? "The run file is incomplete: some rows were not recorded, so wait times "
-                         "and gradient counts may be inexact."
-                       : "";
+    if (rowsMissing)
+        return "The run file is incomplete: some rows were not recorded, so wait times and "
+               "gradient counts may be inexact.";
+    // Only an emulated fault lets a node report before its process ends.
+    const bool diedUnannounced
+        = std::ranges::any_of(result.changes, [&](const ChangeEvent& change) {
+              return change.action == ChangeAction::Depart && change.ending != Ending::Unready
+                  && (change.ending != Ending::Fault || result.run.kind == RunKind::Measured);
+          });
+    return diedUnannounced ? "A process ended before it reported its last events, so its totals "
+                             "may be too low."
+                           : "";
 }
 
 } // namespace ringside

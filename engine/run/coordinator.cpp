@@ -17,6 +17,11 @@ namespace {
 
 constexpr std::int64_t progressEvery = 100'000'000; // ns
 
+// How long the end of a run waits while nothing arrives.
+constexpr int pollMilliseconds = 10;
+constexpr int pollsForReply = 100; // a node may hang in a user's code
+constexpr int pollsForAnnouncedRows = 2000; // from a node that is known to work
+
 /// By the clock every node has the order before time 0; ns.
 std::int64_t startsIn(const RunNodes& nodes) {
     return nodes.leash() ? 0 : 60'000'000 + 5'000'000LL * nodes.count();
@@ -119,7 +124,7 @@ void Coordinator::train() {
         turn(5);
         lookAfterSleep();
         if (m_nodes->leash())
-            m_nodes->leash()->turn();
+            m_nodes->leash()->turn(m_sleep.lastLook());
         m_deaths->turn();
         m_control->turn();
         lookAfterNodes();
@@ -169,34 +174,70 @@ void Coordinator::stopNodes() {
     m_endingNodes = true;
     if (!m_nodes)
         return;
+    if (m_training)
+        collectLastRows();
     Supervision& supervisor = m_nodes->supervisor();
-    const bool clean = m_training
-        && std::ranges::all_of(*m_nodes, [](const RunNode& node) { return node.isDone(); });
-    if (clean)
-        m_nodes->hub().sendToAll(ExitMessage{});
-    else
-        m_nodes->hub().sendToAll(StopMessage{});
-    const std::int64_t limit = monotonicNanoseconds() + (clean ? 1'000'000'000 : 0);
-    if (!clean)
-        supervisor.stop();
-    const std::int64_t last = monotonicNanoseconds() + 2'600'000'000;
-    while (supervisor.alive() > 0 && monotonicNanoseconds() < last) {
+    m_nodes->hub().sendToAll(ExitMessage{});
+    supervisor.stop();
+    const std::int64_t deadline = monotonicNanoseconds() + 2'600'000'000;
+    while (supervisor.alive() > 0 && monotonicNanoseconds() < deadline)
         turn(10);
-        if (clean && monotonicNanoseconds() > limit)
-            supervisor.stop();
-    }
     supervisor.stopAndWait();
-    // What they told last may still be on its way from other machines.
-    const auto hasTold = [](const RunNode& node) {
-        return !node.final || node.nextSequence >= node.final->nextSequence;
-    };
-    while (!std::ranges::all_of(*m_nodes, hasTold) && monotonicNanoseconds() < last)
-        turn(10);
     while (auto arrival = m_nodes->hub().receive())
         handle(std::move(*arrival));
     for (Rank rank = 0; m_rows && rank < m_nodes->count(); ++rank)
         m_rows->end(rank);
     playRows();
+    if (m_training)
+        reportMissingRows();
+}
+
+/// Control messages overtake telemetry, which has its own socket, and a node that exits discards
+/// what it could not send yet. So the nodes stay until all rows that they announce have arrived.
+void Coordinator::collectLastRows() {
+    const Supervision& supervisor = m_nodes->supervisor();
+    m_nodes->hub().sendToAll(StopMessage{});
+    const auto remainingPolls = [&](int idlePolls) {
+        int limit = 0;
+        for (Rank rank = 0; rank < m_nodes->count(); ++rank) {
+            const RunNode& node = (*m_nodes)[rank];
+            const bool canReply
+                = !node.hasEnded() && supervisor.isAlive(rank) && !supervisor.isStopped(rank);
+            if (canReply && (node.final || node.lastSequence) && !node.hasReportedAll())
+                limit = pollsForAnnouncedRows;
+            else if (node.rowsInFlight() > 0 || (canReply && !node.lastSequence))
+                limit = std::max(limit, pollsForReply);
+        }
+        return limit - idlePolls;
+    };
+    // Counting polls instead of time excludes any time for which this process did not run.
+    for (int idlePolls = 0; remainingPolls(idlePolls) > 0;) {
+        const std::uint64_t before = m_arrivals;
+        turn(pollMilliseconds);
+        idlePolls = m_arrivals == before ? idlePolls + 1 : 0;
+    }
+}
+
+void Coordinator::reportMissingRows() {
+    for (Rank rank = 0; rank < m_nodes->count(); ++rank) {
+        const RunNode& node = (*m_nodes)[rank];
+        m_lostRows += static_cast<std::int64_t>(node.rowsInFlight());
+        const auto isDeath = [&](const ChangeEvent& change) {
+            return change.node == rank && change.action == ChangeAction::Depart;
+        };
+        if (node.lives() && !node.final && std::ranges::none_of(m_journal->changes(), isDeath))
+            m_recorder->note(
+                {{.topic = Topic::RowsLost, .node = rank}, NoteKind::Warning, m_journal->latest()});
+    }
+    if (m_lostRows > 0)
+        warn({.topic = Topic::RowsLost, .amount = static_cast<double>(m_lostRows)});
+}
+
+std::string Coordinator::recordFailure() const {
+    if (std::string failure = m_recorder->failure(); !failure.empty() || m_lostRows == 0)
+        return failure;
+    return "The run file is incomplete: " + std::to_string(m_lostRows)
+        + " events did not reach the coordinator.";
 }
 
 EndRow Coordinator::end(EndRow row) {
@@ -207,8 +248,6 @@ EndRow Coordinator::end(EndRow row) {
     static_cast<Remark&>(row) = m_journal->withWaitCycle(row); // needs the nodes' last rows
     if (m_training)
         endTraining(row, wall);
-    if (m_lostRows > 0)
-        warn({.topic = Topic::RowsLost, .amount = static_cast<double>(m_lostRows)});
     const bool whole = row.outcome == Outcome::Finished || (m_deaths && m_deaths->reason());
     m_journal->finish(whole ? row.cluster : m_journal->latest());
     judge(row);
@@ -216,7 +255,7 @@ EndRow Coordinator::end(EndRow row) {
     row.recordingSeconds = m_recorder->writerSeconds();
     m_recorder->finish(row);
     if (row.outcome == Outcome::Finished)
-        row.text = m_recorder->failure();
+        row.text = recordFailure();
     m_control.reset();
     m_deaths.reset();
     m_nodes.reset();
@@ -265,7 +304,8 @@ void Coordinator::judge(EndRow& row) const {
     const bool mustAgree = (isSynchronous(architecture.kind) && !m_scenario.python)
         || (isEager(architecture.kind) && architecture.missedResults == MissedResults::Queue);
     const bool balanced = !m_journal->eager() || m_journal->eager()->ledger().balanced();
-    if (row.outcome != Outcome::Finished || (balanced && (!mustAgree || row.replicasIdentical)))
+    if (row.outcome != Outcome::Finished || m_lostRows > 0
+        || (balanced && (!mustAgree || row.replicasIdentical)))
         return;
     row.outcome = Outcome::Failed;
     row.topic = balanced ? Topic::ReplicasDiffer : Topic::LedgerWrong;

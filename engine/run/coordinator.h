@@ -82,7 +82,7 @@ public:
     /// record can be made and ScenarioError when the scenario cannot run.
     EndRow run();
     /// After run(): why the record lacks something, a sentence; empty when all of it is there.
-    std::string recordFailure() const { return m_recorder->failure(); }
+    std::string recordFailure() const;
 
 private:
     struct Watch {
@@ -101,6 +101,8 @@ private:
     void makeLeaders();
     EndRow end(EndRow);
     void stopNodes();
+    void collectLastRows();
+    void reportMissingRows();
     void endTraining(EndRow&, double wallSeconds);
     void recordClocks();
     void judge(EndRow&) const;
@@ -158,6 +160,7 @@ private:
     bool m_endingNodes = false; ///< their exits are expected
     std::optional<Topic> m_stopAsked; ///< why
     std::int64_t m_lostRows = 0;
+    std::uint64_t m_arrivals = 0; ///< messages from all nodes
     SleepWatch m_sleep;
     std::int64_t m_nextLook = 0, m_nextProgress = 0, m_lastStepSeen = 0;
     std::int64_t m_lastOrder = 0, m_excusedUntil = 0; ///< from being silent

@@ -46,6 +46,7 @@ bool Coordinator::takeArrivals() {
         auto arrival = m_nodes->hub().receive();
         if (!arrival)
             break;
+        ++m_arrivals;
         handle(std::move(*arrival));
     }
     playRows();
@@ -96,6 +97,8 @@ void Coordinator::handle(Rank rank, const NodeMessage& message) {
         node.final = *final;
         node.final->account = m_nodes->add(final->account);
         m_recorder->account(node.final->account);
+    } else if (const auto* stopped = std::get_if<StoppedMessage>(&message)) {
+        node.lastSequence = stopped->nextSequence;
     } else if (const auto* changed = std::get_if<ChangedMessage>(&message)) {
         handle(changed->event);
     } else if (const auto* failed = std::get_if<FailedMessage>(&message)) {
@@ -138,7 +141,7 @@ void Coordinator::handle(TelemetryBatch&& batch) {
     RunNode& node = (*m_nodes)[batch.node];
     m_lostRows += static_cast<std::int64_t>(
         batch.firstSequence - std::min(batch.firstSequence, node.nextSequence));
-    node.nextSequence = batch.firstSequence + batch.rows.size();
+    node.nextSequence = batch.nextSequence();
     node.heardAt = monotonicNanoseconds();
     node.saidSilent = false;
     if (batch.account)

@@ -65,7 +65,7 @@ void Coordinator::lookAfterSilent(Rank rank) {
     RunNode& node = (*m_nodes)[rank];
     const std::int64_t since = std::max(node.heardAt, m_time->origin());
     if (!node.lives() || node.final || m_time->paused() || node.saidSilent || node.saidStopped
-        || monotonicNanoseconds() - since < silentAfter)
+        || m_sleep.lastLook() - since < silentAfter)
         return;
     node.saidSilent = true;
     std::string state;
@@ -76,8 +76,8 @@ void Coordinator::lookAfterSilent(Rank rank) {
 
 /// What stands still waits for whoever watches it, but not for ever: they may have gone home.
 bool Coordinator::mayBeMended() const {
-    const std::int64_t since = monotonicNanoseconds() - std::max(m_lastStepSeen, m_lastOrder);
-    return static_cast<double>(since) * 1e-9 < m_options.patienceS;
+    const std::int64_t since = m_sleep.lastLook() - std::max(m_lastStepSeen, m_lastOrder);
+    return m_options.patienceS > 0 && static_cast<double>(since) * 1e-9 < m_options.patienceS;
 }
 
 /// Gives a run up in which nobody has finished a step for long, unless somebody may mend that.
@@ -87,7 +87,7 @@ void Coordinator::lookAfterSilence() {
     const double limit
         = silenceSeconds + 20 * wallSecondsOfStep() + 0.5 * static_cast<double>(m_nodes->count());
     const std::int64_t since = std::max(m_lastStepSeen, m_excusedUntil);
-    if (static_cast<double>(monotonicNanoseconds() - since) * 1e-9 <= limit)
+    if (static_cast<double>(m_sleep.lastLook() - since) * 1e-9 <= limit)
         return;
     const auto isDone = [](const RunNode& node) { return !node.lives() || node.final; };
     const auto waiting = std::ranges::find_if_not(*m_nodes, isDone);

@@ -145,8 +145,7 @@ void CoupledDeaths::deal(Rank, const BegunMessage& begun) {
 void CoupledDeaths::endKilled() {
     for (Rank rank = 0; rank < m_nodes.count(); ++rank) {
         RunNode& node = m_nodes[rank];
-        if (node.life != RunNode::Life::Killed || !node.final
-            || node.nextSequence < node.final->nextSequence)
+        if (node.life != RunNode::Life::Killed || !node.final || node.rowsInFlight() > 0)
             continue;
         node.life = RunNode::Life::Ended;
         m_nodes.discard(rank);

@@ -9,7 +9,8 @@
 
 namespace ringside {
 
-void Leash::turn() {
+void Leash::turn(std::int64_t now) {
+    m_now = now;
     if (m_heldAt) {
         if (!m_paused && allHaveObeyed())
             letGo();
@@ -20,7 +21,7 @@ void Leash::turn() {
 
 /// As far as pace and stop allow by now.
 void Leash::let() {
-    const double wall = static_cast<double>(monotonicNanoseconds() - m_since) * 1e-9;
+    const double wall = static_cast<double>(std::max(m_now, m_since) - m_since) * 1e-9;
     const Time paced
         = std::isfinite(m_pace) ? m_from + Time::fromSeconds(wall * m_pace) : Time::max();
     m_host.leash().let(std::min(m_stop, paced));
@@ -42,7 +43,7 @@ Time Leash::pause() {
 
 void Leash::resume() {
     m_paused = false;
-    turn();
+    turn(m_now);
 }
 
 Time Leash::hold() {

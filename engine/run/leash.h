@@ -27,8 +27,9 @@ public:
 
     /// The nodes begin.
     void begin() { letGo(); }
-    /// To be called every few milliseconds.
-    void turn();
+    /// To be called every few milliseconds, with CLOCK_MONOTONIC in ns. Any sleep before `now` must
+    /// have been skipped.
+    void turn(std::int64_t now);
 
     /// Cluster seconds a wall second, from now on.
     void setPace(double pace);
@@ -84,6 +85,7 @@ private:
     Time m_stop = Time::max();
     Time m_from; ///< where the run was when it was let go, or its pace changed
     std::int64_t m_since = 0; ///< when that was, ns
+    std::int64_t m_now = 0; ///< of the last turn()
 };
 
 } // namespace ringside

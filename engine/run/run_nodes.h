@@ -8,6 +8,7 @@
 #include "engine/run/supervision.h"
 #include "engine/strategies/run_plan.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -30,6 +31,7 @@ struct RunNode {
     bool ready = false; ///< it is connected, and has its data
     std::optional<FinalMessage> final; ///< its program has ended
     std::uint64_t nextSequence = 0; ///< of telemetry
+    std::optional<std::uint64_t> lastSequence; ///< where its telemetry ends, once it has stopped
     std::int64_t heardAt = 0; ///< ns, its last telemetry; at least every 0.5 s
     std::optional<std::int64_t> frozenAt; ///< ns, by a fault
     bool saidSilent = false, saidStopped = false;
@@ -37,6 +39,12 @@ struct RunNode {
     bool lives() const { return life == Life::Lives; }
     bool hasEnded() const { return life == Life::Ended; }
     bool isDone() const { return hasEnded() || (final && final->complete); }
+    /// Rows that the node has announced and that have not arrived.
+    std::uint64_t rowsInFlight() const {
+        const std::uint64_t announced = lastSequence.value_or(final ? final->nextSequence : 0);
+        return announced - std::min(announced, nextSequence);
+    }
+    bool hasReportedAll() const { return lastSequence && rowsInFlight() == 0; }
 };
 
 /// The processes of a run: starts them, lets them meet, speaks with them.

@@ -18,6 +18,9 @@ public:
     SleepWatch() { look(); }
     /// Whether it has slept for more than two seconds since the last look, which was a moment ago.
     std::optional<Sleep> look();
+    /// CLOCK_MONOTONIC at the last look, in ns. Timeouts use this instead of the clock, because a
+    /// sleep may have begun since then.
+    std::int64_t lastLook() const { return m_last.monotonic; }
 
 private:
     struct Moment {

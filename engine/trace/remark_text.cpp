@@ -147,9 +147,10 @@ std::string remarkText(const Remark& remark, int workers) {
     case Topic::NotRecorded:
         return "recording has stopped, but training continues: " + remark.text;
     case Topic::RowsLost:
+        if (remark.node != noRank)
+            return node + " did not report its last events, so its totals may be too low";
         return countText(remark.amount)
-            + " rows of telemetry were dropped: the animation has gaps, but the totals are still "
-              "correct";
+            + " events did not reach the coordinator, so the run's totals may be too low";
     case Topic::Thinned:
         return growthText(remark, "the messages of every tenth step only");
     case Topic::Summarised:

@@ -14,7 +14,7 @@ namespace ringside {
 
 namespace {
 
-constexpr int answerPatienceMs = 2000; ///< a coordinator that works says "stopping" at once
+constexpr int stopReplyTimeoutMs = 2000; ///< a coordinator that works says "stopping" at once
 constexpr int endPatienceMs = 5000; ///< what is done must also end
 
 } // namespace
@@ -62,7 +62,7 @@ void RunProcess::stop(int patienceMs) {
     if (!std::exchange(m_stopAsked, true))
         order({{QStringLiteral("do"), QStringLiteral("stop")}});
     m_patienceMs = patienceMs;
-    killWithin(answerPatienceMs);
+    killWithin(stopReplyTimeoutMs);
 }
 
 void RunProcess::killWithin(int milliseconds) {

@@ -126,8 +126,11 @@ QString remarkSentence(const Remark& remark, const Crew& crew) {
         return RemarkText::tr("Recording has stopped, but training continues. %1")
             .arg(asSentence(remark.text));
     case Topic::RowsLost:
-        return RemarkText::tr("%1 events were not recorded, so the animation has gaps. The run's "
-                              "totals are still correct.")
+        if (remark.node != noRank)
+            return RemarkText::tr(
+                "The last events of %1 were not recorded, so its totals may be too low.")
+                .arg(node);
+        return RemarkText::tr("%1 events were not recorded, so the run's totals may be too low.")
             .arg(count(remark.amount));
     case Topic::Thinned:
         return RemarkText::tr("The run file has grown to %1. To save space, messages are now "
