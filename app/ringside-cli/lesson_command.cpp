@@ -123,12 +123,17 @@ std::vector<Lesson> lessonsToGrade(const GradeArguments& arguments) {
     return lessons;
 }
 
-/// Returns the exit code. A file that cannot be written does not stop the others.
-int writeFeedback(const std::string& folder, const GradeBook& book, SimulatedFacts& facts) {
+void prepareFeedbackFolder(const std::string& folder) {
     std::error_code error;
     std::filesystem::create_directories(folder, error);
     if (error)
         throw FileError(folder + " cannot be created: " + error.message());
+    requireWritable(std::filesystem::path(folder) / "feedback", Links::Replace);
+}
+
+/// Returns the exit code. A file that cannot be written does not stop the others.
+int writeFeedback(const std::string& folder, const GradeBook& book, SimulatedFacts& facts) {
+    std::error_code error;
     std::set<std::string> names;
     int code = exitCode::done;
     for (const StudentGrade& student : book.students) {
@@ -183,6 +188,8 @@ int gradeFiles(const GradeArguments& arguments) {
     const std::vector<Lesson> lessons = lessonsToGrade(arguments);
     const GradeExport exports(arguments.exports, handIns.submissions,
         arguments.only.size() == 1 ? arguments.only[0] : "");
+    if (handIns.anyFile && !arguments.feedback.empty())
+        prepareFeedbackFolder(arguments.feedback);
     SimulatedFacts facts;
     GradeBook book = gradeHandIns(handIns.files, lessons, facts, arguments.only);
     const std::vector<std::string> extraColumns = addOrigins(book, handIns);

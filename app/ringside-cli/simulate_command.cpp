@@ -8,6 +8,7 @@
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/base/shown_text.h"
 #include "engine/python/python_program.h"
+#include "engine/record/new_run_file.h"
 #include "engine/scenario/script_trace.h"
 
 #include <iostream>
@@ -37,6 +38,8 @@ int simulateScenario(const SimulateArguments& arguments) {
     // This may wait for a pipe: Ctrl+C ends that.
     const Scenario asked = arguments.python.appliedTo(
         arguments.scenario.loadForRecording({.modelled = true, .calibrated = true}));
+    if (!arguments.record.empty())
+        requireFreePlace(arguments.record);
     Interruption interruption;
     const Calibration calibration = calibrationFor(asked, arguments.calibration);
     const Scenario scenario = withHostLink(asked, calibration);

@@ -5,6 +5,7 @@
 #include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/summary.h"
+#include "engine/record/new_run_file.h"
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/quantity_parser.h"
 #include "engine/scenario/scenario_json.h"
@@ -41,11 +42,8 @@ void checkTorchrunOptions(const TorchrunArguments& arguments, const PythonCode& 
     UnusedSettings unused(arguments.settings);
     unused.addScenario(scenarioOfScript(arguments, code, empty));
     printWarnings(unused.warnings());
-    if (std::error_code ignored; std::filesystem::exists(arguments.record, ignored))
-        throw FileError(arguments.record + " already exists. Remove it, or choose another name.");
-    if (const auto folder = std::filesystem::path(arguments.record).parent_path();
-        !folder.empty() && !std::filesystem::is_directory(folder))
-        throw FileError("There is no folder " + folder.string() + '.');
+    if (!arguments.record.empty())
+        requireFreePlace(arguments.record);
 }
 
 /// 0 if the option is not given.

@@ -128,6 +128,12 @@ void ExportFile::commit() {
     syncFolder(folderOf(m_place));
 }
 
+void requireWritable(const std::string& path, Links links) {
+    if (links == Links::Follow)
+        requireSafeOutput(path);
+    const ExportFile probe(path, links);
+}
+
 void writeFile(const std::string& path, std::string_view text, Links links) {
     ExportFile file(path, links);
     file.write(text);

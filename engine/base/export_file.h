@@ -52,6 +52,10 @@ private:
 /// which calls the place `name`, or nothing if it is free or a regular file.
 std::string fileTypeConflict(const std::string& place, const std::string& name);
 
+/// Throws the FileError that writing `path` would, and leaves nothing behind. Commands call it
+/// before long work.
+void requireWritable(const std::string& path, Links = Links::Follow);
+
 /// A whole file at once. Throws FileError.
 void writeFile(const std::string& path, std::string_view text, Links = Links::Follow);
 /// The same for a window: what went wrong, in a sentence; empty = the file is there.
