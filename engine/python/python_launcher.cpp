@@ -6,6 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include <sys/prctl.h>
+
 #include <utility>
 
 namespace ringside::python {
@@ -60,6 +62,17 @@ std::optional<std::string> moveIntoSandbox(InterpreterSetup& setup,
     return "Python does not start under bubblewrap here (" + reason + ')';
 }
 
+/// Makes `setup` fork its ranks from this interpreter, where that is possible.
+void forkFrom(
+    std::shared_ptr<RankProcess> interpreter, const Frame& ready, InterpreterSetup& setup) {
+    const auto json = nlohmann::json::parse(ready.payload, nullptr, false);
+    // The IDs differ if a wrapper runs Python in another PID namespace. As a subreaper, this
+    // process adopts the ranks, and can wait for them like those that it starts itself.
+    if (json.is_object() && json.value("fork_server_pid", 0) == interpreter->interpreterPid()
+        && prctl(PR_SET_CHILD_SUBREAPER, 1) == 0)
+        setup.forkServer = std::move(interpreter);
+}
+
 /// For an interpreter that is expected to have PyTorch.
 Frame awaitTorchReady(RankProcess& process) {
     try {
@@ -82,7 +95,10 @@ PythonLauncher::PythonLauncher(std::function<bool()> keepGoing)
         try {
             m_program = program;
             m_setup.command = plainCommand(program);
-            m_installation = installationOf(RankProcess(m_setup).awaitReady());
+            const auto interpreter = std::make_shared<RankProcess>(m_setup);
+            const Frame ready = interpreter->awaitReady();
+            forkFrom(interpreter, ready, m_setup);
+            m_installation = installationOf(ready);
             m_installation.torchFolder.clear();
             return;
         } catch (const CodeError&) {
@@ -104,6 +120,7 @@ std::optional<std::string> PythonLauncher::isolate(
     const std::vector<std::filesystem::path>& hidden) {
     m_hidden = hidden;
     m_torchSetup.reset();
+    m_setup.forkServer.reset(); // one submission could end it for all others
     return moveIntoSandbox(m_setup, m_installation, hidden);
 }
 
@@ -111,6 +128,7 @@ const InterpreterSetup& PythonLauncher::torchSetup() const {
     if (m_torchSetup)
         return *m_torchSetup;
     InterpreterSetup setup = m_setup;
+    setup.forkServer.reset();
     setup.command = plainCommand(pythonWithTorch());
     if (m_setup.command.isSandboxed) {
         RankProcess probe(setup);
@@ -119,6 +137,10 @@ const InterpreterSetup& PythonLauncher::torchSetup() const {
             throw ScenarioError("PyTorch", *reason);
     }
     setup.importsTorch = true;
+    if (m_setup.forkServer) {
+        const auto interpreter = std::make_shared<RankProcess>(setup);
+        forkFrom(interpreter, awaitTorchReady(*interpreter), setup);
+    }
     return m_torchSetup.emplace(std::move(setup));
 }
 

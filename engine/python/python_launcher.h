@@ -17,7 +17,8 @@ enum class TypePromotion : std::uint8_t { Installed, NumPy2 };
 class PythonLauncher {
 public:
     /// Uses $RINGSIDE_PYTHON, or the first python3 on PATH that has NumPy. Throws ScenarioError,
-    /// which says what to install.
+    /// which says what to install. Until isolate() is called, ranks are forked from one
+    /// interpreter.
     explicit PythonLauncher(std::function<bool()> keepGoing = {});
 
     /// For a node process, from the nodeArguments() of its coordinator's launcher.

@@ -25,6 +25,9 @@ enum class Operation : std::int32_t {
     /// WaitArguments of an unfinished send, whose data is no longer available; payload: the reason
     Release,
     Function, ///< payload: the name and parameters of the allreduce that was chosen
+    /// To an interpreter that has no Program yet, after the new rank's descriptors; payload: its
+    /// folder. Reply: Done, with ForkArguments.
+    Fork,
 };
 
 enum class ModelCall : std::int32_t {
@@ -42,6 +45,10 @@ enum class ModelCall : std::int32_t {
 /// with Operation::Model the layout of its model as JSON.
 struct StartArguments {
     std::int32_t rank, workers, step;
+};
+struct ForkArguments {
+    std::int32_t pid; ///< of the launcher in the request, and of the new rank in the reply
+    std::array<std::int32_t, 2> unused;
 };
 struct TransferArguments {
     std::int32_t peer, tag; ///< with a Library, a receive has -1 for any

@@ -73,6 +73,42 @@ std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
     _exit(127);
 }
 
+pid_t executeInterpreter(const InterpreterSetup& setup, const std::filesystem::path& folder,
+    const std::array<int, 6>& descriptors) {
+    std::vector<std::string> arguments = setup.command.arguments,
+                             variables = setup.command.environment;
+    arguments.insert(arguments.end(), {"-c", workerScript, setup.importsTorch ? "torch" : "numpy"});
+    std::ranges::move(workerModules(), std::back_inserter(arguments));
+    const std::vector<char*> argv = nullTerminated(arguments), envp = nullTerminated(variables);
+    const pid_t parent = getpid();
+    const pid_t child = fork();
+    if (child == 0)
+        becomeInterpreter(parent, folder.c_str(), setup, descriptors, argv.data(), envp.data());
+    return child;
+}
+
+struct OwnedDescriptors {
+    std::array<int, 4> descriptors;
+    ~OwnedDescriptors() { std::ranges::for_each(descriptors, close); }
+};
+
+bool sendDescriptors(int socket, const std::array<int, 6>& descriptors) {
+    char byte = 0;
+    iovec data{&byte, 1};
+    alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof descriptors)> control{};
+    msghdr message{};
+    message.msg_iov = &data;
+    message.msg_iovlen = 1;
+    message.msg_control = control.data();
+    message.msg_controllen = control.size();
+    cmsghdr* header = CMSG_FIRSTHDR(&message);
+    header->cmsg_level = SOL_SOCKET;
+    header->cmsg_type = SCM_RIGHTS;
+    header->cmsg_len = CMSG_LEN(sizeof descriptors);
+    std::memcpy(CMSG_DATA(header), descriptors.data(), sizeof descriptors);
+    return sendmsg(socket, &message, MSG_NOSIGNAL) == 1;
+}
+
 /// The process that wrote the next data of a socket with SO_PASSCRED; -1 if there is none.
 pid_t senderOf(int socket) {
     char first = 0;
@@ -155,22 +191,24 @@ void RankProcess::start(const InterpreterSetup& setup) {
     m_socket = sockets[0];
     m_replySocket = replies[0];
     m_outputPipe = output[0];
-    std::vector<std::string> arguments = setup.command.arguments,
-                             variables = setup.command.environment;
-    arguments.insert(arguments.end(), {"-c", workerScript, setup.importsTorch ? "torch" : "numpy"});
-    std::ranges::move(workerModules(), std::back_inserter(arguments));
-    const std::vector<char*> argv = nullTerminated(arguments), envp = nullTerminated(variables);
-    const pid_t parent = getpid();
-    m_pid = opened ? fork() : -1;
-    if (m_pid == 0)
-        becomeInterpreter(parent, m_folder.path().c_str(), setup,
-            {input, output[1], output[1], sockets[1], m_lineFile, replies[1]}, argv.data(),
-            envp.data());
-    const int error = errno;
-    for (const int descriptor : {input, sockets[1], replies[1], output[1]})
-        close(descriptor);
-    errno = error;
+    const OwnedDescriptors childEnds{{input, sockets[1], replies[1], output[1]}};
+    requireSystemCall(opened);
+    const std::array descriptors{input, output[1], output[1], sockets[1], m_lineFile, replies[1]};
+    m_pid = setup.forkServer ? setup.forkServer->forkRank(m_folder.path(), descriptors)
+                             : executeInterpreter(setup, m_folder.path(), descriptors);
     requireSystemCall(m_pid > 0);
+}
+
+pid_t RankProcess::forkRank(
+    const std::filesystem::path& folder, const std::array<int, 6>& descriptors) {
+    if (!sendDescriptors(m_socket, descriptors))
+        failAfterExit();
+    write({.operation = Operation::Fork, .arguments = {getpid()}},
+        std::as_bytes(std::span(folder.native())));
+    const FrameHeader reply = read().header;
+    const pid_t pid = reply.as<ForkArguments>().pid;
+    requireValid(reply.operation == Operation::Done && pid > 1, reply);
+    return pid;
 }
 
 void RankProcess::release() {

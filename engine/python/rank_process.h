@@ -7,8 +7,10 @@
 
 #include <sys/types.h>
 
+#include <array>
 #include <filesystem>
 #include <functional>
+#include <memory>
 #include <span>
 
 namespace ringside::python {
@@ -39,6 +41,8 @@ private:
     std::filesystem::path m_path;
 };
 
+class RankProcess;
+
 struct InterpreterSetup {
     InterpreterCommand command;
     std::filesystem::path parentFolder = std::filesystem::temp_directory_path();
@@ -47,6 +51,8 @@ struct InterpreterSetup {
     std::function<bool()> keepGoing; ///< can end a wait with RunStopped
     /// Before the first frame, with more time and address space.
     bool importsTorch = false;
+    /// If set, ranks are forked from this interpreter, which has done the imports already.
+    std::shared_ptr<RankProcess> forkServer;
 };
 
 /// One child interpreter in an empty folder. Destruction kills it and its process group, and
@@ -65,9 +71,13 @@ public:
     void write(FrameHeader, std::span<const std::byte> payload);
     /// The start of what it printed since the last call.
     std::string takeOutput();
+    /// After awaitReady(): the interpreter's process ID as this process sees it.
+    pid_t interpreterPid() const { return m_interpreter; }
 
 private:
     void start(const InterpreterSetup&);
+    /// Has this idle interpreter fork a rank, which becomes a child of the calling process.
+    pid_t forkRank(const std::filesystem::path& folder, const std::array<int, 6>& descriptors);
     void release();
     /// The next bytes from the interpreter, valid until the next call.
     std::string_view take(std::size_t bytes);

@@ -12,9 +12,10 @@ from typing import Any
 
 import numpy as np
 
-from .channel import DONE, MODEL, READY, WARNING, call, current_line, fail, listen, tell
+from .channel import DONE, FORK, MODEL, READY, WARNING, call, current_line, fail, listen, tell
 from .comm import Comm, PointToPoint, Request
 from .errors import report
+from .fork_server import can_fork, fork_rank
 from .limits import LimitedOutput, line_counter
 from .model import Model
 from .program import Program, seed_generators
@@ -60,6 +61,17 @@ def installation() -> dict[str, Any]:
             "prefixes": [sys.prefix, sys.base_prefix, os.path.realpath(sys.base_prefix)]}
 
 
+def await_program() -> Any:
+    """Until it gets a program, an interpreter forks ranks on request. Each of them then waits here too."""
+    tell(READY, json.dumps(installation() | {"fork_server_pid": os.getpid() if can_fork() else 0}).encode())
+    while True:
+        operation, launcher, _, _, payload = listen()
+        if operation != FORK:
+            return json.loads(payload)
+        if fork_rank(launcher, payload):
+            tell(READY)
+
+
 def main(imports_torch: bool) -> None:
     if imports_torch:
         importlib.import_module("torch.distributed")
@@ -68,8 +80,7 @@ def main(imports_torch: bool) -> None:
     api = sys.modules["ringside"] = ModuleType("ringside")
     vars(api).update(Comm=Comm, Model=Model, Request=Request)
     vars(sys).update(stdout=LimitedOutput(), stderr=LimitedOutput())
-    tell(READY, json.dumps(installation()).encode())
-    description = json.loads(listen()[-1])
+    description = await_program()
     if description["numpy2_promotion"] and np.__version__.startswith("1.") and "_set_promotion_state" in vars(np):
         vars(np)["_set_promotion_state"]("weak")
     program = Program(description)
