@@ -1,16 +1,19 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Installs the missing packages of the named sections of debian-packages.txt. It removes no package, and states what it
-# will install before it asks for a password. Optional packages are installed only together with required ones.
+# will install before it asks for a password. Optional packages that were declined, or that apt could not install, are
+# listed in build/declined-packages and not offered again.
 # Usage: packaging/install.sh SECTION...
-#   RINGSIDE_INSTALL=required   leave out optional packages
+#   RINGSIDE_INSTALL=all        also install optional packages that were declined, without asking
+#   RINGSIDE_INSTALL=required   decline optional packages
 #   RINGSIDE_INSTALL=none       only name what is missing
 #   RINGSIDE_REQUIRE_TOOLS=1    treat optional packages as required
 # Exits with 1 if a required package is still missing.
 # shellcheck disable=SC2086 # package lists are split into arguments
 set -euf
 list=$(dirname "$0")/debian-packages.txt
-mode=${RINGSIDE_INSTALL:-all}
+declined=$(dirname "$0")/../build/declined-packages
+mode=${RINGSIDE_INSTALL:-ask}
 export LC_ALL=C
 
 say() { printf 'ringside: %s\n' "$*" >&2; }
@@ -48,8 +51,24 @@ find_missing() {
     dpkg-query -W -f '${db:Status-Status} ${Package}, ${Provides}\n' |
         sed -n 's/^installed //p' | tr ',' '\n' | awk '{ print $1 }' >"$work/installed"
     required=$(missing required)
-    optional=
-    [ "$mode" = required ] || optional=$(missing optional)
+    optional=$(missing optional)
+    offered=
+    for package in $optional; do
+        [ "$mode" != all ] && grep -qsxF "$package" "$declined" || offered="$offered $package"
+    done
+}
+
+decline_offered() {
+    [ -n "$offered" ] || return 0
+    mkdir -p "$(dirname "$declined")" && printf '%s\n' $offered >>"$declined" || true # the checkout may be read-only
+    offered=
+}
+
+# Exits if there is nothing to install.
+require_work() {
+    [ -z "$required$offered" ] || return 0
+    [ -z "$optional" ] || say "continuing without these optional packages: $optional; RINGSIDE_INSTALL=all installs them"
+    exit 0
 }
 
 # Names what is missing and why it was not installed, then exits.
@@ -60,6 +79,7 @@ finish() {
         say "$1. As root, you can install them with: apt-get update && apt-get install --no-install-recommends --no-remove PACKAGES"
     fi
     [ -z "$required" ] || exit 1
+    [ "$mode" = none ] || decline_offered
     exit 0
 }
 
@@ -83,13 +103,13 @@ plan() {
 
 # Sets $extras to the optional packages that apt can add without removing any.
 choose_packages() {
-    extras=$optional
+    extras=$offered
     plan $required $extras && return
     extras=
-    for package in $optional; do
+    for package in $offered; do
         if plan $required $extras "$package"; then extras="$extras $package"; fi
     done
-    plan $required $extras && return
+    [ -n "$required$extras" ] && plan $required $extras && return
     grep -v "^'" "$work/log" | tail -n 20 >&2
     finish "apt cannot install them, or would have to remove other packages"
 }
@@ -99,9 +119,19 @@ announce() {
     upgrades=$(sed -n 's/^\([0-9]*\) upgraded.*/\1/p' "$work/log")
     download=$(sed -n 's|^Need to get \([^/]*B\).*|\1|p' "$work/log")
     space=$(sed -n 's/^After this operation, \(.*B\) of additional.*/\1/p' "$work/log")
-    say "will install: $required"
-    [ -z "$extras" ] || say "and, unless you set RINGSIDE_INSTALL=required, these optional packages:$(printf ' %s' $extras)"
+    [ -z "$required" ] || say "will install: $required"
+    [ -z "$extras" ] || say "will install these optional packages:$(printf ' %s' $extras)"
     say "with dependencies: $count new and $upgrades upgraded packages, ${download:-0 B} to download, ${space:-0 B} on disk"
+}
+
+confirm_optional() {
+    [ "$mode" = ask ] && [ -n "$extras" ] && [ -t 0 ] || return 0
+    printf 'Install the optional packages? [Y/n] ' >&2
+    read -r answer || answer=n
+    case $answer in '' | y | Y | yes) return ;; esac
+    extras=
+    decline_offered
+    require_work
 }
 
 confirm_servers() {
@@ -120,7 +150,7 @@ sections=$*
 for section; do
     grep -qxF "[$section]" "$list" || misuse "$list has no section [$section]"
 done
-case $mode in all | required | none) ;; *) misuse "RINGSIDE_INSTALL must be all, required or none" ;; esac
+case $mode in ask | all | required | none) ;; *) misuse "RINGSIDE_INSTALL must be all, required or none" ;; esac
 if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
     say "apt-get was not found, so nothing is installed; resources/docs/contributing.md lists the dependencies"
     exit 0
@@ -133,7 +163,8 @@ apt_options=
 find_missing
 [ -n "$required$optional" ] || exit 0
 [ "$mode" != none ] || finish "RINGSIDE_INSTALL is none"
-[ -n "$required" ] || finish "Continuing without them"
+[ "$mode" != required ] || decline_offered
+require_work
 
 sudo=
 if [ "$(id -u)" -ne 0 ]; then
@@ -144,9 +175,11 @@ fi
 say "checking the package lists"
 update_lists
 find_missing
-[ -n "$required" ] || finish "Continuing without them"
+[ "$mode" != required ] || offered=
+require_work
 choose_packages
 announce
+confirm_optional
 confirm_servers
 if [ -n "$sudo" ]; then
     sudo true || finish "sudo did not grant root rights"

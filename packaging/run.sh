@@ -8,6 +8,7 @@ build=$root/build/release
 usage='Usage: packaging/run.sh
 Installs missing packages, builds Ringside and opens the GUI. Without a display, it trains on the command line.
   JOBS=N                      use N cores
+  RINGSIDE_INSTALL=all        also install optional packages that were declined
   RINGSIDE_INSTALL=required   leave out optional packages
   RINGSIDE_INSTALL=none       install nothing'
 

@@ -5817,8 +5817,12 @@
         <translation>Interner Fehler: Die Anzahlen erzeugter und angewandter Gradienten passen nicht zusammen. Bitte melden Sie diesen Fehler.</translation>
     </message>
     <message>
-        <source>%1 events were not recorded, so the animation has gaps. The run&apos;s totals are still correct.</source>
-        <translation>%1 Ereignisse wurden nicht aufgezeichnet. Die Animation hat Lücken; die Summen bleiben korrekt.</translation>
+        <source>The last events of %1 were not recorded, so its totals may be too low.</source>
+        <translation>Die letzten Ereignisse von %1 wurden nicht aufgezeichnet, daher können seine Summen zu niedrig sein.</translation>
+    </message>
+    <message>
+        <source>%1 events were not recorded, so the run&apos;s totals may be too low.</source>
+        <translation>%1 Ereignisse wurden nicht aufgezeichnet, daher können die Summen des Laufs zu niedrig sein.</translation>
     </message>
     <message>
         <source>The run file has grown to %1. To save space, messages are now recorded only for every tenth step.</source>
@@ -17005,8 +17009,8 @@ bei %2</translation>
         <translation>Bildfolge (*.png)</translation>
     </message>
     <message>
-        <source>Install ffmpeg to export videos and GIFs.</source>
-        <translation>Installieren Sie ffmpeg, um Videos und GIFs zu exportieren.</translation>
+        <source>ffmpeg is not installed, so only PNG frames can be saved, not MP4 or GIF.</source>
+        <translation>ffmpeg ist nicht installiert. Daher lassen sich nur PNG-Einzelbilder speichern, kein MP4 oder GIF.</translation>
     </message>
     <message>
         <source>Save animation</source>

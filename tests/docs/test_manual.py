@@ -3,6 +3,7 @@
 """Checks the manual against the programs in RINGSIDE_BIN."""
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -14,6 +15,12 @@ DOCS = ROOT / "resources/docs"
 PAGES = sorted(DOCS.rglob("*.md"))
 TOP = [ROOT / "README.md", ROOT / "ARCHITECTURE.md"]
 BIN = os.environ["RINGSIDE_BIN"]
+VIDEO_EXPORT = re.compile(r"^ringside-cli export .* --to \S+\.(?:mp4|gif)\n", re.M)
+
+
+def scripts():
+    """The `sh` blocks of each page."""
+    return {page: "".join(re.findall(r"^```sh\n(.*?)^```", page.read_text(), re.S | re.M)) for page in PAGES + TOP}
 
 
 def links(page):
@@ -59,12 +66,18 @@ class Manual(unittest.TestCase):
         self.assertEqual([name for name in header.strip().split(",") if f"`{name}`" not in text], ["training.epochs"])
 
     def test_commands_of_the_guides_succeed(self):
-        scripts = {page: "".join(re.findall(r"^```sh\n(.*?)^```", page.read_text(), re.S | re.M))
-                   for page in PAGES + TOP}
-        self.assertGreater(sum(map(bool, scripts.values())), 5)
-        for page, script in scripts.items():
+        self.assertGreater(sum(map(bool, scripts().values())), 5)
+        for page, script in scripts().items():
             with self.subTest(page.name):
-                self.shell(script)
+                self.shell(VIDEO_EXPORT.sub("", script))
+
+    @unittest.skipUnless(shutil.which("ffmpeg"), "needs ffmpeg")
+    def test_video_commands_of_the_guides_succeed(self):
+        """Each needs the commands before it."""
+        videos = [script[:found.end()] for script in scripts().values() for found in VIDEO_EXPORT.finditer(script)]
+        self.assertTrue(videos)
+        for script in videos:
+            self.shell(script)
 
 
 if __name__ == "__main__":

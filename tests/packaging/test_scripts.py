@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the install and build scripts against stand-ins for apt and sudo, and checks the test summary."""
+import json
 import os
+import pty
 import re
 import shutil
 import subprocess
@@ -12,7 +14,7 @@ from pathlib import Path
 
 PACKAGING = Path(__file__).resolve().parents[2] / "packaging"
 sys.path.insert(0, str(PACKAGING))
-from run_tests import Functions  # noqa: E402
+from run_tests import Functions, selected_tests  # noqa: E402
 
 UTILITIES = "awk cat cut dirname env grep head mkdir mktemp paste readlink rm sed tail tr".split()
 PACKAGES = "[build]\ncompiler\nnew|old\nbus=light-bus\nspeed optional\nconflicting optional\n[servers]\nsshd\n"
@@ -55,10 +57,15 @@ class Install(unittest.TestCase):
         (self.bin / name).write_text(f"#!/bin/sh\n{body}\n")
         (self.bin / name).chmod(0o755)
 
-    def call(self, script, *arguments, code=0, **environment):
+    def call(self, script, *arguments, code=0, answer=None, **environment):
+        """With an answer, standard input is a terminal on which it was typed."""
+        keyboard, terminal = pty.openpty()
+        os.write(keyboard, f"{answer}\n".encode())
         done = subprocess.run([self.root / "packaging" / script, *arguments], capture_output=True, text=True,
-                              stdin=subprocess.DEVNULL, cwd=self.root,
+                              stdin=subprocess.DEVNULL if answer is None else terminal, cwd=self.root,
                               env={"PATH": str(self.bin), "STATE": str(self.state), **environment})
+        os.close(keyboard)
+        os.close(terminal)
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stderr
 
@@ -79,11 +86,33 @@ class Install(unittest.TestCase):
         self.assertIn("would have to remove", self.call("install.sh", "build", code=1, RINGSIDE_REQUIRE_TOOLS="1"))
         self.assertEqual(self.installed(), ["base"])
 
-    def test_optional_packages_alone_ask_for_no_password(self):
+    def test_optional_packages_do_not_depend_on_required_ones(self):
         self.state.write_text("compiler\nold\ndesktop-bus, bus\n")
-        output = self.call("install.sh", "build")
-        self.assertNotIn("PASSWORD", output)
-        self.assertIn("missing optional packages: speed conflicting\n", output)
+        self.assertIn("[Y/n]", self.call("install.sh", "build", answer=""))
+        self.assertEqual(self.installed(), ["compiler", "old", "desktop-bus", "speed"])
+        self.assertNotIn("checking the package lists", self.call("install.sh", "build"))
+
+    def test_a_user_who_declined_is_not_asked_again(self):
+        for way in {"answer": "n"}, {"DENY": "1"}, {"RINGSIDE_INSTALL": "required"}:
+            with self.subTest(way):
+                shutil.rmtree(self.root / "build", ignore_errors=True)
+                self.state.write_text("compiler\nold\ndesktop-bus, bus\n")
+                self.call("install.sh", "build", **way)
+                self.assertRegex(self.call("install.sh", "build", answer="y"),
+                                 r"\Aringside: continuing without these optional packages: speed conflicting;.*\n\Z")
+                self.state.write_text("old\ndesktop-bus, bus\n")
+                self.call("install.sh", "build", answer="y")
+                self.assertEqual(self.installed(), ["old", "desktop-bus", "compiler"])
+                self.call("install.sh", "build", RINGSIDE_INSTALL="all")
+                self.assertIn("speed", self.installed())
+
+    def test_declining_optional_packages_still_installs_required_ones(self):
+        self.call("install.sh", "build", answer="n")
+        self.assertEqual(self.installed(), ["base", "compiler", "old", "light-bus"])
+
+    def test_run_offers_ffmpeg(self):
+        shutil.copy(PACKAGING / "debian-packages.txt", self.root / "packaging")
+        self.assertRegex(self.call("run.sh", code=1), r"optional packages:.* ffmpeg")
 
     def test_the_user_can_limit_what_is_installed(self):
         self.assertNotIn("PASSWORD", self.call("install.sh", "build", code=1, RINGSIDE_INSTALL="none"))
@@ -129,6 +158,21 @@ class MissingLibraries(unittest.TestCase):
         self.assertNotEqual(done.returncode, 0)
         self.assertEqual(re.findall(r"(?m)^    (\S.*)$", done.stderr.partition("were not found")[2]),
                          ["Eigen 3.4 or later", "CLI11"])
+
+
+class Selection(unittest.TestCase):
+    def test_every_test_has_a_target_and_fast_ones_leave_out_the_system_suite(self):
+        build = os.environ["RINGSIDE_BUILD"]
+        with tempfile.TemporaryDirectory() as copy:  # ctest writes a log into the folder that it lists
+            Path(copy, "CTestTestfile.cmake").write_text(f"subdirs({json.dumps(build)})\n")
+            every, fast = ([f"tst_{name}" for name in selected_tests(copy, options)] for options in ([], ["-L", "fast"]))
+
+        def commands(targets):
+            return subprocess.check_output(["ninja", "-C", build, "-t", "commands", *targets], text=True)
+
+        self.assertGreater(len(fast), 100)
+        self.assertIn("suite_system", commands(every))
+        self.assertNotIn("suite_system", commands(fast))
 
 
 class Summary(unittest.TestCase):

@@ -179,8 +179,12 @@ void VideoExportForm::showLength() {
     if (!m_error.isEmpty() || seconds <= 0)
         return setStatus(
             m_error.isEmpty() ? tr("No messages are loaded for these steps.") : m_error, false);
-    setStatus(tr("Duration: %1 s, including fast-forwards and pauses")
-                  .arg(QLocale().toString(seconds, 'f', 1)));
+    QString status = tr("Duration: %1 s, including fast-forwards and pauses")
+                         .arg(QLocale().toString(seconds, 'f', 1));
+    if (animationEndings().size() == 1)
+        status += u'\n'
+            + tr("ffmpeg is not installed, so only PNG frames can be saved, not MP4 or GIF.");
+    setStatus(status);
 }
 
 void VideoExportForm::choosePath() {
@@ -190,8 +194,6 @@ void VideoExportForm::choosePath() {
         filters << (ending == QStringLiteral("mp4") ? tr("Video (*.mp4)")
                 : ending == QStringLiteral("gif")   ? tr("Animated GIF (*.gif)")
                                                     : tr("Image sequence (*.png)"));
-    if (endings.size() == 1)
-        box().say(tr("Install ffmpeg to export videos and GIFs."));
     askForPath(tr("Save animation"), filters, QStringLiteral("animation"));
 }
 

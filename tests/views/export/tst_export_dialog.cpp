@@ -11,6 +11,7 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QFile>
+#include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -112,6 +113,21 @@ private slots:
         list->setCurrentIndex(find("report"));
         QCOMPARE(save("report"), "");
         QVERIFY(contents("report/REPORT.md").contains("Reproduce"));
+    }
+
+    void saysBeforeSavingThatFfmpegIsMissing() {
+        const QByteArray path = qgetenv("PATH");
+        const auto restore = qScopeGuard([&] { qputenv("PATH", path); });
+        qputenv("PATH", m_folder.path().toUtf8());
+        const QString run = m_folder.filePath("video.ringside");
+        record(smallScenario(ArchitectureKind::Ring, 2, false, 4), run);
+        m_window.session().open(run);
+        QTRY_VERIFY_WITH_TIMEOUT(open(ExportKind::Video), 60000);
+        const auto mentionsFfmpeg = [](const QLabel* label) {
+            return label->isVisible() && label->text().contains("ffmpeg is not installed");
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::any_of(dialog()->findChildren<QLabel*>(), mentionsFfmpeg), 60000);
     }
 
     void exportsAComparison() {
