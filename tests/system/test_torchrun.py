@@ -105,28 +105,36 @@ class Results(ScriptTest):
 @needs_pytorch
 class Times(ScriptTest):
     def test_collectives_take_their_closed_forms(self):
-        size, part = 4e6, 1e6
+        self.check_closed_forms(values=10 ** 6, latency=LATENCY, tolerance=0.03)
+
+    def test_collectives_take_their_closed_forms_where_latency_dominates(self):
+        self.check_closed_forms(values=16, latency=1, tolerance=0.001)
+
+    def check_closed_forms(self, values, latency, tolerance):
+        size, part = 4 * values, values
         calls = {
-            "dist.all_reduce(x)": (6 * (LATENCY + part / RATE), 6 * size),
-            "dist.all_reduce(half, dist.ReduceOp.MAX)": (6 * (LATENCY + part / 2 / RATE), 3 * size),
-            "dist.all_gather(parts, parts[0])": (3 * (LATENCY + part / RATE), 3 * size),
-            "dist.reduce_scatter(parts[0], parts)": (3 * (LATENCY + part / RATE), 3 * size),
-            "dist.all_to_all_single(x, x)": (LATENCY + 3 * part / RATE, 3 * size),
-            "dist.broadcast(x, 1)": (2 * (LATENCY + size / RATE), 3 * size),
-            "dist.gather(parts[0], None if rank else parts)": (LATENCY + 3 * part / RATE, 3 * part),
-            "dist.scatter(parts[0], None if rank else parts)": (LATENCY + 3 * part / RATE, 3 * part),
-            "dist.reduce(x, 2)": (4 * LATENCY + 6 * part / RATE, 3 * size + 3 * part),
-            "rank == 0 and dist.send(x, 1); rank == 1 and dist.recv(x, 0)": (2 * LATENCY + size / RATE, size),
+            "dist.all_reduce(x)": (6 * (latency + part / RATE), 6 * size),
+            "dist.all_reduce(half, dist.ReduceOp.MAX)": (6 * (latency + part / 2 / RATE), 3 * size),
+            "dist.all_gather(parts, parts[0])": (3 * (latency + part / RATE), 3 * size),
+            "dist.reduce_scatter(parts[0], parts)": (3 * (latency + part / RATE), 3 * size),
+            "dist.all_to_all_single(x, x)": (latency + 3 * part / RATE, 3 * size),
+            "dist.broadcast(x, 1)": (2 * (latency + size / RATE), 3 * size),
+            "dist.gather(parts[0], None if rank else parts)": (latency + 3 * part / RATE, 3 * part),
+            "dist.scatter(parts[0], None if rank else parts)": (latency + 3 * part / RATE, 3 * part),
+            "dist.reduce(x, 2)": (4 * latency + 6 * part / RATE, 3 * size + 3 * part),
+            "rank == 0 and dist.send(x, 1); rank == 1 and dist.recv(x, 0)": (2 * latency + size / RATE, size),
         }
-        script = self.write("import ringside\nx = torch.ones(10 ** 6); half = x.half(); parts = list(x.chunk(4))\n"
+        script = self.write(f"import ringside\nx = torch.ones({values}); half = x.half(); parts = list(x.chunk(4))\n"
                             "dist.barrier(); ringside.mark_step()\n"
                             + "".join(f"{call}; dist.barrier(); ringside.mark_step()\n" for call in calls))
-        result = self.result("torchrun", "--nproc-per-node", 4, *NETWORK, "--record", "run.ringside", script)
+        result = self.result("torchrun", "--nproc-per-node", 4, *NETWORK[:2], "--set", f"cluster.latency_s={latency}",
+                             "--record", "run.ringside", script)
         with sqlite3.connect(self.folder / "run.ringside") as database:
             sent = [total for total, in database.execute("SELECT sum(bytes) FROM message GROUP BY step ORDER BY step")]
         for step, (call, (seconds, total)) in enumerate(calls.items(), 1):
-            self.assertAlmostEqual(result["step_s"][step], seconds + 2 * LATENCY, delta=0.03 * seconds, msg=call)
-            self.assertEqual(sent[step], total, call)
+            with self.subTest(call):
+                self.assertAlmostEqual(result["step_s"][step], seconds + 2 * latency, delta=tolerance * seconds)
+                self.assertEqual(sent[step], total)
 
     def test_operation_counts_equal_their_closed_forms(self):
         script = self.write("""
