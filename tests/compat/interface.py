@@ -20,13 +20,17 @@ SCENARIO = ["first-run", "--set", "training.epochs=1", "--set", "training.batch=
 SWEEP = ["sweep", *SCENARIO, "--simulate", "--vary", "cluster.workers=2,4"]
 KINDS = ["ring", "ps", "eager-majority", "ps-async"]
 TABLES = ["nodes", "epochs", "rounds", "waits", "blame", "changes", "events"]
-# Inputs that are saved with a release: a benchmark log, and two programs that use the Python interface.
+# Inputs that are saved with a release: a benchmark log, a model's configuration, and two programs that
+# use the Python interface.
 INPUTS = {
     "osu.txt": """# OSU MPI Allreduce Latency Test v5.6
 # Size Avg Latency(us)
 1024 9.5
 1048576 800.0
 """,
+    "config.hf": json.dumps({"model_type": "llama", "num_hidden_layers": 8, "hidden_size": 1024,
+                             "num_attention_heads": 8, "intermediate_size": 2816, "vocab_size": 32000,
+                             "max_position_embeddings": 2048}),
     "chain.py": """import numpy as np
 def allreduce(comm, grad):
     got, rank, last = np.empty_like(grad), comm.rank, comm.size - 1
@@ -115,7 +119,8 @@ def interface_names(work: Path) -> set[str]:
                  ["run", "zero-adam", "--set", "steps=2", "--record", work / "zero.ringside"],
                  ["import", work / "osu.txt", "--workers", 4], ["layouts", "pipeline"], ["predict", "resnet-50"],
                  ["advise", *SCENARIO], ["explain", work / "ring.ringside"], ["check", work / "chain.py"],
-                 ["catalog"]):
+                 ["catalog"], ["layouts", "llama-3-8b"], ["predict", "llama-3-8b"], ["import", work / "config.hf"],
+                 ["simulate", "gpt-2-transformer", "--set", "steps=2", "--record", work / "transformer.ringside"]):
         names |= json_names(*call)
     cli(*SWEEP, "--out", work / "sweep")
     return names | {f"csv sweep {column}" for column in csv_lines(work / "sweep/sweep.csv")[0]}

@@ -8,13 +8,15 @@ import tarfile
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from interface import SCENARIO, SWEEP, cli, csv_lines, exported, interface_names, sql
+from pytorch_support import TORCH_PYTHON, needs_pytorch
 
 RELEASES = Path(__file__).resolve().parent / "releases"
 INTERFACES = {path.parent.name: json.loads(path.read_text()) for path in RELEASES.glob("*/interface.json")}
 V1, V2, V3 = "3fda99e", "0eae6ae4", "8e6d637e"  # by run file version
-V3_OPTIONAL_TABLES = "fe3c38d6"
+V3_OPTIONAL_TABLES, WITH_SCRIPTS = "fe3c38d6", "649fa7d1"
 # The commands that must accept a stored file, by its suffix. The file is their last argument.
 READERS = {
     ".ringside": [["simulate"]],
@@ -22,6 +24,8 @@ READERS = {
     ".scenario": [["scenario", "validate"], ["simulate"]],
     ".py": [["check"]],
     ".txt": [["import", "--workers", "4"]],
+    ".hf": [["import"]],
+    ".script": [],  # run by test_script_is_recorded_as_before, which needs PyTorch
 }
 
 
@@ -56,7 +60,7 @@ class CompatibilityTest(unittest.TestCase):
         self.assertEqual({column: row.get(column) for column in old}, old)
 
     def test_no_name_is_lost(self) -> None:
-        self.assertLessEqual({V1, V3, V3_OPTIONAL_TABLES}, set(INTERFACES))
+        self.assertLessEqual({V1, V3, V3_OPTIONAL_TABLES, WITH_SCRIPTS}, set(INTERFACES))
         names = interface_names(self.work)
         for release, saved in INTERFACES.items():
             self.assertEqual(set(saved["names"]) - names, set(), release)
@@ -84,6 +88,22 @@ class CompatibilityTest(unittest.TestCase):
                 self.assertEqual({table: len(exported(run, table)) for table in counts}, counts, run)
             for run in old.rglob("*.ringside"):
                 self.assertEqual(inspect(run)["outcome"]["state"], "finished", run)
+
+    def test_stored_script_and_transformer_runs_replay_with_their_times(self) -> None:
+        old = self.unpack(WITH_SCRIPTS)
+        for run in (old / "script.ringside", old / "transformer.ringside"):
+            stored, replayed = inspect(run), json.loads(cli("simulate", run, "--json"))
+            self.assertGreater(stored["cluster_s"], 0)
+            for key in ("cluster_s", "steps"):
+                self.assertEqual(replayed[key], stored[key], run)
+
+    @needs_pytorch
+    def test_script_is_recorded_as_before(self) -> None:
+        old = self.unpack(WITH_SCRIPTS)
+        with mock.patch.dict(os.environ, RINGSIDE_PYTHON=TORCH_PYTHON):
+            cli("torchrun", "--nproc-per-node", 3, "--record", self.work / "new.ringside", old / "ddp.script")
+        traffic = "SELECT step, count(*), sum(bytes) FROM message GROUP BY step"
+        self.assertEqual(sql(self.work / "new.ringside", traffic), sql(old / "script.ringside", traffic))
 
     def test_version_1_reports_what_it_stored(self) -> None:
         run = self.unpack(V1) / "ps.ringside"
