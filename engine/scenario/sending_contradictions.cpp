@@ -17,14 +17,12 @@ void compareOverlap(FaultList& faults, const ArchitectureSettings& architecture)
         return;
     const ArchitectureKind kind = architecture.kind;
     const std::string word = '"' + std::string(textOf(architecture.overlap)) + '"';
-    if (constexpr unsigned overlaps = OverlapsBuckets | OverlapsOtherwise;
-        !hasFeature(kind, overlaps))
+    const unsigned overlaps = architecture.overlap == Overlap::AcrossSteps
+        ? unsigned(OverlapsSteps)
+        : unsigned(OverlapsBuckets | OverlapsOtherwise);
+    if (!hasFeature(kind, overlaps))
         faults.add("architecture.overlap",
             word + " is available with " + idsWithFeature(overlaps) + ", not with "
-                + std::string(textOf(kind)));
-    else if (architecture.overlap == Overlap::AcrossSteps && !stepsOverlap(architecture))
-        faults.add("architecture.overlap",
-            word + " is available with " + idsWithFeature(OverlapsSteps) + ", not with "
                 + std::string(textOf(kind)));
     if (familyOf(kind) == Family::Gossip && architecture.mix == Mix::AdaptThenCombine)
         faults.add("architecture.overlap",

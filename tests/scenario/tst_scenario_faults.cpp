@@ -167,9 +167,10 @@ private slots:
                                 "p2p, ring, sharded, hierarchical and gossip"));
         const char* across = "architecture.overlap=across_steps";
         QCOMPARE(faultOf({"architecture.transmit=first_layers_first", across}), QString());
-        QVERIFY(faultOf({"architecture.kind=ps", across})
-                    .startsWith("architecture.overlap: \"across_steps\" is available with p2p and "
-                                "ring"));
+        for (const char* kind : {"architecture.kind=ps", "architecture.kind=recursive-doubling"})
+            QVERIFY(faultOf({kind, across})
+                        .startsWith("architecture.overlap: \"across_steps\" is available with p2p "
+                                    "and ring"));
         QVERIFY(
             faultOf({"architecture.transmit=first_layers_first", across, "cluster.sharing=fifo"})
                 .startsWith("architecture.transmit: "));
