@@ -42,3 +42,24 @@ jobs:
           name: packages
           path: build/dist
           if-no-files-found: error
+
+  sanitizers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    # LeakSanitizer stops the threads of a process with ptrace.
+    container:
+      image: debian:12
+      options: --init --cap-add=SYS_PTRACE --shm-size=2g
+    env:
+      LANG: C.UTF-8
+      XDG_CACHE_HOME: /cache
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git zstd
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: actions/cache@v4
+        with:
+          path: /cache/ccache
+          key: asan-${{ github.sha }}
+          restore-keys: asan-
+      - run: .ci/run asan

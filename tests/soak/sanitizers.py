@@ -14,12 +14,10 @@ PRESETS = ["asan", "tsan"]
 
 def trial(home, draw, seed):
     preset = PRESETS[(seed - 1) % len(PRESETS)]
-    for command in (["cmake", "--preset", preset], ["cmake", "--build", "--preset", preset, "--target", "fast-tests"]):
-        done = subprocess.run(command, cwd=soak.ROOT, capture_output=True, text=True, check=False)
-        if done.returncode != 0:
-            return [f"{preset}: {' '.join(command)}: {(done.stdout + done.stderr)[-600:]}"], {}
-    done = subprocess.run(["ctest", "--preset", preset, "-L", os.environ.get("LABEL", "fast")], cwd=soak.ROOT,
-                          capture_output=True, text=True, check=False)
+    done = subprocess.run(["packaging/test.sh", "-L", os.environ.get("LABEL", "fast")], cwd=soak.ROOT,
+                          env=os.environ | {"RINGSIDE_PRESET": preset}, capture_output=True, text=True, check=False)
+    if done.returncode != 0 and "FAILED" not in done.stdout:
+        return [f"{preset}: {(done.stdout + done.stderr)[-600:]}"], {}
     failed = re.findall(r"\d+ - (\S+) \(", done.stdout.partition("FAILED")[2])
     reports = sorted(set(re.findall(r"(?:SUMMARY: .*|runtime error: .*)", done.stdout)))
     return [f"{preset}: {name}" for name in failed] + reports[:20], {}
