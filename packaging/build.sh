@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Builds targets of a CMake preset in build/PRESET. Shows progress, and the compiler's output only on failure.
 # Usage: packaging/build.sh PRESET TARGET...
-# JOBS sets the number of compilers (default: one per core, and at most one per 700 MB of free memory).
+# JOBS sets the number of compilers (default: one per core, and at most one per 2 GB of free memory).
 set -eu
 root=$(dirname "$(dirname "$(readlink -f "$0")")")
 
@@ -20,8 +20,9 @@ require_programs() {
     fi
 }
 
+# The largest unity unit takes 1.85 GB with g++ 12.
 default_jobs() {
-    awk -v cores="$(nproc)" '/^MemAvailable:/ { fits = int($2 / 700000) }
+    awk -v cores="$(nproc)" '/^MemAvailable:/ { fits = int($2 / 2000000) }
         END { print (fits == "" || fits >= cores ? cores : fits < 1 ? 1 : fits) }' /proc/meminfo
 }
 

@@ -46,8 +46,8 @@ class Functions:
                         self.skipped[function] = reason.strip()
 
 
-def programs_that_need_root(preset: str) -> list[str]:
-    listing = subprocess.check_output(["ctest", "--test-dir", ROOT / "build" / preset, "-L", "^root$",
+def selected_tests(preset: str, arguments: list[str]) -> list[str]:
+    listing = subprocess.check_output(["ctest", "--test-dir", ROOT / "build" / preset, *arguments,
                                        "--show-only=json-v1"])
     return [test["name"] for test in json.loads(listing)["tests"]]
 
@@ -57,12 +57,17 @@ def main() -> int:
     parser.add_argument("preset")
     parser.add_argument("--without-root", action="store_true", help="omit the tests that need root and start servers")
     parser.add_argument("--no-skips", action="store_true", help="fail if a function is skipped")
+    parser.add_argument("--print-targets", action="store_true",
+                        help="only print the build targets of the selected tests")
     options, arguments = parser.parse_known_args()
     functions = Functions()
     if options.without_root:
         arguments += ["--label-exclude", "^root$"]
-        for program in programs_that_need_root(options.preset):
+        for program in selected_tests(options.preset, ["-L", "^root$"]):
             functions.skipped[program] = "needs root, network namespaces, sshd and Slurm; .ci/run runs it"
+    if options.print_targets:
+        print(*(f"tst_{name}" for name in selected_tests(options.preset, arguments)))
+        return 0
 
     log = ROOT / "build" / options.preset / "Testing/Temporary/LastTest.log"
     log.unlink(missing_ok=True)

@@ -6,10 +6,11 @@ set -eu
 root=$(dirname "$(dirname "$(readlink -f "$0")")")
 preset=${RINGSIDE_PRESET:-release}
 usage='Usage: packaging/test.sh [CTEST OPTIONS]
-Installs missing packages, builds the tests, and runs all that need neither root nor a server.
+Installs missing packages, and builds and runs the tests that need neither root nor a server.
   -L fast                     only the fast tests
   -R REGEX                    only tests whose name matches
   JOBS=N                      use N cores
+  RINGSIDE_INSTALL=all        also install optional packages that were declined
   RINGSIDE_INSTALL=required   leave out optional packages
   RINGSIDE_INSTALL=none       install nothing
   RINGSIDE_PRESET=NAME        use another CMake preset than release'
@@ -21,7 +22,14 @@ if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; 
     echo "ringside: the tests need Python 3.11 or later as python3 on PATH, and NumPy" >&2
     exit 1
 fi
-packaging/build.sh "$preset" all
+if [ $# -eq 0 ]; then
+    targets=all
+else
+    packaging/build.sh "$preset" build.ninja # configures, so that ctest can select
+    targets=$(packaging/run_tests.py "$preset" --without-root --print-targets "$@")
+fi
+# shellcheck disable=SC2086 # a list of targets
+[ -z "$targets" ] || packaging/build.sh "$preset" $targets
 
 set -- packaging/run_tests.py "$preset" --without-root "$@"
 # One test opens a window on X11. It gets a virtual display, so that it does not appear on the user's.

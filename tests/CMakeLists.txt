@@ -9,7 +9,6 @@ add_compile_options($<$<CONFIG:Release>:-O1>) # what is measured is in the engin
 get_target_property(definitions Qt6::Test INTERFACE_COMPILE_DEFINITIONS)
 list(FILTER definitions EXCLUDE REGEX QT_TESTCASE_)
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${definitions}")
-add_custom_target(fast-tests) # those of label fast, and what they start
 include(${PROJECT_SOURCE_DIR}/packaging/cmake/RingsideTests.cmake)
 
 add_library(test-paths STATIC support/paths.cpp)
@@ -19,20 +18,12 @@ target_compile_definitions(test-paths PRIVATE RINGSIDE_SOURCE_DIR="${PROJECT_SOU
 add_library(test-libraries INTERFACE)
 target_include_directories(test-libraries INTERFACE ${RINGSIDE_TEST_DIR}/moc)
 target_link_libraries(test-libraries INTERFACE test-paths Qt6::Test Qt6::Widgets nlohmann_json::nlohmann_json)
-file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp CONTENT "")
-add_library(test-headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
-target_link_libraries(test-headers PRIVATE test-libraries)
-ringside_share_headers(test-headers "" <QApplication> <QWidget> <QtTest> <fstream> <nlohmann/json.hpp> <random>)
+ringside_precompiled_headers(test-headers <QApplication> <QWidget> <QtTest> <fstream> <nlohmann/json.hpp> <random> LINK test-libraries)
 
 # The suites follow the layers in ARCHITECTURE.md.
-ringside_suite(core house scenario catalog trace theory)
-ringside_suite(training nn data node collectives strategies)
-ringside_suite(sim sim)
-ringside_suite(runtime coupling process run hosts hostile)
-ringside_suite(storage record results library export)
-ringside_suite(analysis compare prediction advice explain sweep fork lesson)
-ringside_suite(import import python script)
-ringside_suite(submissions submissions)
+ringside_suite(core house scenario catalog trace theory nn data node collectives strategies)
+ringside_suite(runtime sim coupling process run hosts hostile)
+ringside_suite(analysis record results library export compare prediction advice explain sweep fork lesson import python script submissions)
 ringside_suite(system system)
 foreach(folder compat lint packaging qt_subset bench soak)
   add_subdirectory(${folder})

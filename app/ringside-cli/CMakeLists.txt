@@ -11,6 +11,5 @@ add_library(ringside-commands STATIC ${sources})
 target_include_directories(ringside-commands PUBLIC ${PROJECT_SOURCE_DIR})
 target_compile_definitions(ringside-commands PRIVATE RINGSIDE_VERSION="${PROJECT_VERSION}" RINGSIDE_EIGEN_VERSION="${Eigen3_VERSION}")
 target_link_libraries(ringside-commands PUBLIC ${rooms} CLI11::CLI11 nlohmann_json::nlohmann_json)
-ringside_share_headers(ringside-commands engine-results)
-set_target_properties(ringside-commands PROPERTIES UNITY_BUILD_BATCH_SIZE 12) # the last to compile: no core is idle beside it
+ringside_share_headers(ringside-commands engine-headers)
 ringside_program(SOURCES ${own} LINK ringside-commands)

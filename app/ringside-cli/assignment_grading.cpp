@@ -199,7 +199,7 @@ int gradeSubmissions(
         throw FileError(options.source + " contains no .py files, notebooks, archives or folders.");
     const GradeExport exports(options.exports, download.submissions, assignment.name);
     if (!options.table.empty())
-        const ExportFile probe(options.table);
+        requireWritable(options.table);
     Interruption interruption;
     ProgramGrader grader(assignment, [&] { return !interruption.arrived(); });
     std::optional<submissions::FileBackup> backup;

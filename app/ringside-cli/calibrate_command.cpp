@@ -26,7 +26,7 @@ int calibrate(const CalibrateArguments& arguments) {
         for (const std::string& path : filesOf(scenario.data, part))
             protectInput(path, InputKind::Data);
     if (!arguments.out.empty())
-        requireSafeOutput(arguments.out);
+        requireWritable(arguments.out);
     Interruption interruption; // before the first thread
     const HostCalibration found = calibrateHost(scenario, interruption);
     const std::string text = calibrationText(scenario, found);

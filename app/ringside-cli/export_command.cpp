@@ -4,6 +4,7 @@
 #include "app/ringside-cli/host_calibration.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/error.h"
+#include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
 #include "engine/data/dataset.h"
 #include "engine/export/figure_source.h"
@@ -68,7 +69,7 @@ void requireOtherFile(const ExportArguments& arguments) {
     if (const std::string conflict = outputConflict(arguments.to, OutputKind::Managed);
         !conflict.empty())
         throw ScenarioError("--to", conflict);
-    requireSafeOutput(arguments.to);
+    requireWritable(arguments.to);
 }
 
 int done(bool whole, std::string_view what) {

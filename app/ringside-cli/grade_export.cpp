@@ -92,14 +92,14 @@ GradeExport::GradeExport(GradeExportArguments arguments,
                 "results.json describes one submission, but there are "
                     + std::to_string(students.size())
                     + ". Use this option in the autograder, on /autograder/submission");
-        const ExportFile probe(m_arguments.gradescope);
+        requireWritable(m_arguments.gradescope);
     }
     if (m_arguments.gradebook.empty())
         return;
     if (std::filesystem::path(m_arguments.gradebookTo).extension() != ".csv")
         throw ScenarioError("--gradebook-to", "must end with .csv, got " + m_arguments.gradebookTo);
     m_gradebook = loadGradebook(m_arguments, assignment);
-    const ExportFile probe(m_arguments.gradebookTo);
+    requireWritable(m_arguments.gradebookTo);
     m_match = submissions::matchGradebook(*m_gradebook, students);
     for (const std::string& warning : m_match.warnings)
         say("warning: " + warning);

@@ -20,6 +20,8 @@ namespace ringside {
 
 namespace {
 
+using Json = nlohmann::ordered_json;
+
 Scenario alone(const Scenario& scenario) {
     Scenario one = scenario;
     one.architecture = {};
@@ -102,7 +104,6 @@ HostCalibration calibrateHost(const Scenario& scenario, Interruption& interrupti
 }
 
 std::string calibrationText(const Scenario& scenario, const HostCalibration& found) {
-    using Json = nlohmann::ordered_json;
     const Json whole = scenarioToJson(scenario);
     const Json json{{"ringside_calibration", 1}, {"model", whole["model"]},
         {"batch", scenario.training.batch}, {"batch_s", found.batchSeconds},

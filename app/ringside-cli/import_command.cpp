@@ -41,6 +41,7 @@ void requireImportOutput(const ImportArguments& arguments, const ImportOptions& 
         protectInput(options.base->data.path, InputKind::Data);
     if (const std::string conflict = outputConflict(arguments.output); !conflict.empty())
         throw ScenarioError("--to", conflict);
+    requireWritable(arguments.output);
 }
 
 ImportResult importWithProgress(const ImportArguments& arguments) {

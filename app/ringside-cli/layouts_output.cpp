@@ -16,6 +16,8 @@ namespace ringside {
 
 namespace {
 
+using Json = nlohmann::ordered_json;
+
 std::string layoutReason(const Layout& layout, const Scenario& scenario) {
     const ParallelGrid& grid = layout.grid;
     switch (layout.status) {
@@ -40,7 +42,6 @@ std::string layoutReason(const Layout& layout, const Scenario& scenario) {
 }
 
 nlohmann::ordered_json layoutToJson(const Layout& layout, const Scenario& scenario) {
-    using Json = nlohmann::ordered_json;
     const ParallelGrid& grid = layout.grid;
     const Scenario& own = layout.setup.scenario;
     Json json{{"data_parallel", grid.replicas}, {"stages", grid.stages},
@@ -207,7 +208,6 @@ std::string transformerLayoutsText(const LayoutReport& report, bool allRows) {
 } // namespace
 
 std::string layoutsJson(const LayoutReport& report) {
-    using Json = nlohmann::ordered_json;
     const auto orNull = [](const auto& value) { return value ? Json(*value) : Json(); };
     const Scenario& scenario = report.scenario;
     const LayoutRemedies& remedies = report.remedies;

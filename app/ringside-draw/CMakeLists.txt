@@ -2,4 +2,4 @@ ringside_depends(app/ringside-cli engine/base engine/export engine/record engine
   views/figure views/lessonpage views/page views/portable views/report views/scenario views/session views/sweep
   views/words)
 ringside_program(LINK ringside-commands)
-ringside_share_headers(ringside-draw views-widgets)
+ringside_share_headers(ringside-draw views-headers)

@@ -6,6 +6,7 @@
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
 #include "engine/base/error.h"
+#include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
 #include "views/lessonpage/lesson_page.h"
 #include "views/page/page_writer.h"
@@ -99,7 +100,7 @@ bool exportLessonPage(
     const std::string& lesson, const std::string& path, const std::string& language) {
     requirePageName(path);
     const Lesson read = lessonOf(lesson, language);
-    requireSafeOutput(path);
+    requireWritable(path);
     Interruption interruption; // before the first thread
     const Drawing drawing;
     takeLanguage(language);

@@ -65,9 +65,9 @@ const EvaluationRow* reaching(const RunResult& result, const Value& accuracy) {
 }
 
 /// Evaluates one expression for both runs.
-class Rows {
+class ComparisonRows {
 public:
-    Rows(RunComparison& comparison)
+    ComparisonRows(RunComparison& comparison)
         : m_comparison(comparison) { }
 
     template <typename Of>
@@ -83,7 +83,7 @@ private:
     RunComparison& m_comparison;
 };
 
-void addSpeed(Rows& rows) {
+void addSpeed(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Speed;
     rows.add("whole_epoch_s", "epoch time, extrapolated to the full data set", group, Seconds,
@@ -113,7 +113,7 @@ void addSpeed(Rows& rows) {
         });
 }
 
-void addTime(Rows& rows) {
+void addTime(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Time;
     const auto share = [](auto member) {
@@ -141,7 +141,7 @@ void addTime(Rows& rows) {
             });
 }
 
-void addTraffic(Rows& rows) {
+void addTraffic(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Traffic;
     rows.add("bytes_per_round", "payload per step, all nodes", group, Bytes, Better::Less,
@@ -157,7 +157,7 @@ void addTraffic(Rows& rows) {
         [](const RunResult& r) { return finite(bytesSentIn(r)); });
 }
 
-void addMemory(Rows& rows) {
+void addMemory(ComparisonRows& rows) {
     const auto largest = [](Bytes NodeAccount::*amount) {
         return [amount](const RunResult& result) {
             double bytes = 0;
@@ -172,7 +172,7 @@ void addMemory(Rows& rows) {
         ComparedUnit::Bytes, Better::Less, largest(&NodeAccount::activationPeak));
 }
 
-void addLearning(Rows& rows, const Value& target) {
+void addLearning(ComparisonRows& rows, const Value& target) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Learning;
     rows.add("train_loss", "training loss, last epoch", group, Number, Better::Less,
@@ -204,7 +204,7 @@ void addLearning(Rows& rows, const Value& target) {
         });
 }
 
-void addEager(Rows& rows) {
+void addEager(ComparisonRows& rows) {
     const auto add = [&rows](std::string_view id, std::string_view name, auto of) {
         rows.add(id, name, ComparedGroup::Learning, ComparedUnit::Number, Better::Neither,
             [of](const RunResult& r) {
@@ -220,7 +220,7 @@ void addEager(Rows& rows) {
     });
 }
 
-void addTrust(Rows& rows) {
+void addTrust(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Trust;
     rows.add(
@@ -308,7 +308,7 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
         const double common = std::floor(100 * std::min(*best, *other) + 1e-9) / 100;
         comparison.targetAccuracy = common > 0 ? Value(common) : std::nullopt;
     }
-    Rows rows(comparison);
+    ComparisonRows rows(comparison);
     addSpeed(rows);
     addTime(rows);
     addTraffic(rows);

@@ -20,27 +20,26 @@ namespace ringside {
 
 namespace {
 
-using Json = nlohmann::json;
 constexpr std::size_t longestCache = 256 << 20;
 constexpr int catalogueVersion = 10; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
-double realFrom(const Json& json) {
+double realFrom(const nlohmann::json& json) {
     return json.is_number() ? json.get<double>() : std::numeric_limits<double>::quiet_NaN();
 }
 
-Json toJson(const ChangeEvent& change) {
-    Json values = Json::array();
+nlohmann::json toJson(const ChangeEvent& change) {
+    nlohmann::json values = nlohmann::json::array();
     forEachColumn<ChangeEvent>(
         [&](const auto& column) { values.push_back(stored(change.*column.member)); });
     return values;
 }
 
-ChangeEvent changeFrom(const Json& values) {
+ChangeEvent changeFrom(const nlohmann::json& values) {
     ChangeEvent change;
     std::size_t place = 0;
     forEachColumn<ChangeEvent>([&]<typename Value>(const Column<ChangeEvent, Value>& column) {
-        const Json& value = values.at(place++);
+        const nlohmann::json& value = values.at(place++);
         if constexpr (std::is_same_v<Value, Time>)
             change.*column.member = {value.get<std::int64_t>()};
         else if constexpr (std::is_enum_v<Value>)
@@ -52,7 +51,7 @@ ChangeEvent changeFrom(const Json& values) {
 }
 
 template <typename Value>
-void take(Value& value, const Json& json) {
+void take(Value& value, const nlohmann::json& json) {
     if constexpr (std::is_enum_v<Value>)
         value = Value(json.get<int>());
     else
@@ -65,19 +64,19 @@ void forEachMember(AnyStraggler& straggler, Use use) {
         [&](const auto&... field) { (use(straggler.*field.member), ...); }, fieldTable<Straggler>);
 }
 
-Json toJson(const LibraryEntry::Conditions& conditions) {
-    Json stragglers = Json::array();
+nlohmann::json toJson(const LibraryEntry::Conditions& conditions) {
+    nlohmann::json stragglers = nlohmann::json::array();
     for (const Straggler& straggler : conditions.stragglers) {
-        Json& row = stragglers.emplace_back(Json::array());
+        nlohmann::json& row = stragglers.emplace_back(nlohmann::json::array());
         forEachMember(straggler, [&](const auto& member) { row.push_back(stored(member)); });
     }
     return {conditions.emulated, conditions.unevenLinks, conditions.bandwidthBitsPerS,
         conditions.latencyS, std::move(stragglers)};
 }
 
-LibraryEntry::Conditions conditionsFrom(const Json& json) {
+LibraryEntry::Conditions conditionsFrom(const nlohmann::json& json) {
     LibraryEntry::Conditions conditions{json.at(0), json.at(1), json.at(2), json.at(3), {}};
-    for (const Json& row : json.at(4)) {
+    for (const nlohmann::json& row : json.at(4)) {
         std::size_t place = 0;
         forEachMember(conditions.stragglers.emplace_back(),
             [&](auto& member) { take(member, row.at(place++)); });
@@ -85,17 +84,17 @@ LibraryEntry::Conditions conditionsFrom(const Json& json) {
     return conditions;
 }
 
-Json toJson(const Remark& remark) {
+nlohmann::json toJson(const Remark& remark) {
     return {int(remark.topic), remark.node, remark.peer, remark.step, remark.amount, remark.text};
 }
 
-Remark remarkFrom(const Json& values) {
+Remark remarkFrom(const nlohmann::json& values) {
     return {Topic(values.at(0).get<int>()), values.at(1), values.at(2), values.at(3),
         realFrom(values.at(4)), values.at(5)};
 }
 
-Json toJson(const Measurement& m) {
-    Json evaluations = Json::array();
+nlohmann::json toJson(const Measurement& m) {
+    nlohmann::json evaluations = nlohmann::json::array();
     for (const EvaluationRow& row : m.evaluations)
         evaluations.push_back(
             {row.epoch, row.at.ps, row.wallS, row.testLoss, row.testAccuracy, row.trainLoss});
@@ -106,7 +105,7 @@ Json toJson(const Measurement& m) {
         {"weights", m.weightsSha256}, {"samples_per_s", m.samplesPerSecond}};
 }
 
-Measurement measurementFrom(const Json& json) {
+Measurement measurementFrom(const nlohmann::json& json) {
     Measurement m;
     m.setupKey = json.at("setup");
     m.architecture = ArchitectureKind(json.at("architecture").get<int>());
@@ -120,14 +119,14 @@ Measurement measurementFrom(const Json& json) {
     m.linkBandwidthBitsPerS = json.at("link").at(1);
     m.samplesPerSecond = json.at("samples_per_s");
     m.weightsSha256 = json.at("weights");
-    for (const Json& row : json.at("evaluations"))
+    for (const nlohmann::json& row : json.at("evaluations"))
         m.evaluations.push_back({row.at(0), Time::fromPicoseconds(row.at(1)), row.at(2), row.at(3),
             row.at(4), row.at(5)});
     return m;
 }
 
-Json toJson(const LibraryEntry& entry) {
-    Json curve = Json::array();
+nlohmann::json toJson(const LibraryEntry& entry) {
+    nlohmann::json curve = nlohmann::json::array();
     for (const CurvePoint& point : entry.curve) {
         curve.push_back(point.seconds);
         curve.push_back(point.loss);
@@ -138,13 +137,13 @@ Json toJson(const LibraryEntry& entry) {
         entry.startedAt, entry.startedMs, entry.clusterSeconds, entry.wallSeconds, entry.rounds,
         entry.epochs, entry.epochSeconds, entry.accuracy, entry.loss, entry.changes,
         toJson(entry.firstChange), toJson(entry.death), curve, entry.marks.title, entry.marks.tags,
-        entry.marks.note, entry.measurement ? toJson(*entry.measurement) : Json()};
+        entry.marks.note, entry.measurement ? toJson(*entry.measurement) : nlohmann::json()};
 }
 
-LibraryEntry fromJson(const Json& json) {
+LibraryEntry fromJson(const nlohmann::json& json) {
     LibraryEntry entry;
     std::size_t column = 0;
-    const auto next = [&]() -> const Json& { return json.at(column++); };
+    const auto next = [&]() -> const nlohmann::json& { return json.at(column++); };
     entry.path = next();
     entry.bytes = next();
     entry.modifiedMs = next();
@@ -171,13 +170,13 @@ LibraryEntry fromJson(const Json& json) {
     entry.changes = next();
     entry.firstChange = changeFrom(next());
     entry.death = changeFrom(next());
-    const Json& curve = next();
+    const nlohmann::json& curve = next();
     for (std::size_t i = 0; i + 1 < curve.size(); i += 2)
         entry.curve.push_back({curve[i], curve[i + 1]});
     entry.marks.title = next();
     entry.marks.tags = next().get<std::vector<std::string>>();
     entry.marks.note = next();
-    if (const Json& measurement = next(); !measurement.is_null()) {
+    if (const nlohmann::json& measurement = next(); !measurement.is_null()) {
         entry.measurement = measurementFrom(measurement);
         entry.measurement->path = entry.path;
     }
@@ -190,16 +189,16 @@ std::unordered_map<std::string, LibraryEntry> readCatalogue(const std::string& p
     if (path.empty())
         return entries;
     try {
-        const Json json = parsedJsonIfAny(fileText(path, longestCache));
+        const nlohmann::json json = parsedJsonIfAny(fileText(path, longestCache));
         if (!json.is_object() || json.value("version", 0) != catalogueVersion)
             return entries;
-        for (const Json& row : json.at("runs")) {
+        for (const nlohmann::json& row : json.at("runs")) {
             LibraryEntry entry = fromJson(row);
             entries.insert_or_assign(entry.path, std::move(entry));
         }
     } catch (const FileError&) {
         return entries; // there is none yet
-    } catch (const Json::exception&) {
+    } catch (const nlohmann::json::exception&) {
         entries.clear(); // edited by somebody: the files are read again
     }
     return entries;
@@ -208,11 +207,12 @@ std::unordered_map<std::string, LibraryEntry> readCatalogue(const std::string& p
 void writeCatalogue(const std::string& path, const std::vector<LibraryEntry>& entries) {
     if (path.empty() || !QDir().mkpath(QFileInfo(QString::fromStdString(path)).path()))
         return;
-    Json rows = Json::array();
+    nlohmann::json rows = nlohmann::json::array();
     for (const LibraryEntry& entry : entries)
         rows.push_back(toJson(entry));
     // Without a catalogue the next start takes longer, no more.
-    failureToWrite(path, jsonText(Json{{"version", catalogueVersion}, {"runs", std::move(rows)}}));
+    failureToWrite(
+        path, jsonText(nlohmann::json{{"version", catalogueVersion}, {"runs", std::move(rows)}}));
 }
 
 struct FoundFile {

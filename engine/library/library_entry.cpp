@@ -30,7 +30,7 @@ namespace {
 
 constexpr int curvePoints = 48;
 constexpr int roundsAPoint = 8; ///< averaged: the loss of one mini-batch jumps
-constexpr int mostEpochs = 100'000;
+constexpr int maxListedEpochs = 100'000;
 /// Changes that change nothing of what a run measures, as SQL.
 const std::string pauses = std::to_string(static_cast<int>(ChangeAction::Pause)) + ", "
     + std::to_string(static_cast<int>(ChangeAction::Continue));
@@ -48,7 +48,7 @@ private:
     Scenario readScenario();
     /// The rows that these clauses choose, and the first of them.
     template <typename Row>
-    std::vector<Row> rows(const std::string& clauses, int most = mostEpochs) {
+    std::vector<Row> rows(const std::string& clauses, int most = maxListedEpochs) {
         return rowsOf<Row>(m_database, m_entry.path, m_ranks, clauses, most);
     }
     template <typename Row>

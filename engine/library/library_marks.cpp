@@ -17,7 +17,6 @@ namespace ringside {
 
 namespace {
 
-using Json = nlohmann::json;
 constexpr std::size_t longestMarks = 64 << 20;
 
 std::string trimmed(std::string_view text) {
@@ -46,7 +45,7 @@ void replaceMark(Database& database, std::string_view key, const std::string& va
         Statement(database, "INSERT OR REPLACE INTO meta VALUES (?, ?)").run(key, clipped(value));
 }
 
-LibraryMarks marksFromJson(const Json& json) {
+LibraryMarks marksFromJson(const nlohmann::json& json) {
     return {json.value("title", std::string()), json.value("tags", std::vector<std::string>()),
         json.value("note", std::string())};
 }
@@ -99,7 +98,7 @@ bool writeMarks(const std::string& path, const LibraryMarks& marks) {
 
 LooseMarks::LooseMarks(const std::string& folder)
     : m_file(folder + "/library-marks.json") {
-    Json json;
+    nlohmann::json json;
     try {
         json = parsedJsonIfAny(fileText(m_file, longestMarks));
     } catch (const FileError&) {
@@ -110,7 +109,7 @@ LooseMarks::LooseMarks(const std::string& folder)
     for (const auto& [name, marks] : json.items()) {
         try {
             m_marks[name] = marksFromJson(marks);
-        } catch (const Json::exception&) {
+        } catch (const nlohmann::json::exception&) {
             continue; // edited by hand into something else
         }
     }
@@ -127,7 +126,7 @@ void LooseMarks::set(const std::string& path, const LibraryMarks& marks) {
         return;
     if (!marks.empty())
         m_marks[name] = marks;
-    Json json = Json::object();
+    nlohmann::json json = nlohmann::json::object();
     for (const auto& [file, kept] : m_marks)
         json[file] = {{"title", kept.title}, {"tags", kept.tags}, {"note", kept.note}};
     writeFile(m_file, jsonText(json, 2), Links::Replace);

@@ -10,7 +10,7 @@ namespace ringside {
 
 namespace {
 
-std::string textIn(const nlohmann::json& source, const char* name) {
+std::string textOfKey(const nlohmann::json& source, const char* name) {
     const auto found = source.is_object() ? source.find(name) : source.end();
     return source.is_object() && found != source.end() && found->is_string()
         ? found->get<std::string>()
@@ -37,12 +37,12 @@ bool sameResult(const std::vector<std::string>& columns, const std::vector<std::
 
 KeptSweep sweepOfFigure(const std::string& path) {
     const auto source = parsedJsonIfAny(figureSource(path));
-    const std::string plan = textIn(source, keptPlanName);
+    const std::string plan = textOfKey(source, keptPlanName);
     if (plan.empty())
         throw FileError(
             path + " is not a figure exported from a sweep, so there is no sweep to rerun.");
     KeptSweep kept{sweepFromText(plan), {}};
-    kept.rows = rowsOf(textIn(source, keptTableName), kept.plan, path);
+    kept.rows = rowsOf(textOfKey(source, keptTableName), kept.plan, path);
     return kept;
 }
 

@@ -38,33 +38,7 @@ if(RINGSIDE_SANITIZE)
   add_link_options(-fsanitize=${RINGSIDE_SANITIZE})
 endif()
 
-# Where many sources are compiled for the first time (presets release and ci), they are compiled together, a batch a room
-# (CMAKE_UNITY_BUILD), and share the headers that most of them read: those of the standard library, of Qt, and what a run is.
-set(shared_headers <algorithm> <deque> <filesystem> <functional> <map> <memory> <optional> <set> <span> <string> <variant> <vector>
-  <engine/record/rows.h> <engine/scenario/scenario.h>)
-function(ringside_share_headers target owner)
-  if(CMAKE_UNITY_BUILD AND TARGET "${owner}" AND NOT target STREQUAL owner)
-    target_precompile_headers(${target} REUSE_FROM ${owner})
-  elseif(CMAKE_UNITY_BUILD)
-    target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
-    target_precompile_headers(${target} PRIVATE ${ARGN} ${shared_headers})
-  endif()
-endfunction()
-
-# Meta objects of a room's classes. What moc makes is compiled together with the sources, not apart: it would read all
-# headers again.
-set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a room is linked with
-function(ringside_meta_objects target)
-  set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/moc.sh)
-  if(CMAKE_UNITY_BUILD)
-    set(made ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp)
-    set(joined ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
-    file(CONFIGURE OUTPUT ${joined} CONTENT "#include \"${made}\"\n")
-    target_sources(${target} PRIVATE ${joined})
-    set_source_files_properties(${made} PROPERTIES HEADER_FILE_ONLY ON)
-    set_source_files_properties(${joined} PROPERTIES SKIP_AUTOGEN ON)
-  endif()
-endfunction()
+include(${CMAKE_CURRENT_LIST_DIR}/UnityUnits.cmake)
 
 # ringside_depends(MODULES...): the modules that this folder may include, such as engine/base. It is linked with them,
 # and tests/house/tst_include_rules.cpp checks every #include against this list.
@@ -92,14 +66,9 @@ function(ringside_room)
     set(sources ${ROOM_SOURCES})
   endif()
   string(REPLACE "/" "-" name ${folder})
-  add_library(${name} STATIC ${sources})
+  ringside_module_library(${name} ${sources})
   target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC ${rooms} ${ROOM_LINK})
-  if(folder MATCHES "^views/")
-    ringside_share_headers(${name} views-widgets <QBoxLayout> <QDateTime> <QFileInfo> <QJsonObject>
-      <QLabel> <QLocale> <QPainter> <QProcess> <QRegularExpression> <QTabWidget> <QThread> <QTimer> <QToolButton> <future>)
-    ringside_meta_objects(${name})
-  endif()
 endfunction()
 
 # ringside_program([SOURCES ...] [LINK LIBS...]): this folder, or these sources of it, as one program of the same name.

@@ -1,7 +1,7 @@
 # Each tst_NAME.cpp is a Qt Test program of its own and runs in its own process. To compile faster, the tests of a suite
 # are linked into one executable, which picks the test from the name that it is called by: tests/tst_NAME is a link to it.
 set(RINGSIDE_TEST_DIR ${CMAKE_BINARY_DIR}/tests)
-set(RINGSIDE_TESTS_PER_BATCH 10)
+set(RINGSIDE_TESTS_PER_BATCH 48)
 file(MAKE_DIRECTORY ${RINGSIDE_TEST_DIR}/moc)
 
 # ringside_suite(SUITE FOLDERS...): adds these folders; their tests share the executable suite_SUITE.
@@ -41,22 +41,48 @@ function(ringside_test name)
     add_dependencies(tst_${name} suite_${suite})
   endif()
 
-  add_test(NAME ${name} COMMAND ${RINGSIDE_TEST_DIR}/tst_${name})
+  ringside_register_test(${name} COMMAND ${RINGSIDE_TEST_DIR}/tst_${name} LABELS ${TEST_LABELS} TIMEOUT ${TEST_TIMEOUT})
+endfunction()
+
+# ringside_python_test(NAME [FILE test_X.py] TIMEOUT s [ENVIRONMENT ...]): a unittest program in this folder that tests
+# the built programs. The default file is test_NAME.py.
+function(ringside_python_test name)
+  cmake_parse_arguments(TEST "" "FILE;TIMEOUT" "ENVIRONMENT" ${ARGN})
+  if(NOT TEST_FILE)
+    set(TEST_FILE test_${name}.py)
+  endif()
+  ringside_register_test(${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${TEST_FILE} -v DEPENDS command-line
+    LABELS system TIMEOUT ${TEST_TIMEOUT} ENVIRONMENT RINGSIDE_CLI=$<TARGET_FILE:ringside-cli> ${TEST_ENVIRONMENT})
+endfunction()
+
+# ringside_register_test(NAME COMMAND ... [DEPENDS TARGETS...] [LABELS ...] [TIMEOUT s] [ENVIRONMENT ...]): every test is
+# added here. The target tst_NAME builds all that it runs; packaging/run_tests.py builds only the selected tests' targets.
+function(ringside_register_test name)
+  cmake_parse_arguments(TEST "" "TIMEOUT" "COMMAND;DEPENDS;LABELS;ENVIRONMENT" ${ARGN})
+  if(NOT TARGET tst_${name})
+    add_custom_target(tst_${name})
+  endif()
+  if(TEST_DEPENDS)
+    add_dependencies(tst_${name} ${TEST_DEPENDS})
+  endif()
   if(NOT TEST_TIMEOUT)
     set(TEST_TIMEOUT 120)
-  endif()
-  if(RINGSIDE_SANITIZE)
-    math(EXPR TEST_TIMEOUT "20 * ${TEST_TIMEOUT}")
   endif()
   if(NOT TEST_LABELS)
     set(TEST_LABELS fast)
   endif()
-  if("fast" IN_LIST TEST_LABELS)
-    add_dependencies(fast-tests tst_${name})
+  # ctest starts the tests with the highest cost first, so that no long test runs alone at the end.
+  set(cost ${TEST_TIMEOUT})
+  # A timeout only ends a test that hangs, so it leaves room for a slow or busy machine.
+  if(RINGSIDE_SANITIZE)
+    math(EXPR TEST_TIMEOUT "20 * ${TEST_TIMEOUT}")
+  else()
+    math(EXPR TEST_TIMEOUT "3 * ${TEST_TIMEOUT}")
   endif()
-  # ctest begins with those that may last long, so that none of them is left alone at the end.
-  set_tests_properties(${name} PROPERTIES TIMEOUT ${TEST_TIMEOUT} COST ${TEST_TIMEOUT} LABELS "${TEST_LABELS}"
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_CACHE_HOME=${RINGSIDE_TEST_DIR}/cache")
+  list(PREPEND TEST_ENVIRONMENT QT_QPA_PLATFORM=offscreen XDG_CACHE_HOME=${RINGSIDE_TEST_DIR}/cache)
+  add_test(NAME ${name} COMMAND ${TEST_COMMAND})
+  set_tests_properties(${name} PROPERTIES TIMEOUT ${TEST_TIMEOUT} COST ${cost} LABELS "${TEST_LABELS}"
+    ENVIRONMENT "${TEST_ENVIRONMENT}")
 endfunction()
 
 # For a test that compares local runs with runs over machines, which do not use AVX-512 by default.

@@ -1,3 +1,2 @@
-add_test(NAME manual COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_manual.py -v)
-set_tests_properties(manual PROPERTIES TIMEOUT 1200 COST 1200 LABELS system ENVIRONMENT
-  "RINGSIDE_BIN=${CMAKE_BINARY_DIR}/bin;QT_QPA_PLATFORM=offscreen")
+ringside_python_test(manual TIMEOUT 1200 ENVIRONMENT RINGSIDE_BIN=${CMAKE_BINARY_DIR}/bin)
+add_dependencies(tst_manual ringside)

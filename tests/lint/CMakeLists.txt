@@ -1,2 +1,2 @@
-add_test(NAME lint_script COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py -v)
-set_tests_properties(lint_script PROPERTIES TIMEOUT 600 LABELS system)
+ringside_register_test(lint_script COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py -v LABELS system TIMEOUT 600
+  ENVIRONMENT XDG_CACHE_HOME=$ENV{XDG_CACHE_HOME}) # where the linters are installed

@@ -11,9 +11,8 @@ if(TARGET ringside-nn-v3 AND TARGET ringside-nn-v4)
         set(mask "-AVX512F,-AVX2")
         set(expected baseline)
       endif()
-      add_test(NAME ${test}_${variant} COMMAND ${CMAKE_BINARY_DIR}/tests/tst_${test})
-      set_tests_properties(${test}_${variant} PROPERTIES TIMEOUT 120 LABELS fast ENVIRONMENT
-        "QT_QPA_PLATFORM=offscreen;GLIBC_TUNABLES=glibc.cpu.hwcaps=${mask};RINGSIDE_EXPECT_VARIANT=${expected}")
+      ringside_register_test(${test}_${variant} COMMAND ${RINGSIDE_TEST_DIR}/tst_${test} DEPENDS tst_${test}
+        ENVIRONMENT GLIBC_TUNABLES=glibc.cpu.hwcaps=${mask} RINGSIDE_EXPECT_VARIANT=${expected})
     endforeach()
   endforeach()
 endif()

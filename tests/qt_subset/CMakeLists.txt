@@ -9,18 +9,17 @@ target_link_libraries(qt_subset_cases PRIVATE qt-subset)
 target_link_libraries(qt_subset_rejections PRIVATE qt-subset)
 add_executable(qt_cases cases.cpp)
 target_link_libraries(qt_cases PRIVATE Qt6::Gui)
-add_dependencies(fast-tests qt_cases qt_subset_cases qt_subset_rejections)
 
-add_test(NAME qt_subset_matches_qt COMMAND sh -c [["$0" > qt.txt && "$1" > subset.txt && test -s qt.txt && diff qt.txt subset.txt]]
+ringside_register_test(qt_subset_matches_qt DEPENDS qt_cases qt_subset_cases
+  COMMAND sh -c [["$0" > qt.txt && "$1" > subset.txt && test -s qt.txt && diff qt.txt subset.txt]]
   $<TARGET_FILE:qt_cases> $<TARGET_FILE:qt_subset_cases>)
-add_test(NAME qt_subset_rejections COMMAND qt_subset_rejections)
-set_tests_properties(qt_subset_matches_qt qt_subset_rejections PROPERTIES TIMEOUT 60 LABELS fast)
+ringside_register_test(qt_subset_rejections COMMAND qt_subset_rejections DEPENDS qt_subset_rejections)
 
 # The compiler must reject the expression with an error that matches `reason`.
 function(rejected_by_compiler name expression reason)
-  add_test(NAME qt_subset_rejects_${name} COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${PROJECT_SOURCE_DIR}
+  ringside_register_test(qt_subset_rejects_${name} COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${PROJECT_SOURCE_DIR}
     "-DEXPRESSION=${expression}" ${CMAKE_CURRENT_SOURCE_DIR}/expression.cpp)
-  set_tests_properties(qt_subset_rejects_${name} PROPERTIES PASS_REGULAR_EXPRESSION "${reason}" TIMEOUT 60 LABELS fast)
+  set_tests_properties(qt_subset_rejects_${name} PROPERTIES PASS_REGULAR_EXPRESSION "${reason}")
 endfunction()
 rejected_by_compiler(format "QLocale().toString(1.5, 'e', 2)" "number formats other than")
 rejected_by_compiler(base "QString::number(255, 16)" "number formats other than")

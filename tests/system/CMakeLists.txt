@@ -42,37 +42,17 @@ add_dependencies(tst_recovery command-line)
 if(TARGET ringside)
   add_dependencies(tst_recovery ringside)
 endif()
-if(NOT RINGSIDE_SANITIZE) # sanitizers do not start under its memory limits
-  add_test(NAME own_data COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_own_data.py -v)
-  set_tests_properties(own_data PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
-    "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
-endif()
-add_test(NAME real_clusters COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_real_clusters.py -v)
-set_tests_properties(real_clusters PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
-add_test(NAME transformers COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_transformers.py -v)
-set_tests_properties(transformers PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
-add_test(NAME architectures COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_architectures.py -v)
-set_tests_properties(architectures PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
-if(TARGET ringside-draw AND NOT RINGSIDE_SANITIZE) # it exports charts, under a memory limit
-  add_test(NAME command_matrix COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_command_matrix.py $<TARGET_FILE:ringside-cli> 1)
-  set_tests_properties(command_matrix PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT "MATRIX_CASES=34")
-endif()
-add_test(NAME import COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py -v)
-set_tests_properties(import PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
-add_test(NAME python_allreduce COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_python_allreduce.py -v)
-add_test(NAME python_training COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_python_training.py -v)
-add_test(NAME python_checker COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_python_checker.py -v)
-set_tests_properties(python_allreduce python_training python_checker PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
-add_test(NAME torchrun COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_torchrun.py -v)
-add_test(NAME torchrun_mistakes COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_torchrun_mistakes.py -v)
-set_tests_properties(torchrun torchrun_mistakes PROPERTIES TIMEOUT 900 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
 ringside_test_without_avx512(cli_machines)
-add_test(NAME lms_grading COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lms_grading.py -v)
-set_tests_properties(lms_grading PROPERTIES TIMEOUT 600 LABELS system ENVIRONMENT
-  "RINGSIDE_CLI=$<TARGET_FILE:ringside-cli>;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/tests/cache")
+
+foreach(name real_clusters transformers architectures import lms_grading output_paths)
+  ringside_python_test(${name} TIMEOUT 600)
+endforeach()
+foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes)
+  ringside_python_test(${name} TIMEOUT 900)
+endforeach()
+if(NOT RINGSIDE_SANITIZE) # sanitizers do not start under these tests' memory limits
+  ringside_python_test(own_data TIMEOUT 600)
+  if(TARGET ringside-draw)
+    ringside_python_test(command_matrix TIMEOUT 900)
+  endif()
+endif()

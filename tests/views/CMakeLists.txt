@@ -1,5 +1,7 @@
-ringside_suite(views_model widgets theme words figure moment session scenario playback)
-ringside_suite(views_panels stage contributions setup timeline inspector library machines charts help)
-ringside_suite(views_analysis runs explain compare advice explore export page)
-ringside_suite(views_teaching lesson lessonpage playground hall)
-ringside_suite(views_window window)
+ringside_suite(panels widgets theme words figure moment session scenario playback
+  stage contributions setup timeline inspector library machines charts help)
+ringside_suite(window runs explain compare advice explore export page lesson lessonpage playground hall window)
+
+# GUI tests start these programs.
+add_dependencies(suite_panels fake_coordinator)
+add_dependencies(suite_window fake_coordinator)

@@ -86,7 +86,7 @@ QVariant InspectorTable::headerData(int section, Qt::Orientation orientation, in
 namespace {
 
 /// While the lens plays fast, rows that nobody could read are not written.
-constexpr int refreshIntervalMs = 150;
+constexpr int inspectorRefreshMs = 150;
 /// Pixels. With the bar that it has where it shares no place, as little as the timeline: whatever
 /// is chosen must not make the window higher.
 constexpr int leastHeight = 82, leastTableHeight = 44;
@@ -135,7 +135,7 @@ InspectorView::InspectorView(Selection* selection, RunNavigator* navigator, QWid
     column->addWidget(m_table, 1);
     column->addStretch(0); // without a table the words stay at the top
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(refreshIntervalMs);
+    m_refresh.setInterval(inspectorRefreshMs);
     connect(&m_refresh, &QTimer::timeout, this, &InspectorView::refresh);
     connect(selection, &Selection::changed, this, &InspectorView::refresh);
     const auto soon = [this] {

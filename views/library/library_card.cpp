@@ -16,7 +16,7 @@ namespace ringside {
 namespace {
 
 constexpr int cardHeight = 86;
-constexpr int margin = 10;
+constexpr int cardMargin = 10;
 constexpr QSize thumbnail(104, 62);
 constexpr int lineHeight = 17;
 constexpr int seriesIndent = 20;
@@ -119,9 +119,9 @@ void LibraryCard::paint(
     painter->setBrush(selected ? m_theme.soft(hue, 0.12) : m_theme.panel);
     painter->drawRoundedRect(ground, 6, 6);
     const QRect picture(
-        card.topLeft() + QPoint(margin + 2, (cardHeight - thumbnail.height()) / 2), thumbnail);
+        card.topLeft() + QPoint(cardMargin + 2, (cardHeight - thumbnail.height()) / 2), thumbnail);
     const int left = picture.x() + thumbnail.width() + 12;
-    const QRect text(left, card.top() + 8, card.right() - margin - left, cardHeight - 14);
+    const QRect text(left, card.top() + 8, card.right() - cardMargin - left, cardHeight - 14);
     if (series) {
         paintSeriesThumbnail(*painter, picture, *series);
         paintSeriesText(*painter, text, *series, filter->isExpanded(*series));
@@ -138,8 +138,8 @@ bool LibraryCard::editorEvent(QEvent* event, QAbstractItemModel* model,
     if (event->type() != QEvent::MouseButtonRelease || !filter || !filter->series(index))
         return false;
     const auto* click = static_cast<const QMouseEvent*>(event);
-    const QRect lastLine
-        = option.rect.adjusted(margin + thumbnail.width(), cardHeight - lineHeight - margin, 0, 0);
+    const QRect lastLine = option.rect.adjusted(
+        cardMargin + thumbnail.width(), cardHeight - lineHeight - cardMargin, 0, 0);
     if (click->button() != Qt::LeftButton || !lastLine.contains(click->pos()))
         return false;
     emit toggleRequested(index);

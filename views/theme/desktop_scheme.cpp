@@ -15,7 +15,7 @@ const QString appearance = QStringLiteral("org.freedesktop.appearance"),
               colourScheme = QStringLiteral("color-scheme"),
               portal = QStringLiteral("org.freedesktop.portal.Desktop"),
               portalPath = QStringLiteral("/org/freedesktop/portal/desktop"),
-              settings = QStringLiteral("org.freedesktop.portal.Settings");
+              portalSettings = QStringLiteral("org.freedesktop.portal.Settings");
 constexpr uint noPreference = 0, prefersDark = 1;
 
 } // namespace
@@ -35,10 +35,10 @@ DesktopScheme::DesktopScheme(const QDBusConnection& bus, QObject* parent)
         return;
     qRegisterMetaType<QDBusVariant>(); // Qt 6.4 looks for the types of a slot by their names
     // From whoever says it: the portal may be started anew under another address.
-    QDBusConnection(bus).connect(QString(), portalPath, settings, QStringLiteral("SettingChanged"),
-        this, SLOT(take(QString, QString, QDBusVariant)));
-    QDBusMessage question
-        = QDBusMessage::createMethodCall(portal, portalPath, settings, QStringLiteral("Read"));
+    QDBusConnection(bus).connect(QString(), portalPath, portalSettings,
+        QStringLiteral("SettingChanged"), this, SLOT(take(QString, QString, QDBusVariant)));
+    QDBusMessage question = QDBusMessage::createMethodCall(
+        portal, portalPath, portalSettings, QStringLiteral("Read"));
     question << appearance << colourScheme;
     auto* answer = new QDBusPendingCallWatcher(bus.asyncCall(question), this);
     connect(answer, &QDBusPendingCallWatcher::finished, this, [this, answer] {

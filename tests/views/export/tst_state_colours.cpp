@@ -135,8 +135,8 @@ private slots:
 
     void aWaitNamesTheStragglerAndNotTheNeighbour() {
         const Replay replay(stragglerScenario(ArchitectureKind::Ring), 5);
-        const auto frame
-            = std::ranges::find(replay.frames, "Step 4: all others wait for W3", titleOf);
+        const auto frame = std::ranges::find(replay.frames, "Step 4: all others wait for W3",
+            [](const StageFrame& each) { return titleOf(each); });
         QVERIFY(frame != replay.frames.end());
         for (const std::size_t worker : {0, 1, 2})
             QCOMPARE(frame->nodes[worker].shownNote(), "for W3");

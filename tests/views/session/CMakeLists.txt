@@ -13,4 +13,3 @@ ringside_fixture(recorded-run recorded_run.cpp LINK views-session engine-simulat
 add_executable(fake_coordinator fake_coordinator.cpp)
 set_target_properties(fake_coordinator PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(fake_coordinator PRIVATE engine-results)
-add_dependencies(fast-tests fake_coordinator)

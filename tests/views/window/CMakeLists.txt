@@ -16,7 +16,7 @@ ringside_fixture(window-tour ${PROJECT_SOURCE_DIR}/tests/support/window_tour.cpp
   ${PROJECT_SOURCE_DIR}/tests/support/cut_texts.cpp ${PROJECT_SOURCE_DIR}/tests/support/painted_texts.cpp
   LINK views-window)
 ringside_test(cut_texts LINK window-tour LABELS system TIMEOUT 600)
-add_test(NAME cut_texts_english COMMAND ${CMAKE_BINARY_DIR}/tests/tst_cut_texts everyWindowFitsAndShowsAllOfItsWords)
-set_tests_properties(cut_texts_english PROPERTIES TIMEOUT 600 LABELS system
-  ENVIRONMENT "QT_QPA_PLATFORM=offscreen;RINGSIDE_LANGUAGE=en;RINGSIDE_STOPS=start,runs,layouts,windows,lessons")
-add_dependencies(window-tour command-line)
+ringside_register_test(cut_texts_english COMMAND ${RINGSIDE_TEST_DIR}/tst_cut_texts everyWindowFitsAndShowsAllOfItsWords
+  DEPENDS tst_cut_texts LABELS system TIMEOUT 600 ENVIRONMENT RINGSIDE_LANGUAGE=en RINGSIDE_STOPS=start,runs,layouts,windows,lessons)
+add_dependencies(tst_main_tabs command-line)
+add_dependencies(tst_cut_texts command-line)

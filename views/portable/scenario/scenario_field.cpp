@@ -11,7 +11,7 @@ namespace ringside {
 
 namespace {
 
-QString translated(const char* text) {
+QString translatedField(const char* text) {
     return QCoreApplication::translate("ScenarioField", text);
 }
 
@@ -20,7 +20,7 @@ struct ValueWords {
     QString operator()(const NumberField& field) const {
         const auto value = field.get(scenario);
         return value ? unitText(*value, field.unit)
-                     : translated(field.whenNone ? field.whenNone : "");
+                     : translatedField(field.whenNone ? field.whenNone : "");
     }
     QString operator()(const SwitchField& field) const {
         return field.get(scenario) ? QCoreApplication::translate("ScenarioField", "on")
@@ -29,7 +29,7 @@ struct ValueWords {
     QString operator()(const ChoiceField& field) const {
         const int index = field.get(scenario);
         return index >= 0 && std::size_t(index) < field.words.size()
-            ? translated(field.words[std::size_t(index)])
+            ? translatedField(field.words[std::size_t(index)])
             : QString();
     }
     QString operator()(const TextField& field) const { return field.get(scenario); }
@@ -37,14 +37,14 @@ struct ValueWords {
 
 /// Where the settings stand whose path begins like this, in the order of the panel; the longest
 /// beginning counts.
-struct Place {
+struct FieldPlace {
     std::string_view begin;
     const char* section;
 };
 constexpr const char* network = QT_TRANSLATE_NOOP("ScenarioField", "Network");
 constexpr const char* times = QT_TRANSLATE_NOOP("ScenarioField", "Compute times");
 constexpr const char* model = QT_TRANSLATE_NOOP("ScenarioField", "Model and data");
-constexpr Place places[]{
+constexpr FieldPlace places[]{
     {"architecture", QT_TRANSLATE_NOOP("ScenarioField", "Architecture")},
     {"cluster.workers", network},
     {"cluster.emulate", network},
@@ -63,9 +63,9 @@ constexpr Place places[]{
     {"", QT_TRANSLATE_NOOP("ScenarioField", "This scenario")},
 };
 
-const Place* placeOf(const std::string& path) {
-    const Place* place = nullptr;
-    for (const Place& next : places)
+const FieldPlace* placeOf(const std::string& path) {
+    const FieldPlace* place = nullptr;
+    for (const FieldPlace& next : places)
         if (path.starts_with(next.begin) && (!place || next.begin.size() > place->begin.size()))
             place = &next;
     return place;
@@ -80,21 +80,21 @@ QString shortened(const QString& text) {
 } // namespace
 
 QString ScenarioField::labelText() const {
-    return translated(setting.label);
+    return translatedField(setting.label);
 }
 
 QString ScenarioField::sectionText() const {
-    return translated(section);
+    return translatedField(section);
 }
 
 QString ScenarioField::tipText() const {
-    return translated(setting.about);
+    return translatedField(setting.about);
 }
 
 QString ScenarioField::reasonText() const {
     return setting.reason.empty()
         ? QCoreApplication::translate("ScenarioField", "Does not apply to a timing study.")
-        : translated(setting.reason.c_str());
+        : translatedField(setting.reason.c_str());
 }
 
 bool ScenarioField::isFor(const Scenario& scenario) const {
@@ -118,7 +118,7 @@ bool ScenarioField::matches(const QString& search) const {
 const std::vector<ScenarioField>& scenarioFields() {
     static const std::vector<ScenarioField> all = [] {
         std::vector<ScenarioField> fields;
-        for (const Place& place : places)
+        for (const FieldPlace& place : places)
             for (const Setting& setting : settings()) {
                 // The architecture has a list of its own, with pictures.
                 if (placeOf(setting.path) != &place || setting.path == "architecture.kind")
