@@ -165,7 +165,8 @@ class Selection(unittest.TestCase):
         build = os.environ["RINGSIDE_BUILD"]
         with tempfile.TemporaryDirectory() as copy:  # ctest writes a log into the folder that it lists
             Path(copy, "CTestTestfile.cmake").write_text(f"subdirs({json.dumps(build)})\n")
-            every, fast = ([f"tst_{name}" for name in selected_tests(copy, options)] for options in ([], ["-L", "fast"]))
+            every, fast = ([f"tst_{name}" for name in selected_tests(copy, options)]
+                           for options in ([], ["-L", "fast"]))
 
         def commands(targets):
             return subprocess.check_output(["ninja", "-C", build, "-t", "commands", *targets], text=True)
