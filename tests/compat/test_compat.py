@@ -100,7 +100,7 @@ class CompatibilityTest(unittest.TestCase):
     @needs_pytorch
     def test_script_is_recorded_as_before(self) -> None:
         old = self.unpack(WITH_SCRIPTS)
-        with mock.patch.dict(os.environ, RINGSIDE_PYTHON=TORCH_PYTHON):
+        with mock.patch.dict(os.environ, RINGSIDE_PYTHON=str(TORCH_PYTHON)):
             cli("torchrun", "--nproc-per-node", 3, "--record", self.work / "new.ringside", old / "ddp.script")
         traffic = "SELECT step, count(*), sum(bytes) FROM message GROUP BY step"
         self.assertEqual(sql(self.work / "new.ringside", traffic), sql(old / "script.ringside", traffic))
