@@ -118,11 +118,12 @@ class Times(ScriptTest):
             "dist.all_gather(parts, parts[0])": (3 * (latency + part / RATE), 3 * size),
             "dist.reduce_scatter(parts[0], parts)": (3 * (latency + part / RATE), 3 * size),
             "dist.all_to_all_single(x, x)": (latency + 3 * part / RATE, 3 * size),
-            "dist.broadcast(x, 1)": (2 * (latency + size / RATE), 3 * size),
-            "dist.gather(parts[0], None if rank else parts)": (latency + 3 * part / RATE, 3 * part),
             "dist.scatter(parts[0], None if rank else parts)": (latency + 3 * part / RATE, 3 * part),
+            "dist.broadcast(x, 1)": (2 * (latency + size / RATE), 3 * size),
             "dist.reduce(x, 2)": (4 * latency + 6 * part / RATE, 3 * size + 3 * part),
             "rank == 0 and dist.send(x, 1); rank == 1 and dist.recv(x, 0)": (2 * latency + size / RATE, size),
+            # Last, because its root leaves the barrier early and would start the next call ahead of the step.
+            "dist.gather(parts[0], None if rank else parts)": (latency + 3 * part / RATE, 3 * part),
         }
         script = self.write(f"import ringside\nx = torch.ones({values}); half = x.half(); parts = list(x.chunk(4))\n"
                             "dist.barrier(); ringside.mark_step()\n"
@@ -261,7 +262,7 @@ class WithoutPyTorch(ScriptTest):
                                   (["--network", "ethernet-3"], 2, "ethernet-"),
                                   (["--measured-step", "soon"], 2, "positive time"),
                                   (["--nnodes", "2"], 2, "--gpus-per-node"),
-                                  (["--record", "old.ringside"], 3, "already exists")):
+                                  (["--record", "old.ringside"], 3, "exists already")):
             done = self.cli("torchrun", *words, script)
             self.assertEqual(done.returncode, code, done.stderr)
             self.assertIn(text, done.stderr)
