@@ -105,14 +105,16 @@ class Results(ScriptTest):
 @needs_pytorch
 class Times(ScriptTest):
     def test_collectives_take_their_closed_forms(self):
-        self.check_closed_forms(values=10 ** 6, latency=LATENCY, tolerance=0.03)
+        self.check_times(self.closed_forms(10 ** 6, LATENCY), 10 ** 6, LATENCY, tolerance=0.03)
 
     def test_collectives_take_their_closed_forms_where_latency_dominates(self):
-        self.check_closed_forms(values=16, latency=1, tolerance=0.001)
+        # One recording each: after a call with a root, ranks leave a barrier up to two latencies apart.
+        for call, expected in self.closed_forms(16, latency=1).items():
+            self.check_times({call: expected}, 16, latency=1, tolerance=0.001)
 
-    def check_closed_forms(self, values, latency, tolerance):
+    def closed_forms(self, values, latency):
         size, part = 4 * values, values
-        calls = {
+        return {
             "dist.all_reduce(x)": (6 * (latency + part / RATE), 6 * size),
             "dist.all_reduce(half, dist.ReduceOp.MAX)": (6 * (latency + part / 2 / RATE), 3 * size),
             "dist.all_gather(parts, parts[0])": (3 * (latency + part / RATE), 3 * size),
@@ -122,9 +124,11 @@ class Times(ScriptTest):
             "dist.broadcast(x, 1)": (2 * (latency + size / RATE), 3 * size),
             "dist.reduce(x, 2)": (4 * latency + 6 * part / RATE, 3 * size + 3 * part),
             "rank == 0 and dist.send(x, 1); rank == 1 and dist.recv(x, 0)": (2 * latency + size / RATE, size),
-            # Last, because its root leaves the barrier early and would start the next call ahead of the step.
             "dist.gather(parts[0], None if rank else parts)": (latency + 3 * part / RATE, 3 * part),
         }
+
+    def check_times(self, calls, values, latency, tolerance):
+        (self.folder / "run.ringside").unlink(missing_ok=True)
         script = self.write(f"import ringside\nx = torch.ones({values}); half = x.half(); parts = list(x.chunk(4))\n"
                             "dist.barrier(); ringside.mark_step()\n"
                             + "".join(f"{call}; dist.barrier(); ringside.mark_step()\n" for call in calls))
