@@ -20,7 +20,7 @@ require_programs() {
     fi
 }
 
-# The largest unity unit takes 1.85 GB with g++ 12.
+# The largest unity unit takes 1.9 GB with g++ 12.
 default_jobs() {
     awk -v cores="$(nproc)" '/^MemAvailable:/ { fits = int($2 / 2000000) }
         END { print (fits == "" || fits >= cores ? cores : fits < 1 ? 1 : fits) }' /proc/meminfo
@@ -62,7 +62,7 @@ if [ ! -f "$build/build.ninja" ]; then
         say "CMake could not configure the build (full output: $log)"
         exit 1
     fi
-    say "the first build takes about 15 minutes on two cores"
+    [ "$preset" != release ] || say "the first build of the programs takes about 11 minutes on two cores"
 fi
 
 rm -f "$build/failed"

@@ -6,7 +6,8 @@ set -eu
 root=$(dirname "$(dirname "$(readlink -f "$0")")")
 build=$root/build/release
 usage='Usage: packaging/run.sh
-Installs missing packages, builds Ringside and opens the GUI. Without a display, it trains on the command line.
+Installs missing packages with sudo and apt (see packaging/debian-packages.txt), builds Ringside and opens the GUI.
+Without a display, it trains on the command line.
   JOBS=N                      use N cores
   RINGSIDE_INSTALL=all        also install optional packages that were declined
   RINGSIDE_INSTALL=required   leave out optional packages

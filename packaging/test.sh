@@ -6,7 +6,8 @@ set -eu
 root=$(dirname "$(dirname "$(readlink -f "$0")")")
 preset=${RINGSIDE_PRESET:-release}
 usage='Usage: packaging/test.sh [CTEST OPTIONS]
-Installs missing packages, and builds and runs the tests that need neither root nor a server.
+Installs missing packages with sudo and apt (see packaging/debian-packages.txt).
+Then builds and runs the tests that need neither root nor a server.
   -L fast                     only the fast tests
   -R REGEX                    only tests whose name matches
   JOBS=N                      use N cores
