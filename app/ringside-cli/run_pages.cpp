@@ -44,9 +44,12 @@ std::string setUp(const RunResult& result) {
     TextTable table({"kind", std::string(runKindIds[static_cast<std::size_t>(run.kind)])}, 2);
     table.add({"scenario", orUnnamed(scenario.name)});
     table.add({"architecture", algorithmName(scenario)});
+    const auto counted = [](int count, const std::string& noun) {
+        return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+    };
     table.add({"nodes",
-        std::to_string(scenario.cluster.workers) + " workers, "
-            + std::to_string(serverCount(scenario)) + " servers"});
+        counted(scenario.cluster.workers, "worker") + ", "
+            + counted(serverCount(scenario), "server")});
     table.add({"network",
         !scenario.cluster.emulate ? "not emulated"
                                   : bitRateText(scenario.cluster.bandwidthBitsPerS) + ", latency "

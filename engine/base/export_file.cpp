@@ -44,7 +44,8 @@ void syncFolder(const std::string& folder) {
 std::string fileTypeConflict(const std::string& place, const std::string& name) {
     struct stat there { };
     if (stat(place.c_str(), &there) == 0 && !S_ISREG(there.st_mode))
-        return name + " could not be written: it is not a regular file.";
+        return name + " could not be written: it is " + (S_ISDIR(there.st_mode) ? "a folder, " : "")
+            + "not a regular file.";
     return {};
 }
 

@@ -16,7 +16,7 @@ namespace ringside {
 /// What coordinator and node say to each other: JSON text, one object a frame.
 /// A run: hello (all) > connect > ready (all) > calibrate > calibrated (one) > start > final (all)
 /// > stop > stopped (all) > exit > bye.
-/// A node that is started anew while the others train: hello > connect (others:
+/// A node that restarts while the others train: hello > connect (others:
 /// reconnect) > ready > (others: halt > halted > depart) start.
 
 inline constexpr int controlProtocol = 2;

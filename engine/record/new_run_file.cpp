@@ -106,7 +106,10 @@ bool reserveRunFile(const std::string& path) {
 namespace {
 [[noreturn]] void refuseTaken(const std::string& path) {
     const std::string taken = isThere(path) ? path : logBeside(path);
-    throw FileError(taken + " exists already; choose another name for the run file.");
+    std::error_code unknown;
+    const bool isFolder = std::filesystem::is_directory(taken, unknown);
+    throw FileError(taken + (isFolder ? " is a folder" : " exists already")
+        + "; choose another name for the run file.");
 }
 } // namespace
 

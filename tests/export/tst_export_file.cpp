@@ -112,8 +112,7 @@ void ExportFileTest::keepsTheOldFileUnderAFileLimit() {
 
 void ExportFileTest::refusesOtherPlaces() {
     QVERIFY(failureOf(path("none/a")).find("No such file") != std::string::npos);
-    QVERIFY(
-        failureOf(m_folder->path().toStdString()).find("not a regular file") != std::string::npos);
+    QVERIFY(failureOf(m_folder->path().toStdString()).find("is a folder") != std::string::npos);
     QVERIFY(mkfifo(path("pipe").c_str(), 0600) == 0);
     QVERIFY(failureOf(path("pipe")).find("not a regular file") != std::string::npos);
 }

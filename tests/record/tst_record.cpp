@@ -279,6 +279,13 @@ void Record::refusesToOverwrite() {
         QVERIFY(QByteArray(error.what()).contains("exists already"));
     }
     QCOMPARE(bytesOf(path()), std::string("a letter to grandmother"));
+    QVERIFY(QDir().mkpath(QString::fromStdString(path("folder"))));
+    try {
+        Recorder recorder(path("folder"), sampleScenario(), sampleHost());
+        QFAIL("recorded into a folder");
+    } catch (const FileError& error) {
+        QVERIFY(QByteArray(error.what()).contains("is a folder"));
+    }
     writeBytes(path("empty"), ""); // perhaps another run's, made a moment ago
     QVERIFY_EXCEPTION_THROWN(Recorder(path("empty"), sampleScenario(), sampleHost()), FileError);
     QCOMPARE(bytesOf(path("empty")), std::string());
