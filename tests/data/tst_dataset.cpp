@@ -90,7 +90,7 @@ private slots:
         const DataSettings settings{.source = DataSource::FashionMnist, .path = {}};
         if (!QFile::exists(fashionMnist)) {
             QVERIFY(loadSentence(settings).contains("dataset-fashion-mnist"));
-            return;
+            QSKIP("needs the package dataset-fashion-mnist");
         }
         const auto data = loadDataset(settings, Part::Test);
         QCOMPARE(data->samples, 10000);

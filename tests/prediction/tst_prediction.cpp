@@ -77,7 +77,8 @@ private slots:
     void coveredScenariosAgreeWithTheSimulator() {
         QRandomGenerator random(1);
         QStringList wrong;
-        for (int checked = 0; checked < 1000;) {
+        for (int checked = 0, drawn = 0; checked < 1000; ++drawn) {
+            QVERIFY2(drawn < 100000, "the formulas cover too few scenarios");
             const Scenario scenario = randomScenario(random);
             if (!validate(scenario).empty())
                 continue;
@@ -104,7 +105,8 @@ private slots:
         };
         constexpr std::array kinds{
             ArchitectureKind::Ring, ArchitectureKind::Sharded, ArchitectureKind::Hierarchical};
-        for (int checked = 0; checked < 150;) {
+        for (int checked = 0, drawn = 0; checked < 150; ++drawn) {
+            QVERIFY2(drawn < 15000, "the formulas cover too few scenarios");
             Scenario scenario = builtIn("resnet-50");
             ClusterSettings& cluster = scenario.cluster;
             scenario.architecture.kind = kinds.at(std::size_t(checked % 3));

@@ -107,21 +107,37 @@ void compareWithForm(const Scenario& scenario, bool hasForm) {
 }
 } // namespace
 
+static double endOf(Scenario scenario, Step steps) {
+    scenario.training.steps = steps;
+    TraceList trace;
+    Simulation simulation(scenario, planOf(scenario, 0, 0), nullptr, trace);
+    simulation.run();
+    return simulation.end().seconds();
+}
+
+static bool hasFolds(ArchitectureKind kind, int workers) {
+    return isCube(kind) && !std::has_single_bit(unsigned(workers));
+}
+
+static void addRows(bool (*applies)(ArchitectureKind, int workers)) {
+    QTest::addColumn<int>("kind");
+    QTest::addColumn<int>("workers");
+    QTest::addColumn<int>("regime");
+    QTest::addColumn<bool>("fair");
+    for (const ArchitectureKind kind : kinds)
+        for (int workers = 1; workers <= 8; ++workers)
+            for (int regime = 0; regime < 3 && applies(kind, workers); ++regime)
+                for (const bool fair : {false, true})
+                    QTest::addRow("%d-w%d-%s-%s", static_cast<int>(kind), workers,
+                        regimes[regime].name, fair ? "fair" : "fifo")
+                        << static_cast<int>(kind) << workers << regime << fair;
+}
+
 class ClosedForms : public QObject {
     Q_OBJECT
 private slots:
     void equals_data() {
-        QTest::addColumn<int>("kind");
-        QTest::addColumn<int>("workers");
-        QTest::addColumn<int>("regime");
-        QTest::addColumn<bool>("fair");
-        for (const ArchitectureKind kind : kinds)
-            for (int workers = 1; workers <= 8; ++workers)
-                for (int regime = 0; regime < 3; ++regime)
-                    for (const bool fair : {false, true})
-                        QTest::addRow("%d-w%d-%s-%s", static_cast<int>(kind), workers,
-                            regimes[regime].name, fair ? "fair" : "fifo")
-                            << static_cast<int>(kind) << workers << regime << fair;
+        addRows([](ArchitectureKind, int) { return true; });
     }
     void equals() {
         QFETCH(int, kind);
@@ -131,8 +147,7 @@ private slots:
         const auto architecture = static_cast<ArchitectureKind>(kind);
         const Scenario scenario = scenarioFor(
             architecture, workers, regimes[regime], fair ? Sharing::Fair : Sharing::Fifo);
-        const bool folds = isCube(architecture) && !std::has_single_bit(unsigned(workers));
-        compareWithForm(scenario, !folds);
+        compareWithForm(scenario, !hasFolds(architecture, workers));
     }
     void compressedEquals() {
         for (const ArchitectureKind kind :
@@ -167,25 +182,16 @@ private slots:
     /// Where surplus ranks fold in, a steady step costs more than the exchanges alone, and at most
     /// a quarter more than the formula (recursive doubling: folds and exchanges meet on the links
     /// of the lowest ranks); halving-doubling takes what the formula says.
-    void foldsStayNearTheFormula_data() { equals_data(); }
+    void foldsStayNearTheFormula_data() { addRows(hasFolds); }
     void foldsStayNearTheFormula() {
         QFETCH(int, kind);
         QFETCH(int, workers);
         QFETCH(int, regime);
         QFETCH(bool, fair);
         const auto architecture = static_cast<ArchitectureKind>(kind);
-        if (!isCube(architecture) || std::has_single_bit(unsigned(workers)))
-            return;
-        const auto end = [&](Step steps) {
-            Scenario scenario = scenarioFor(
-                architecture, workers, regimes[regime], fair ? Sharing::Fair : Sharing::Fifo);
-            scenario.training.steps = steps;
-            TraceList trace;
-            Simulation simulation(scenario, planOf(scenario, 0, 0), nullptr, trace);
-            simulation.run();
-            return simulation.end().seconds();
-        };
-        const double step = (end(20) - end(10)) / 10;
+        const Scenario scenario = scenarioFor(
+            architecture, workers, regimes[regime], fair ? Sharing::Fair : Sharing::Fifo);
+        const double step = (endOf(scenario, 20) - endOf(scenario, 10)) / 10;
         const auto formula = [&](int count) {
             return theory::stepSeconds(architecture,
                 theory::constantsOf(
@@ -197,6 +203,34 @@ private slots:
             QVERIFY(std::abs(step / formula(workers) - 1) < 1e-9);
         QVERIFY(step >= power * (1 - 1e-9));
         QVERIFY(step <= formula(workers) * 1.25);
+    }
+    /// With negligible bytes, a step takes the largest mean over the cycles of dependencies. For
+    /// compute time c, delay d and latency L, these are the straggler alone, c + d, and the
+    /// straggler with a partner h hops away, c + h L + d / 2. In halving-doubling, the straggler
+    /// also waits for its own data to return over all six hops.
+    void stragglerOnALatencyBoundNetwork_data() {
+        QTest::addColumn<ArchitectureKind>("kind");
+        QTest::addColumn<double>("delayMs");
+        QTest::addColumn<double>("stepMs");
+        using enum ArchitectureKind;
+        QTest::newRow("p2p, short") << P2p << 1. << 1.6;
+        QTest::newRow("p2p, long") << P2p << 10. << 10.1;
+        QTest::newRow("gossip, short") << Gossip << 1. << 1.6;
+        QTest::newRow("gossip, long") << Gossip << 10. << 10.1;
+        QTest::newRow("recursive doubling, short") << RecursiveDoubling << 1. << 3.6;
+        QTest::newRow("recursive doubling, long") << RecursiveDoubling << 10. << 10.1;
+        QTest::newRow("halving-doubling, short") << HalvingDoubling << 1. << 7.1;
+        QTest::newRow("halving-doubling, long") << HalvingDoubling << 10. << 16.1;
+    }
+    void stragglerOnALatencyBoundNetwork() {
+        QFETCH(ArchitectureKind, kind);
+        QFETCH(double, delayMs);
+        QFETCH(double, stepMs);
+        Scenario scenario = scenarioFor(kind, 8, {"", 4000, 1e12, 1e-3, 1e-4}, Sharing::Fair);
+        scenario.architecture.mix = Mix::AdaptThenCombine;
+        scenario.cluster.stragglers = {{.worker = 3, .delayS = delayMs / 1000}};
+        const double simulatedMs = (endOf(scenario, 40) - endOf(scenario, 20)) / 20 * 1000;
+        QVERIFY2(std::abs(simulatedMs - stepMs) < 1e-3, qPrintable(QString::number(simulatedMs)));
     }
     void trafficEqualsTheClosedForm_data() { equals_data(); }
     void trafficEqualsTheClosedForm() {

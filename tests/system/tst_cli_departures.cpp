@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A worker process dies in a run that is to go on without it: what was said before is what happens,
 // in the same round on every survivor.
+#include "tests/support/paths.h"
 #include "tests/system/departing_run.h"
 
+#include <QFile>
 #include <QJsonArray>
 #include <QTest>
 
@@ -330,15 +332,18 @@ void CliDepartures::allDie() {
 }
 
 void CliDepartures::aDeathBeforeTraining() {
-    const auto process = m_cli.start(departingRun("eager-solo", "[]", "early.ringside"));
-    QList<qint64> nodes;
-    for (int i = 0; i < 5000 && nodes.isEmpty(); ++i) {
-        QTest::qWait(1);
-        nodes = nodesOf(process->processId());
-    }
-    QVERIFY(!nodes.isEmpty());
-    sendSignal(nodes.first(), SIGKILL); // others have still to be started
-    const CallResult result = ended(*process, 30000);
+    // The program starts the ringside-node in its own folder. Here, the first one kills itself.
+    QVERIFY(QFile::copy(buildPath("bin/ringside-cli"), m_cli.path("ringside-cli")));
+    QFile node(m_cli.path("ringside-node"));
+    QVERIFY(node.open(QIODevice::WriteOnly));
+    node.write(QStringLiteral("#!/bin/sh\nmkdir \"$0.first\" && kill -KILL $$\nexec '%1' \"$@\"\n")
+                   .arg(buildPath("bin/ringside-node"))
+                   .toUtf8());
+    node.close();
+    QVERIFY(node.setPermissions(QFile::ReadOwner | QFile::ExeOwner));
+    const auto process = m_cli.start(departingRun("eager-solo", "[]", "early.ringside"),
+        {"sh", "-c", R"(exec ./ringside-cli "$@")"});
+    const CallResult result = ended(*process);
     QCOMPARE(result.code, 1);
     QVERIFY2(result.error.contains(" killed by SIGKILL before training began."), result.error);
 }

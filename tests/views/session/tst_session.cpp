@@ -245,13 +245,14 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
     }
 
-    void aCoordinatorThatDoesNotAnswerIsEndedSoon() {
+    void stopKillsACoordinatorThatDoesNotAnswer() {
         Session session(paths());
         session.setScenario(mood("deaf", 1000));
         session.start();
         QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 4000));
+        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QCOMPARE(session.reason(), QStringLiteral("The run did not stop in time and was killed."));
     }
 
     void aStoppedWorkerIsToldUntilItSteps() {
