@@ -87,6 +87,15 @@ void* operator new(std::size_t size) {
     return block;
 }
 
+/// The standard library's version calls the one above, but AddressSanitizer's does not.
+void* operator new(std::size_t size, const std::nothrow_t&) noexcept {
+    try {
+        return operator new(size);
+    } catch (const std::bad_alloc&) {
+        return nullptr;
+    }
+}
+
 void operator delete(void* block) noexcept {
     if (block)
         --ringside::held;
