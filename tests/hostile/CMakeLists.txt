@@ -3,3 +3,7 @@ ringside_fixture(intakes intakes.cpp examples.cpp LINK engine-lesson engine-libr
 ringside_test(corpora LINK intakes Qt6::Core)
 ringside_test(failing_memory STANDALONE SOURCES failing_memory.cpp LINK intakes engine-export Qt6::Core TIMEOUT 600)
 set_target_properties(tst_failing_memory PROPERTIES ENABLE_EXPORTS ON) # it asks who allocates
+# Without a frame pointer in operator new, LeakSanitizer misses its caller, which leak_sanitizer.supp names.
+if(RINGSIDE_SANITIZE)
+  target_compile_options(tst_failing_memory PRIVATE -fno-omit-frame-pointer)
+endif()
