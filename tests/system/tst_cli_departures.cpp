@@ -4,6 +4,7 @@
 #include "tests/support/paths.h"
 #include "tests/system/departing_run.h"
 
+#include <QDir>
 #include <QFile>
 #include <QJsonArray>
 #include <QTest>
@@ -333,8 +334,10 @@ void CliDepartures::allDie() {
 
 void CliDepartures::aDeathBeforeTraining() {
     // The program starts the ringside-node in its own folder. Here, the first one kills itself.
-    QVERIFY(QFile::copy(buildPath("bin/ringside-cli"), m_cli.path("ringside-cli")));
-    QFile node(m_cli.path("ringside-node"));
+    QVERIFY(QDir().mkpath(m_cli.path("bin")));
+    QVERIFY(QFile::link(buildPath("lib"), m_cli.path("lib")));
+    QVERIFY(QFile::copy(buildPath("bin/ringside-cli"), m_cli.path("bin/ringside-cli")));
+    QFile node(m_cli.path("bin/ringside-node"));
     QVERIFY(node.open(QIODevice::WriteOnly));
     node.write(QStringLiteral("#!/bin/sh\nmkdir \"$0.first\" && kill -KILL $$\nexec '%1' \"$@\"\n")
                    .arg(buildPath("bin/ringside-node"))
@@ -342,7 +345,7 @@ void CliDepartures::aDeathBeforeTraining() {
     node.close();
     QVERIFY(node.setPermissions(QFile::ReadOwner | QFile::ExeOwner));
     const auto process = m_cli.start(departingRun("eager-solo", "[]", "early.ringside"),
-        {"sh", "-c", R"(exec ./ringside-cli "$@")"});
+        {"sh", "-c", R"(exec bin/ringside-cli "$@")"});
     const CallResult result = ended(*process);
     QCOMPARE(result.code, 1);
     QVERIFY2(result.error.contains(" killed by SIGKILL before training began."), result.error);
