@@ -381,10 +381,14 @@ private slots:
             QVERIFY(QTest::qWaitFor(
                 [&] { return window->session().state() == SessionState::Idle; }, 30000));
             record = window->session().recordPath();
-            window->findChild<RunNavigator*>()->goToPosition(12.5);
-            QTRY_COMPARE(window->findChild<RunNavigator*>()->position().value_or(0), 12.5);
+            auto* navigator = window->findChild<RunNavigator*>();
+            navigator->goToPosition(2.5);
+            QTRY_COMPARE(navigator->position().value_or(0), 2.5);
             auto* timeline = window->findChild<TimelineView*>();
             timeline->zoom(2, timeline->width() / 2.0);
+            // The range must contain the cursor: the timeline scrolls to it whenever a round loads.
+            navigator->goToPosition(12.5);
+            QTRY_COMPARE(navigator->position().value_or(0), 12.5);
             range = timeline->range();
             window->saveSettings();
         }
