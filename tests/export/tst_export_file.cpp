@@ -4,6 +4,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/file_text.h"
+#include "engine/base/temporary_path.h"
 #include "tests/record/sample_rows.h"
 
 #include <QDir>
@@ -187,5 +188,4 @@ void ExportFileTest::signalRemovesTemporaryFolders() {
 }
 
 QTEST_GUILESS_MAIN(ExportFileTest)
-#include "engine/base/temporary_path.h"
 #include "tst_export_file.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/random.h"
+#include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
 
 #include <QTest>
@@ -122,5 +123,4 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(ScenarioGarbage)
-#include "engine/scenario/json_text.h"
 #include "tst_scenario_garbage.moc"

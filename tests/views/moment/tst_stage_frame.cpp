@@ -4,7 +4,9 @@
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/live_state.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/stage/stage_captions.h"
 #include "views/portable/stage/stage_facts.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/stage/stage_painter.h"
 
@@ -320,5 +322,3 @@ private slots:
 
 QTEST_GUILESS_MAIN(TestStageFrame)
 #include "tst_stage_frame.moc"
-#include "views/portable/stage/stage_captions.h"
-#include "views/portable/words/catalog_words.h"
