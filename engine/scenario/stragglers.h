@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+
+#include <vector>
+
+namespace ringside {
+
+/// The same cluster without stragglers: no straggler setting, fault or change slows a worker's
+/// computing, random times are replaced by their mean, and stated times are capped at the median
+/// worker's. Faster workers and all links stay as they are. A lone worker is never a straggler, so
+/// its scenario is returned unchanged.
+Scenario withoutStragglers(const Scenario&);
+
+/// The workers that compute longer than in withoutStragglers() in at least some steps, in order of
+/// rank. Planned faults and changes are not considered.
+std::vector<Rank> slowerWorkers(const Scenario&);
+
+/// Whether any worker can be the slowest of a step, because times or delays are drawn or rotate.
+bool computeTimesVary(const Scenario&);
+
+} // namespace ringside
