@@ -3,6 +3,7 @@
 // itself knows nothing of translations. Run by the target update-translations.
 #include "engine/catalog/catalog.h"
 #include "engine/import/import_note.h"
+#include "engine/results/run_verdict.h"
 #include "engine/scenario/adaptation.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/gpus.h"
@@ -97,6 +98,7 @@ int main(int, char** arguments) {
     for (int issue = 0; issue < int(ImportIssue::Count); ++issue)
         importNotes.insert(messagePattern(ImportIssue(issue)));
     write("ImportNote", importNotes);
+    write("RunVerdict", Texts(verdictPatterns().begin(), verdictPatterns().end()));
     const auto terms = nlohmann::json::parse(
         std::ifstream(std::filesystem::path(arguments[1]) / "resources/glossary.json"));
     for (const auto& [term, definition] : terms.items()) {

@@ -65,6 +65,7 @@ RunResult quietRun(
 
 int simulateAndTell(const Scenario& scenario, SimulateOptions options, bool json, bool progress,
     std::ostream& out) {
+    options.verdict = true;
     const auto run = [&] {
         SimulationProgress display(progress);
         options.progress = std::bind_front(&SimulationProgress::update, &display);

@@ -59,13 +59,23 @@ std::string fitLine(const Residuals& found) {
           "with.\n";
 }
 
+std::string coresLine(const Residuals& found) {
+    if (!found.sharedCores)
+        return {};
+    const auto [processes, cores] = *found.sharedCores;
+    return std::to_string(processes) + " processes shared " + std::to_string(cores)
+        + (cores == 1 ? " core" : " cores")
+        + ". Latency and bandwidth below include waiting for a core, so they do not describe the "
+          "network.\n\n";
+}
+
 std::string pageOf(const std::string& file, const Residuals& found) {
     const int workers = found.scenario.cluster.workers;
     std::string text = file + ": " + algorithmName(found.scenario) + ", " + std::to_string(workers)
         + (workers == 1 ? " worker" : " workers") + ", batch "
         + std::to_string(found.scenario.training.batch) + "; compute time per batch "
-        + timeText(found.batchSeconds()) + ", " + found.source + "\n\n" + waterfallTable(found)
-        + '\n' + fitLine(found)
+        + timeText(found.batchSeconds()) + ", " + found.source + "\n\n" + coresLine(found)
+        + waterfallTable(found) + '\n' + (found.isFitMeaningful() ? fitLine(found) : "")
         + "predicted epoch time if compute time, bandwidth and latency are each "
         + percentText(found.tolerance) + " off: " + fixedText(found.bandLowSeconds, 4) + " to "
         + fixedText(found.bandHighSeconds, 4) + " s\n";

@@ -3,9 +3,11 @@
 
 #include "app/ringside-cli/messages.h"
 #include "engine/prediction/calibration_cache.h"
+#include "engine/prediction/run_estimate.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/trace/phases.h"
 
 #include <cmath>
 
@@ -17,7 +19,8 @@ std::optional<EpochEstimate> estimateOfRun(const RunResult& result) {
     if (result.run.kind == RunKind::Simulated)
         return std::nullopt;
     const auto input = modelInputOfRun(result.scenario, result.run, result.host);
-    return input ? std::optional(estimateEpoch(*input)) : std::nullopt;
+    return input ? estimateWithChanges(*input, result.changes, runMetrics(result).epochs)
+                 : std::nullopt;
 }
 
 } // namespace
@@ -52,13 +55,17 @@ std::string modelLines(const RunResult& result) {
     const std::string kind(runKindIds.at(static_cast<std::size_t>(result.run.kind)));
     std::string text = "epoch time: " + timeText(seconds) + ' ' + kind;
     const auto estimate = estimateOfRun(result);
+    if (!estimate && modelInputOfRun(result.scenario, result.run, result.host))
+        return text + "; no prediction, because a node or link failed during the run\n";
     if (!estimate)
         return text
             + (isThisHost(result.host)
                     ? "; run `ringside-cli explain` to calibrate this host and get a prediction\n"
                     : "; no prediction, because the run was recorded on other hardware\n");
     const std::string source(estimateSourceId(estimate->source));
-    text += ", " + timeText(estimate->epoch.epochSeconds) + ' ' + source + " (the run differs by "
+    text += ", " + timeText(estimate->epoch.epochSeconds) + ' ' + source
+        + (PhaseList(result.scenario, result.changes).size() > 1 ? " with the same changes" : "")
+        + " (the run differs by "
         + deviationText(deviationFromModel(seconds, estimate->epoch.epochSeconds)) + ")\n";
     if (estimate->wholeFactor > 1)
         text += "    extrapolated to the full data set, as in charts:  "

@@ -122,8 +122,10 @@ std::string summaryLine(const RunResult& result) {
 }
 
 std::string workLines(const RunResult& result) {
+    const std::string verdict
+        = result.verdict ? "verdict: " + verdictText(*result.verdict) + '\n' : "";
     if (scriptOf(result.scenario))
-        return scriptLines(result);
+        return scriptLines(result) + verdict;
     const RunMetrics metrics = runMetrics(result);
     const Scenario& scenario = result.scenario;
     std::string text = "work: " + std::to_string(metrics.samples) + " samples processed, "
@@ -149,7 +151,7 @@ std::string workLines(const RunResult& result) {
         text += "\nwarning: the replicas are not identical. `ringside-cli check` explains why";
     if (const std::string reason = incompleteTotalsReason(result); !reason.empty())
         text += '\n' + reason;
-    return text + '\n' + modelLines(result);
+    return text + '\n' + modelLines(result) + verdict;
 }
 
 std::string nodeTable(const RunResult& result) {

@@ -74,6 +74,11 @@ void readRuns(const std::vector<std::string>& files, Runs& runs) {
             measurement->path = files[i];
             runs.measurements.add(*measurement);
         }
+        std::vector<Measurement> phases
+            = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.phases());
+        for (Measurement& phase : phases)
+            phase.path = files[i];
+        runs.measurements.addPhases(phases);
     }
 }
 

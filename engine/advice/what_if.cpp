@@ -4,6 +4,7 @@
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
+#include "engine/trace/phases.h"
 #include "engine/trace/setting_changes.h"
 
 #include <algorithm>
@@ -15,16 +16,6 @@
 namespace ringside {
 
 namespace {
-
-/// Rows that tell of something else change nothing.
-Scenario withChange(const Scenario& scenario, const ChangeEvent& event) {
-    const auto change = plannedChange(event);
-    try {
-        return change ? withSetting(scenario, change->path + '=' + change->value) : scenario;
-    } catch (const ScenarioError&) {
-        return scenario;
-    }
-}
 
 double median(std::vector<double> values) {
     std::ranges::sort(values);
@@ -115,19 +106,7 @@ std::set<Rank> slowByStatedTime(const Scenario& scenario) {
 } // namespace
 
 Scenario asItStands(const Scenario& scenario, std::span<const ChangeEvent> changes) {
-    Scenario now = scenario;
-    clearPlans(now);
-    std::map<Rank, double> slow;
-    for (const ChangeEvent& change : changes) {
-        if (change.action == ChangeAction::Slow)
-            slow[change.node] = change.factor;
-        else
-            now = withChange(now, change);
-    }
-    for (const auto& [worker, factor] : slow)
-        if (factor != 1 && factor != 0)
-            now.cluster.stragglers.push_back({.worker = worker, .factor = factor});
-    return now;
+    return PhaseList(scenario, changes).last().scenario;
 }
 
 Scenario asPlanned(const Scenario& scenario) {

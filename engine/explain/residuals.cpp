@@ -2,11 +2,14 @@
 #include "engine/explain/residuals.h"
 
 #include "engine/explain/run_events.h"
+#include "engine/prediction/run_estimate.h"
 #include "engine/record/throughput.h"
+#include "engine/results/phase_analysis.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/sim/simulation.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -14,15 +17,21 @@ namespace {
 
 constexpr std::int64_t mostMessages = 1'500'000; // some 200 MB in memory
 
-RunRow runRowOf(
-    const std::string& path, std::vector<std::string>& notes, std::vector<EpochRow>& epochs) {
+struct ExplainedRows {
+    RunContext context;
+    std::vector<EpochRow> epochs;
+    std::vector<ChangeEvent> changes;
+};
+
+ExplainedRows explainedRowsOf(const std::string& path) {
     RunReader reader(path, RowsRead::AllButMessages);
+    ExplainedRows rows{.context = {.hostCores = reader.host().cores}};
     std::optional<RunRow> run;
-    bool changed = false;
     readBatches(reader, [&](const RunBatch& batch) {
         run = batch.run ? batch.run : run;
-        changed = changed || !batch.changes.empty();
-        epochs.insert(epochs.end(), batch.epochs.begin(), batch.epochs.end());
+        std::ranges::copy(batch.machines, std::back_inserter(rows.context.machines));
+        std::ranges::copy(batch.epochs, std::back_inserter(rows.epochs));
+        std::ranges::copy(batch.changes, std::back_inserter(rows.changes));
     });
     if (!run)
         throw FileError(path + " contains no training steps to explain.");
@@ -30,22 +39,17 @@ RunRow runRowOf(
         throw FileError(path
             + " is a simulated run, so it has no measurements to compare with the prediction. "
               "Record a run with ringside-cli run instead.");
-    if (changed && reader.scenario().faults.empty() && reader.scenario().changes.empty())
-        notes.push_back("The prediction ignores this run's faults and live changes, so their "
-                        "effect appears as prediction error.");
-    return *run;
+    rows.context.run = *run;
+    return rows;
 }
 
 /// The cluster that the model describes, to be simulated for `steps` steps.
-Scenario idealOf(
-    const Scenario& scenario, const Residuals& found, double computeSeconds, Step steps) {
+Scenario idealOf(const Scenario& scenario, double computeSeconds, Step steps) {
     Scenario ideal = scenario;
     ideal.python.reset();
     ideal.cluster.emulate = true;
     if (ideal.cluster.compute.kind == ComputeKind::Measured)
         ideal.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = computeSeconds};
-    if (found.modelSource != EstimateSource::Simulation)
-        clearPlans(ideal);
     ideal.training.steps = steps;
     return ideal;
 }
@@ -182,10 +186,21 @@ void fillNotes(Residuals& found, const Calibration& calibration, bool inRoom) {
 
 } // namespace
 
+GapPart Residuals::largestPart() const {
+    const auto largest
+        = std::ranges::max_element(gap, {}, [](double seconds) { return std::abs(seconds); });
+    return static_cast<GapPart>(largest - gap.begin());
+}
+
+bool Residuals::isFitMeaningful() const {
+    return std::abs(deviation()) <= tolerance || largestPart() == GapPart::Compute;
+}
+
 Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     Residuals found;
-    std::vector<EpochRow> epochs;
-    const RunRow run = runRowOf(runPath, found.notes, epochs);
+    const ExplainedRows rows = explainedRowsOf(runPath);
+    const RunRow& run = rows.context.run;
+    const std::vector<EpochRow>& epochs = rows.epochs;
     const Calibration calibration = calibrationOf(run, given);
     found.scenario = RunReader(runPath).scenario();
     const Scenario linked = withHostLink(found.scenario, calibration);
@@ -197,18 +212,29 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     found.stepsPerEpoch = run.stepsPerEpoch > 0 ? run.stepsPerEpoch : measured.steps;
     found.constants = theory::constantsOf(linked, run.samples, compute);
     found.constants.stepsPerEpoch = found.stepsPerEpoch;
-    const EpochEstimate estimate = estimateEpoch({linked, run.samples, compute});
+    const double stepsDone = hasSampleEpochs(linked)
+        ? static_cast<double>(measured.gradients) / linked.cluster.workers
+        : static_cast<double>(measured.steps);
+    const auto predicted = estimateWithChanges({linked, run.samples, compute}, rows.changes,
+        epochs.empty() ? stepsDone / static_cast<double>(found.stepsPerEpoch)
+                       : static_cast<double>(epochs.size()));
+    if (!predicted)
+        throw FileError(runPath
+            + " has no prediction to compare with, because a node was frozen or killed or a link "
+              "was cut during the run.");
+    const EpochEstimate& estimate = *predicted;
     found.model = estimate.epoch;
     found.modelSource = estimate.source;
     found.wholeFactor = estimate.wholeFactor;
     found.printed = estimate.formula.printed;
     if (!estimate.formulaLimit.empty())
         found.notes.emplace_back(estimate.formulaLimit);
-    const double stepsDone = hasSampleEpochs(linked)
-        ? static_cast<double>(measured.gradients) / linked.cluster.workers
-        : static_cast<double>(measured.steps);
+    if (!found.scenario.cluster.emulate)
+        found.sharedCores = sharedCores(rows.context, linked.cluster.workers + serverCount(linked));
     fillGap(found, measured,
-        idealTimes(idealOf(linked, found, compute, stepsToSimulate(measured)), run.samples),
+        idealTimes(
+            idealOf(withChangesPlanned(linked, rows.changes), compute, stepsToSimulate(measured)),
+            run.samples),
         epochs.empty() ? measured.seconds / stepsDone * static_cast<double>(found.stepsPerEpoch)
                        : meanEpochSeconds(epochs));
     fillSensitivity(found);

@@ -3,6 +3,7 @@
 
 #include "engine/explain/calibration.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/results/run_verdict.h"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -52,12 +53,16 @@ struct Residuals {
     double tolerance = 0; ///< relative error assumed of each constant below
     std::vector<Sensitivity> sensitivities;
     double bandLowSeconds = 0, bandHighSeconds = 0; ///< all constants wrong to the worst side
+    std::optional<SharedCores> sharedCores; ///< without emulation
     std::vector<std::string> notes;
 
     /// The compute time of one batch that the model uses.
     double batchSeconds() const { return constants.computeSeconds / constants.accumulationSteps; }
 
     double part(GapPart which) const { return gap[static_cast<std::size_t>(which)]; }
+    GapPart largestPart() const;
+    /// False if a large gap has another source, which a fitted compute time would only hide.
+    bool isFitMeaningful() const;
     double deviation() const { return deviationFromModel(measuredSeconds, model.epochSeconds); }
     /// (model - measured) / measured.
     double relativeError() const { return model.epochSeconds / measuredSeconds - 1; }
@@ -66,7 +71,8 @@ struct Residuals {
 /// Explains a run. With compute kind "measured" the calibration must hold t_c; without emulation it
 /// should hold the host's link. A run over machines whose network was tried needs none. Throws
 /// ScenarioError when the calibration is missing or must not be used for this run (refusalOf),
-/// FileError when the record holds no complete step or was simulated or is damaged.
+/// FileError when the record holds no complete step, was simulated, is damaged, or has a failure
+/// that cannot be predicted. The prediction has the run's changes.
 Residuals residualsOf(const std::string& runPath, const Calibration&);
 /// Fills in what follows from several runs: t_c by least squares of the relative errors, all other
 /// constants as calibrated. It is shown beside the calibrated model as the example of how not to

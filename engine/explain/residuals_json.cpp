@@ -36,6 +36,10 @@ nlohmann::ordered_json residualsToJson(const Residuals& found) {
         {"sensitivity",
             {{"tolerance", found.tolerance}, {"low_epoch_s", found.bandLowSeconds},
                 {"high_epoch_s", found.bandHighSeconds}, {"constants", sensitivity}}},
+        {"shared_cores",
+            found.sharedCores ? Json{{"processes", found.sharedCores->processes},
+                {"cores", found.sharedCores->cores}}
+                              : Json()},
         {"notes", found.notes}};
 }
 

@@ -2,6 +2,7 @@
 #include "engine/export/export_rows.h"
 
 #include "engine/record/deprecated_names.h"
+#include "engine/results/phase_analysis.h"
 #include "engine/results/result.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/waits.h"
@@ -111,24 +112,35 @@ void feed(WaitCauses& causes, const RunBatch& batch) {
         causes.state(state);
 }
 
-void writeWait(ExportTable& table, const WaitInterval& wait, int workers) {
-    const bool explained = wait.cause != WaitCause::Unexplained;
+void writeWait(ExportTable& table, const WaitInterval& wait, bool causeHolds, int workers) {
+    const bool explained = causeHolds && wait.cause != WaitCause::Unexplained;
     table.row({name(wait.node, workers), wait.begin, wait.end, wait.end - wait.begin,
         explained ? Cell(word(waitCauseLetters, wait.cause)) : Cell(), name(wait.blamed(), workers),
         name(wait.linkPeer, workers)});
 }
 
+/// With stragglers, only the totals have causes: no single wait is the time that would disappear.
 RowCount writeWaits(const std::string& runFile, ExportTable& table) {
     RunReader reader(runFile);
     WaitCauses causes(reader.scenario());
+    PhaseList phases(reader.scenario());
+    RunKind kind = RunKind::Measured;
     RowCount count;
     const auto settle = [&](bool all) {
+        std::vector<bool> causesHold;
+        for (std::size_t phase = 0; phase < phases.size(); ++phase)
+            causesHold.push_back(tracedCausesHold(phases[phase], kind));
         for (const WaitInterval& wait : causes.settle(all)) {
-            writeWait(table, wait, reader.scenario().cluster.workers);
+            writeWait(table, wait,
+                causesHold[phases.indexAt(wait.begin)] && wait.cause != WaitCause::Straggler,
+                reader.scenario().cluster.workers);
             ++count.rows;
         }
     };
     count.ended = readBatches(reader, [&](const RunBatch& batch) {
+        kind = batch.run ? batch.run->kind : kind;
+        for (const ChangeEvent& change : batch.changes)
+            phases.add(change);
         feed(causes, batch);
         settle(false);
     });

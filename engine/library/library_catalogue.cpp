@@ -21,7 +21,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 10; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 11; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {
@@ -131,13 +131,17 @@ nlohmann::json toJson(const LibraryEntry& entry) {
         curve.push_back(point.seconds);
         curve.push_back(point.loss);
     }
+    nlohmann::json phases = nlohmann::json::array();
+    for (const Measurement& measurement : entry.phaseMeasurements)
+        phases.push_back(toJson(measurement));
     return {entry.path, entry.bytes, entry.modifiedMs, int(entry.standing), toJson(entry.why),
         entry.name, int(entry.architecture), entry.workers, entry.servers, entry.machines,
         toJson(entry.conditions), int(entry.kind), entry.forkParent, entry.forkRound,
         entry.startedAt, entry.startedMs, entry.clusterSeconds, entry.wallSeconds, entry.rounds,
         entry.epochs, entry.epochSeconds, entry.accuracy, entry.loss, entry.changes,
         toJson(entry.firstChange), toJson(entry.death), curve, entry.marks.title, entry.marks.tags,
-        entry.marks.note, entry.measurement ? toJson(*entry.measurement) : nlohmann::json()};
+        entry.marks.note, entry.measurement ? toJson(*entry.measurement) : nlohmann::json(),
+        phases};
 }
 
 LibraryEntry fromJson(const nlohmann::json& json) {
@@ -179,6 +183,10 @@ LibraryEntry fromJson(const nlohmann::json& json) {
     if (const nlohmann::json& measurement = next(); !measurement.is_null()) {
         entry.measurement = measurementFrom(measurement);
         entry.measurement->path = entry.path;
+    }
+    for (const nlohmann::json& phase : next()) {
+        Measurement& measurement = entry.phaseMeasurements.emplace_back(measurementFrom(phase));
+        measurement.path = entry.path;
     }
     return entry;
 }

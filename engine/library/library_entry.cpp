@@ -101,12 +101,19 @@ void EntryReader::read(SimulatedRuns simulated) {
     if (isThere<MachineRow>(m_database))
         m_entry.machines = static_cast<std::int64_t>(rows<MachineRow>("ORDER BY seq").size());
     readChanges();
-    const auto changes = rows<ChangeEvent>("WHERE action NOT IN (" + pauses + ")");
+    const auto changes = rows<ChangeEvent>("WHERE action NOT IN (" + pauses + ") ORDER BY seq");
     const std::int64_t gradients = finishedGradients(stepRows(), accounts(), changes, end);
     m_entry.measurement
         = measurementOf(scenario, run, end, epochs, evaluations, changes, gradients, simulated);
     if (m_entry.measurement)
         m_entry.measurement->path = m_entry.path;
+    m_entry.phaseMeasurements
+        = phaseMeasurements(scenario, run, epochs, PhaseList(scenario, changes));
+    std::erase_if(m_entry.phaseMeasurements, [&](const Measurement& phase) {
+        return m_entry.measurement && phase.setupKey == m_entry.measurement->setupKey;
+    });
+    for (Measurement& measurement : m_entry.phaseMeasurements)
+        measurement.path = m_entry.path;
     readCurve();
     readMarks();
     m_database.rollBack();

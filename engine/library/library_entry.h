@@ -74,6 +74,7 @@ struct LibraryEntry {
     ChangeEvent death; ///< with which the run failed, where it did with one
     std::vector<CurvePoint> curve; ///< at most 48 points
     std::optional<Measurement> measurement; ///< for the charts, where the run has one
+    std::vector<Measurement> phaseMeasurements; ///< of phases with other settings than that
     LibraryMarks marks;
 
     bool readable() const { return standing != RunStanding::Damaged; }

@@ -43,13 +43,27 @@ std::string computeKey(const Scenario& scenario) {
     return jsonText(scenarioToJson(key));
 }
 
-bool changedByHand(const Scenario& scenario, const std::vector<ChangeEvent>& changes) {
-    return scenario.faults.empty() && scenario.changes.empty()
-        && std::any_of(changes.begin(), changes.end(), [](const ChangeEvent& change) {
-               return change.action != ChangeAction::Pause
-                   && change.action != ChangeAction::Continue;
-           });
+namespace {
+
+Measurement measurementOfSetup(const Scenario& scenario, const RunRow& run) {
+    Measurement measurement;
+    measurement.setupKey = setupKey(scenario);
+    measurement.architecture = scenario.architecture.kind;
+    measurement.workers = scenario.cluster.workers;
+    measurement.seed = scenario.seed;
+    measurement.startedAt = run.startedAt;
+    measurement.computeKey = computeKey(scenario);
+    measurement.calibratedSeconds = run.calibratedComputeS;
+    measurement.linkLatencyS = run.linkLatencyS;
+    measurement.linkBandwidthBitsPerS = run.linkBandwidthBitsPerS;
+    return measurement;
 }
+
+bool plansChanges(const Scenario& scenario) {
+    return !scenario.faults.empty() || !scenario.changes.empty();
+}
+
+} // namespace
 
 std::optional<Measurement> measurementOf(const Scenario& scenario, const std::optional<RunRow>& run,
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
@@ -57,27 +71,44 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     std::int64_t gradients, SimulatedRuns simulated) {
     if (scenario.python) // its time is not that of the architecture
         return std::nullopt;
-    // A stopped run has no epoch time, but still calibrates the compute time.
     if (!run || !end || (run->kind == RunKind::Simulated && simulated == SimulatedRuns::Skip)
         || end->outcome == Outcome::Failed || epochs.empty() || changedByHand(scenario, changes))
         return std::nullopt;
-    Measurement measurement;
-    measurement.setupKey = setupKey(scenario);
-    measurement.architecture = scenario.architecture.kind;
-    measurement.workers = scenario.cluster.workers;
-    measurement.seed = scenario.seed;
-    measurement.startedAt = run->startedAt;
-    measurement.computeKey = computeKey(scenario);
-    measurement.calibratedSeconds = run->calibratedComputeS;
-    measurement.linkLatencyS = run->linkLatencyS;
-    measurement.linkBandwidthBitsPerS = run->linkBandwidthBitsPerS;
+    Measurement measurement = measurementOfSetup(scenario, *run);
     measurement.evaluations = evaluations;
     measurement.weightsSha256 = end->weightsSha256;
-    if (end->outcome == Outcome::Finished)
+    if (end->outcome == Outcome::Finished || !plansChanges(scenario))
         measurement.epochSeconds = meanEpochSeconds(scenario, *run, epochs, end, gradients)
             * wholeEpochFactor(scenario, run->samples);
     measurement.samplesPerSecond = samplesPerSecond(scenario, gradients, end->cluster);
     return measurement;
+}
+
+std::span<const EpochRow> epochsOfPhase(
+    std::span<const EpochRow> epochs, const PhaseList& phases, std::size_t phase) {
+    const auto first = std::ranges::lower_bound(epochs, phases[phase].begin, {}, &EpochRow::begin);
+    return {first,
+        std::ranges::upper_bound(first, epochs.end(), phases.endOf(phase), {}, &EpochRow::end)};
+}
+
+std::vector<Measurement> phaseMeasurements(const Scenario& scenario,
+    const std::optional<RunRow>& run, std::span<const EpochRow> epochs, const PhaseList& phases) {
+    std::vector<Measurement> found;
+    if (scenario.python || !run || run->kind == RunKind::Simulated)
+        return found;
+    for (std::size_t index = 0; index < phases.size(); ++index) {
+        const Scenario& settings = phases[index].scenario;
+        const std::span<const EpochRow> complete = epochsOfPhase(epochs, phases, index);
+        if (complete.empty() || phases[index].isDisrupted())
+            continue;
+        Measurement& measurement = found.emplace_back(measurementOfSetup(settings, *run));
+        measurement.epochSeconds
+            = meanEpochSeconds(complete) * wholeEpochFactor(settings, run->samples);
+        if (!isEager(settings.architecture.kind) || hasSampleEpochs(settings))
+            measurement.samplesPerSecond
+                = static_cast<double>(run->samples) / measurement.epochSeconds;
+    }
+    return found;
 }
 
 } // namespace ringside

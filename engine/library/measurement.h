@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
+#include "engine/trace/phases.h"
 
 #include <optional>
 #include <string>
@@ -9,14 +10,15 @@
 
 namespace ringside {
 
-/// What one finished measured run says about its set-up.
+/// What a run, or one phase of it, says about its set-up.
 struct Measurement {
     std::string setupKey;
     ArchitectureKind architecture = ArchitectureKind::Ring;
     int workers = 0;
     std::uint64_t seed = 0;
     std::string startedAt; ///< UTC, ISO 8601; orders the runs
-    double epochSeconds = 0; ///< of all samples, cluster time, mean; 0 = the run was stopped
+    double epochSeconds
+        = 0; ///< of all samples, cluster time, mean; 0 = stopped before the end of its plan
     std::string computeKey; ///< model, batch and loss that its calibration is good for
     double calibratedSeconds = 0; ///< t_c, 0 = none
     double linkLatencyS = 0, linkBandwidthBitsPerS = 0; ///< as in its RunRow
@@ -34,14 +36,18 @@ enum class SimulatedRuns { Skip, Measure };
 std::string setupKey(const Scenario& scenario);
 /// What a calibrated batch time depends on.
 std::string computeKey(const Scenario& scenario);
-/// Whether somebody changed the run while it went on, so that its set-up says another thing than
-/// its times. A pause, and what the scenario itself plans, do not count.
-bool changedByHand(const Scenario& scenario, const std::vector<ChangeEvent>& changes);
 /// The measurement that a run's complete epochs contribute; nullopt when it was simulated, failed,
 /// has none, or was changed by hand.
 std::optional<Measurement> measurementOf(const Scenario& scenario, const std::optional<RunRow>& run,
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
     const std::vector<EvaluationRow>& evaluations, const std::vector<ChangeEvent>& changes,
     std::int64_t gradients = 0, SimulatedRuns = SimulatedRuns::Skip);
+/// The complete epochs of one phase.
+std::span<const EpochRow> epochsOfPhase(
+    std::span<const EpochRow>, const PhaseList&, std::size_t phase);
+/// One measurement per undisturbed phase that has a complete epoch; none for a simulated run or
+/// Python code. They have no evaluations.
+std::vector<Measurement> phaseMeasurements(
+    const Scenario&, const std::optional<RunRow>&, std::span<const EpochRow>, const PhaseList&);
 
 } // namespace ringside

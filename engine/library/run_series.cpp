@@ -18,6 +18,7 @@ LibraryEntry summaryOfSeries(const std::string& key, const RunSeries& series) {
     summary.path = key;
     summary.marks = {};
     summary.measurement.reset();
+    summary.phaseMeasurements.clear();
     summary.bytes = 0;
     for (const LibraryEntry& run : series.runs) {
         summary.bytes += run.bytes;

@@ -1,3 +1,3 @@
 ringside_depends(engine/base engine/catalog engine/data engine/nn engine/record engine/scenario
-  engine/strategies engine/trace)
+  engine/sim engine/strategies engine/theory engine/trace)
 ringside_room(LINK Qt6::Core nlohmann_json::nlohmann_json Threads::Threads)

@@ -5,6 +5,7 @@
 #include "engine/record/deprecated_names.h"
 #include "engine/record/schema.h"
 #include "engine/results/fault_schedule.h"
+#include "engine/results/run_analysis.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/json_text.h"
@@ -33,9 +34,13 @@ public:
     explicit Gatherer(const std::string& path)
         : m_reader(path)
         , m_book(nodeCount(m_reader.scenario()))
-        , m_causes(m_reader.scenario()) {
+        , m_analysis(m_reader.scenario(), RunAnalysis::Depth::Culprits,
+              {.hostCores = m_reader.host().cores}) {
         if (scriptOf(m_reader.scenario()))
             readScriptSteps(path);
+        if (m_result.steadyState)
+            m_analysis.events().onWait
+                = [this](const WaitInterval& wait) { m_result.steadyState->add(wait); };
     }
 
     RunResult gather();
@@ -49,14 +54,13 @@ private:
     void addEvents(const RunBatch& batch);
     void addRounds(const RunBatch& batch);
     void keep(std::vector<EagerRound> rounds);
-    void settle(bool all);
-    void add(const WaitInterval&);
+    void analyse();
     void fillAccounts();
     void endUnfinished();
 
     RunReader m_reader;
     AccountBook m_book;
-    WaitCauses m_causes;
+    RunAnalysis m_analysis;
     std::optional<OverlapMeter> m_overlap; ///< in runs with overlap
     std::int64_t m_steps = 0;
     Step m_stepsDone = 0; ///< by the fastest worker
@@ -72,12 +76,11 @@ RunResult Gatherer::gather() {
         m_result.eager.emplace(m_result.scenario);
     if (m_result.scenario.architecture.overlap != Overlap::None)
         m_overlap.emplace(m_result.scenario.cluster.workers);
-    m_result.waits.resize(static_cast<std::size_t>(nodeCount(m_result.scenario)));
     readBatches(m_reader, [this](RunBatch& batch) {
         add(batch);
         m_result.accounts = std::move(batch.accounts);
     });
-    settle(true);
+    analyse();
     m_result.appliedGradients = m_steps;
     fillAccounts();
     if (m_overlap)
@@ -105,7 +108,7 @@ void Gatherer::add(RunBatch& batch) {
     if (batch.run)
         m_result.run = *batch.run;
     addEvents(batch);
-    settle(false);
+    m_analysis.add(batch);
 
     std::move(batch.epochs.begin(), batch.epochs.end(), std::back_inserter(m_result.epochs));
     std::move(batch.evaluations.begin(), batch.evaluations.end(),
@@ -123,11 +126,8 @@ void Gatherer::add(RunBatch& batch) {
 }
 
 void Gatherer::addEvents(const RunBatch& batch) {
-    for (const ChangeEvent& change : batch.changes)
-        m_causes.change(change);
     for (const MessageEvent& message : batch.messages) {
         m_book.message(message);
-        m_causes.message(message);
         if (m_overlap)
             m_overlap->message(message);
         m_latest = std::max(m_latest, message.delivered);
@@ -136,8 +136,6 @@ void Gatherer::addEvents(const RunBatch& batch) {
         m_book.state(state);
         if (m_result.steadyState)
             m_result.steadyState->add(state);
-        if (const auto wait = m_causes.stateAhead(state))
-            add(*wait);
         if (m_overlap)
             m_overlap->state(state);
         m_latest = std::max(m_latest, state.at);
@@ -172,15 +170,16 @@ void Gatherer::keep(std::vector<EagerRound> rounds) {
     std::move(rounds.begin(), rounds.end(), std::back_inserter(m_result.eagerRounds));
 }
 
-void Gatherer::settle(bool all) {
-    m_causes.settle(all, [this](const WaitInterval& wait) { add(wait); });
-}
-
-void Gatherer::add(const WaitInterval& wait) {
-    m_result.waits[static_cast<std::size_t>(wait.node)] += wait;
-    m_result.blame.add(wait);
-    if (m_result.steadyState)
-        m_result.steadyState->add(wait);
+void Gatherer::analyse() {
+    m_analysis.events().settle(true);
+    AttributedWaits attributed = m_analysis.waitsOfRun();
+    m_result.waits = std::move(attributed.waits);
+    m_result.blame = std::move(attributed.blame);
+    m_result.verdict = m_analysis.verdictOfRun();
+    const PhaseList& phases = m_analysis.phases();
+    if (m_result.steadyState
+        && (phases.size() > 1 || !tracedCausesHold(phases.last(), m_result.run.kind)))
+        m_result.steadyState->useCausesOf(m_result.waits);
 }
 
 /// A run whose nodes did not come to tell their accounts: what the events say is the next best.
@@ -201,9 +200,10 @@ void Gatherer::endUnfinished() {
 
 Json waitsByCause(const RunResult& result, std::size_t rank) {
     Json json = Json::object();
-    for (std::size_t cause = 0; cause < waitCauseLetters.size(); ++cause) {
+    for (std::size_t cause = 0; cause < waitCauseCount; ++cause) {
         const Time waited = rank < result.waits.size() ? result.waits[rank][cause] : Time{};
-        json[std::string(waitCauseLetters[cause])] = waited.seconds();
+        json[std::string(cause < waitCauseLetters.size() ? waitCauseLetters[cause] : "U")]
+            = waited.seconds();
     }
     return json;
 }
@@ -364,6 +364,7 @@ nlohmann::ordered_json resultToJson(const RunResult& result) {
     for (const EpochRow& epoch : result.epochs)
         json["epoch_s"].push_back((epoch.end - epoch.begin).seconds());
     addMetrics(json, result);
+    json["verdict"] = result.verdict ? verdictToJson(*result.verdict) : Json();
     json["nodes"] = Json::array();
     for (const NodeAccount& account : result.accounts)
         json["nodes"].push_back(nodeToJson(result, account));

@@ -4,6 +4,7 @@
 #include "engine/record/model_tables.h"
 #include "engine/record/record.h"
 #include "engine/record/v1_timing.h"
+#include "engine/results/run_verdict.h"
 #include "engine/results/steady_state_totals.h"
 #include "engine/trace/blame.h"
 #include "engine/trace/eager_accounts.h"
@@ -37,6 +38,7 @@ struct RunResult {
     std::vector<EagerRound> eagerRounds;
     std::vector<DriftEvent> drift; ///< eager kinds that measure it
     std::vector<WaitSums> waits; ///< by rank; may be empty: no causes known
+    std::optional<RunVerdict> verdict; ///< of the last phase
     /// What of the communication was hidden behind computing (engine/trace/overlap.h); nullopt
     /// without overlap. For reading; not part of the JSON.
     std::optional<double> overlapEfficiency;

@@ -51,6 +51,11 @@ RunMetrics runMetrics(const RunResult& result) {
             = result.end.cluster.seconds() / steps * static_cast<double>(result.run.stepsPerEpoch);
     metrics.wholeEpochSeconds
         = metrics.epochSeconds * wholeEpochFactor(scenario, result.run.samples);
+    if (metrics.epochSeconds > 0)
+        metrics.epochs
+            = result.epochs.empty() || (result.ended && result.end.outcome == Outcome::Finished)
+            ? result.end.cluster.seconds() / metrics.epochSeconds
+            : static_cast<double>(result.epochs.size());
     if (const std::vector<Time>& ends = result.stepEnds; !ends.empty())
         metrics.stepSeconds = scriptStepSeconds(ends.front(), ends.back(), ends.size());
     if (scriptOf(scenario)) { // its batches are unknown

@@ -18,6 +18,7 @@ struct RunMetrics {
     /// step.
     double epochSeconds = 0;
     double wholeEpochSeconds = 0; ///< scaled by wholeEpochFactor()
+    double epochs = 0; ///< that epochSeconds is the mean of; may be fractional
 };
 
 /// RunMetrics::stepSeconds, from the ends of the first and last of so many steps.

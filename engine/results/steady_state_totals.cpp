@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/steady_state_totals.h"
 
+#include "engine/results/wait_attribution.h"
+
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 namespace ringside {
@@ -28,6 +31,15 @@ void SteadyStateTotals::add(const StateEvent& event) {
 void SteadyStateTotals::add(const WaitInterval& wait) {
     m_waits[static_cast<std::size_t>(wait.node)][static_cast<std::size_t>(wait.cause)]
         += std::clamp(wait.end, m_begin, m_end) - std::clamp(wait.begin, m_begin, m_end);
+}
+
+void SteadyStateTotals::useCausesOf(const std::vector<WaitSums>& wholeRun) {
+    for (std::size_t rank = 0; rank < m_waits.size(); ++rank) {
+        WaitSums& waits = m_waits[rank];
+        std::ranges::copy(
+            dividedAs(std::accumulate(waits.begin(), waits.end(), Time{}), wholeRun[rank]),
+            waits.begin());
+    }
 }
 
 } // namespace ringside

@@ -13,6 +13,8 @@ public:
     SteadyStateTotals(int workers, const std::vector<RoundRow>& rounds);
     void add(const StateEvent&);
     void add(const WaitInterval&);
+    /// Divides each worker's wait among the causes as its wait in the whole run is divided.
+    void useCausesOf(const std::vector<WaitSums>& wholeRun);
 
     Step steps() const { return m_steps; }
     /// Only their times of compute and exposed communication are set.

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/stragglers.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
+#include "engine/scenario/model_partition.h"
+#include "engine/scenario/split_validation.h"
 
 #include <algorithm>
 #include <numeric>
@@ -136,6 +139,21 @@ std::vector<Rank> slowerWorkers(const Scenario& scenario) {
             slower.push_back(worker);
     }
     return slower;
+}
+
+std::vector<double> workerLoads(const Scenario& scenario) {
+    std::vector<double> loads(static_cast<std::size_t>(std::max(scenario.cluster.workers, 0)), 1);
+    if (!splitsModel(executedKind(scenario)) || !hasValidSplit(scenario))
+        return loads;
+    const ModelPartition partition(scenario);
+    for (std::size_t rank = 0; rank < loads.size(); ++rank) {
+        const GridPosition at = partition.grid().positionOf(static_cast<Rank>(rank));
+        double load = 0;
+        for (const PipelinePass& pass : stageSchedule(partition.grid(), at.stage))
+            load += partition.chunkTime(pass.kind, pass.chunk, at.tensorRank);
+        loads[rank] = load > 0 ? load : 1;
+    }
+    return loads;
 }
 
 } // namespace ringside

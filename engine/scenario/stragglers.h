@@ -20,4 +20,8 @@ std::vector<Rank> slowerWorkers(const Scenario&);
 /// Whether any worker can be the slowest of a step, because times or delays are drawn or rotate.
 bool computeTimesVary(const Scenario&);
 
+/// Each worker's fraction of its replica's compute time: 1 unless the model is split. A worker with
+/// a larger part of the model is not a straggler.
+std::vector<double> workerLoads(const Scenario&);
+
 } // namespace ringside

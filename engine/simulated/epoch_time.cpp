@@ -5,10 +5,8 @@
 #include "engine/node/node.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
-#include "engine/theory/model.h"
 
 #include <algorithm>
 #include <cmath>
@@ -16,16 +14,6 @@
 namespace ringside {
 
 namespace {
-
-/// As many steps as have some 300,000 messages and segments: a fifth of a second.
-Step bearableSteps(const Scenario& scenario) {
-    constexpr double mostTransfers = 3e5;
-    const double transfers = transfersPerStep(scenario);
-    const Step fewest = transfers > 2 * mostTransfers || scenario.model.transformer ? 2 : 8;
-    if (scenario.model.transformer && scenario.cluster.stragglers.empty())
-        return 2; // all its steps are alike
-    return std::max(fewest, static_cast<Step>(mostTransfers / transfers));
-}
 
 RunResult finished(Scenario scenario, Step steps, const SimulateOptions& options) {
     const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, options.samples));
@@ -58,15 +46,6 @@ double secondsFromSteps(
 }
 
 } // namespace
-
-double transfersPerStep(const Scenario& scenario) {
-    const theory::Prediction traffic = theory::predict(scenario.architecture.kind,
-        theory::constantsOf(scenario, assumedSampleCount(scenario), 1, {}));
-    const double bytes = std::max(traffic.bytesPerStepWorker, 2 * gradientBytes(scenario));
-    const double segments
-        = scenario.cluster.sharing == Sharing::Fair ? bytes / segmentBytes(scenario) : 0;
-    return scenario.cluster.workers * (2 + traffic.messagesPerStepWorker + segments);
-}
 
 EpochTime simulatedEpochTime(const Scenario& scenario, double measuredSeconds,
     const std::function<bool()>& keepGoing, std::int64_t samples) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/results/simulation_cost.h"
 #include "engine/scenario/scenario.h"
 
 #include <functional>
@@ -14,9 +15,6 @@ struct EpochTime {
     double samplesPerSecond = 0;
     double computeFraction = 0, sendFraction = 0; ///< of the mean worker's time
 };
-
-/// Roughly the messages and segments of one step, which determine the cost of simulating it.
-double transfersPerStep(const Scenario&);
 
 /// Simulates the whole run, so that the answer is what its record would say to the bit; of a long
 /// one only so many epochs, of a long epoch only so many steps, as take a fraction of a second.

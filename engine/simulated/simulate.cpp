@@ -5,6 +5,7 @@
 #include "engine/results/fault_schedule.h"
 #include "engine/results/host.h"
 #include "engine/results/memory_estimate.h"
+#include "engine/results/run_analysis.h"
 #include "engine/results/run_journal.h"
 #include "engine/scenario/script_trace.h"
 #include "engine/scenario/validate.h"
@@ -20,82 +21,70 @@ namespace ringside {
 
 namespace {
 
-/// Passes events on to the journal and finds the causes of waits on the way.
+/// Passes events on to the journal and the analysis.
 class SimulationSink final : public TraceSink {
 public:
-    SimulationSink(const Scenario& scenario, RunJournal& journal, bool causes)
+    /// `phases` may be null.
+    SimulationSink(const Scenario& scenario, RunJournal& journal, PhaseTracker* phases)
         : m_journal(journal)
-        , m_waits(static_cast<std::size_t>(scenario.cluster.workers + serverCount(scenario))) {
-        if (causes)
-            m_causes.emplace(scenario);
+        , m_phases(phases) {
         if (scenario.architecture.overlap != Overlap::None)
             m_overlap.emplace(scenario.cluster.workers);
     }
     void message(const MessageEvent& event) override {
         m_journal.message(event);
-        if (m_causes)
-            m_causes->message(event);
+        if (m_phases)
+            m_phases->message(event);
         if (m_overlap)
             m_overlap->message(event);
     }
     void state(const StateEvent& event) override {
         m_journal.state(event);
+        if (m_phases)
+            m_phases->state(event);
         if (m_overlap)
             m_overlap->state(event);
-        if (!m_causes)
-            return;
-        if (const auto wait = m_causes->stateAhead(event))
-            add(*wait);
-        if (++m_rows % m_settleEvery == 0)
-            settle();
     }
     void step(const StepEvent& event) override {
         m_journal.step(event);
+        if (m_phases)
+            m_phases->step(event);
         ++m_steps;
     }
     void snapshot(const Snapshot& part) override { m_journal.snapshot(part); }
     void trigger(const TriggerEvent& event) override { m_journal.trigger(event); }
-    void contribution(const ContributionEvent& event) override { m_journal.contribution(event); }
+    void contribution(const ContributionEvent& event) override {
+        m_journal.contribution(event);
+        if (m_phases)
+            m_phases->contribution(event);
+    }
     void drift(const DriftPart& part) override { m_journal.drift(part); }
     void memory(const MemoryEvent& event) override { m_journal.memory(event); }
     void call(const CallEvent& event) override { m_journal.call(event); }
     void change(const ChangeEvent& event) override {
         m_journal.change(event);
-        if (m_causes)
-            m_causes->change(event);
+        if (m_phases)
+            m_phases->change(event);
     }
     void update(const UpdateEvent& event) override { m_journal.update(event); }
     std::int64_t steps() const { return m_steps; } ///< of all workers
     std::optional<double> overlapEfficiency() {
         return m_overlap ? m_overlap->sums().efficiency() : std::nullopt;
     }
-    const std::vector<WaitSums>& finish() {
-        if (m_causes)
-            settle(true);
-        return m_waits;
-    }
 
 private:
-    void settle(bool all = false) {
-        m_causes->settle(all, [this](const WaitInterval& wait) { add(wait); });
-    }
-    void add(const WaitInterval& wait) { m_waits[static_cast<std::size_t>(wait.node)] += wait; }
     RunJournal& m_journal;
-    std::optional<WaitCauses> m_causes;
+    PhaseTracker* m_phases;
     std::optional<OverlapMeter> m_overlap;
-    std::vector<WaitSums> m_waits;
-    std::int64_t m_rows = 0, m_steps = 0;
-    /// Bounds what the walk back keeps, so that it stays in the processor's cache; it looks at
-    /// every node then, so some rows of each must have come.
-    const std::int64_t m_settleEvery = std::max<std::int64_t>(4096, 8 * std::ssize(m_waits));
+    std::int64_t m_steps = 0;
 };
 
-/// Tracing waits back keeps a step's messages in memory, whose number grows with workers squared.
-std::vector<WaitSums> linkWaits(const std::vector<NodeAccount>& accounts) {
-    std::vector<WaitSums> waits(accounts.size());
-    for (std::size_t rank = 0; rank < accounts.size(); ++rank)
-        waits[rank][static_cast<std::size_t>(WaitCause::Link)] = accounts[rank].wait;
-    return waits;
+void addAnalysis(RunResult& result, RunAnalysis& analysis, const SimulateOptions& options) {
+    analysis.events().finish(result.end, result.accounts);
+    if (options.causes)
+        result.waits = analysis.waitsOfRun().waits;
+    if (options.verdict)
+        result.verdict = analysis.verdictOfRun();
 }
 
 void requireSimulable(
@@ -173,8 +162,12 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
     RunJournal journal(scenario, plan, test, recorder.get());
     journal.gather(result);
     result.data = journal.data();
-    const bool linksOnly = options.causes && hasOnlyLinkWaits(scenario);
-    SimulationSink sink(scenario, journal, options.causes && !linksOnly);
+    std::optional<RunAnalysis> analysis;
+    if (options.causes || options.verdict)
+        analysis.emplace(scenario,
+            options.causes ? RunAnalysis::Depth::Causes : RunAnalysis::Depth::Verdict,
+            RunContext{result.run}, options.keepGoing);
+    SimulationSink sink(scenario, journal, analysis ? &analysis->events() : nullptr);
     Simulation simulation(scenario, plan, train, sink);
     const auto hasLearnt = [&] {
         if (!options.untilAccuracy)
@@ -214,11 +207,13 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
     result.overlapEfficiency = sink.overlapEfficiency();
     journal.finish(simulation.end());
     result.accounts = simulation.accounts();
-    result.waits = linksOnly ? linkWaits(result.accounts) : sink.finish();
+    result.waits.resize(result.accounts.size());
     result.epochs = journal.epochs();
     result.evaluations = journal.evaluations();
     result.eager = journal.eager();
     result.end.cluster = simulation.end();
+    if (analysis)
+        addAnalysis(result, *analysis, options);
     result.missedFaults
         = missedPlans(scenario, journal.changes(), journal.mostStepsDone(), simulation.end());
     result.end.replicasIdentical = journal.rounds().replicasIdentical();

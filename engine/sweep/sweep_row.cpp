@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/export_table.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/run_estimate.h"
 #include "engine/record/deprecated_names.h"
 #include "engine/record/schema.h"
 #include "engine/results/run_metrics.h"
@@ -111,7 +112,8 @@ std::vector<std::string> sweepRow(
     addTimes(row, result, metrics);
     addQuality(row, result);
     const auto input = modelInputOfRun(result.scenario, result.run, result.host);
-    const auto model = input ? std::optional(estimateEpoch(*input)) : std::nullopt;
+    const auto model
+        = input ? estimateWithChanges(*input, result.changes, metrics.epochs) : std::nullopt;
     row.push_back(model ? decimal(model->formula.corrected.epochSeconds) : "");
     row.push_back(
         model && model->formula.printed ? decimal(model->formula.printed->epochSeconds) : "");

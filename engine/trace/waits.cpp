@@ -2,6 +2,7 @@
 #include "engine/trace/waits.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/stragglers.h"
 
 #include <algorithm>
 #include <utility>
@@ -61,11 +62,6 @@ bool computeTimesCanDiffer(const Scenario& scenario) {
         || std::ranges::any_of(scenario.changes, isComputeField, &PlannedChange::path);
 }
 
-bool affectsComputeTimes(const ChangeEvent& change) {
-    return change.action == ChangeAction::Slow || change.action == ChangeAction::Freeze
-        || (change.action == ChangeAction::Set && isComputeField(change.field));
-}
-
 bool hasOnlyLinkWaits(const Scenario& scenario) {
     const ArchitectureKind kind = executedKind(scenario);
     return serverCount(scenario) == 0 && !isEager(kind) && !splitsModel(kind) && !scenario.python
@@ -77,15 +73,26 @@ WaitSums& operator+=(WaitSums& sums, const WaitInterval& interval) {
     return sums;
 }
 
+WaitCauses::Conditions::Conditions(const Phase& phase) {
+    const ClusterSettings& cluster = phase.scenario.cluster;
+    const bool unknown = !cluster.emulate || cluster.compute.kind == ComputeKind::Measured;
+    for (Rank rank = 0; rank < cluster.workers + serverCount(phase.scenario); ++rank) {
+        const NodeOverride link = linkOf(cluster, nodeName(rank, cluster.workers));
+        rate.push_back(*link.bandwidthBitsPerS / 8);
+        latency.push_back(*link.latencyS);
+        canBeSlower.push_back(unknown
+            || std::ranges::count(phase.disruptions, Disruption{Disruption::Kind::Frozen, rank}));
+    }
+    for (const Rank worker : slowerWorkers(phase.scenario))
+        canBeSlower[static_cast<std::size_t>(worker)] = true;
+}
+
 WaitCauses::WaitCauses(const Scenario& scenario)
     : m_scenario(scenario)
-    , m_workers(scenario.cluster.workers) {
+    , m_workers(scenario.cluster.workers)
+    , m_phases(scenario)
+    , m_conditions{Conditions(m_phases.last())} {
     m_nodes.resize(static_cast<std::size_t>(m_workers + serverCount(scenario)));
-    for (Rank rank = 0; known(rank); ++rank) {
-        const NodeOverride link = linkOf(scenario.cluster, nodeName(rank, m_workers));
-        m_rate.push_back(*link.bandwidthBitsPerS / 8);
-        m_latency.push_back(*link.latencyS);
-    }
 }
 
 void WaitCauses::message(const MessageEvent& message) {
@@ -108,8 +115,19 @@ void WaitCauses::state(const StateEvent& event) {
 }
 
 void WaitCauses::change(const ChangeEvent& event) {
-    if (affectsComputeTimes(event))
-        m_unequalFrom = std::min(m_unequalFrom, event.at);
+    if (!m_phases.add(event))
+        return;
+    if (m_conditions.size() == m_phases.size())
+        m_conditions.pop_back();
+    m_conditions.emplace_back(m_phases.last());
+}
+
+bool WaitCauses::canBeSlower(const StateEvent& compute, Time until) const {
+    for (std::size_t phase = m_phases.indexAt(compute.at); phase <= m_phases.indexAt(until);
+         ++phase)
+        if (m_conditions[phase].canBeSlower[static_cast<std::size_t>(compute.node)])
+            return true;
+    return false;
 }
 
 std::optional<WaitInterval> WaitCauses::stateAhead(const StateEvent& event) {
@@ -241,13 +259,13 @@ void WaitCauses::explainCompute(
         wait.cause = WaitCause::Bubble;
     } else if (isEager(kind)) {
         wait.cause = WaitCause::Barrier;
-    } else if (part.end > m_unequalFrom) {
+    } else if (canBeSlower(compute, part.end)) {
         wait.cause = WaitCause::Straggler;
     } else if (splitsModel(kind)) { // the shards of a layer can differ in size
         wait.cause = WaitCause::Compute;
     } else {
         wait.lateStart = true;
-        if (server != noRank && !hasSlowerLink(compute.node, part.node)) {
+        if (server != noRank && !hasSlowerLink(compute.node, part.node, part.begin)) {
             wait.cause = WaitCause::Hub;
             wait.linkPeer = std::exchange(wait.culprit, server);
         }
@@ -259,7 +277,7 @@ void WaitCauses::explainCompute(
 void WaitCauses::explainServerWait(
     Piece part, const StateEvent& compute, std::vector<WaitInterval>& found) {
     Time normalEnd = part.end;
-    if (part.end > m_unequalFrom && !updatesOnArrival(m_scenario.architecture.kind))
+    if (canBeSlower(compute, part.end) && !updatesOnArrival(m_scenario.architecture.kind))
         if (const Time median = medianComputeTime(compute.step, part.end); median > Time{})
             normalEnd = std::clamp(compute.at + median, part.begin, part.end);
     if (normalEnd < part.end)
@@ -289,9 +307,10 @@ Time WaitCauses::medianComputeTime(Step step, Time before) const {
     return *middle;
 }
 
-bool WaitCauses::hasSlowerLink(Rank rank, Rank other) const {
+bool WaitCauses::hasSlowerLink(Rank rank, Rank other, Time moment) const {
     const auto a = static_cast<std::size_t>(rank), b = static_cast<std::size_t>(other);
-    return m_rate[a] < m_rate[b] || m_latency[a] > m_latency[b];
+    const Conditions& links = conditionsAt(moment);
+    return links.rate[a] < links.rate[b] || links.latency[a] > links.latency[b];
 }
 
 /// The queue comes first and the way itself after it, whatever segments were served in between.
@@ -320,8 +339,9 @@ Time WaitCauses::timeWithoutServer(const MessageEvent& message) const {
     const auto from = static_cast<std::size_t>(message.from);
     const auto to = static_cast<std::size_t>(message.to);
     const auto other = serverOf(message) == message.from ? to : from;
-    const Time latency = Time::fromSeconds(std::max(m_latency[from], m_latency[to]));
-    return latency + transferTime(message.bytes, BytesPerSecond{m_rate[other]});
+    const Conditions& links = conditionsAt(message.start);
+    const Time latency = Time::fromSeconds(std::max(links.latency[from], links.latency[to]));
+    return latency + transferTime(message.bytes, BytesPerSecond{links.rate[other]});
 }
 
 bool WaitCauses::narrowedByServer(const MessageEvent& message) const {
@@ -329,7 +349,8 @@ bool WaitCauses::narrowedByServer(const MessageEvent& message) const {
     if (server == noRank || !m_scenario.cluster.emulate || info(message.kind).control)
         return false;
     const auto other = server == message.from ? message.to : message.from;
-    return m_rate[static_cast<std::size_t>(server)] < m_rate[static_cast<std::size_t>(other)];
+    const std::vector<double>& rate = conditionsAt(message.start).rate;
+    return rate[static_cast<std::size_t>(server)] < rate[static_cast<std::size_t>(other)];
 }
 
 /// Whether the server moved another node's message, in the same direction, while this one was on

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/parallel_grid.h"
 #include "engine/trace/events.h"
+#include "engine/trace/phases.h"
 
 #include <array>
 #include <cstddef>
@@ -53,8 +54,6 @@ struct WaitInterval {
 
 /// Whether the scenario lets one worker compute longer than another at any time.
 bool computeTimesCanDiffer(const Scenario&);
-/// Whether a fault or live change does so.
-bool affectsComputeTimes(const ChangeEvent&);
 /// Whether WaitCauses attributes every wait of a simulated run to a link. The sums by cause then
 /// follow from the nodes' accounts.
 bool hasOnlyLinkWaits(const Scenario&);
@@ -71,9 +70,12 @@ WaitSums& operator+=(WaitSums&, const WaitInterval&);
 /// delivery that ended that. The intervals of a wait touch and do not overlap: together they are
 /// the wait.
 ///
-/// Computation counts as Straggler only if compute times can differ. Otherwise the worker started
-/// late, which is due to the links or the server queue. A server always waits for computation: that
-/// is Compute, and Straggler only beyond the median compute time of the step.
+/// Computation counts as Straggler only if that worker can be slower than the others in the phase.
+/// Otherwise the worker started late. A server always waits for computation: that is Compute, and
+/// Straggler only beyond the median compute time of the step.
+///
+/// This says what a wait ended with, not what would remove it. With stragglers the two differ, and
+/// totals come from engine/results/run_analysis.h.
 ///
 /// Feed it a record's events in their order, and settle() now and then: it keeps only what waits
 /// that are still open can need. States of one node must come in order, and after the messages
@@ -109,6 +111,18 @@ private:
         Time begin, end;
     };
 
+    /// What a phase's settings say about each rank.
+    struct Conditions {
+        explicit Conditions(const Phase&);
+        std::vector<bool> canBeSlower;
+        std::vector<double> rate; ///< bytes per second
+        std::vector<double> latency; ///< seconds
+    };
+
+    const Conditions& conditionsAt(Time moment) const {
+        return m_conditions[m_phases.indexAt(moment)];
+    }
+    bool canBeSlower(const StateEvent& compute, Time until) const;
     Time toldByAll() const;
     void explain(Piece wait, std::vector<WaitInterval>&);
     bool known(Rank rank) const { return rank >= 0 && rank < static_cast<Rank>(m_nodes.size()); }
@@ -121,7 +135,7 @@ private:
         Piece part, const StateEvent& compute, Rank server, std::vector<WaitInterval>&);
     void explainServerWait(Piece part, const StateEvent& compute, std::vector<WaitInterval>&);
     Time medianComputeTime(Step step, Time before) const;
-    bool hasSlowerLink(Rank rank, Rank other) const;
+    bool hasSlowerLink(Rank rank, Rank other, Time moment) const;
     void explainMessage(Piece part, const MessageEvent&, std::vector<WaitInterval>&);
     Time timeWithoutServer(const MessageEvent&) const;
     bool narrowedByServer(const MessageEvent&) const;
@@ -132,10 +146,8 @@ private:
     Scenario m_scenario;
     int m_workers;
     ParallelGrid m_grid = gridOf(m_scenario);
-    /// Compute times can differ from this moment on.
-    Time m_unequalFrom = computeTimesCanDiffer(m_scenario) ? Time{} : Time::max();
-    std::vector<double> m_rate; ///< bytes per second, by rank
-    std::vector<double> m_latency; ///< seconds, by rank
+    PhaseList m_phases;
+    std::vector<Conditions> m_conditions; ///< by phase
     std::vector<Node> m_nodes;
 };
 

@@ -2,5 +2,6 @@ ringside_test(equal_work LINK engine-advice engine-compare engine-fork engine-si
 ringside_test(evaluator)
 ringside_test(result LINK engine-sim engine-simulated)
 ringside_test(round_book)
+ringside_test(run_analysis LINK engine-prediction engine-simulated)
 ringside_test(stamps)
 ringside_test(update_book)

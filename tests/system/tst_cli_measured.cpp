@@ -4,6 +4,7 @@
 #include "engine/record/record.h"
 #include "tests/system/command_line.h"
 
+#include <QJsonArray>
 #include <QTest>
 
 #include <csignal>
@@ -14,6 +15,7 @@ class CliMeasured : public QObject {
     Q_OBJECT
 private slots:
     void aGradientTakesItsProcessorTime();
+    void aSlowedWorkerIsNamedWithoutACause();
 
 private:
     CommandLine m_cli;
@@ -52,6 +54,24 @@ void CliMeasured::aGradientTakesItsProcessorTime() {
         QVERIFY(took >= least && took <= std::max(wall, calibrated));
         QVERIFY(took < Time::fromSeconds(0.4));
     }
+}
+
+/// Without emulation, worker 1 really takes 200 ms longer per step. No simulation knows this host's
+/// network, so the result says whom the other worker waited for, and no more.
+void CliMeasured::aSlowedWorkerIsNamedWithoutACause() {
+    const CallResult result = m_cli.call({"run", "first-run", "--set", "cluster.emulate=false",
+        "--set", R"(cluster.compute={"kind":"measured"})", "--set", "cluster.workers=2", "--set",
+        "training.steps=10", "--set",
+        R"(cluster.stragglers=[{"kind":"fixed","worker":1,"delay_s":0.2}])", "--json"});
+    QVERIFY2(result.code == 0, result.error);
+    const QJsonObject verdict = result.json()["verdict"].toObject();
+    QCOMPARE(verdict["kind"].toString(), "observed");
+    QVERIFY(verdict["cost_s"].isNull());
+    QVERIFY2(verdict["text"].toString().contains("They wait mostly for worker 1"),
+        qPrintable(verdict["text"].toString()));
+    const QJsonObject other = result.json()["nodes"].toArray().first().toObject();
+    QVERIFY(other["wait_s"].toDouble() > 1);
+    QCOMPARE(other["wait_by_cause_s"].toObject()["U"].toDouble(), other["wait_s"].toDouble());
 }
 
 QTEST_GUILESS_MAIN(CliMeasured)

@@ -65,7 +65,7 @@ private slots:
         const double closedForm = 50 * (0.02 + 6 * (1e-4 + 53032.0 / 4 / 12.5e6));
         QCOMPARE(points("ring, live").front().x(), 4.0);
         QVERIFY(std::abs(points("ring, live").front().y() / closedForm - 1) < 1e-3);
-        QCOMPARE(epochReadout(session.store(), m_window->bench().measurements),
+        QCOMPARE(epochReadout({session.store()}, m_window->bench().measurements),
             "Estimate: 1.35 s emulated, 1.35 s predicted (+0.0 %)");
         session.finishNow();
         QVERIFY(awaitPoints("ring, emulated", 1));

@@ -105,8 +105,8 @@ class SharedQuantities : public QObject {
             {{"model", valueAt(chart, curve, workers)},
                 {"whole_epoch_s", valueAt(chart, dots, workers)}});
         add("live chart",
-            {{"model", valueAt(epochHistoryFigure(store, measurements), m_source, 0)},
-                {"whole_epoch_s", runningEpochSeconds(store).value_or(NAN)}});
+            {{"model", valueAt(epochHistoryFigure({store}, measurements), m_source, 0)},
+                {"whole_epoch_s", runningEpochSeconds({store}).value_or(NAN)}});
         const auto curves
             = scalingCurves({scenario, scenario.cluster.compute.seconds}, {kind}, workers);
         const Figure times
@@ -123,7 +123,7 @@ class SharedQuantities : public QObject {
     void checkTexts(const PageRun& run, const Measurements& measurements) {
         const double model = m_values["model"]["run"], epoch = m_values["whole_epoch_s"]["run"];
         const QString percent = deviationPercent(epoch, model);
-        QVERIFY(epochReadout(run.store, measurements)
+        QVERIFY(epochReadout({run.store}, measurements)
                     .endsWith(m_source == "predicted" ? "predicted (" + percent + ")"
                                                       : durationText(epoch) + " emulated"));
         QVERIFY(QString(m_cli->call(words("inspect r.ringside")).out)

@@ -8,17 +8,12 @@
 
 namespace ringside {
 
-namespace {
-
-/// Epochs that the rounds before a moment make.
 double epochsAt(const RunStore& store, Time moment) {
     const auto& rounds = store.rounds();
     const auto next = std::lower_bound(rounds.begin(), rounds.end(), moment,
         [](const RoundRow& round, Time time) { return round.end < time; });
     return store.epochIndex().epochsAfter(next - rounds.begin());
 }
-
-} // namespace
 
 std::vector<FigureMark> changeMarks(const RunStore& store, LearningClock clock) {
     std::vector<FigureMark> marks;

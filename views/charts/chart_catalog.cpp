@@ -79,6 +79,16 @@ struct ChartCatalogText {
     Q_DECLARE_TR_FUNCTIONS(ChartCatalog)
 };
 
+/// Whether the run started or ended with the settings of the set-up.
+bool runBelongsToSetup(const ChartData& data) {
+    if (data.store.empty())
+        return false;
+    const std::string key = setupKey(data.scenario);
+    return key == setupKey(data.store.scenario())
+        || (data.store.phases().size() > 1
+            && (data.onScreen || key == setupKey(data.store.phases().last().scenario)));
+}
+
 Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice) {
     constexpr std::array ofScripts{ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame,
         ChartKind::Arrivals, ChartKind::StepTimes};
@@ -92,6 +102,7 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
                 "A timing study trains nothing, so it has no accuracy or loss.")};
     std::vector<const RunStore*> runs{&data.store};
     runs.insert(runs.end(), data.otherRuns.begin(), data.otherRuns.end());
+    const ShownPhase phase{data.store, data.totals, data.store.phaseOf(data.step)};
     switch (kind) {
     case ChartKind::Schedule:
         return scheduleFigure(runs, data.step);
@@ -106,9 +117,10 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
         return learningFigure(data.store, data.measurements, LearningQuantity::Loss, choice.clock,
             choice.compared, data.learningCurves);
     case ChartKind::Waiting:
-        return waitingFigure(data.store, data.totals);
+        return waitingFigure(
+            data.store, data.totals, data.onScreen ? std::optional(phase.index) : std::nullopt);
     case ChartKind::EpochHistory:
-        return epochHistoryFigure(data.store, data.measurements);
+        return epochHistoryFigure(phase, data.measurements);
     case ChartKind::Bytes:
         return bytesFigure(data.store, data.totals);
     case ChartKind::Throughput:
@@ -130,9 +142,11 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
     case ChartKind::Memory:
         return runs.size() > 1 ? memoryPurposeFigure(runs) : memoryPurposeFigure(data.store);
     }
-    return epochTimeFigure(data.scenario, data.measurements,
+    const bool showsPhase
+        = runBelongsToSetup(data) && (data.otherRuns.empty() || data.store.phases().size() == 1);
+    return epochTimeFigure(scenarioOfCurves(data), data.measurements,
         choice.architectures.value_or(relevantArchitectures(data.scenario)), choice.equation,
-        setupKey(data.store.scenario()) == setupKey(data.scenario) ? &data.store : nullptr);
+        showsPhase ? &phase : nullptr, data.onScreen && !choice.architectures);
 }
 
 /// What kind of run it is, and whether it is whole.
@@ -164,7 +178,7 @@ QStringList optimizerStamps(const Scenario& scenario, bool isOneRun) {
 
 QStringList linesOf(const ChartData& data, bool ofRun) {
     const bool shown = ofRun && !data.store.empty();
-    const Scenario& scenario = shown ? data.store.scenario() : data.scenario;
+    const Scenario& scenario = shown ? data.store.scenario() : scenarioOfCurves(data);
     QStringList stamps;
     if (ofRun) {
         stamps << architectureName(scenario) << workersText(scenario.cluster.workers);
@@ -205,16 +219,13 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
                     ? ChartCatalogText::tr("calibrated on one worker")
                     : ChartCatalogText::tr("not an independent check: the prediction was "
                                            "calibrated on a plotted run"));
-        if (wasChangedByHand(data.store))
-            stamps << ChartCatalogText::tr(
-                "settings changed during this run; the prediction uses the initial ones");
     }
     return stamps;
 }
 
 QMap<QString, QString> sourceOf(const ChartData& data, ChartKind kind) {
     const bool run = kind != ChartKind::EpochTime && !data.store.empty();
-    const Scenario& scenario = run ? data.store.scenario() : data.scenario;
+    const Scenario& scenario = run ? data.store.scenario() : scenarioOfCurves(data);
     QMap<QString, QString> source;
     source[QStringLiteral("chart")] = QLatin1String(chartInfo(kind).id);
     if (!scriptOf(scenario)) // its trace may take megabytes
@@ -251,6 +262,14 @@ std::span<const ChartInfo> charts() {
 const ChartInfo& chartInfo(ChartKind kind) {
     return *std::find_if(
         rows.begin(), rows.end(), [kind](const ChartInfo& info) { return info.kind == kind; });
+}
+
+const Scenario& scenarioOfCurves(const ChartData& data) {
+    const PhaseList& phases = data.store.phases();
+    // Several runs of one plan are compared as whole runs.
+    const bool hasPhases = !data.store.empty() && data.otherRuns.empty() && phases.size() > 1;
+    return hasPhases && runBelongsToSetup(data) ? phases[data.store.phaseOf(data.step)].scenario
+                                                : data.scenario;
 }
 
 QString chartTitle(ChartKind kind) {

@@ -58,9 +58,14 @@ struct ChartData {
     std::vector<ArchitectureKind> learningCurves;
     /// Further runs for the charts of one step.
     std::vector<const RunStore*> otherRuns;
-    std::optional<Step> step; ///< for those charts; none = the last
-    bool onScreen = false; ///< the axes leave space for runs to come
+    std::optional<Step> step; ///< for those charts and the phase; none = the last
+    /// The axes leave space for runs to come, and totals are those of the step's phase.
+    bool onScreen = false;
 };
+
+/// The scenario whose curves the chart of epoch times shows: that of the phase on screen, if the
+/// run belongs to the set-up and has several.
+const Scenario& scenarioOfCurves(const ChartData&);
 
 /// What people choose about charts.
 struct ChartChoice {

@@ -27,7 +27,7 @@ constexpr const char* tableSuffix = ":table";
 int stretchOf(ChartKind kind) {
     if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
         return 17;
-    return kind == ChartKind::Waiting ? 31 : 52;
+    return kind == ChartKind::Waiting || kind == ChartKind::EpochHistory ? 31 : 52;
 }
 
 /// A chart that some runs need. It takes the place of another, so that the column need not scroll.
@@ -95,6 +95,10 @@ void ChartColumn::setSingleChart(bool single) {
 
 /// They open by themselves for the runs that need them, and are not saved as the user's choice.
 void ChartColumn::openAutomaticCharts(bool mayOpen) {
+    const bool showsChanges = m_session.store().phases().size() > 1
+        && (m_session.state() != SessionState::Idle || m_session.showsScenario());
+    if (m_automatic.contains(ChartKind::EpochHistory) && !showsChanges)
+        setOpen(ChartKind::EpochHistory, false);
     for (const auto& [kind, replaces, isNeeded] : automaticCharts) {
         const bool needed = isNeeded(m_session.scenario());
         const bool isOpen = m_automatic.contains(kind) && m_automatic.at(kind) == replaces;
@@ -110,6 +114,19 @@ void ChartColumn::openAutomaticCharts(bool mayOpen) {
         setOpen(kind, needed);
     }
     reopenReplacedCharts();
+}
+
+/// After a change, the time per epoch takes the place of the learning curve, which hardly shows it.
+void ChartColumn::showEpochHistory() {
+    const ChartPanel* accuracy = panel(ChartKind::Accuracy);
+    const EnlargeArea* area = EnlargeArea::around(this);
+    if (panel(ChartKind::EpochHistory) || !accuracy || m_single == ChartKind::Accuracy
+        || (area && area->currentIndex() > 0) || replaysScript(m_session.scenario()))
+        return;
+    m_replaced[ChartKind::Accuracy] = accuracy->isTableShown();
+    setOpen(ChartKind::Accuracy, false);
+    m_automatic[ChartKind::EpochHistory] = ChartKind::Accuracy;
+    setOpen(ChartKind::EpochHistory, true);
 }
 
 void ChartColumn::reopenReplacedCharts() {

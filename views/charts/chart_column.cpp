@@ -3,6 +3,7 @@
 
 #include "views/charts/live_epoch.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
@@ -28,23 +29,27 @@ constexpr int betweenPanelsMs = 5; ///< the window breathes between two charts
 constexpr int chartGap = 6;
 constexpr int mostNamedRows = 16; ///< with more nodes some names are left out
 
-/// Writes the epoch time beside the runs of the scenario, unless a live point has its own.
-void labelOwnPoint(Figure& figure, const Scenario& scenario) {
+/// Writes the epoch time beside the runs with the scenario's number of workers, and the name beside
+/// those of other architectures. A live point has its own label.
+void labelPoints(Figure& figure, const Scenario& scenario) {
+    bool hasLivePoint = false;
     for (FigureSeries& series : figure.series | std::views::reverse) {
-        if (!series.pointLabels.isEmpty())
-            return;
+        hasLivePoint = hasLivePoint || series.filling == MarkerFilling::Half;
+        const bool isOwn = series.architecture == scenario.architecture.kind;
         if (series.marker == Marker::None || series.filling != MarkerFilling::Full
-            || series.architecture != scenario.architecture.kind)
+            || !series.architecture || (isOwn && hasLivePoint))
             continue;
+        const QString name = isOwn ? QString() : architectureShortName(*series.architecture) + u' ';
         for (const QPointF& point : std::as_const(series.points))
-            series.pointLabels << (point.x() == scenario.cluster.workers ? durationText(point.y())
-                                                                         : QString());
+            series.pointLabels << (point.x() == scenario.cluster.workers
+                    ? name + durationText(point.y())
+                    : QString());
     }
 }
 
 /// In pixels at the default font size.
 int minimumHeightOf(ChartKind kind) {
-    if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
+    if (kind == ChartKind::Accuracy || kind == ChartKind::Loss || kind == ChartKind::EpochHistory)
         return 78;
     return kind == ChartKind::Waiting ? 100 : 150;
 }
@@ -93,7 +98,13 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
             ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
             ChartKind::StepTimes, ChartKind::Memory});
     });
-    connect(&m_feed, &TallyFeed::changed, this, &ChartColumn::totalsChanged);
+    connect(&m_feed, &TallyFeed::changed, this, [this] {
+        const RunStore& store = m_session.store();
+        if (store.phases().size() > 1 // until it has an epoch, a phase's time comes from the totals
+            && epochsOfPhase(store.epochs(), store.phases(), store.phaseOf(m_step)).empty())
+            wanted({ChartKind::EpochTime, ChartKind::EpochHistory});
+        emit totalsChanged();
+    });
     connect(&session, &Session::runReplaced, this, &ChartColumn::beginRun);
     connect(&session, &Session::scenarioChanged, this, &ChartColumn::setupChanged);
     connect(&session, &Session::batchArrived, this, &ChartColumn::addRows);
@@ -199,8 +210,18 @@ void ChartColumn::setCompared(const std::vector<RunToCompare>& runs) {
 }
 
 void ChartColumn::setStep(std::optional<Step> step) {
-    if (std::exchange(m_step, step) != step)
-        wanted({ChartKind::Schedule, ChartKind::MemoryOverTime});
+    const RunStore& store = m_session.store();
+    const std::optional<Step> before = std::exchange(m_step, step);
+    if (before == step)
+        return;
+    wanted({ChartKind::Schedule, ChartKind::MemoryOverTime});
+    if (store.phaseOf(before) != store.phaseOf(step) || !before || !step)
+        phaseChanged();
+}
+
+void ChartColumn::phaseChanged() {
+    wanted({ChartKind::EpochTime, ChartKind::EpochHistory, ChartKind::Waiting});
+    emit totalsChanged();
 }
 
 void ChartColumn::setTheme(const Theme& theme) {
@@ -230,14 +251,18 @@ void ChartColumn::fitHeights() {
 
 void ChartColumn::beginRun() {
     m_epochsDrawn = 0;
+    m_phasesDrawn = 1;
     m_step.reset();
+    m_feedHasHost = false;
     if (!m_session.store().empty())
-        m_feed.begin(m_session.store().scenario());
+        m_feed.begin(m_session.store().scenario(), {});
     openAutomaticCharts(!m_session.store().empty());
     setupChanged();
 }
 
 void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
+    if (!std::exchange(m_feedHasHost, true)) // the head of the run file has been read now
+        m_feed.begin(m_session.store().scenario(), m_session.store().host());
     m_feed.add(batch);
     learningChanged();
 }
@@ -246,6 +271,12 @@ void ChartColumn::learningChanged() {
     wanted({ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput, ChartKind::Schedule,
         ChartKind::MemoryOverTime});
     const RunStore& store = m_session.store();
+    if (const std::size_t before = std::exchange(m_phasesDrawn, store.phases().size());
+        before != m_phasesDrawn) {
+        if (before == 1)
+            showEpochHistory();
+        phaseChanged();
+    }
     if (std::exchange(m_epochsDrawn, store.epochs().size()) != store.epochs().size()
         || store.epochs().empty() || store.end())
         wanted({ChartKind::EpochTime, ChartKind::EpochHistory});
@@ -282,20 +313,23 @@ void ChartColumn::draw(ChartKind kind) {
     for (const RunToCompare& run : m_choice.compared)
         if (!curves.empty())
             curves.push_back(run.architecture);
-    Figure figure = makeFigure(kind,
-        {m_session.scenario(), ofThisSetup ? m_session.store() : noRun, m_measurements,
-            ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step, true},
-        m_choice);
+    const ChartData data{m_session.scenario(), ofThisSetup ? m_session.store() : noRun,
+        m_measurements, ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step, true};
+    Figure figure = makeFigure(kind, data, m_choice);
     Figure whole = figure;
     if (kind == ChartKind::EpochTime) {
         endAtLastRun(whole);
         figure.title = chartTitle(kind); // the header has no room for more
         figure.subtitle.clear();
-        labelOwnPoint(figure, m_session.scenario());
-        if (const QString readout = epochReadout(m_session.store(), m_measurements);
-            ofThisSetup && !readout.isEmpty())
+        labelPoints(figure, m_session.scenario());
+        if (const QString readout
+            = epochReadout({data.store, data.totals, data.store.phaseOf(m_step)}, m_measurements);
+            !readout.isEmpty())
             figure.note = readout;
     }
+    if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && panel(ChartKind::EpochTime)
+        && !m_single)
+        figure.note.clear(); // the chart of epoch times has the same line
     if (kind == ChartKind::Waiting && !shown->isEnlarged())
         figure = withoutCauses(figure);
     shown->setWhole(whole);

@@ -52,8 +52,9 @@ public:
     std::optional<ChartKind> current() const;
     /// Asks for the current chart as a file.
     void exportCurrent();
-    /// The step of the animation, for the charts of one step; none = the newest.
+    /// The step of the animation, for the charts of one step or phase; none = the newest.
     void setStep(std::optional<Step>);
+    std::optional<Step> step() const { return m_step; }
     /// Adds a control to the row below the charts.
     void addControl(QWidget* control);
     /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
@@ -66,6 +67,7 @@ public:
 
 signals:
     void openChartsChanged();
+    /// Also when another phase is shown.
     void totalsChanged();
     /// Somebody wants this chart as a file.
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);
@@ -78,6 +80,8 @@ protected:
 
 private:
     void beginRun();
+    void phaseChanged();
+    void showEpochHistory();
     void openAutomaticCharts(bool mayOpen);
     void reopenReplacedCharts();
     void choose(ChartKind kind, bool open);
@@ -126,6 +130,8 @@ private:
     QWidget* m_epochTimeControl = nullptr;
     ChartKind m_lastDrawn = ChartKind::StepTimes;
     std::size_t m_epochsDrawn = 0;
+    std::size_t m_phasesDrawn = 1;
+    bool m_feedHasHost = false;
     QTimer m_timer;
 };
 

@@ -139,12 +139,13 @@ void addSimulatedPoints(Figure& figure, const Scenario& scenario, const Measurem
             {.word = word, .marker = figure.series.back().marker, .filling = MarkerFilling::None});
 }
 
-/// The run on screen, unless it has finished and counts as a measurement.
-void addLivePoint(Figure& figure, const RunStore& run) {
-    const std::optional<double> seconds = runningEpochSeconds(run);
-    const bool finished = run.end() && run.end()->outcome == Outcome::Finished;
+/// The phase on screen, unless its run has ended and it counts as a measurement.
+void addLivePoint(Figure& figure, const ShownPhase& phase) {
+    const RunStore& run = phase.store;
+    const std::optional<double> seconds = runningEpochSeconds(phase);
     if (!seconds
-        || (finished && !run.epochs().empty() && !wasChangedByHand(run) && !run.scenario().python))
+        || (run.end() && !run.scenario().python
+            && !epochsOfPhase(run.epochs(), run.phases(), phase.index).empty()))
         return;
     const ArchitectureKind kind = run.scenario().architecture.kind;
     const QString word
@@ -274,7 +275,8 @@ void endAtLastRun(Figure& epochTimes) {
 }
 
 Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurements,
-    const std::vector<ArchitectureKind>& shown, bool equation, const RunStore* run) {
+    const std::vector<ArchitectureKind>& shown, bool equation, const ShownPhase* phase,
+    bool allDots) {
     std::vector<ArchitectureKind> kinds;
     for (const Architecture& row : catalog())
         if (shown.empty() || std::ranges::find(shown, row.kind) != shown.end())
@@ -288,6 +290,9 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
         addModelCurves(figure, model, kinds, workers, equation);
     const std::size_t curves = figure.series.size();
     addSimulatedPoints(figure, scenario, measurements, kinds);
+    for (const ArchitectureKind kind : measuredArchitectures(scenario, measurements))
+        if (allDots && std::ranges::count(kinds, kind) == 0)
+            kinds.push_back(kind);
     std::vector<FigureSeries> dots;
     for (const ArchitectureKind kind : kinds)
         if (FigureSeries measured = measuredSeries(scenario, architecture(kind), measurements);
@@ -303,8 +308,8 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
         figure.legend.insert(figure.legend.begin(), dotsEntry(scenario, dots, measurements));
     figure.marksApart = true;
     std::ranges::move(dots, std::back_inserter(figure.series));
-    if (run)
-        addLivePoint(figure, *run);
+    if (phase)
+        addLivePoint(figure, *phase);
     if (!model.computeSeconds)
         figure.emptyText = scenario.cluster.emulate
             ? EpochTimeFigureText::tr("The curves appear after the first run, which measures how "

@@ -11,6 +11,7 @@
 #include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
+#include "views/session/run_totals.h"
 
 #include <QCoreApplication>
 
@@ -24,14 +25,17 @@ struct LiveEpochText {
     Q_DECLARE_TR_FUNCTIONS(LiveEpoch)
 };
 
-/// Puts the epoch times of one run into words, beside the model's.
+/// Puts the epoch times of one phase into words, beside the model's.
 class EpochComparison {
 public:
-    EpochComparison(const RunStore& store, const RunRow& run, const Measurements& measurements)
+    EpochComparison(const RunStore& store, const RunRow& run, const Phase& phase,
+        const Measurements& measurements)
         : m_isPython(store.scenario().python.has_value())
         , m_kind(run.kind)
         , m_wholeFactor(wholeEpochFactor(store.scenario(), run.samples)) {
-        const Scenario& scenario = store.scenario();
+        if (phase.isDisrupted())
+            return;
+        const Scenario& scenario = phase.scenario;
         const auto host = !scenario.cluster.emulate && isThisHost(store.host())
             ? measurements.hostProfile(scenario)
             : std::nullopt;
@@ -70,79 +74,163 @@ private:
     std::optional<Forecast> m_model;
 };
 
+/// Seconds per step from the first rounds of a run that was not changed.
+std::optional<double> stepSecondsSinceStart(const RunStore& store, bool byRounds) {
+    const double steps = byRounds
+        ? static_cast<double>(store.rounds().back().step + 1)
+        : static_cast<double>(store.gradients()) / store.scenario().cluster.workers;
+    if (steps < 1)
+        return std::nullopt;
+    return (byRounds ? store.rounds().back().end : store.now()).seconds() / steps;
+}
+
+/// The same from the rounds that lie in a phase. The first of them only marks the start.
+std::optional<double> roundSecondsOf(const ShownPhase& phase) {
+    const std::vector<RoundRow>& rounds = phase.store.rounds();
+    const PhaseList& phases = phase.store.phases();
+    const auto first
+        = std::ranges::lower_bound(rounds, phases[phase.index].begin, {}, &RoundRow::begin);
+    const auto end = std::ranges::upper_bound(
+        first, rounds.end(), phases.endOf(phase.index), {}, &RoundRow::end);
+    if (end - first < 2)
+        return std::nullopt;
+    const RoundRow& last = *std::prev(end);
+    return (last.end - first->end).seconds() / static_cast<double>(last.step - first->step);
+}
+
+std::optional<double> stepSecondsOf(const ShownPhase& phase) {
+    const RunStore& store = phase.store;
+    const ArchitectureKind kind = store.scenario().architecture.kind;
+    const bool byRounds
+        = !store.rounds().empty() && !hasSampleEpochs(store.scenario()) && !updatesOnArrival(kind);
+    if (store.phases().size() == 1)
+        return stepSecondsSinceStart(store, byRounds);
+    if (byRounds && isEager(kind)) // a round is not one gradient per worker
+        return roundSecondsOf(phase);
+    if (!phase.totals || phase.index >= phase.totals->phases.size())
+        return std::nullopt;
+    const double seconds = phase.totals->phases[phase.index].stepSeconds;
+    return seconds > 0 ? std::optional(seconds) : std::nullopt;
+}
+
+/// The prediction of each phase, as a line over the epochs of that phase. A disrupted phase leaves
+/// a gap.
+std::vector<FigureSeries> predictionSteps(
+    const RunStore& store, const std::vector<EpochComparison>& phases, double lastEpoch) {
+    std::vector<FigureSeries> lines;
+    bool continues = false;
+    for (std::size_t index = 0; index < phases.size(); ++index) {
+        const std::optional<Forecast>& model = phases[index].model();
+        const QString name = model ? phases[index].nameOf(*model) : QString();
+        if (model && (!continues || lines.back().name != name))
+            lines.push_back({.name = name, .line = Qt::DashLine});
+        continues = model.has_value();
+        if (!model)
+            continue;
+        const double from = index == 0 ? 0 : epochsAt(store, store.phases()[index].begin);
+        const double to
+            = index + 1 == phases.size() ? lastEpoch : epochsAt(store, store.phases().endOf(index));
+        lines.back().points << QPointF(from, model->epochSeconds)
+                            << QPointF(to, model->epochSeconds);
+    }
+    if (!lines.empty())
+        lines.back().endLabel = lines.back().name;
+    return lines;
+}
+
+/// An epoch with a change in it has no prediction.
+QString epochNote(const RunStore& store, const RunRow& run,
+    const std::vector<EpochComparison>& phases, const EpochRow& epoch) {
+    const std::size_t index = store.phases().indexAt(epoch.begin);
+    if (epoch.end <= store.phases().endOf(index))
+        return phases[index].text(epoch);
+    return LiveEpochText::tr("Epoch %1: %2 %3, across a change")
+        .arg(QString::number(epoch.epoch + 1), durationText(phases[index].seconds(epoch)),
+            runKindText(run.kind));
+}
+
 } // namespace
 
-std::optional<double> runningEpochSeconds(const RunStore& store) {
+std::optional<double> runningEpochSeconds(const ShownPhase& phase) {
+    const RunStore& store = phase.store;
     const std::optional<RunRow>& run = store.run();
-    if (!run)
+    if (!run || store.phases()[phase.index].isDisrupted())
         return std::nullopt;
     const Scenario& scenario = store.scenario();
     const double whole = wholeEpochFactor(scenario, run->samples);
-    if (!store.epochs().empty())
+    if (const auto epochs = epochsOfPhase(store.epochs(), store.phases(), phase.index);
+        !epochs.empty())
         return whole
-            * meanEpochSeconds(scenario, *run, store.epochs(), store.end(), store.gradients());
-    const bool byRounds = !store.rounds().empty() && !hasSampleEpochs(scenario)
-        && !updatesOnArrival(scenario.architecture.kind);
-    const double steps = byRounds
-        ? static_cast<double>(store.rounds().back().step + 1)
-        : static_cast<double>(store.gradients()) / scenario.cluster.workers;
-    if (steps < 1)
-        return std::nullopt;
-    const Time elapsed = byRounds ? store.rounds().back().end : store.now();
-    return whole * elapsed.seconds() / steps * static_cast<double>(run->stepsPerEpoch);
+            * (store.phases().size() == 1
+                    ? meanEpochSeconds(scenario, *run, epochs, store.end(), store.gradients())
+                    : meanEpochSeconds(epochs));
+    const std::optional<double> step = stepSecondsOf(phase);
+    return step ? std::optional(whole * *step * static_cast<double>(run->stepsPerEpoch))
+                : std::nullopt;
 }
 
-QString epochReadout(const RunStore& store, const Measurements& measurements) {
+QString epochReadout(const ShownPhase& phase, const Measurements& measurements) {
+    const RunStore& store = phase.store;
+    const PhaseList& phases = store.phases();
     const std::optional<RunRow>& run = store.run();
-    const std::optional<double> seconds = runningEpochSeconds(store);
+    if (phases[phase.index].isDisrupted())
+        return LiveEpochText::tr("No prediction: a node or link has failed.");
+    const std::optional<double> seconds = runningEpochSeconds(phase);
     if (!run || !seconds)
         return {};
-    if (wasChangedByHand(store)
-        && std::ranges::count(store.changes(), ChangeAction::Depart, &ChangeEvent::action) > 0)
-        return LiveEpochText::tr("A worker died, so this run is not comparable with the curves.");
-    const EpochComparison comparison(store, *run, measurements);
-    if (store.epochs().empty())
+    const EpochComparison comparison(store, *run, phases[phase.index], measurements);
+    const auto epochs = epochsOfPhase(store.epochs(), phases, phase.index);
+    if (epochs.empty())
         return comparison.text(LiveEpochText::tr("Estimate"), *seconds);
-    return store.end() ? comparison.text(LiveEpochText::tr("Mean"), *seconds)
-                       : comparison.text(store.epochs().back());
+    const bool isLast = phase.index + 1 == phases.size();
+    if (isLast && !store.end())
+        return comparison.text(epochs.back());
+    const QString subject = phases.size() == 1 ? LiveEpochText::tr("Mean")
+        : epochs.size() == 1 ? LiveEpochText::tr("Epoch %1").arg(epochs.front().epoch + 1)
+                             : LiveEpochText::tr("Epochs %1–%2")
+                                   .arg(epochs.front().epoch + 1)
+                                   .arg(epochs.back().epoch + 1);
+    return comparison.text(subject, *seconds);
 }
 
-Figure epochHistoryFigure(const RunStore& store, const Measurements& measurements) {
+Figure epochHistoryFigure(const ShownPhase& shown, const Measurements& measurements) {
+    const RunStore& store = shown.store;
     Figure figure;
     figure.title = LiveEpochText::tr("Time per epoch");
     const std::optional<RunRow>& run = store.run();
     if (!run || store.epochs().empty()) {
-        figure.emptyText
-            = LiveEpochText::tr("Start a run to compare each epoch's time with the prediction.");
+        figure.emptyText = run
+            ? LiveEpochText::tr("No epoch is complete yet.")
+            : LiveEpochText::tr("Start a run to compare each epoch's time with the prediction.");
         return figure;
     }
-    const EpochComparison comparison(store, *run, measurements);
+    std::vector<EpochComparison> phases;
+    for (std::size_t index = 0; index < store.phases().size(); ++index)
+        phases.emplace_back(store, *run, store.phases()[index], measurements);
     const ArchitectureKind kind = store.scenario().architecture.kind;
     FigureSeries epochs{.name = runKindText(run->kind),
         .architecture = kind,
         .line = Qt::NoPen,
         .marker = markerOf(kind)};
     for (const EpochRow& epoch : store.epochs())
-        epochs.points << QPointF(epoch.epoch + 1, comparison.seconds(epoch));
+        epochs.points << QPointF(epoch.epoch + 1, phases.front().seconds(epoch));
     constexpr int maxPoints = 200;
     epochs.points = decimated(epochs.points, maxPoints);
     for (const QPointF& point : epochs.points)
-        epochs.notes << comparison.text(LiveEpochText::tr("Epoch %1").arg(point.x()), point.y());
-    double highest = std::ranges::max(epochs.points, {}, &QPointF::y).y();
+        epochs.notes << epochNote(store, *run, phases,
+            *std::ranges::lower_bound(
+                store.epochs(), static_cast<Epoch>(point.x()) - 1, {}, &EpochRow::epoch));
     const int planned = store.end() ? 0 : store.scenario().training.epochs;
     figure.x
         = niceAxis(0, std::max({5, planned, static_cast<int>(store.epochs().back().epoch + 1)}), 5);
     figure.x.title = LiveEpochText::tr("epoch");
     epochs.endLabel = epochs.name;
-    if (const std::optional<Forecast>& model = comparison.model()) {
-        figure.series.push_back({.name = comparison.nameOf(*model),
-            .line = Qt::DashLine,
-            .points = {{0, model->epochSeconds}, {figure.x.high, model->epochSeconds}}});
-        figure.series.back().endLabel = figure.series.back().name;
-        highest = std::max(highest, model->epochSeconds);
-    }
+    figure.series = predictionSteps(store, phases, figure.x.high);
     figure.series.push_back(std::move(epochs));
-    figure.note = epochReadout(store, measurements);
+    double highest = 0;
+    for (const FigureSeries& series : figure.series)
+        highest = std::max(highest, std::ranges::max(series.points, {}, &QPointF::y).y());
+    figure.note = epochReadout(shown, measurements);
     figure.legend.push_back({figure.note});
     figure.marks = changeMarks(store, LearningClock::Epochs);
     figure.y = niceAxis(0, highest * 1.1, 4);

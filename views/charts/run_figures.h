@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/trace/events.h"
+#include "views/charts/live_epoch.h"
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
 
@@ -36,10 +37,11 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
 /// architecture, the paper's equation for the chosen one, and the dots of all kept runs with this
 /// set-up.
 /// `shown`: whose curves and dots are drawn; empty = all. `equation`: whether the paper's is.
-/// `run`: a run of this scenario, whose running estimate is drawn as well.
+/// `phase`: a phase with this scenario, whose running estimate is drawn as well.
+/// `allDots`: the dots of every architecture are drawn, also without its curve.
 Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurements,
     const std::vector<ArchitectureKind>& shown = {}, bool equation = true,
-    const RunStore* run = nullptr);
+    const ShownPhase* phase = nullptr, bool allDots = false);
 
 /// Ends the axis of that figure at its last run, if its runs cover at least three worker counts.
 void endAtLastRun(Figure& epochTimes);
@@ -68,8 +70,10 @@ Figure stepTimeFigure(const RunStore& store);
 /// Figures of what a run adds up to. `totals` null = nothing has been recorded yet: an empty figure
 /// that says what will appear.
 
-/// Each node's seconds of computing, sending and waiting by cause, drawn as shares of the run.
-Figure waitingFigure(const RunStore& store, const RunTotals* totals);
+/// Each node's seconds of computing, sending and waiting by cause, drawn as shares of the run, or
+/// of one of its phases.
+Figure waitingFigure(
+    const RunStore& store, const RunTotals* totals, std::optional<std::size_t> phase = {});
 /// That figure for a small panel: no axis, and one piece for all waits, with causes in the tooltip.
 Figure withoutCauses(Figure waiting);
 BarFill causeFill(WaitCause cause);
@@ -116,6 +120,9 @@ Figure quorumFigure(const RunStore& store, const RunTotals* totals);
 /// largest), tau and Q as they were in the run; the legend says whether each holds. Empty, with the
 /// reason, for runs that do not measure drift.
 Figure driftFigure(const RunStore& store, const RunTotals* totals);
+
+/// Epochs that the rounds before a moment make.
+double epochsAt(const RunStore& store, Time moment);
 
 /// The faults and live changes of the run on screen as marks of a chart over seconds of cluster
 /// time or over epochs, each in a few words: "W3 frozen". A pause takes no cluster time and has one

@@ -20,15 +20,14 @@ int nodeCount(const Scenario& scenario) {
 
 } // namespace
 
-RunTally::RunTally(const Scenario& scenario)
+RunTally::RunTally(const Scenario& scenario, const HostRow& host, std::function<bool()> keepGoing)
     : m_workers(std::max(scenario.cluster.workers, 0))
-    , m_causes(scenario)
+    , m_analysis(
+          scenario, RunAnalysis::Depth::Culprits, {.hostCores = host.cores}, std::move(keepGoing))
     , m_book(nodeCount(scenario))
     , m_computes(scenario) {
     const auto nodes = std::size_t(nodeCount(scenario)), workers = std::size_t(m_workers);
-    m_totals.waits.resize(nodes);
     m_totals.waitedFor.assign(nodes, std::vector<double>(nodes));
-    m_totals.stragglerSeconds.resize(workers);
     m_totals.places.assign(workers, std::vector<std::int64_t>(workers));
     m_totals.sliceSeconds = firstSliceSeconds;
     if (isEager(scenario.architecture.kind))
@@ -36,19 +35,18 @@ RunTally::RunTally(const Scenario& scenario)
 }
 
 void RunTally::add(const RunBatch& batch) {
-    for (const ChangeEvent& change : batch.changes)
-        m_causes.change(change);
-    for (const MessageEvent& message : batch.messages) {
+    m_analysis.add(batch);
+    for (const MessageEvent& message : batch.messages)
         m_book.message(message);
-        m_causes.message(message);
-    }
     for (const StateEvent& state : batch.states) {
         m_book.state(state);
-        m_causes.state(state);
+        addToPhase(state);
         m_computes.add(state);
         m_totals.elapsed = std::max(m_totals.elapsed, state.at);
     }
     m_computes.forgetBefore(m_totals.elapsed);
+    if (!m_phaseComputes.empty())
+        m_phaseComputes.back().forgetBefore(m_totals.elapsed);
     if (batch.end && !batch.more)
         m_totals.elapsed = std::max(m_totals.elapsed, batch.end->cluster);
     for (const StepEvent& step : batch.steps)
@@ -57,20 +55,34 @@ void RunTally::add(const RunBatch& batch) {
         addContributions(batch);
     if (!batch.accounts.empty())
         m_told = batch.accounts;
-    settle(batch.end.has_value() && !batch.more);
 }
 
-void RunTally::settle(bool all) {
-    m_causes.settle(all, [this](const WaitInterval& wait) {
-        m_totals.waits[std::size_t(wait.node)] += wait;
-        const Rank culprit = wait.blamed();
-        if (culprit == noRank)
-            return;
-        const double seconds = (wait.end - wait.begin).seconds();
-        m_totals.waitedFor[std::size_t(wait.node)][std::size_t(culprit)] += seconds;
-        if (wait.cause == WaitCause::Straggler && wait.node < m_workers && culprit < m_workers)
-            m_totals.stragglerSeconds[std::size_t(culprit)] += seconds;
-    });
+void RunTally::addToPhase(const StateEvent& state) {
+    const PhaseList& phases = m_analysis.phases();
+    const std::size_t phase = phases.indexAt(state.at);
+    while (m_phaseComputes.size() <= phase)
+        m_phaseComputes.emplace_back(phases.last().scenario);
+    m_phaseComputes[phase].add(state);
+}
+
+void RunTally::addPhases(RunTotals& totals) const {
+    AttributedWaits all;
+    for (std::size_t index = 0; index < m_analysis.phases().size(); ++index) {
+        const PhaseTotals phase = m_analysis.totals(index);
+        const AttributedWaits waits = m_analysis.waits(index);
+        all.add(waits);
+        totals.phases.push_back(
+            {{waits.waits, phase.accounts,
+                 index < m_phaseComputes.size() ? m_phaseComputes[index].meanFactors()
+                                                : std::vector<double>(),
+                 phase.duration},
+                phase.meanGradients(), phase.stepSeconds(), m_analysis.verdict(index)});
+    }
+    totals.waits = std::move(all.waits);
+    for (const Blame& entry : all.blame.entries())
+        if (entry.culprit != noRank)
+            totals.waitedFor[std::size_t(entry.waiter)][std::size_t(entry.culprit)]
+                += entry.waited.seconds();
 }
 
 void RunTally::addContributions(const RunBatch& batch) {
@@ -129,6 +141,7 @@ void RunTally::addArrivals(const std::vector<StepEvent>& arrivals) {
 
 RunTotals RunTally::totals() const {
     RunTotals totals = m_totals;
+    addPhases(totals);
     totals.slowdowns = m_computes.meanFactors();
     totals.accounts = m_book.accounts();
     for (const NodeAccount& told : m_told)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
+#include "engine/results/run_analysis.h"
 #include "engine/trace/statistics.h"
 #include "views/portable/moment/compute_history.h"
 #include "views/session/run_totals.h"
@@ -9,6 +10,7 @@
 #include <QObject>
 #include <QThread>
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <optional>
@@ -19,22 +21,26 @@ namespace ringside {
 /// Adds up a run's rows as they come; memory does not grow with the run.
 class RunTally {
 public:
-    explicit RunTally(const Scenario&);
+    /// `keepGoing` can cancel the simulations of totals().
+    explicit RunTally(const Scenario&, const HostRow& = {}, std::function<bool()> keepGoing = {});
 
     /// Rows in the order of the record.
     void add(const RunBatch&);
+    /// May simulate, so it must not run on the GUI thread.
     RunTotals totals() const;
 
 private:
     void addStep(const StepEvent&);
     void addContributions(const RunBatch&);
     void addArrivals(const std::vector<StepEvent>&);
-    void settle(bool all);
+    void addToPhase(const StateEvent&);
+    void addPhases(RunTotals&) const;
 
     int m_workers;
-    WaitCauses m_causes;
+    RunAnalysis m_analysis;
     AccountBook m_book;
     ComputeHistory m_computes;
+    std::vector<ComputeHistory> m_phaseComputes;
     std::vector<NodeAccount> m_told;
     std::map<Step, std::vector<StepEvent>> m_open; ///< steps that not all workers have told of
     RunTotals m_totals;
@@ -51,7 +57,7 @@ public:
     ~TallyFeed() override;
 
     /// Another run: totals of the one before are dropped, also those under way.
-    void begin(const Scenario& scenario);
+    void begin(const Scenario& scenario, const HostRow& host);
     /// Rows in the order of the record; they are kept until they have been added up.
     void add(const std::shared_ptr<const RunBatch>& batch);
     /// Newest totals of this run; null before the first rows have been added up.
@@ -68,7 +74,7 @@ private:
     QObject* m_there; ///< lives in the thread
     std::shared_ptr<Work> m_work; ///< touched in the thread only
     RunTotalsPointer m_totals;
-    int m_generation = 0;
+    std::atomic<int> m_generation = 0; ///< also read in the thread, to cancel its simulations
 };
 
 } // namespace ringside

@@ -29,31 +29,35 @@ TallyFeed::TallyFeed(QObject* parent)
 }
 
 TallyFeed::~TallyFeed() {
+    ++m_generation;
     m_thread.quit();
     m_thread.wait();
 }
 
-void TallyFeed::begin(const Scenario& scenario) {
-    ++m_generation;
+void TallyFeed::begin(const Scenario& scenario, const HostRow& host) {
+    const auto isCurrent
+        = [this, generation = ++m_generation] { return generation == m_generation; };
     m_totals.reset();
-    QMetaObject::invokeMethod(m_there, [work = m_work, scenario] {
-        work->tally.emplace(scenario);
+    QMetaObject::invokeMethod(m_there, [work = m_work, scenario, host, isCurrent] {
+        work->tally.emplace(scenario, host, isCurrent);
         work->told.invalidate();
     });
     emit changed();
 }
 
 void TallyFeed::add(const std::shared_ptr<const RunBatch>& batch) {
-    QMetaObject::invokeMethod(m_there, [this, work = m_work, batch, generation = m_generation] {
-        if (!work->tally)
-            return;
-        work->tally->add(*batch);
-        if (batch->more && work->told.isValid() && work->told.elapsed() < tellIntervalMs)
-            return;
-        work->told.start();
-        auto totals = std::make_shared<const RunTotals>(work->tally->totals());
-        QMetaObject::invokeMethod(this, [this, generation, totals] { take(generation, totals); });
-    });
+    QMetaObject::invokeMethod(
+        m_there, [this, work = m_work, batch, generation = m_generation.load()] {
+            if (!work->tally || generation != m_generation)
+                return;
+            work->tally->add(*batch);
+            if (batch->more && work->told.isValid() && work->told.elapsed() < tellIntervalMs)
+                return;
+            work->told.start();
+            auto totals = std::make_shared<const RunTotals>(work->tally->totals());
+            QMetaObject::invokeMethod(
+                this, [this, generation, totals] { take(generation, totals); });
+        });
 }
 
 void TallyFeed::take(int generation, const RunTotalsPointer& totals) {

@@ -21,7 +21,7 @@ struct WaitingFigureText {
 
 constexpr std::size_t busyParts = 2; ///< computing and sending; the causes of waits follow
 
-std::vector<FigureBarPart> stateParts(const RunTotals& totals) {
+std::vector<FigureBarPart> stateParts(const TimeTotals& totals) {
     const QString computing = activityWord(Activity::Computing);
     const QString sending = activityWord(Activity::Sending);
     std::vector<FigureBarPart> parts{{.name = computing, .fill = BarFill::Computing},
@@ -71,6 +71,16 @@ void addShareTexts(FigureBars& bars) {
     }
 }
 
+QString periodText(const RunStore& store, std::optional<std::size_t> phase) {
+    if (!phase)
+        return store.end() ? WaitingFigureText::tr("whole run") : WaitingFigureText::tr("so far");
+    const QString begin = durationText(store.phases()[*phase].begin.seconds());
+    return *phase + 1 == store.phases().size()
+        ? WaitingFigureText::tr("since the change at %1").arg(begin)
+        : WaitingFigureText::tr("from %1 to %2")
+              .arg(begin, durationText(store.phases().endOf(*phase).seconds()));
+}
+
 } // namespace
 
 BarFill causeFill(WaitCause cause) {
@@ -80,17 +90,24 @@ BarFill causeFill(WaitCause cause) {
     return fills[std::size_t(cause)];
 }
 
-Figure waitingFigure(const RunStore& store, const RunTotals* totals) {
+Figure waitingFigure(
+    const RunStore& store, const RunTotals* run, std::optional<std::size_t> phase) {
     Figure figure;
     figure.title = WaitingFigureText::tr("Time per worker");
     figure.y.title = WaitingFigureText::tr("node");
-    if (!knowsTotals(totals)) {
+    if (!knowsTotals(run)) {
         figure.emptyText = WaitingFigureText::tr(
             "Start a run to see how long each worker computes, sends and waits.");
         return figure;
     }
-    figure.subtitle
-        = store.end() ? WaitingFigureText::tr("whole run") : WaitingFigureText::tr("so far");
+    if (store.phases().size() == 1)
+        phase.reset();
+    figure.subtitle = periodText(store, phase);
+    if (phase && (*phase >= run->phases.size() || run->phases[*phase].steps < 2)) {
+        figure.emptyText = WaitingFigureText::tr("Fewer than two steps have ended in this time.");
+        return figure;
+    }
+    const TimeTotals* totals = phase ? static_cast<const TimeTotals*>(&run->phases[*phase]) : run;
     FigureBars& bars = figure.bars;
     bars.rowTitle = figure.y.title;
     bars.parts = stateParts(*totals);
@@ -114,7 +131,8 @@ Figure waitingFigure(const RunStore& store, const RunTotals* totals) {
                                      .arg(stragglers.join(QStringLiteral(", ")))});
     figure.x = niceAxis(0, 100, 5);
     figure.x.title = WaitingFigureText::tr("seconds");
-    figure.x.label = WaitingFigureText::tr("Share of the run (%)");
+    figure.x.label = phase ? WaitingFigureText::tr("Share of the time (%)")
+                           : WaitingFigureText::tr("Share of the run (%)");
     return figure;
 }
 

@@ -9,6 +9,7 @@
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/verdict_words.h"
 #include "views/scenario/forecast.h"
 
 #include <QLocale>
@@ -173,10 +174,14 @@ ResultTable comparisonTable(const Comparison& comparison, const RunSet& results)
 
 QString comparisonSummary(const Comparison& comparison, const RunSet& results, double target) {
     QStringList parts;
-    for (std::size_t index = 0; !results.pairs.empty() && index <= results.pairs.size(); ++index)
-        parts << QStringLiteral("%1: %2").arg(
-            comparison.entries()[index].name, resultText(results, index, target));
-    return parts.join(QStringLiteral("  ·  "));
+    for (std::size_t index = 0; !results.pairs.empty() && index <= results.pairs.size(); ++index) {
+        const RunResult& result
+            = (index == 0 ? results.pairs.front().first : results.pairs[index - 1].second).result;
+        parts << QStringLiteral("%1: %2. %3")
+                     .arg(comparison.entries()[index].name, resultText(results, index, target),
+                         result.verdict ? verdictWords(*result.verdict) : QString());
+    }
+    return parts.join(u'\n');
 }
 
 QStringList fairnessWarnings(const Comparison& comparison, const RunSet& results) {

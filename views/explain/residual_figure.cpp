@@ -75,12 +75,6 @@ FigureAxis axisFor(double low, double high) {
     return axis;
 }
 
-GapPart largestPart(const Residuals& found) {
-    const auto largest
-        = std::ranges::max_element(found.gap, {}, [](double seconds) { return std::abs(seconds); });
-    return GapPart(largest - found.gap.begin());
-}
-
 QString fitText(const Residuals& found) {
     return ResidualText::tr(
         "A compute time of %2 per batch gives the best fit (runs fitted: %1). With that value, the "
@@ -166,10 +160,11 @@ Figure residualFigure(const Residuals& found) {
     }
     const QString word = runKindText(kindOfProcesses(found.scenario));
     rows.add(word, Rows::Whole, 0, whole, durationText(whole));
-    rows.add(ResidualText::tr("predicted (fitted)"), Rows::Whole, 0, found.fittedSeconds,
-        QStringLiteral("%1  (%2)")
-            .arg(durationText(found.fittedSeconds),
-                deviationPercent(found.fittedSeconds, found.model.epochSeconds)));
+    if (found.isFitMeaningful())
+        rows.add(ResidualText::tr("predicted (fitted)"), Rows::Whole, 0, found.fittedSeconds,
+            QStringLiteral("%1  (%2)")
+                .arg(durationText(found.fittedSeconds),
+                    deviationPercent(found.fittedSeconds, found.model.epochSeconds)));
     figure.x = axisFor(rows.low(), rows.high());
     figure.y = {QString(), 0, double(figure.bars.rows.size()), 1, QStringLiteral("%.0f"), 0};
     figure.subtitle = figure.x.low > 0
@@ -194,10 +189,17 @@ QString residualText(const Residuals& found) {
             QStringLiteral("<p>%1</p>")
                 .arg(ResidualText::tr(
                     "The prediction describes the built-in algorithm, not this Python code.")));
+    if (const auto& shared = found.sharedCores)
+        html.prepend(
+            QStringLiteral("<p><b>%1</b> %2</p>")
+                .arg(ResidualText::tr("%1 processes shared %n core(s).", nullptr, shared->cores)
+                         .arg(shared->processes),
+                    ResidualText::tr("Latency and bandwidth include waiting for a core, "
+                                     "so they do not describe the network.")));
     if (std::abs(gap) < 0.0005 * found.measuredSeconds) {
         html = html.arg(ResidualText::tr("The run matches the prediction."));
     } else {
-        const GapPart largest = largestPart(found);
+        const GapPart largest = found.largestPart();
         html = html.arg((gap > 0
                        ? ResidualText::tr("The run took %1 longer per epoch than predicted (%2).")
                        : ResidualText::tr("The run was %1 faster per epoch than predicted (%2)."))
@@ -221,7 +223,9 @@ QString residualText(const Residuals& found) {
                          .arg(durationText(found.batchSeconds()),
                              theoryText(found.source).toHtmlEscaped(),
                              QString::number(found.steps)));
-    html += QStringLiteral("<p>%1</p><p>%2</p>").arg(fitText(found), sensitivityText(found));
+    if (found.isFitMeaningful())
+        html += QStringLiteral("<p>%1</p>").arg(fitText(found));
+    html += QStringLiteral("<p>%1</p>").arg(sensitivityText(found));
     if (found.printed)
         html
             += QStringLiteral("<p>%1</p>")

@@ -136,7 +136,7 @@ QStringList nodeRow(const PageRun& run, const NodeAccount& node) {
 
 RunTotals readTotals(const PageRun& run, const std::function<bool()>& keepGoing) {
     RunReader reader(run.file);
-    RunTally tally(run.scenario());
+    RunTally tally(run.scenario(), reader.host(), keepGoing);
     readBatches(reader, [&](const RunBatch& batch) {
         if (keepGoing && !keepGoing())
             throw PageStopped();
@@ -151,21 +151,7 @@ QString pageSentence(const PageRun& run, const std::function<bool()>& keepGoing)
     if (run.unfinished)
         return capital(QString::fromStdString(run.store.end()->text)) + u'.';
     const RunTotals totals = readTotals(run, keepGoing);
-    const QString status = StatusSentence::ofRun(run.store, &totals);
-    const ArchitectureKind kind = run.scenario().architecture.kind;
-    if (hasCommonRounds(kind) || !run.store.changes().empty())
-        return status;
-    const ContributionRows& rows = run.contributions;
-    const std::vector<Slowdown> stragglers = rows.stragglers(0, rows.rounds());
-    if (stragglers.empty())
-        return status;
-    const Rank late = std::ranges::max(stragglers, {}, &Slowdown::factor).worker;
-    Step inTime = 0;
-    for (Step round = 0; round < rows.rounds(); ++round)
-        inTime += rows.cell(late, round).what == ContributionCell::What::OnTime;
-    return status + u' '
-        + PageText::tr("The straggler, worker %1, contributed on time in %2 of %3 rounds.")
-              .arg(QString::number(late), countText(inTime), countText(rows.rounds()));
+    return StatusSentence::ofRun(run.store, &totals);
 }
 
 QString pageSetup(const Scenario& scenario) {

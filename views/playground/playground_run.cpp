@@ -12,6 +12,7 @@
 #include "views/playground/playground_scenario.h"
 #include "views/portable/page/page_data.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/verdict_words.h"
 
 #include <QDir>
 #include <QStringList>
@@ -107,15 +108,8 @@ QString runSummary(const RunResult& result, const EpochEstimate& model) {
             ? PlaygroundText::tr("An epoch takes %1; the formula predicts %2.")
                   .arg(epoch, durationText(model.epoch.epochSeconds))
             : PlaygroundText::tr("An epoch takes %1; no formula covers this scenario.").arg(epoch));
-    double waiting = 0;
-    for (const NodeAccount& node : result.accounts)
-        if (node.node < scenario.cluster.workers)
-            waiting
-                += node.wait.seconds() / result.end.cluster.seconds() / scenario.cluster.workers;
-    sentences << PlaygroundText::tr("Workers wait %1 of the time.").arg(shareText(waiting));
-    if (result.eager)
-        sentences << PlaygroundText::tr("%1 of the contributions have no fresh gradient.")
-                         .arg(shareText(1 - result.eager->freshShare()));
+    if (result.verdict)
+        sentences << verdictWords(*result.verdict);
     const RunMetrics metrics = runMetrics(result);
     if (const double work
         = double(metrics.gradients) / double(metrics.steps * scenario.cluster.workers);
@@ -190,6 +184,7 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
     SimulateOptions simulation;
     simulation.train = options.effort == RunEffort::Train;
     simulation.causes = simulation.train; // only the result has them
+    simulation.verdict = true;
     simulation.samples = samples;
     simulation.version = QCoreApplication::applicationVersion().toStdString();
     simulation.recordPath = folder.filePath(QStringLiteral("run.ringside")).toStdString();

@@ -14,6 +14,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <utility>
 
 namespace ringside {
 
@@ -24,6 +25,30 @@ std::string identityOf(const Measurement& run) {
     return run.startedAt + ' ' + std::to_string(int(run.architecture)) + ' '
         + std::to_string(run.workers) + ' ' + std::to_string(run.seed) + ' '
         + std::to_string(run.epochSeconds) + run.setupKey;
+}
+
+bool haveSameRunAndSettings(const Measurement& a, const Measurement& b) {
+    return a.startedAt == b.startedAt && a.architecture == b.architecture && a.workers == b.workers
+        && a.seed == b.seed && a.setupKey == b.setupKey;
+}
+
+std::vector<MeasuredPoint> pointsOfRuns(
+    const std::vector<const Measurement*>& runs, Scenario scenario, ArchitectureKind kind) {
+    std::map<int, std::vector<double>> byWorkers;
+    std::map<int, double> throughputSums;
+    for (const Measurement* run : runs) {
+        byWorkers[run->workers].push_back(run->epochSeconds);
+        throughputSums[run->workers] += run->samplesPerSecond;
+    }
+    scenario.architecture.kind = kind;
+    std::vector<MeasuredPoint> points;
+    for (const auto& [workers, seconds] : byWorkers) {
+        points.push_back(pointOf(workers, seconds));
+        if (hasDeterministicTiming(scenario)) // repeats differ only in their number of epochs
+            points.back().halfInterval = 0;
+        points.back().samplesPerSecond = throughputSums[workers] / points.back().runs;
+    }
+    return points;
 }
 
 std::string variantKey(const Scenario& scenario, const Measurement& run, AdaptationScope scope) {
@@ -50,10 +75,6 @@ MeasuredPoint pointOf(int workers, const std::vector<double>& epochSeconds) {
     return point;
 }
 
-bool wasChangedByHand(const RunStore& run) {
-    return changedByHand(run.scenario(), run.changes());
-}
-
 void Measurements::follow(const Session& session) {
     // Predictions need the size of the user's data set before a run reports it.
     connect(&session, &Session::scenarioChanged, this,
@@ -77,23 +98,51 @@ void Measurements::follow(const Session& session) {
         });
     connect(&session, &Session::rowsArrived, this, [this, &session](const RunBatch& batch) {
         const RunStore& store = session.store();
+        if (!batch.epochs.empty() || batch.end) {
+            m_phasesInProgress
+                = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.phases());
+            for (Measurement& phase : m_phasesInProgress)
+                phase.path = session.recordPath().toStdString();
+        }
         if (!store.end() || batch.more)
             return;
         auto measurement = measurementOf(store.scenario(), store.run(), store.end(), store.epochs(),
             store.evaluations(), store.changes(),
             finishedGradients(store.gradients(), store.accounts(), store.changes(), store.end()));
-        if (!measurement)
-            return;
-        measurement->path = session.recordPath().toStdString();
-        add(*measurement);
+        if (measurement) {
+            measurement->path = session.recordPath().toStdString();
+            add(*measurement);
+        }
+        addPhases(std::exchange(m_phasesInProgress, {}));
     });
+    connect(&session, &Session::runReplaced, this,
+        [this] { addPhases(std::exchange(m_phasesInProgress, {})); });
 }
 
 bool Measurements::take(const Measurement& measurement) {
     if (!measurement.startedAt.empty() && !m_known.insert(identityOf(measurement)).second)
         return false;
     m_all.push_back(measurement);
+    std::erase_if(m_phases,
+        [&](const Measurement& phase) { return haveSameRunAndSettings(phase, measurement); });
     return true;
+}
+
+bool Measurements::takePhase(const Measurement& phase) {
+    const auto isSame
+        = [&](const Measurement& known) { return haveSameRunAndSettings(known, phase); };
+    if (std::ranges::any_of(m_all, isSame) || std::ranges::any_of(m_phases, isSame))
+        return false;
+    m_phases.push_back(phase);
+    return true;
+}
+
+void Measurements::addPhases(const std::vector<Measurement>& phases) {
+    bool any = false;
+    for (const Measurement& phase : phases)
+        any = takePhase(phase) || any;
+    if (any)
+        emit changed();
 }
 
 void Measurements::add(const Measurement& measurement) {
@@ -103,8 +152,11 @@ void Measurements::add(const Measurement& measurement) {
 
 void Measurements::add(const std::vector<LibraryEntry>& runs) {
     bool any = false;
-    for (const LibraryEntry& run : runs)
+    for (const LibraryEntry& run : runs) {
         any = (run.measurement && take(*run.measurement)) || any;
+        for (const Measurement& phase : run.phaseMeasurements)
+            any = takePhase(phase) || any;
+    }
     if (any)
         tellChange();
 }
@@ -161,45 +213,30 @@ bool Measurements::belongsTo(const Scenario& scenario, const Measurement& run) c
     return run.setupKey == key->second;
 }
 
+std::vector<const Measurement*> Measurements::matching(
+    const std::vector<Measurement>& runs, const Scenario& scenario, ArchitectureKind kind) const {
+    std::vector<const Measurement*> found;
+    for (const Measurement& run : runs)
+        if (run.architecture == kind && run.epochSeconds > 0 && belongsTo(scenario, run))
+            found.push_back(&run);
+    return found;
+}
+
 std::vector<const Measurement*> Measurements::runs(
     const Scenario& scenario, ArchitectureKind kind) const {
-    std::vector<const Measurement*> found;
-    for (const Measurement& measurement : m_all)
-        if (measurement.architecture == kind && measurement.epochSeconds > 0
-            && belongsTo(scenario, measurement))
-            found.push_back(&measurement);
+    std::vector<const Measurement*> found = matching(m_all, scenario, kind);
+    std::ranges::copy(matching(m_phases, scenario, kind), std::back_inserter(found));
     return found;
 }
 
 std::vector<MeasuredPoint> Measurements::points(
     const Scenario& scenario, ArchitectureKind kind) const {
-    return pointsOf(m_all, scenario, kind);
+    return pointsOfRuns(runs(scenario, kind), scenario, kind);
 }
 
 std::vector<MeasuredPoint> Measurements::simulatedPoints(
     const Scenario& scenario, ArchitectureKind kind) const {
-    return pointsOf(m_simulated, scenario, kind);
-}
-
-std::vector<MeasuredPoint> Measurements::pointsOf(
-    const std::vector<Measurement>& runs, const Scenario& scenario, ArchitectureKind kind) const {
-    std::map<int, std::vector<double>> byWorkers;
-    std::map<int, double> throughputSums;
-    for (const Measurement& run : runs)
-        if (run.architecture == kind && run.epochSeconds > 0 && belongsTo(scenario, run)) {
-            byWorkers[run.workers].push_back(run.epochSeconds);
-            throughputSums[run.workers] += run.samplesPerSecond;
-        }
-    Scenario variant = scenario;
-    variant.architecture.kind = kind;
-    std::vector<MeasuredPoint> points;
-    for (const auto& [workers, seconds] : byWorkers) {
-        points.push_back(pointOf(workers, seconds));
-        if (hasDeterministicTiming(variant)) // repeats differ only in their number of epochs
-            points.back().halfInterval = 0;
-        points.back().samplesPerSecond = throughputSums[workers] / points.back().runs;
-    }
-    return points;
+    return pointsOfRuns(matching(m_simulated, scenario, kind), scenario, kind);
 }
 
 const Measurement* Measurements::newest(const Scenario& scenario, ArchitectureKind kind) const {

@@ -16,7 +16,6 @@
 
 namespace ringside {
 
-class RunStore;
 class Session;
 
 /// Repeats at one number of workers.
@@ -31,9 +30,6 @@ struct MeasuredPoint {
 /// Mean and half of its 95 % interval.
 MeasuredPoint pointOf(int workers, const std::vector<double>& epochSeconds);
 
-/// Whether the run is no measurement because somebody changed it while it went on.
-bool wasChangedByHand(const RunStore& run);
-
 /// The measurements of all kept runs.
 class Measurements : public QObject {
     Q_OBJECT
@@ -42,10 +38,13 @@ public:
 
     /// Adds those of the library.
     void add(const std::vector<LibraryEntry>& runs);
-    /// Adds every run of a session that has come to its end, also one that was opened.
+    /// Adds every run of a session when it ends or is replaced, also one that was opened.
     void follow(const Session& session);
     /// A run that is known already counts once.
     void add(const Measurement& measurement);
+    /// Phases only count in runs() and points(). Phases of one run with the same settings count
+    /// once, and not at all beside the whole run.
+    void addPhases(const std::vector<Measurement>& phases);
     const std::vector<Measurement>& all() const { return m_all; }
 
     /// Marks these runs as chosen by the user, as for an export, rather than taken from the
@@ -86,15 +85,18 @@ signals:
 
 private:
     bool take(const Measurement& measurement);
+    bool takePhase(const Measurement& phase);
     void tellChange();
     /// Whether `run` is `scenario` with another architecture or worker count. Caches the keys of
     /// the latest scenario: charts ask about it many times in a row.
     bool belongsTo(const Scenario& scenario, const Measurement& run) const;
-    std::vector<MeasuredPoint> pointsOf(const std::vector<Measurement>& runs,
+    std::vector<const Measurement*> matching(const std::vector<Measurement>& runs,
         const Scenario& scenario, ArchitectureKind kind) const;
     const Measurement* calibrationRun(const Scenario& scenario) const;
 
     std::vector<Measurement> m_all; ///< by startedAt
+    std::vector<Measurement> m_phases;
+    std::vector<Measurement> m_phasesInProgress; ///< of the session's run
     std::unordered_set<std::string> m_known; ///< what tells runs apart
     bool m_isSelection = false;
     mutable AdaptationScope m_scope = AdaptationScope::Comparison; ///< of m_keys

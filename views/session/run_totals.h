@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/results/run_verdict.h"
 #include "engine/trace/eager_accounts.h"
 #include "engine/trace/waits.h"
 
@@ -9,18 +10,27 @@
 
 namespace ringside {
 
-/// What all messages and states of a run add up to, so far. Times are cluster time.
-struct RunTotals {
-    /// Waits by cause, one a rank.
-    std::vector<WaitSums> waits;
-    std::vector<NodeAccount> accounts; ///< as the nodes told them; else counted from the events
-    /// [waiter][culprit] by rank, seconds; waits for no other node are left out.
-    std::vector<std::vector<double>> waitedFor;
-    /// By worker, in seconds: the straggler waits of all other workers that it caused.
-    std::vector<double> stragglerSeconds;
+/// Where the nodes' time went in a run or in one of its phases.
+struct TimeTotals {
+    std::vector<WaitSums> waits; ///< by rank
+    std::vector<NodeAccount> accounts; ///< by rank
     /// By worker: its mean compute time relative to the median worker; 0 until that is known.
     std::vector<double> slowdowns;
-    Time elapsed; ///< the part of the run that these totals cover
+    Time elapsed; ///< the time that these totals cover
+};
+
+struct PhaseSummary : TimeTotals {
+    double steps = 0; ///< gradients per worker
+    double stepSeconds = 0; ///< see PhaseTotals::stepSeconds()
+    RunVerdict verdict;
+};
+
+/// What all messages and states of a run add up to, so far. Times are cluster time. The accounts
+/// are the nodes' own, or else counted from the events.
+struct RunTotals : TimeTotals {
+    std::vector<PhaseSummary> phases;
+    /// [waiter][culprit] by rank, seconds; waits for no other node are left out.
+    std::vector<std::vector<double>> waitedFor;
     /// [worker][place]: rounds in which the worker ended its compute as first, second, ...; equal
     /// times share the better place.
     std::vector<std::vector<std::int64_t>> places;

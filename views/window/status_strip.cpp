@@ -65,6 +65,7 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
     connect(charts, &ChartColumn::totalsChanged, this, [this, charts] {
         m_totals = charts->totals();
+        m_step = charts->step();
         if (m_totals)
             refresh();
     });
@@ -132,7 +133,7 @@ void StatusStrip::showRun() {
     else if (m_session.paused())
         m_text = tr("Paused. Press F6 to resume.");
     else
-        m_text = StatusSentence::ofRun(store, m_totals.get());
+        m_text = StatusSentence::ofRun(store, m_totals.get(), m_step);
 }
 
 QString StatusStrip::startWords() const {

@@ -44,6 +44,7 @@ private:
 
     const Session& m_session;
     std::shared_ptr<const RunTotals> m_totals;
+    std::optional<Step> m_step; ///< on screen; none = the newest
     QLabel* m_badge;
     QFrame* m_line; ///< the sign and the sentence
     QLabel* m_sign;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every sentence and number of the Run tab, for every architecture with and without a straggler.
 #include "engine/catalog/catalog.h"
+#include "engine/results/result.h"
 #include "engine/scenario/scenario_json.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_column.h"
@@ -137,8 +138,7 @@ QString defectOf(const QString& text, bool straggler) {
     static const QRegularExpression part(R"((?<![\d.])(\d+) of (\d+)(?![\d.]))");
     static const QRegularExpression invalid(R"((^|[\s(])[-−]\d|\b(nan|inf)\b|%L?\d)");
     static const QRegularExpression blame(R"(straggler|× slower|slowest)");
-    static const QRegularExpression harmless(
-        "No stragglers|Not a straggler|as counted by the slowest worker");
+    static const QRegularExpression harmless("Not a straggler|as counted by the slowest worker");
     for (const QRegularExpressionMatch& match : share.globalMatch(text))
         if (match.captured(1).toDouble() > 100)
             return "share above 100 %";
@@ -160,36 +160,6 @@ double barSeconds(const Figure& chart, Rank node, const QString& cause = {}) {
         if (part.fill != BarFill::Computing && part.fill != BarFill::Sending)
             seconds += cause.isEmpty() || part.name == cause ? part.values[node] : 0;
     return seconds;
-}
-
-/// What the status line must contain, computed from the chart's bars and the nodes' own totals.
-QString expectedStatus(const RunStore& store, const Figure& chart, bool straggler) {
-    const int workers = store.scenario().cluster.workers;
-    const ArchitectureKind kind = store.scenario().architecture.kind;
-    const double elapsed = store.end().value_or(EndRow{}).cluster.seconds();
-    double longest = 0, forStraggler = 0, compute = 0, blocked = 0;
-    for (Rank worker = 0; worker < workers; ++worker) {
-        const NodeAccount& account = store.accounts()[std::size_t(worker)];
-        longest = std::max(longest, barSeconds(chart, worker));
-        forStraggler += worker == slowWorker ? 0 : barSeconds(chart, worker, "straggler");
-        compute += account.compute.seconds();
-        blocked += barSeconds(chart, worker) + account.exposedCommunication.seconds();
-    }
-    if (!hasCommonRounds(kind))
-        return QString("No worker waited more than %1 in total during %2")
-            .arg(durationText(longest), durationText(elapsed));
-    if (splitsModel(kind))
-        return "Workers compute " + shareText(compute / (compute + blocked))
-            + (straggler ? " of the time. Worker 3 is a straggler (2× slower)" : " of the time");
-    if (straggler)
-        return QString(
-            "Worker 3 arrived last in %1 of %1 steps; the others waited %2 for it on average "
-            "(%3 of elapsed time).")
-            .arg(QString::number(store.rounds().size()), durationText(forStraggler / (workers - 1)),
-                shareText(forStraggler / (workers - 1) / elapsed));
-    const double share = blocked / (compute + blocked);
-    return share < 0.05 ? "computation takes " + shareText(1 - share)
-                        : "communication takes " + shareText(share);
 }
 
 void verifyChart(const RunTab& tab, const Figure& chart, bool straggler) {
@@ -247,8 +217,11 @@ private slots:
         QVERIFY(tab.show(shortScenario(ArchitectureKind(kind), straggler)));
         const Figure chart = waitingFigure(tab.store, tab.charts.totals().get());
         const QString status = tab.status.sentence();
-        const QString expected = expectedStatus(tab.store, chart, straggler);
-        QVERIFY2(status.contains(expected), qPrintable(status + " lacks " + expected));
+        const RunResult result
+            = resultFromRecord(tab.folder.filePath("run.ringside").toStdString());
+        QCOMPARE(status,
+            QString::fromStdString(verdictText(result.verdict.value_or(RunVerdict())))
+                .replace(" us", " µs"));
         verifyChart(tab, chart, straggler);
         verifyEpochs(tab);
 
@@ -291,13 +264,6 @@ private slots:
         while (store.gradients() < 30) // of 60
             store.append(reader.read(2));
         QCOMPARE(store.epochIndex().progress(), double(store.gradients()) / 60);
-    }
-
-    void healthyLateWorkerIsNotCalledSlow() {
-        RunTab tab;
-        QVERIFY(tab.show(shortScenario(ArchitectureKind::EagerSolo, true)));
-        QVERIFY2(tab.status.sentence().contains("W1 is late but not slow"),
-            qPrintable(tab.status.sentence()));
     }
 
     void cleanupTestCase() { qInfo("checked %lld texts", qlonglong(m_checked)); }

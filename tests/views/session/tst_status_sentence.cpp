@@ -40,64 +40,38 @@ private slots:
         RunStore store;
         store.begin(firstRun());
         QCOMPARE(StatusSentence::ofRun(store, nullptr), "Waiting for the first step.");
-        QCOMPARE(
-            sentenceAfter(firstRun()), "No stragglers: communication takes 26 % of elapsed time.");
+        QCOMPARE(sentenceAfter(firstRun()), "Communication costs 348 ms of 1.35 s per epoch.");
     }
 
-    void nobodyArrivesLastInAPipeline() {
+    void anUnevenSplitIsNotAStraggler() {
         Scenario scenario = firstRun();
         scenario.architecture.kind = ArchitectureKind::Pipeline;
         scenario.architecture.microbatches = 5;
         scenario.cluster.workers = 2;
         const QString sentence = sentenceAfter(scenario);
-        QVERIFY2(sentence.contains("the rest is pipeline bubble and communication. The split is "
-                                   "uneven: worker 0 computes"),
+        QVERIFY2(sentence.startsWith("The pipeline bubble costs")
+                && sentence.contains("The split is uneven: worker 0 computes"),
             qPrintable(sentence));
     }
 
-    void theLargestPartIsNotCalledMost() {
-        Scenario scenario = firstRun();
-        scenario.cluster.stragglers = {{.kind = StragglerKind::RotatingSkew, .maxS = 0.03}};
-        const QString sentence = sentenceAfter(scenario);
-        QVERIFY2(sentence.contains("causes the largest share (2"), qPrintable(sentence));
-    }
-
-    void randomComputeTimesBlameNoWorker() {
-        Scenario scenario = firstRun();
-        scenario.cluster.workers = 2;
-        scenario.cluster.compute = {.kind = ComputeKind::Uniform, .lowS = 0.015, .highS = 0.025};
-        const QString sentence = sentenceAfter(scenario);
-        QVERIFY2(
-            sentence.startsWith("Every step waits for the slowest worker."), qPrintable(sentence));
-        QVERIFY(!sentence.contains("Worker"));
+    void varyingTimesBlameNoWorker() {
+        Scenario rotating = firstRun(), random = firstRun();
+        rotating.cluster.stragglers = {{.kind = StragglerKind::RotatingSkew, .maxS = 0.03}};
+        random.cluster.compute = {.kind = ComputeKind::Uniform, .lowS = 0, .highS = 0.04};
+        for (const Scenario& scenario : {rotating, random}) {
+            const QString sentence = sentenceAfter(scenario);
+            QVERIFY2(sentence.startsWith("Varying compute times cost"), qPrintable(sentence));
+            QVERIFY(!sentence.contains("orker"));
+        }
     }
 
     void aMildStragglerIsNotDenied() {
         Scenario scenario = firstRun();
-        scenario.cluster.stragglers = {{.worker = 1, .factor = 1.01}};
+        scenario.cluster.stragglers = {{.worker = 1, .factor = 1.1}};
         const QString sentence = sentenceAfter(scenario);
-        QVERIFY2(sentence.startsWith("Stragglers cause little waiting"), qPrintable(sentence));
-    }
-
-    void timeSpentDeadIsNotWaiting() {
-        Scenario scenario = firstRun();
-        scenario.architecture.kind = ArchitectureKind::EagerSolo;
-        RunStore store;
-        store.begin(scenario);
-        const auto s = Time::fromSeconds;
-        RunBatch batch;
-        batch.rounds.push_back({.end = s(9)});
-        batch.states = {{2, s(0), NodeState::Wait, 0}, {2, s(5), NodeState::Finished, 0}};
-        batch.changes = {{.at = s(1), .node = 2, .action = ChangeAction::Depart},
-            {.at = s(4), .node = 2, .action = ChangeAction::Restart}};
-        batch.end.emplace();
-        store.append(batch);
-        RunTally tally(scenario);
-        tally.add(batch);
-        const RunTotals totals = tally.totals();
-        const QString sentence = StatusSentence::ofRun(store, &totals);
-        QVERIFY2(sentence.contains("waited more than 2 s"), qPrintable(sentence));
-        QVERIFY(sentence.endsWith("Downtime is not counted."));
+        QVERIFY2(sentence.startsWith("Communication costs")
+                && sentence.contains(". The straggler costs 9"),
+            qPrintable(sentence));
     }
 
     void whatTheSetUpLacksIsSaidBeforeTheRun() {

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/compute_history.h"
 
-#include "engine/scenario/architectures.h"
-#include "engine/scenario/model_partition.h"
 #include "engine/scenario/script_trace.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/stragglers.h"
 #include "views/portable/moment/stage_words.h"
 
 #include <QLocale>
@@ -54,16 +52,9 @@ ComputeHistory::ComputeHistory(const Scenario& scenario)
             for (const int body : script->bodiesOf(Rank(rank)))
                 m_workers[rank].stepLoads.push_back(seconds[std::size_t(body)]);
     }
-    if (!splitsModel(executedKind(scenario)) || !hasValidSplit(scenario))
-        return;
-    const ModelPartition partition(scenario);
-    for (std::size_t rank = 0; rank < m_workers.size(); ++rank) {
-        const GridPosition at = partition.grid().positionOf(Rank(rank));
-        double load = 0;
-        for (const PipelinePass& pass : stageSchedule(partition.grid(), at.stage))
-            load += partition.chunkTime(pass.kind, pass.chunk, at.tensorRank);
-        m_workers[rank].load = load > 0 ? load : 1;
-    }
+    const std::vector<double> loads = workerLoads(scenario);
+    for (std::size_t rank = 0; rank < m_workers.size(); ++rank)
+        m_workers[rank].load = loads[rank];
 }
 
 void ComputeHistory::add(const StateEvent& event) {

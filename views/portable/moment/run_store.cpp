@@ -43,6 +43,7 @@ void RunStore::begin(const Scenario& scenario) {
 void RunStore::setHead(const Scenario& scenario, const HostRow& host) {
     m_scenario = scenario;
     m_host = host;
+    m_phases = PhaseList(scenario, m_changes);
     const auto workers = static_cast<std::size_t>(std::max(scenario.cluster.workers, 0));
     const auto nodes = workers + static_cast<std::size_t>(std::max(serverCount(scenario), 0));
     m_nodes.resize(nodes);
@@ -67,7 +68,10 @@ void RunStore::appendTables(const RunBatch& batch) {
     appendRows(m_epochs, batch.epochs, m_told.epochs);
     appendRows(m_evaluations, batch.evaluations, m_told.evaluations);
     appendRows(m_notes, batch.notes, m_told.notes);
+    const std::size_t knownChanges = m_changes.size();
     appendRows(m_changes, batch.changes, m_told.changes);
+    for (const ChangeEvent& change : std::span(m_changes).subspan(knownChanges))
+        m_phases.add(change);
     if (!batch.accounts.empty())
         m_accounts = batch.accounts;
     if (!batch.rounds.empty())
@@ -153,6 +157,12 @@ std::optional<std::size_t> RunStore::indexOf(Step step) const {
     if (found == m_rounds.end() || found->step != step)
         return std::nullopt;
     return static_cast<std::size_t>(found - m_rounds.begin());
+}
+
+std::size_t RunStore::phaseOf(std::optional<Step> step) const {
+    const std::optional<std::size_t> index = step ? indexOf(*step) : std::nullopt;
+    return index ? m_phases.indexAt(m_rounds[*index].end - Time::fromPicoseconds(1))
+                 : m_phases.size() - 1;
 }
 
 RoundRow RunStore::shown(std::size_t index) const {

@@ -3,6 +3,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "engine/record/record.h"
+#include "engine/trace/phases.h"
 #include "engine/trace/wait_cycle.h"
 #include "views/portable/moment/round_slice.h"
 #include "views/portable/moment/stage_words.h"
@@ -51,6 +52,9 @@ public:
     const std::vector<NoteRow>& notes() const { return m_notes; }
     /// Faults and live changes.
     const std::vector<ChangeEvent>& changes() const { return m_changes; }
+    const PhaseList& phases() const { return m_phases; }
+    /// The phase in which a step ends; the last one if that step is not known.
+    std::size_t phaseOf(std::optional<Step>) const;
     const std::vector<NodeAccount>& accounts() const { return m_accounts; }
     /// Of a run over several; else none.
     const std::vector<MachineRow>& machines() const { return m_machines; }
@@ -112,6 +116,7 @@ private:
     std::vector<EvaluationRow> m_evaluations;
     std::vector<NoteRow> m_notes;
     std::vector<ChangeEvent> m_changes;
+    PhaseList m_phases;
     std::vector<NodeAccount> m_accounts;
     std::vector<NodeNow> m_nodes;
     std::vector<std::deque<StateEvent>> m_states; ///< per node, by time

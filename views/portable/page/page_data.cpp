@@ -3,6 +3,7 @@
 
 #include "engine/library/measurement.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/run_estimate.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/script_trace.h"
@@ -288,16 +289,17 @@ Json epochEnds(const PageRun& run) {
     return ends;
 }
 
-/// The model's epoch; 0 seconds if there is none, or the run was changed by hand.
+/// The model's mean epoch, with the changes of the run; 0 seconds if there is none.
 EpochEstimate estimateOf(const PageRun& run) {
     const RunStore& store = run.store;
-    const auto input = store.run() && !changedByHand(run.scenario(), store.changes())
-        ? modelInputOfRun(run.scenario(), *store.run(), store.host())
-        : std::nullopt;
-    if (input && store.run()->kind == RunKind::Simulated
-        && formulaEstimate(*input).source != EstimateSource::Formula)
+    const auto input
+        = store.run() ? modelInputOfRun(run.scenario(), *store.run(), store.host()) : std::nullopt;
+    if (!input
+        || (store.run()->kind == RunKind::Simulated
+            && formulaEstimate(*input).source != EstimateSource::Formula))
         return {}; // it would be compared with itself
-    return input ? estimateEpoch(*input) : EpochEstimate();
+    return estimateWithChanges(*input, store.changes(), static_cast<double>(store.epochs().size()))
+        .value_or(EpochEstimate());
 }
 
 Json nodeNames(const PageRun& run) {

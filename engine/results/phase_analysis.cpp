@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/results/phase_analysis.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/script_trace.h"
+#include "engine/scenario/stragglers.h"
+#include "engine/scenario/whole_epoch.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace ringside {
+
+namespace {
+
+/// A worker with this many times the median compute time is named in a verdict.
+constexpr double notablySlower = 1.25;
+/// Below this fraction of the time, a cost is not worth a verdict.
+constexpr double notableCost = 0.02;
+
+double lowerMedianOf(std::vector<double> values) {
+    if (values.empty())
+        return 0;
+    const auto middle = values.begin() + (std::ssize(values) - 1) / 2;
+    std::ranges::nth_element(values, middle);
+    return *middle;
+}
+
+double averageOf(const std::vector<double>& values) {
+    return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
+}
+
+std::vector<double> computeSecondsPerGradient(const PhaseTotals& totals) {
+    std::vector<double> seconds;
+    for (std::size_t worker = 0; worker < totals.gradients.size(); ++worker)
+        seconds.push_back(
+            totals.accounts[worker].compute.seconds() / std::max(totals.gradients[worker], 1.0));
+    return seconds;
+}
+
+bool hasMeasuredTimes(const Scenario& scenario, RunKind kind) {
+    return kind != RunKind::Simulated && scenario.cluster.compute.kind == ComputeKind::Measured;
+}
+
+/// The simulator has neither a real network nor a user's Python code.
+bool canBeSimulated(const Phase& phase) {
+    const Scenario& scenario = phase.scenario;
+    return scenario.cluster.emulate && !phase.isDisrupted()
+        && (!scenario.python || scriptOf(scenario));
+}
+
+RunVerdict::Unit verdictUnit(const Scenario& scenario, const RunRow& run) {
+    if (isTimingStudy(scenario) || scriptOf(scenario) || run.stepsPerEpoch < 1)
+        return RunVerdict::Unit::PerStep;
+    const bool countsRounds = isEager(scenario.architecture.kind) && !hasSampleEpochs(scenario);
+    return countsRounds || wholeEpochFactor(scenario, run.samples) > 1
+        ? RunVerdict::Unit::PerFullEpoch
+        : RunVerdict::Unit::PerEpoch;
+}
+
+} // namespace
+
+std::optional<SharedCores> sharedCores(const RunContext& context, int nodes) {
+    std::vector<MachineRow> machines = context.machines;
+    if (machines.empty())
+        machines.push_back({.cores = context.hostCores, .lastNode = nodes - 1});
+    SharedCores worst{1, 1};
+    for (const MachineRow& machine : machines)
+        if (const int processes = machine.lastNode - machine.firstNode + 1;
+            machine.cores > 0 && processes * worst.cores > worst.processes * machine.cores)
+            worst = {processes, machine.cores};
+    return worst.processes > worst.cores ? std::optional(worst) : std::nullopt;
+}
+
+bool tracedCausesHold(const Phase& phase, RunKind kind) {
+    const Scenario& scenario = phase.scenario;
+    return scenario.cluster.emulate && !phase.isDisrupted()
+        && (scenario.cluster.workers < 2
+            || (!hasMeasuredTimes(scenario, kind) && withoutStragglers(scenario) == scenario));
+}
+
+PhaseAnalysis::PhaseAnalysis(const Phase& phase, const PhaseTotals& totals,
+    const RunContext& context, Counterfactuals* counterfactuals)
+    : m_phase(phase)
+    , m_totals(totals)
+    , m_context(context)
+    , m_counterfactuals(canBeSimulated(phase) ? counterfactuals : nullptr)
+    , m_computeSeconds(computeSecondsPerGradient(totals))
+    , m_batchSeconds(workerLoads(phase.scenario))
+    , m_scenario(phase.scenario) {
+    for (std::size_t worker = 0; worker < m_batchSeconds.size(); ++worker)
+        m_batchSeconds[worker] = m_computeSeconds[worker] / m_batchSeconds[worker]
+            / m_scenario.training.accumulationSteps;
+    if (usesMeasuredTimes())
+        m_scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = normalBatchSeconds()};
+    m_normal = withoutStragglers(m_scenario);
+}
+
+bool PhaseAnalysis::usesMeasuredTimes() const {
+    return hasMeasuredTimes(m_phase.scenario, m_context.run.kind);
+}
+
+/// In steps of half a percent, so that a running mean does not need a new simulation every time.
+double PhaseAnalysis::normalBatchSeconds() const {
+    constexpr double resolution = 0.005;
+    const double seconds = std::max(lowerMedianOf(m_batchSeconds), 1e-9);
+    return std::exp(std::round(std::log(seconds) / resolution) * resolution);
+}
+
+std::vector<Rank> PhaseAnalysis::slowerOnAverage() const {
+    if (!usesMeasuredTimes() && !computeTimesVary(m_scenario))
+        return slowerWorkers(m_scenario);
+    std::vector<Rank> slower;
+    const double median = lowerMedianOf(m_batchSeconds);
+    for (std::size_t worker = 0; worker < m_batchSeconds.size(); ++worker)
+        if (m_batchSeconds[worker] >= notablySlower * median)
+            slower.push_back(static_cast<Rank>(worker));
+    return slower;
+}
+
+const Counterfactual* PhaseAnalysis::simulated(
+    const Scenario& scenario, PhaseTracker::Tracing tracing, Step maxSteps) const {
+    return m_counterfactuals ? m_counterfactuals->of(scenario, m_context.run, tracing, maxSteps)
+                             : nullptr;
+}
+
+AttributedWaits PhaseAnalysis::waits(PhaseTracker::Tracing tracing) const {
+    using Tracing = PhaseTracker::Tracing;
+    if (tracedCausesHold(m_phase, m_context.run.kind))
+        return tracedWaits(m_totals, tracing != Tracing::None);
+    if (m_totals.stepSeconds() <= 0)
+        return waitsWithoutCause(m_totals);
+    if (tracing != Tracing::CausesAndCulprits)
+        tracing = hasOnlyLinkWaits(m_normal) ? Tracing::None : Tracing::Causes;
+    const Counterfactual* normal = simulated(m_normal, tracing);
+    if (!normal)
+        return waitsWithoutCause(m_totals);
+    std::vector<Rank> slower = usesMeasuredTimes() ? slowerOnAverage() : slowerWorkers(m_scenario);
+    if (slower.empty()) { // measured times differ from step to step
+        slower.resize(m_computeSeconds.size());
+        std::iota(slower.begin(), slower.end(), 0);
+    }
+    return waitsAgainst(*normal, m_totals, slower);
+}
+
+/// A script's first step includes its setup.
+double PhaseAnalysis::stepSeconds() const {
+    return scriptOf(m_scenario) ? m_totals.steadyStepSeconds : m_totals.stepSeconds();
+}
+
+std::optional<double> PhaseAnalysis::stepSecondsOf(const Scenario& variant, Step maxSteps) const {
+    const Counterfactual* result = simulated(variant, PhaseTracker::Tracing::None, maxSteps);
+    if (!result)
+        return std::nullopt;
+    return scriptOf(variant) ? result->steadyStepSeconds() : result->stepSeconds(m_totals);
+}
+
+/// No step can be shorter than this, and with free links and constant times most take this long.
+double PhaseAnalysis::computeBoundSeconds() const {
+    if (workersRunSameSteps(m_scenario))
+        return std::ranges::max(m_computeSeconds);
+    double rate = 0;
+    for (const double seconds : m_computeSeconds)
+        rate += 1 / seconds;
+    return static_cast<double>(m_computeSeconds.size()) / rate;
+}
+
+std::optional<double> PhaseAnalysis::communicationSeconds(double stragglerSeconds) const {
+    const double atMost = stepSeconds() - computeBoundSeconds();
+    if (atMost <= stragglerSeconds || scriptOf(m_scenario))
+        return std::nullopt; // not the largest cost, or too slow to simulate once more
+    const bool varies = computeTimesVary(m_scenario);
+    const bool hasStages = gridOf(m_scenario).stages > 1;
+    const bool hasUpdates = serverCount(m_scenario) > 0 && m_scenario.architecture.updateS > 0;
+    if (!varies && !hasStages && !hasUpdates) // measured times vary with free links too
+        return usesMeasuredTimes() && m_scenario == m_normal
+            ? stepSeconds() - std::max(stragglerSeconds, 0.0) - lowerMedianOf(m_computeSeconds)
+            : atMost;
+    const Step stepsOfPipeline = m_context.run.steps < 8 ? 1 : 2; // they are all alike
+    const auto free
+        = stepSecondsOf(withFreeLinks(m_scenario), hasStages && !varies ? stepsOfPipeline : 0);
+    return free ? std::optional(stepSeconds() - *free) : std::nullopt;
+}
+
+/// The idle time that remains with free links and without stragglers.
+std::optional<double> PhaseAnalysis::bubbleSeconds() const {
+    if (gridOf(m_scenario).stages < 2)
+        return std::nullopt;
+    const Counterfactual* free = simulated(
+        withFreeLinks(m_normal), PhaseTracker::Tracing::None, m_context.run.steps < 8 ? 1 : 2);
+    if (!free)
+        return std::nullopt;
+    return free->steadyStepSeconds() - averageOf(computeSecondsPerGradient(free->totals()));
+}
+
+bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
+    Scenario synchronous = m_scenario;
+    synchronous.architecture = {};
+    if (m_scenario.architecture.collective == Collective::RecursiveDoubling)
+        synchronous.architecture.kind = ArchitectureKind::RecursiveDoubling;
+    const std::optional<double> seconds = stepSecondsOf(synchronous);
+    if (!seconds || m_totals.contributions == 0)
+        return false;
+    const auto contributions = static_cast<double>(m_totals.contributions);
+    verdict.kind = RunVerdict::Kind::EagerSaving;
+    verdict.costSeconds = *seconds - stepSeconds();
+    verdict.staleShare = static_cast<double>(m_totals.stale) / contributions;
+    verdict.skippedShare = static_cast<double>(m_totals.skipped) / contributions;
+    return true;
+}
+
+bool PhaseAnalysis::findLargestCost(RunVerdict& verdict) const {
+    using Kind = RunVerdict::Kind;
+    double largest = notableCost * stepSeconds();
+    Kind kind = Kind::Computation;
+    const auto consider = [&](Kind cause, std::optional<double> seconds) {
+        if (seconds > largest) {
+            largest = *seconds;
+            kind = cause;
+        }
+    };
+    if (!tracedCausesHold(m_phase, m_context.run.kind)) {
+        const std::optional<double> normal = stepSecondsOf(m_normal);
+        if (!normal)
+            return false;
+        // With random times, some worker is slower on average by chance.
+        const bool byChance = computeTimesVary(m_scenario)
+            && std::ranges::count(
+                   m_scenario.cluster.stragglers, StragglerKind::Fixed, &Straggler::kind)
+                == 0;
+        verdict.stragglers = byChance      ? 0
+            : computeTimesVary(m_scenario) ? std::max(2, static_cast<int>(slowerOnAverage().size()))
+                                           : static_cast<int>(slowerOnAverage().size());
+        verdict.stragglerSeconds = stepSeconds() - *normal;
+        consider(verdict.stragglers > 0 ? Kind::Stragglers : Kind::VaryingTimes,
+            verdict.stragglerSeconds);
+    }
+    consider(Kind::Communication, communicationSeconds(verdict.stragglerSeconds.value_or(0)));
+    consider(Kind::Bubble, bubbleSeconds());
+    if (serverCount(m_scenario) > 0 && m_scenario.architecture.updateS > 0) {
+        Scenario instant = m_scenario;
+        instant.architecture.updateS = 0;
+        if (const std::optional<double> seconds = stepSecondsOf(instant))
+            consider(Kind::ServerUpdates, stepSeconds() - *seconds);
+    }
+    if (kind == Kind::Computation && scriptOf(m_scenario))
+        return false;
+    verdict.kind = kind;
+    verdict.costSeconds
+        = kind == Kind::Computation ? verdict.computeShare * stepSeconds() : largest;
+    if (kind == Kind::Bubble)
+        noteUnevenSplit(verdict);
+    return true;
+}
+
+void PhaseAnalysis::noteUnevenSplit(RunVerdict& verdict) const {
+    const std::vector<double> loads = workerLoads(m_scenario);
+    const auto largest = std::ranges::max_element(loads);
+    if (const double factor = *largest / lowerMedianOf(loads); factor >= notablySlower) {
+        verdict.slowest = static_cast<Rank>(largest - loads.begin());
+        verdict.slowestFactor = factor;
+    }
+}
+
+void PhaseAnalysis::noteBusyCores(RunVerdict& verdict) const {
+    verdict.sharedCores = sharedCores(m_context, static_cast<int>(m_totals.accounts.size()));
+    constexpr double notablyBusy = 1.5;
+    const double calibrated = m_context.run.calibratedComputeS;
+    if (calibrated > 0 && lowerMedianOf(m_batchSeconds) >= notablyBusy * calibrated
+        && m_scenario == m_normal)
+        verdict.slowerThanCalibrated = lowerMedianOf(m_batchSeconds) / calibrated;
+}
+
+void PhaseAnalysis::noteAwaitedWorker(RunVerdict& verdict) const {
+    if (scriptOf(m_scenario))
+        return; // its ranks may have different work
+    std::vector<Time> waitedFor(m_batchSeconds.size());
+    for (const Blame& entry : m_totals.blame.entries())
+        if (entry.waiter < verdict.workers && entry.culprit >= 0 && entry.culprit < verdict.workers)
+            waitedFor[static_cast<std::size_t>(entry.culprit)] += entry.waited;
+    const auto most = std::ranges::max_element(waitedFor);
+    const auto worker = static_cast<std::size_t>(most - waitedFor.begin());
+    const double factor = m_batchSeconds[worker] / lowerMedianOf(m_batchSeconds);
+    if (*most > Time{} && factor >= notablySlower) {
+        verdict.slowest = static_cast<Rank>(worker);
+        verdict.slowestFactor = factor;
+    }
+}
+
+RunVerdict PhaseAnalysis::verdict() const {
+    RunVerdict verdict;
+    verdict.workers = m_scenario.cluster.workers;
+    verdict.servers = serverCount(m_scenario);
+    verdict.unit = verdictUnit(m_scenario, m_context.run);
+    if (m_phase.isDisrupted()) {
+        verdict.kind = RunVerdict::Kind::Disrupted;
+        verdict.disruption = m_phase.disruptions.back();
+        return verdict;
+    }
+    if (stepSeconds() <= 0 || (canBeSimulated(m_phase) && !m_counterfactuals))
+        return verdict;
+    double compute = 0, all = 0;
+    for (const NodeAccount& account : std::span(m_totals.accounts).first(m_computeSeconds.size())) {
+        compute += account.compute.seconds();
+        all += m_totals.isWholeRun
+            ? m_totals.duration.seconds()
+            : (account.compute + account.exposedCommunication + account.wait + account.update)
+                  .seconds();
+    }
+    verdict.computeShare = all > 0 ? compute / all : 0;
+    if (m_scenario.cluster.emulate && m_totals.duration > Time{})
+        verdict.serverLinkBusy
+            = std::min(1.0, m_totals.serverLinkBusy.seconds() / m_totals.duration.seconds());
+    const bool isEagerRun = isEager(m_scenario.architecture.kind) && verdict.workers > 1;
+    if (!m_counterfactuals || !(isEagerRun ? findEagerSaving(verdict) : findLargestCost(verdict))) {
+        verdict.kind = RunVerdict::Kind::Observed;
+        if (!m_scenario.cluster.emulate)
+            noteBusyCores(verdict);
+        noteAwaitedWorker(verdict);
+    }
+    const RunRow& run = m_context.run;
+    const double steps = verdict.unit == RunVerdict::Unit::PerStep
+        ? 1
+        : static_cast<double>(run.stepsPerEpoch) * wholeEpochFactor(m_scenario, run.samples);
+    verdict.totalSeconds = steps * stepSeconds();
+    verdict.costSeconds *= steps;
+    if (verdict.stragglerSeconds)
+        *verdict.stragglerSeconds *= steps;
+    return verdict;
+}
+
+} // namespace ringside

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/results/phase_totals.h"
+
+#include "engine/scenario/architectures.h"
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+#include <utility>
+
+namespace ringside {
+
+namespace {
+
+/// In the order of NodeState.
+constexpr std::array stateTimes{&NodeAccount::wait, &NodeAccount::compute,
+    &NodeAccount::exposedCommunication, &NodeAccount::update};
+
+} // namespace
+
+bool workersRunSameSteps(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    return !isEager(settings.kind)
+        && !(updatesOnArrival(settings.kind) && settings.quota == Quota::Shared);
+}
+
+double PhaseTotals::meanGradients() const {
+    return std::accumulate(gradients.begin(), gradients.end(), 0.0)
+        / static_cast<double>(std::max<std::size_t>(gradients.size(), 1));
+}
+
+double PhaseTotals::stepSeconds() const {
+    return isWholeRun && meanGradients() > 0 ? duration.seconds() / meanGradients()
+                                             : steadyStepSeconds;
+}
+
+double PhaseTracker::Pace::period() const {
+    return lastCount > firstCount
+        ? (last - first).seconds() / static_cast<double>(lastCount - firstCount)
+        : 0;
+}
+
+void PhaseTracker::LinkUse::add(Time begin, Time end) {
+    auto after = recent.end();
+    while (after != recent.begin() && std::prev(after)->first > end)
+        --after;
+    auto first = after;
+    for (; first != recent.begin() && std::prev(first)->second >= begin; --first) {
+        begin = std::min(begin, std::prev(first)->first);
+        end = std::max(end, std::prev(first)->second);
+    }
+    recent.insert(recent.erase(first, after), {begin, end});
+    constexpr std::ptrdiff_t kept = 256; // messages arrive almost in order
+    if (std::ssize(recent) < 2 * kept)
+        return;
+    for (const auto& [from, to] : std::span(recent).first(kept))
+        earlier += to - from;
+    recent.erase(recent.begin(), recent.begin() + kept);
+}
+
+/// A message from a slower sender occupies the link for only a part of its transfer.
+Time PhaseTracker::LinkUse::busy(double bytesPerSecond) const {
+    Time sum = earlier;
+    for (const auto& [from, to] : recent)
+        sum += to - from;
+    return std::min(sum, transferTime({bytes}, {bytesPerSecond}));
+}
+
+PhaseTracker::PhaseTracker(const Scenario& scenario, Tracing tracing)
+    : m_phases(scenario)
+    , m_workers(std::max(scenario.cluster.workers, 0))
+    , m_nodes(m_workers + std::max(serverCount(scenario), 0))
+    , m_period(
+          hasLocalSteps(scenario.architecture.kind) ? std::max(1, scenario.architecture.period) : 1)
+    , m_tracing(tracing)
+    , m_states(static_cast<std::size_t>(m_nodes)) {
+    if (tracing != Tracing::None)
+        m_causes.emplace(scenario);
+    addPhase();
+}
+
+void PhaseTracker::addPhase() {
+    Sums& sums = m_sums.emplace_back();
+    for (Rank rank = 0; rank < m_nodes; ++rank)
+        sums.totals.accounts.push_back({.node = rank});
+    sums.totals.waits.resize(static_cast<std::size_t>(m_nodes));
+    sums.paces.resize(static_cast<std::size_t>(m_workers));
+    sums.servers.resize(static_cast<std::size_t>(m_nodes - m_workers));
+}
+
+template <typename Use>
+void PhaseTracker::forEachPart(Time begin, Time end, Use use) {
+    for (std::size_t phase = m_phases.indexAt(begin); begin < end; ++phase) {
+        const Time until = std::min(end, m_phases.endOf(phase));
+        use(m_sums[phase].totals, begin, until);
+        begin = until;
+    }
+}
+
+void PhaseTracker::change(const ChangeEvent& event) {
+    if (m_causes)
+        m_causes->change(event);
+    if (m_phases.add(event) && m_sums.size() < m_phases.size())
+        addPhase();
+}
+
+void PhaseTracker::message(const MessageEvent& event) {
+    if (m_causes)
+        m_causes->message(event);
+    const Rank server = std::max(event.from, event.to);
+    if (server < m_workers || server >= m_nodes || info(event.kind).control)
+        return;
+    LinkUse& link = m_sums[m_phases.indexAt(event.delivered)]
+                        .servers[static_cast<std::size_t>(server - m_workers)];
+    const Time begin = server == event.from ? event.start : event.firstBit;
+    link.add(begin, begin + (event.delivered - event.firstBit));
+    link.bytes += event.bytes.value;
+}
+
+void PhaseTracker::state(const StateEvent& event) {
+    if (event.node < 0 || event.node >= m_nodes)
+        return;
+    const auto rank = static_cast<std::size_t>(event.node);
+    m_now = std::max(m_now, event.at);
+    if (const auto before = std::exchange(m_states[rank], event);
+        before && before->state != NodeState::Finished)
+        forEachPart(before->at, event.at, [&](PhaseTotals& totals, Time begin, Time end) {
+            totals.accounts[rank].*stateTimes[static_cast<std::size_t>(before->state)]
+                += end - begin;
+        });
+    if (!m_causes)
+        return;
+    if (const auto wait = m_causes->stateAhead(event))
+        addWait(*wait);
+    // Bounds what the trace keeps, so that it stays in the processor's cache. Settling visits every
+    // node, so each should have some new rows.
+    if (++m_unsettled >= std::max(4096, 8 * m_nodes))
+        settle(false);
+}
+
+void PhaseTracker::step(const StepEvent& event) {
+    if (event.node < 0 || event.node >= m_workers)
+        return;
+    const std::size_t phase = m_phases.indexAt(event.done - Time::fromPicoseconds(1));
+    Pace& pace = m_sums[phase].paces[static_cast<std::size_t>(event.node)];
+    ++pace.count;
+    if (event.computeBegin < m_phases[phase].begin || (event.step + 1) % m_period != 0)
+        return;
+    if (pace.firstCount == 0) {
+        pace.firstCount = pace.count;
+        pace.first = event.done;
+    }
+    pace.lastCount = pace.count;
+    pace.last = event.done;
+}
+
+void PhaseTracker::contribution(const ContributionEvent& event) {
+    PhaseTotals& totals = m_sums[m_phases.indexAt(event.snapshot)].totals;
+    ++totals.contributions;
+    if (event.ages.empty())
+        ++totals.skipped;
+    else if (event.ages.back() > 0)
+        ++totals.stale;
+}
+
+void PhaseTracker::settle(bool all) {
+    m_unsettled = 0;
+    if (m_causes)
+        m_causes->settle(all, [this](const WaitInterval& wait) { addWait(wait); });
+}
+
+void PhaseTracker::addWait(const WaitInterval& wait) {
+    forEachPart(wait.begin, wait.end, [&](PhaseTotals& totals, Time begin, Time end) {
+        WaitInterval part = wait;
+        part.begin = begin;
+        part.end = end;
+        totals.waits[static_cast<std::size_t>(wait.node)] += part;
+        if (m_tracing == Tracing::CausesAndCulprits)
+            totals.blame.add(part);
+    });
+    if (onWait)
+        onWait(wait);
+}
+
+void PhaseTracker::finish(const EndRow& end, std::span<const NodeAccount> accounts) {
+    settle(true);
+    m_now = end.cluster;
+    m_finished = end.outcome == Outcome::Finished;
+    m_finalAccounts.assign(accounts.begin(), accounts.end());
+}
+
+/// The last phase gets what the earlier ones leave of the nodes' accounts.
+void PhaseTracker::useFinalAccounts(PhaseTotals& totals) const {
+    for (const NodeAccount& told : m_finalAccounts) {
+        if (told.node < 0 || told.node >= m_nodes)
+            continue;
+        const auto rank = static_cast<std::size_t>(told.node);
+        for (const auto time : stateTimes) {
+            Time rest = told.*time;
+            for (const Sums& earlier : std::span(m_sums).first(m_sums.size() - 1))
+                rest -= earlier.totals.accounts[rank].*time;
+            totals.accounts[rank].*time = std::max(rest, Time{});
+        }
+    }
+}
+
+void PhaseTracker::countGradients(PhaseTotals& totals, const std::vector<Pace>& paces) const {
+    double rate = 0;
+    for (std::size_t worker = 0; worker < paces.size(); ++worker) {
+        const double period = paces[worker].period();
+        Time accounted;
+        for (const auto time : stateTimes)
+            accounted += totals.accounts[worker].*time;
+        totals.periods.push_back(period);
+        totals.gradients.push_back(totals.isWholeRun || period <= 0
+                ? static_cast<double>(paces[worker].count)
+                : accounted.seconds() / period);
+        rate += period > 0 ? 1 / period : 0;
+    }
+    if (!paces.empty() && std::ranges::min(totals.periods) > 0)
+        totals.steadyStepSeconds = workersRunSameSteps(m_phases.last().scenario)
+            ? std::ranges::max(totals.periods)
+            : m_workers / rate;
+    // A worker ends with at most two gradients in progress; more were omitted from the file.
+    for (const NodeAccount& told : m_finalAccounts)
+        if (totals.isWholeRun && told.node >= 0 && told.node < m_workers
+            && told.gradients > paces[static_cast<std::size_t>(told.node)].count + 2)
+            totals.gradients[static_cast<std::size_t>(told.node)]
+                = static_cast<double>(told.gradients);
+}
+
+PhaseTotals PhaseTracker::totals(std::size_t phase) const {
+    const Sums& sums = m_sums[phase];
+    const ClusterSettings& cluster = m_phases[phase].scenario.cluster;
+    PhaseTotals totals = sums.totals;
+    totals.duration
+        = std::max(Time{}, std::min(m_now, m_phases.endOf(phase)) - m_phases[phase].begin);
+    totals.isWholeRun = m_finished && m_phases.size() == 1;
+    if (phase + 1 == m_phases.size())
+        useFinalAccounts(totals);
+    countGradients(totals, sums.paces);
+    for (Rank server = m_workers; server < m_nodes; ++server)
+        totals.serverLinkBusy = std::max(totals.serverLinkBusy,
+            sums.servers[static_cast<std::size_t>(server - m_workers)].busy(
+                *linkOf(cluster, nodeName(server, m_workers)).bandwidthBitsPerS / 8));
+    return totals;
+}
+
+} // namespace ringside

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/record/rows.h"
+#include "engine/trace/blame.h"
+#include "engine/trace/phases.h"
+
+#include <functional>
+#include <optional>
+#include <span>
+
+namespace ringside {
+
+/// What the events of one phase add up to.
+struct PhaseTotals {
+    Time duration;
+    /// Whether the phase is a whole run that finished, with its start-up and its end. Then the
+    /// counts below are exact; otherwise they follow from the steady state.
+    bool isWholeRun = false;
+    std::vector<NodeAccount> accounts; ///< by rank; only the four times of its states are set
+    std::vector<WaitSums> waits; ///< by rank, as WaitCauses traced them
+    BlameMatrix blame; ///< the same by culprit
+    std::vector<double> gradients; ///< by worker: those that the times of its account cover
+    std::vector<double> periods; ///< by worker: seconds per gradient in the steady state, or 0
+    /// Seconds in which the workers compute one gradient each on average, in the steady state; 0
+    /// if the phase is too short to tell.
+    double steadyStepSeconds = 0;
+    Time serverLinkBusy; ///< of the busiest server: it sends or receives
+    std::int64_t contributions = 0, stale = 0, skipped = 0; ///< eager-SGD: per worker and round
+
+    double meanGradients() const;
+    /// As steadyStepSeconds, but the mean of the whole run if the phase is one.
+    double stepSeconds() const;
+};
+
+/// Adds up the events of a run phase by phase. Memory does not grow with the number of steps.
+class PhaseTracker final : public TraceSink {
+public:
+    enum class Tracing : std::uint8_t { None, Causes, CausesAndCulprits };
+    PhaseTracker(const Scenario&, Tracing);
+
+    void message(const MessageEvent&) override;
+    void state(const StateEvent&) override;
+    void step(const StepEvent&) override;
+    void snapshot(const Snapshot&) override { }
+    void change(const ChangeEvent&) override;
+    void contribution(const ContributionEvent&) override;
+    /// Traces the waits that can be traced so far, or with `all` every wait that has ended.
+    void settle(bool all);
+    /// The run has ended. `accounts` are the nodes' own, which also cover rows that a very large
+    /// run file omits.
+    void finish(const EndRow&, std::span<const NodeAccount> accounts);
+    /// Called with every traced wait.
+    std::function<void(const WaitInterval&)> onWait;
+
+    const PhaseList& phases() const { return m_phases; }
+    PhaseTotals totals(std::size_t phase) const;
+
+private:
+    /// A worker's gradients, and the first and last of them that mark a full period.
+    struct Pace {
+        std::int64_t count = 0, firstCount = 0, lastCount = 0;
+        Time first, last;
+        double period() const;
+    };
+    /// The union of the times in which a server's messages pass its link.
+    struct LinkUse {
+        std::vector<std::pair<Time, Time>> recent; ///< disjoint, by time
+        Time earlier;
+        double bytes = 0;
+        void add(Time begin, Time end);
+        Time busy(double bytesPerSecond) const;
+    };
+    struct Sums {
+        PhaseTotals totals;
+        std::vector<Pace> paces; ///< by worker
+        std::vector<LinkUse> servers;
+    };
+
+    void addPhase();
+    void addWait(const WaitInterval&);
+    template <typename Use>
+    void forEachPart(Time begin, Time end, Use);
+    void useFinalAccounts(PhaseTotals&) const;
+    void countGradients(PhaseTotals&, const std::vector<Pace>&) const;
+
+    PhaseList m_phases;
+    int m_workers, m_nodes;
+    Step m_period; ///< steps after which the pattern of a run repeats
+    Tracing m_tracing;
+    std::optional<WaitCauses> m_causes;
+    std::vector<Sums> m_sums; ///< by phase
+    std::vector<std::optional<StateEvent>> m_states; ///< the latest, by rank
+    std::int64_t m_unsettled = 0;
+    Time m_now;
+    bool m_finished = false;
+    std::vector<NodeAccount> m_finalAccounts;
+};
+
+/// Whether all workers compute the same number of gradients, so that the slowest sets the pace.
+bool workersRunSameSteps(const Scenario&);
+
+} // namespace ringside

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/results/run_verdict.h"
+
+#include "engine/scenario/quantity_text.h"
+
+#include <nlohmann/json.hpp>
+
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+enum class VerdictPhrase : std::uint8_t {
+    PerEpoch,
+    PerFullEpoch,
+    PerStep,
+    Worker,
+    Server,
+    BeforeChange,
+    AfterChange,
+    TooFewSteps,
+    Frozen,
+    Dead,
+    LinkCut,
+    MessageLost,
+    FewCores,
+    OneCore,
+    BusyCores,
+    Observed,
+    WaitedFor,
+    Computation,
+    OneStraggler,
+    Stragglers,
+    VaryingTimes,
+    StragglerAdds,
+    StragglersAdd,
+    VaryingTimesAdd,
+    StragglerFree,
+    StragglersFree,
+    VaryingTimesFree,
+    Communication,
+    OnlyServerLink,
+    ServerLink,
+    ServerUpdates,
+    Bubble,
+    UnevenSplit,
+    EagerSaves,
+    EagerLoses,
+    EagerEqual,
+    EagerGradients,
+    Count
+};
+
+constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)> verdictPhrases{
+    "%1 per epoch",
+    "%1 per full epoch",
+    "%1 per step",
+    "worker %1",
+    "server %1",
+    "Before the first change: %1",
+    "After the change at %1: %2",
+    "Too few steps to tell what the time goes to.",
+    "No cost can be given while %1 is frozen.",
+    "No cost can be given without %1.",
+    "No cost can be given while the link between %1 and %2 is cut.",
+    "No cost can be given after a message from %1 to %2 was lost.",
+    "%1 processes share %2 cores, so waiting includes waiting for a core.",
+    "%1 processes share one core, so waiting includes waiting for that core.",
+    "A batch takes %1× as long as in the calibration, so the cores may be busy.",
+    "Workers compute for %1 of %2.",
+    "They wait mostly for %1, which computes %2× as long as the median.",
+    "Computation takes %1 of %2.",
+    "The straggler costs %1 of %2.",
+    "The stragglers cost %1 of %2.",
+    "Varying compute times cost %1 of %2.",
+    "The straggler costs %1.",
+    "The stragglers cost %1.",
+    "Varying compute times cost %1.",
+    "The straggler costs no time.",
+    "The stragglers cost no time.",
+    "Varying compute times cost no time.",
+    "Communication costs %1 of %2.",
+    "The server's link is busy %3 of the time, and communication costs %1 of %2.",
+    "A server's link is busy %3 of the time, and communication costs %1 of %2.",
+    "Server updates cost %1 of %2.",
+    "The pipeline bubble costs %1 of %2.",
+    "The split is uneven: %1 computes %2× as long as the median.",
+    "Eager-SGD saves %1 of a synchronous run's %2.",
+    "Eager-SGD adds %1 to a synchronous run's %2.",
+    "Eager-SGD saves nothing of a synchronous run's %1.",
+    "In its rounds, %1 of the gradients are stale and %2 are skipped.",
+};
+
+/// Differences below this fraction of the time are within the error of the extrapolation.
+constexpr double negligibleCost = 0.002;
+
+class VerdictWriter {
+public:
+    using enum VerdictPhrase;
+
+    VerdictWriter(const RunVerdict& verdict, const VerdictLanguage& language)
+        : m_verdict(verdict)
+        , m_language(language) { }
+
+    std::string text() const {
+        if (!m_verdict.since)
+            return sentences();
+        return *m_verdict.since > Time{}
+            ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), sentences()})
+            : phrase(BeforeChange, {sentences()});
+    }
+
+private:
+    std::string phrase(VerdictPhrase which, const std::vector<std::string>& values = {}) const {
+        const char* english = verdictPhrases[static_cast<std::size_t>(which)];
+        const std::string pattern = m_language.pattern ? m_language.pattern(english) : english;
+        std::string filled;
+        for (std::size_t i = 0; i < pattern.size(); ++i) {
+            const auto value = static_cast<std::size_t>(pattern[i + 1] - '1');
+            if (pattern[i] != '%' || value >= values.size()) {
+                filled += pattern[i];
+                continue;
+            }
+            filled += values[value];
+            ++i;
+        }
+        return filled;
+    }
+    std::string number(const std::string& english) const {
+        return m_language.number ? m_language.number(english) : english;
+    }
+    std::string seconds(double value) const { return number(timeText(value)); }
+    std::string share(double value) const {
+        const bool small = value > 0 && value < 0.0995;
+        return number(fixedText(100 * value, small ? 1 : 0) + " %");
+    }
+    std::string factor(double value) const { return number(fixedText(value, 1)); }
+    std::string perUnit(double value) const {
+        constexpr std::array units{PerEpoch, PerFullEpoch, PerStep};
+        return phrase(units[static_cast<std::size_t>(m_verdict.unit)], {seconds(value)});
+    }
+    std::string node(Rank rank) const {
+        return rank < m_verdict.workers
+            ? phrase(Worker, {std::to_string(rank)})
+            : phrase(Server, {std::to_string(rank - m_verdict.workers)});
+    }
+    std::string cost(VerdictPhrase which) const {
+        return phrase(which,
+            {seconds(m_verdict.costSeconds), perUnit(m_verdict.totalSeconds),
+                share(m_verdict.serverLinkBusy)});
+    }
+    VerdictPhrase byStragglers(
+        VerdictPhrase one, VerdictPhrase several, VerdictPhrase varying) const {
+        return m_verdict.stragglers == 0 ? varying : m_verdict.stragglers == 1 ? one : several;
+    }
+    std::string aboutSlowest(VerdictPhrase which) const {
+        return m_verdict.slowest == noRank
+            ? std::string()
+            : ' ' + phrase(which, {node(m_verdict.slowest), factor(m_verdict.slowestFactor)});
+    }
+
+    /// For a verdict that names another cost.
+    std::string aboutStragglers() const {
+        if (!m_verdict.stragglerSeconds)
+            return {};
+        if (*m_verdict.stragglerSeconds < negligibleCost * m_verdict.totalSeconds)
+            return ' ' + phrase(byStragglers(StragglerFree, StragglersFree, VaryingTimesFree));
+        return ' '
+            + phrase(byStragglers(StragglerAdds, StragglersAdd, VaryingTimesAdd),
+                {seconds(*m_verdict.stragglerSeconds)});
+    }
+
+    std::string disrupted() const {
+        constexpr std::array kinds{Frozen, Dead, LinkCut, MessageLost};
+        const Disruption& disruption = m_verdict.disruption;
+        return phrase(kinds[static_cast<std::size_t>(disruption.kind)],
+            {node(disruption.node), node(disruption.peer)});
+    }
+
+    std::string observed() const {
+        std::string cores;
+        if (const auto& shared = m_verdict.sharedCores)
+            cores = phrase(shared->cores == 1 ? OneCore : FewCores,
+                        {std::to_string(shared->processes), std::to_string(shared->cores)})
+                + ' ';
+        else if (m_verdict.slowerThanCalibrated > 0)
+            cores = phrase(BusyCores, {factor(m_verdict.slowerThanCalibrated)}) + ' ';
+        return cores
+            + phrase(Observed,
+                {seconds(m_verdict.computeShare * m_verdict.totalSeconds),
+                    perUnit(m_verdict.totalSeconds)})
+            + aboutSlowest(WaitedFor);
+    }
+
+    std::string eager() const {
+        const double saved = m_verdict.costSeconds;
+        const std::string synchronous = perUnit(m_verdict.totalSeconds + saved);
+        const std::string time = std::abs(saved) < negligibleCost * m_verdict.totalSeconds
+            ? phrase(EagerEqual, {synchronous})
+            : phrase(saved > 0 ? EagerSaves : EagerLoses, {seconds(std::abs(saved)), synchronous});
+        return time + ' '
+            + phrase(EagerGradients, {share(m_verdict.staleShare), share(m_verdict.skippedShare)});
+    }
+
+    std::string sentences() const {
+        switch (m_verdict.kind) {
+        case RunVerdict::Kind::TooFewSteps:
+            break;
+        case RunVerdict::Kind::Disrupted:
+            return disrupted();
+        case RunVerdict::Kind::Observed:
+            return observed();
+        case RunVerdict::Kind::Computation:
+            return cost(Computation) + aboutStragglers();
+        case RunVerdict::Kind::Stragglers:
+        case RunVerdict::Kind::VaryingTimes:
+            return cost(byStragglers(OneStraggler, Stragglers, VaryingTimes));
+        case RunVerdict::Kind::Communication:
+            return cost(m_verdict.serverLinkBusy < 0.5 ? Communication
+                           : m_verdict.servers == 1    ? OnlyServerLink
+                                                       : ServerLink)
+                + aboutStragglers();
+        case RunVerdict::Kind::ServerUpdates:
+            return cost(ServerUpdates) + aboutStragglers();
+        case RunVerdict::Kind::Bubble:
+            return cost(Bubble) + aboutSlowest(UnevenSplit) + aboutStragglers();
+        case RunVerdict::Kind::EagerSaving:
+            return eager();
+        }
+        return phrase(TooFewSteps);
+    }
+
+    const RunVerdict& m_verdict;
+    const VerdictLanguage& m_language;
+};
+
+} // namespace
+
+std::string verdictText(const RunVerdict& verdict, const VerdictLanguage& language) {
+    return VerdictWriter(verdict, language).text();
+}
+
+std::span<const char* const> verdictPatterns() {
+    return verdictPhrases;
+}
+
+nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
+    using Kind = RunVerdict::Kind;
+    const auto valueIf = [](bool known, double value) {
+        return known ? nlohmann::ordered_json(value) : nlohmann::ordered_json();
+    };
+    const bool eager = verdict.kind == Kind::EagerSaving;
+    return {{"kind", verdictKindIds[static_cast<std::size_t>(verdict.kind)]},
+        {"text", verdictText(verdict)}, {"since_s", verdict.since.value_or(Time{}).seconds()},
+        {"per", verdict.unit == RunVerdict::Unit::PerStep ? "step" : "whole_epoch"},
+        {"total_s", valueIf(verdict.kind >= Kind::Observed, verdict.totalSeconds)},
+        {"cost_s", valueIf(verdict.kind >= Kind::Computation && !eager, verdict.costSeconds)},
+        {"straggler_cost_s",
+            valueIf(verdict.stragglerSeconds.has_value(), verdict.stragglerSeconds.value_or(0))},
+        {"server_link_busy", valueIf(verdict.serverLinkBusy > 0, verdict.serverLinkBusy)},
+        {"saved_s", valueIf(eager, verdict.costSeconds)},
+        {"stale_share", valueIf(eager, verdict.staleShare)},
+        {"skipped_share", valueIf(eager, verdict.skippedShare)}};
+}
+
+} // namespace ringside

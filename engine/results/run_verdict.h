@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/trace/phases.h"
+
+#include <nlohmann/json_fwd.hpp>
+
+#include <array>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace ringside {
+
+struct SharedCores {
+    int processes = 0, cores = 0;
+};
+
+/// The largest cost of a phase of a run. A cost is the time that disappears without its cause, for
+/// the same samples. All times are seconds per `unit`.
+struct RunVerdict {
+    enum class Kind : std::uint8_t {
+        TooFewSteps,
+        Disrupted, ///< see `disruption`
+        Observed, ///< cannot be simulated, so no cause is claimed
+        Computation, ///< no cost is worth naming; `costSeconds` is the computation itself
+        Stragglers,
+        VaryingTimes,
+        Communication,
+        ServerUpdates,
+        Bubble,
+        EagerSaving ///< `costSeconds` is saved against a synchronous allreduce, and may be negative
+    };
+    enum class Unit : std::uint8_t {
+        PerEpoch,
+        PerFullEpoch, ///< all samples, which the run's own epochs do not process
+        PerStep
+    };
+
+    Kind kind = Kind::TooFewSteps;
+    Unit unit = Unit::PerEpoch;
+    int workers = 0, servers = 0;
+    std::optional<Time> since; ///< the start of the phase, if the run has several
+    double totalSeconds = 0, costSeconds = 0;
+    /// What the stragglers cost, if there are any and that is known; negative if they help.
+    std::optional<double> stragglerSeconds;
+    int stragglers = 0; ///< workers that are slower on average; 0 if times only vary
+    double serverLinkBusy = 0; ///< fraction of the time, for the busiest server
+    double staleShare = 0, skippedShare = 0; ///< of eager-SGD's contributions
+    double computeShare = 0; ///< of the workers' time
+    /// Observed: the worker that the others waited for most, if it is slower than the median.
+    /// Bubble: the worker with the largest part of the model, if the split is uneven.
+    Rank slowest = noRank;
+    double slowestFactor = 0;
+    Disruption disruption;
+    std::optional<SharedCores> sharedCores; ///< only without emulation
+    double slowerThanCalibrated = 0; ///< factor of a measured run's compute time, if it is notable
+};
+inline constexpr std::array<std::string_view, 10> verdictKindIds{"too-few-steps", "disrupted",
+    "observed", "computation", "stragglers", "varying-times", "communication", "server-updates",
+    "bubble", "eager-saving"};
+
+/// How to put a verdict into another language; by default it stays English.
+struct VerdictLanguage {
+    std::function<std::string(const char* pattern)> pattern; ///< one of verdictPatterns()
+    std::function<std::string(const std::string& number)> number; ///< "1.25 ms", "0.6 %"
+};
+/// One to three sentences: "The straggler costs 1 s of 2.34 s per epoch."
+std::string verdictText(const RunVerdict&, const VerdictLanguage& = {});
+/// All English patterns, with %1, %2 and %3 for their values.
+std::span<const char* const> verdictPatterns();
+
+nlohmann::ordered_json verdictToJson(const RunVerdict&);
+
+} // namespace ringside
