@@ -56,7 +56,7 @@ std::string modelLines(const RunResult& result) {
     std::string text = "epoch time: " + timeText(seconds) + ' ' + kind;
     const auto estimate = estimateOfRun(result);
     if (!estimate && modelInputOfRun(result.scenario, result.run, result.host))
-        return text + "; no prediction, because a node or link failed during the run\n";
+        return text + "; no prediction, because of a fault during the run\n";
     if (!estimate)
         return text
             + (isThisHost(result.host)

@@ -220,8 +220,8 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
                        : static_cast<double>(epochs.size()));
     if (!predicted)
         throw FileError(runPath
-            + " has no prediction to compare with, because a node was frozen or killed or a link "
-              "was cut during the run.");
+            + " has no prediction to compare with, because of a fault during the run, such as a "
+              "frozen or dead node.");
     const EpochEstimate& estimate = *predicted;
     found.model = estimate.epoch;
     found.modelSource = estimate.source;

@@ -24,6 +24,7 @@ enum class VerdictPhrase : std::uint8_t {
     Dead,
     LinkCut,
     MessageLost,
+    UnknownChange,
     FewCores,
     OneCore,
     BusyCores,
@@ -65,6 +66,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "No cost can be given without %1.",
     "No cost can be given while the link between %1 and %2 is cut.",
     "No cost can be given after a message from %1 to %2 was lost.",
+    "No cost can be given, because this old run file does not record the new setting.",
     "%1 processes share %2 cores, so waiting includes waiting for a core.",
     "%1 processes share one core, so waiting includes waiting for that core.",
     "A batch takes %1× as long as in the calibration, so the cores may be busy.",
@@ -172,7 +174,7 @@ private:
     }
 
     std::string disrupted() const {
-        constexpr std::array kinds{Frozen, Dead, LinkCut, MessageLost};
+        constexpr std::array kinds{Frozen, Dead, LinkCut, MessageLost, UnknownChange};
         const Disruption& disruption = m_verdict.disruption;
         return phrase(kinds[static_cast<std::size_t>(disruption.kind)],
             {node(disruption.node), node(disruption.peer)});

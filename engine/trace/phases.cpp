@@ -71,7 +71,7 @@ bool PhaseList::add(const ChangeEvent& change) {
     apply(change, next.disruptions);
     next.scenario = m_settings;
     for (const auto& [worker, factor] : m_slowFactors)
-        if (factor != 1 && factor != 0) // 0: the file does not record the factor
+        if (factor != 1)
             next.scenario.cluster.stragglers.push_back({.worker = worker, .factor = factor});
     if (next.scenario == last().scenario && next.disruptions == last().disruptions)
         return false;
@@ -84,6 +84,7 @@ bool PhaseList::add(const ChangeEvent& change) {
 void PhaseList::apply(const ChangeEvent& change, std::vector<Disruption>& disruptions) {
     const Disruption frozen{Disruption::Kind::Frozen, change.node};
     const Disruption dead{Disruption::Kind::Dead, change.node};
+    const Disruption unknown{Disruption::Kind::UnknownChange, change.node}; // in version 1 files
     switch (change.action) {
     case ChangeAction::Kill:
     case ChangeAction::Depart:
@@ -106,12 +107,15 @@ void PhaseList::apply(const ChangeEvent& change, std::vector<Disruption>& disrup
         return startDisruption(
             disruptions, {Disruption::Kind::MessageLost, change.node, change.peer});
     case ChangeAction::Slow:
+        if (change.factor == 0)
+            return startDisruption(disruptions, unknown);
         m_slowFactors[change.node] = change.factor;
         return;
     case ChangeAction::Set:
+        if (change.field.empty())
+            return startDisruption(disruptions, unknown);
         try {
-            if (!change.field.empty())
-                m_settings = withSetting(m_settings, change.field + '=' + change.value);
+            m_settings = withSetting(m_settings, change.field + '=' + change.value);
         } catch (const ScenarioError&) {
             return; // the run refused such a value too
         }

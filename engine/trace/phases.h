@@ -12,7 +12,7 @@ namespace ringside {
 
 /// A state of the cluster that no scenario describes, so that nothing can be predicted for it.
 struct Disruption {
-    enum class Kind : std::uint8_t { Frozen, Dead, LinkCut, MessageLost };
+    enum class Kind : std::uint8_t { Frozen, Dead, LinkCut, MessageLost, UnknownChange };
     Kind kind = Kind::Frozen;
     Rank node = noRank;
     Rank peer = noRank; ///< the other end of a link

@@ -80,8 +80,12 @@ WaitCauses::Conditions::Conditions(const Phase& phase) {
         const NodeOverride link = linkOf(cluster, nodeName(rank, cluster.workers));
         rate.push_back(*link.bandwidthBitsPerS / 8);
         latency.push_back(*link.latencyS);
-        canBeSlower.push_back(unknown
-            || std::ranges::count(phase.disruptions, Disruption{Disruption::Kind::Frozen, rank}));
+        canBeSlower.push_back(
+            unknown || std::ranges::any_of(phase.disruptions, [rank](const Disruption& one) {
+                return one.node == rank
+                    && (one.kind == Disruption::Kind::Frozen
+                        || one.kind == Disruption::Kind::UnknownChange);
+            }));
     }
     for (const Rank worker : slowerWorkers(phase.scenario))
         canBeSlower[static_cast<std::size_t>(worker)] = true;

@@ -117,6 +117,7 @@ private slots:
     void readsBack();
     void csvAndJsonAgree_data();
     void csvAndJsonAgree();
+    void waitsAddUp_data();
     void waitsAddUp();
     void writesWhatAnUnfinishedRecordHas();
     void namesWhatThereIs();
@@ -237,11 +238,21 @@ void Export::csvAndJsonAgree() {
     QVERIFY(bytesOf(path("out.csv")).find("_s") != std::string::npos);
 }
 
+void Export::waitsAddUp_data() {
+    QTest::addColumn<bool>("varies");
+    QTest::newRow("equal times") << false;
+    QTest::newRow("random times") << true;
+}
+
+/// With random times, only the totals have causes.
 void Export::waitsAddUp() {
+    QFETCH(bool, varies);
     Scenario scenario;
     scenario.architecture.kind = ArchitectureKind::Ps;
     scenario.cluster.workers = 3;
-    scenario.cluster.compute = {.kind = ComputeKind::Exponential, .meanS = 0.02};
+    scenario.cluster.compute = {.kind = varies ? ComputeKind::Exponential : ComputeKind::Fixed,
+        .seconds = varies ? 0 : 0.02,
+        .meanS = varies ? 0.02 : 0};
     scenario.training.steps = 30;
     std::filesystem::remove(path("waits"));
     simulate(scenario, {.recordPath = path("waits"), .version = "0"});
@@ -250,23 +261,22 @@ void Export::waitsAddUp() {
     for (const Json& row : exported("waits", path("waits"))) {
         QCOMPARE(timeOf(row["end_s"]) - timeOf(row["begin_s"]), timeOf(row["duration_s"]));
         const std::string cause = row["cause"].is_null() ? "" : row["cause"].get<std::string>();
-        const bool isOwnLink = cause == "L" || cause == "H";
+        QCOMPARE(cause.empty(), varies);
         QVERIFY(row["culprit"] != row["node"]);
-        QVERIFY(row["culprit"].is_null() == cause.empty()
-            || (isOwnLink && !row["link_peer"].is_null()));
+        QVERIFY(!row["culprit"].is_null() || !row["link_peer"].is_null());
         sums[row["node"].get<std::string>() + cause] += timeOf(row["duration_s"]);
     }
     const Json nodes = exported("nodes", path("waits"));
     for (Rank rank = 0; rank < 4; ++rank) {
         const auto at = static_cast<std::size_t>(rank);
         const std::string node = nodeName(rank, 3);
-        QCOMPARE(sums[node + 'S'], result.waits[at][0]);
-        QCOMPARE(sums[node + 'L'], result.waits[at][1]);
+        QCOMPARE(sums[varies ? node : node + 'L'],
+            varies ? result.accounts[at].wait : result.waits[at][1]);
         QCOMPARE(timeOf(nodes[at]["wait_straggler_s"]), result.waits[at][0]);
         QCOMPARE(timeOf(nodes[at]["wait_hub_s"]), result.waits[at][2]);
         QCOMPARE(timeOf(nodes[at]["compute_s"]), result.accounts[at].compute);
     }
-    QVERIFY(sums["worker-0S"] > Time{});
+    QCOMPARE(result.waits[0][0] > Time{}, varies);
 }
 
 void Export::writesWhatAnUnfinishedRecordHas() {

@@ -99,7 +99,8 @@ void Result::hasTheKeysOfTheContract() {
     const auto json = resultToJson(resultFromRecord(path("keys")));
     QCOMPARE(keysOf(json).join(' '),
         "kind version scenario steps_per_epoch cluster_s wall_s epoch_s mean_epoch_s whole_epoch_s "
-        "steps gradients samples_processed samples_per_s totals_complete nodes evaluations ledger "
+        "steps gradients samples_processed samples_per_s totals_complete verdict nodes evaluations "
+        "ledger "
         "processor_load replicas_identical weights_sha256 maths_variant calibration policy "
         "outcome time_dilation fidelity");
     QCOMPARE(keysOf(json["nodes"][0]).join(' '),
@@ -108,7 +109,7 @@ void Result::hasTheKeysOfTheContract() {
         "bytes_sent bytes_received messages_sent gradients memory_held_bytes memory_peak_bytes "
         "peak_microbatches activation_peak_bytes memory longest_late_streak "
         "longest_null_streak");
-    QCOMPARE(keysOf(json["nodes"][0]["wait_by_cause_s"]).join(' '), "S L H B P G C");
+    QCOMPARE(keysOf(json["nodes"][0]["wait_by_cause_s"]).join(' '), "S L H B P G U C");
     QCOMPARE(keysOf(json["nodes"][0]["memory"]).join(' '),
         "weights_bytes gradients_bytes optimizer_state_bytes activations_bytes buffers_bytes");
     QCOMPARE(keysOf(json["ledger"]).join(' '), "produced on_time late pending dropped cut");

@@ -29,7 +29,7 @@ Scenario analysedScenario(ArchitectureKind kind, std::vector<Straggler> straggle
 }
 
 Scenario onInstantLinks(Scenario scenario) {
-    scenario.cluster.bandwidthBitsPerS = scenario.cluster.betweenRacks.bandwidthBitsPerS = 1e14;
+    scenario.cluster.bandwidthBitsPerS = scenario.cluster.betweenRacks.bandwidthBitsPerS = 1e13;
     scenario.cluster.latencyS = scenario.cluster.betweenRacks.latencyS = 0;
     return scenario;
 }

@@ -378,7 +378,7 @@ void Waits::liveSlowdownMakesAStraggler() {
     trace.messages = {messageOf(1, 0, MessageKind::Chunk, 10, 12)};
     for (const std::int64_t slowedAt : {0, 20}) {
         WaitCauses causes(smallScenario(ArchitectureKind::Ring, 2));
-        causes.change({.at = ms(slowedAt), .node = 1, .action = ChangeAction::Slow});
+        causes.change({.at = ms(slowedAt), .node = 1, .action = ChangeAction::Slow, .factor = 2});
         feed(causes, trace);
         expect(causes.settle(true).at(0), 0, 10,
             slowedAt == 0 ? WaitCause::Straggler : WaitCause::Link, 1);

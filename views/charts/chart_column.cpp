@@ -47,6 +47,18 @@ void labelPoints(Figure& figure, const Scenario& scenario) {
     }
 }
 
+/// For the small panel below the chart of epoch times, which has the same readout.
+void shortenEpochHistory(Figure& figure) {
+    figure.note.clear();
+    figure.legend.clear();
+    figure.x.title.clear();
+    if (figure.series.size() > 1)
+        figure.subtitle = ChartColumn::tr("seconds; dashed: %1")
+                              .arg(figure.series[figure.series.size() - 2].name);
+    for (FigureSeries& series : figure.series)
+        series.endLabel.clear();
+}
+
 /// In pixels at the default font size.
 int minimumHeightOf(ChartKind kind) {
     if (kind == ChartKind::Accuracy || kind == ChartKind::Loss || kind == ChartKind::EpochHistory)
@@ -327,9 +339,9 @@ void ChartColumn::draw(ChartKind kind) {
             !readout.isEmpty())
             figure.note = readout;
     }
-    if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && panel(ChartKind::EpochTime)
+    if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && m_automatic.contains(kind)
         && !m_single)
-        figure.note.clear(); // the chart of epoch times has the same line
+        shortenEpochHistory(figure);
     if (kind == ChartKind::Waiting && !shown->isEnlarged())
         figure = withoutCauses(figure);
     shown->setWhole(whole);

@@ -174,7 +174,9 @@ QString epochReadout(const ShownPhase& phase, const Measurements& measurements) 
     const PhaseList& phases = store.phases();
     const std::optional<RunRow>& run = store.run();
     if (phases[phase.index].isDisrupted())
-        return LiveEpochText::tr("No prediction: a node or link has failed.");
+        return phases[phase.index].disruptions.back().kind == Disruption::Kind::UnknownChange
+            ? QString()
+            : LiveEpochText::tr("No prediction: a node or link has failed.");
     const std::optional<double> seconds = runningEpochSeconds(phase);
     if (!run || !seconds)
         return {};

@@ -131,8 +131,10 @@ bool Measurements::take(const Measurement& measurement) {
 bool Measurements::takePhase(const Measurement& phase) {
     const auto isSame
         = [&](const Measurement& known) { return haveSameRunAndSettings(known, phase); };
-    if (std::ranges::any_of(m_all, isSame) || std::ranges::any_of(m_phases, isSame))
+    if (std::ranges::any_of(m_all, isSame))
         return false;
+    if (const auto known = std::ranges::find_if(m_phases, isSame); known != m_phases.end())
+        return std::exchange(*known, phase).epochSeconds != phase.epochSeconds; // the run has grown
     m_phases.push_back(phase);
     return true;
 }
