@@ -8,6 +8,7 @@
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/timeline/timeline_words.h"
+#include "views/timeline/wait_finder.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -27,7 +28,10 @@ QString shareOf(Time part, Time whole) {
 QString accountText(const RunStore& store, Rank node) {
     for (const NodeAccount& account : store.accounts())
         if (account.node == node && account.finish.ps > 0)
-            return InspectorText::tr("Elapsed time: %1 (compute %2, sending %3, waiting %4).")
+            return (node < store.scenario().cluster.workers
+                    ? InspectorText::tr("Elapsed time: %1 (compute %2, sending %3, waiting %4).")
+                    : InspectorText::tr(
+                        "Elapsed time: %1 (compute %2, sending %3, receiving or waiting %4)."))
                 .arg(durationText(account.finish.seconds()),
                     shareOf(account.compute, account.finish),
                     shareOf(account.exposedCommunication, account.finish),
@@ -168,11 +172,12 @@ InspectorPage waitPage(const WaitInterval& wait, const RunStore& store, const Ro
               .arg(momentText(wait.begin, wait.end - wait.begin),
                   momentText(wait.end, wait.end - wait.begin), roundText(step))
         + shareOfRound(wait, store, step);
-    page.suspect = wait.culprit;
+    const Rank awaited = awaitedNode(wait);
+    page.suspect = awaited;
     InspectorRows rows(workers, beginOf(slice));
     rows.add(wait, step);
-    if (wait.culprit >= 0 && static_cast<std::size_t>(wait.culprit) < slice.states.size())
-        rows.add(slice.states[static_cast<std::size_t>(wait.culprit)], wait.begin, wait.end);
+    if (awaited >= 0 && static_cast<std::size_t>(awaited) < slice.states.size())
+        rows.add(slice.states[static_cast<std::size_t>(awaited)], wait.begin, wait.end);
     for (const MessageEvent& message : slice.messages)
         if (concerns(message, wait))
             rows.add(message);

@@ -3,6 +3,7 @@
 
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/timeline/wait_finder.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -99,15 +100,15 @@ void InspectorRows::add(const std::vector<StateEvent>& states, Time from, Time t
 }
 
 void InspectorRows::add(const WaitInterval& wait, Step step) {
-    const QString what = InspectorText::tr("wait: %1").arg(causeWord(wait.cause)),
+    const Rank awaited = awaitedNode(wait);
+    const QString what = word(nodeStateIds[static_cast<std::size_t>(NodeState::Wait)]),
                   node = shortName(wait.node, m_workers),
-                  culprit = wait.culprit == noRank ? QString() : shortName(wait.culprit, m_workers),
+                  peer = awaited == noRank ? QString() : shortName(awaited, m_workers),
                   round = QString::number(step + 1);
     m_rows.push_back({wait.begin,
-        {exact(wait.begin), what, node, culprit, round, {}, {}, {}, exact(wait.begin), {},
+        {exact(wait.begin), what, node, peer, round, {}, {}, {}, exact(wait.begin), {},
             exact(wait.end)},
-        {moment(wait.begin), what, node, culprit, lasting(wait.end - wait.begin), {}, {}, round,
-            {}}});
+        {moment(wait.begin), what, node, peer, lasting(wait.end - wait.begin), {}, {}, round, {}}});
 }
 
 void InspectorRows::moveTo(InspectorPage& page) {

@@ -78,16 +78,24 @@ static std::vector<LaneBox> walked(const Lanes& lanes, Rank node, const Timeline
     const auto pixel = [&](Time moment) {
         return std::clamp((axis.at(moment) - range.from) * scale, 0.0, width);
     };
+    const auto add = [&](Time begin, Time end, NodeState state, std::size_t index) {
+        const double left = pixel(begin), right = pixel(end);
+        if (right - left < columnWidth)
+            return gatherer.add(left, right, state);
+        gatherer.flush();
+        if (state != NodeState::Finished)
+            boxes.push_back({left, right, 0, 1, state, index});
+    };
     for (std::size_t i = indices.first; i < indices.second; ++i) {
         const LaneInterval interval = lanes.at(node, i);
-        const double left = pixel(interval.begin), right = pixel(interval.end);
-        if (right - left < columnWidth) {
-            gatherer.add(left, right, interval.state);
-            continue;
-        }
-        gatherer.flush();
-        if (interval.state != NodeState::Finished)
-            boxes.push_back({left, right, 0, 1, interval.state, i});
+        Time rest = interval.begin;
+        if (interval.state == NodeState::Wait)
+            for (const auto& [begin, end] : lanes.receiving(node, interval.begin, interval.end)) {
+                add(rest, begin, NodeState::Wait, i);
+                add(begin, end, NodeState::Send, i);
+                rest = end;
+            }
+        add(rest, interval.end, interval.state, i);
     }
     gatherer.flush();
     return boxes;

@@ -44,7 +44,7 @@ void Lanes::append(const RunBatch& batch) {
     for (std::size_t i = known; i < batch.states.size(); ++i)
         add(batch.states[i]);
     for (const MessageEvent& message : batch.messages)
-        m_now = std::max(m_now, message.delivered);
+        add(message);
     for (const RoundRow& round : batch.rounds)
         m_now = std::max(m_now, round.end);
     for (const StepEvent& step : batch.steps)
@@ -80,6 +80,25 @@ void Lanes::add(const StateEvent& event) {
         return;
     addRow(own, {at.ps, static_cast<std::uint64_t>(event.state), event.step});
     ++m_total;
+}
+
+void Lanes::add(const MessageEvent& message) {
+    m_now = std::max(m_now, message.delivered);
+    if (message.to < m_workers || message.to >= nodes() || info(message.kind).control
+        || message.delivered <= message.firstBit)
+        return;
+    std::vector<Reception>& receptions = m_lanes[static_cast<std::size_t>(message.to)].receptions;
+    const Time waitSoFar = receptions.empty() ? Time{} : receptions.back().waitAfter;
+    Reception added{message.firstBit, message.delivered, waitSoFar, {}};
+    if (!receptions.empty() && added.end < receptions.back().begin)
+        return; // a server records its messages in order of delivery
+    for (; !receptions.empty() && receptions.back().end >= added.begin; receptions.pop_back()) {
+        const Reception& last = receptions.back();
+        added = {
+            std::min(added.begin, last.begin), std::max(added.end, last.end), last.waitBefore, {}};
+    }
+    added.waitAfter = added.waitBefore + recordedWait(message.to, added.begin, added.end);
+    receptions.push_back(added);
 }
 
 void Lanes::addRow(Lane& lane, const Row& row) {
@@ -119,6 +138,15 @@ std::optional<std::size_t> Lanes::find(Rank node, Time moment) const {
     return after - 1;
 }
 
+std::vector<std::pair<Time, Time>> Lanes::receiving(Rank node, Time from, Time to) const {
+    const std::vector<Reception>& receptions = lane(node).receptions;
+    std::vector<std::pair<Time, Time>> parts;
+    for (auto next = std::ranges::upper_bound(receptions, from, {}, &Reception::end);
+         next != receptions.end() && next->begin < to; ++next)
+        parts.emplace_back(std::max(next->begin, from), std::min(next->end, to));
+    return parts;
+}
+
 StateSums Lanes::sums(Rank node, Time from, Time to) const {
     StateSums sums{};
     if (to <= from)
@@ -130,6 +158,25 @@ StateSums Lanes::sums(Rank node, Time from, Time to) const {
 }
 
 StateSums Lanes::sumsUntil(Rank node, Time moment) const {
+    StateSums sums = recordedSumsUntil(node, moment);
+    const std::vector<Reception>& receptions = lane(node).receptions;
+    if (receptions.empty())
+        return sums;
+    const auto next = std::ranges::upper_bound(receptions, moment, {}, &Reception::end);
+    const Time received = next == receptions.end()
+        ? receptions.back().waitAfter
+        : next->waitBefore + recordedWait(node, std::min(next->begin, moment), moment);
+    sums[static_cast<std::size_t>(NodeState::Send)] += received;
+    sums[static_cast<std::size_t>(NodeState::Wait)] += Time{} - received;
+    return sums;
+}
+
+Time Lanes::recordedWait(Rank node, Time from, Time to) const {
+    constexpr auto wait = static_cast<std::size_t>(NodeState::Wait);
+    return recordedSumsUntil(node, to)[wait] - recordedSumsUntil(node, from)[wait];
+}
+
+StateSums Lanes::recordedSumsUntil(Rank node, Time moment) const {
     const Lane& own = lane(node);
     if (own.rows.empty())
         return {};
@@ -160,6 +207,10 @@ void Lanes::forgetOldest() {
         own.marks.erase(own.marks.begin(), own.marks.begin() + static_cast<std::ptrdiff_t>(blocks));
         m_total -= static_cast<std::size_t>(rows);
         m_forgotten += rows;
+        if (!own.receptions.empty()) // the last one holds the total
+            own.receptions.erase(own.receptions.begin(),
+                std::ranges::upper_bound(own.receptions.begin(), own.receptions.end() - 1, m_first,
+                    {}, &Reception::end));
     }
 }
 

@@ -48,7 +48,11 @@ public:
     std::pair<std::size_t, std::size_t> range(Rank node, Time from, Time to) const;
     /// The interval that lasts at `moment`.
     std::optional<std::size_t> find(Rank node, Time moment) const;
-    /// What the node did between two moments, as far as it is kept.
+    /// The parts of [from, to) in which data arrives on a server's link, in order. None for a
+    /// worker.
+    std::vector<std::pair<Time, Time>> receiving(Rank node, Time from, Time to) const;
+    /// What the node did between two moments, as far as it is kept. The part of a server's wait in
+    /// which it is receiving counts as Send.
     StateSums sums(Rank node, Time from, Time to) const;
     /// The same from the run's begin: of two moments, the difference counts.
     StateSums sumsUntil(Rank node, Time moment) const;
@@ -64,13 +68,22 @@ private:
         std::uint64_t state : 3;
         Step step;
     };
+    /// Messages arrive without a gap from `begin` to `end`.
+    struct Reception {
+        Time begin, end;
+        Time waitBefore, waitAfter; ///< the server's wait within all receptions until then
+    };
     struct Lane {
+        std::vector<Reception> receptions; ///< servers only
         std::vector<Row> rows;
         std::vector<StateSums> marks; ///< before every 16th row: sums since the run's begin
     };
 
     const Lane& lane(Rank node) const { return m_lanes[static_cast<std::size_t>(node)]; }
     void add(const StateEvent& event);
+    void add(const MessageEvent& message);
+    StateSums recordedSumsUntil(Rank node, Time moment) const;
+    Time recordedWait(Rank node, Time from, Time to) const;
     static void addRow(Lane& lane, const Row& row);
     static bool goesOn(const Row& last, const StateEvent& event);
     void forgetOldest();

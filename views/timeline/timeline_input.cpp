@@ -130,7 +130,8 @@ std::optional<WaitInterval> TimelineView::waitAt(Rank node, Time moment) const {
     if (!index || m_axis.rounds() == 0)
         return std::nullopt;
     const LaneInterval interval = m_lanes.at(node, *index);
-    if (interval.state != NodeState::Wait || interval.open)
+    if (interval.state != NodeState::Wait || interval.open
+        || !m_lanes.receiving(node, moment, moment + Time{1}).empty())
         return std::nullopt;
     if (const auto found = m_finder.at(m_store, m_lanes, node, moment, m_axis.roundAt(moment)))
         return found;
@@ -206,7 +207,7 @@ QString TimelineView::factsAt(const QPointF& pixel) const {
     const auto index = lane && *lane < m_lanes.nodes() ? m_lanes.find(*lane, moment) : std::nullopt;
     if (!index)
         return {};
-    const QString facts = intervalFacts(*lane, m_lanes.at(*lane, *index), m_lanes.workers());
+    const QString facts = intervalFacts(*lane, m_lanes, *index, moment);
     const auto wait = waitAt(*lane, moment);
     return wait ? facts + u'\n' + waitSentence(*wait, m_lanes.workers()) : facts;
 }
@@ -325,7 +326,7 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
         layout.hasRoomForMessages() ? messagesOnScreen() : std::vector<MessageEvent>(),
         selectedMessage, m_store.machines(), currentRound()};
     paints.paintHeader(painter, subtitle, right, m_variantName);
-    paints.paintLegend(painter);
+    paints.paintLegend(painter, m_lanes.nodes() > m_lanes.workers());
     paints.paintScene(painter, scene);
     if (const QString words = sentence(); !words.isEmpty())
         paints.paintSentence(painter, words, right);

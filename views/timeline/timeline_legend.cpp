@@ -5,7 +5,7 @@
 
 namespace ringside {
 
-void TimelinePainter::paintLegend(QPainter& painter) const {
+void TimelinePainter::paintLegend(QPainter& painter, bool hasServers) const {
     constexpr double side = 12, gap = 14, toWord = 5;
     QRectF room = m_layout.key;
     if (room.isEmpty())
@@ -14,7 +14,9 @@ void TimelinePainter::paintLegend(QPainter& painter) const {
     painter.setPen(m_theme.text);
     for (const auto& [state, activity] : {std::pair{NodeState::Compute, Activity::Computing},
              {NodeState::Send, Activity::Sending}, {NodeState::Wait, Activity::Waiting}}) {
-        const QString word = activityWord(activity);
+        const QString word = hasServers && state == NodeState::Send
+            ? StageText::tr("sending (server: also receiving)")
+            : activityWord(activity);
         painter.fillRect(
             QRectF(room.left(), room.center().y() - side / 2, side, side), m_theme.fill(state));
         room.setLeft(room.left() + side + toWord);

@@ -53,7 +53,7 @@ public:
     void paintHeader(
         QPainter&, const QString& subtitle, double right, const QString& name = {}) const;
     /// The three states, where the layout has a key.
-    void paintLegend(QPainter&) const;
+    void paintLegend(QPainter&, bool hasServers) const;
     /// Describes the selection: over the title if it fits before `right`, otherwise at the bottom.
     void paintSentence(QPainter&, const QString&, double right) const;
     /// A sentence in the middle, while there are no lanes.

@@ -35,14 +35,20 @@ QString stateWord(NodeState state) {
     return Words::tr("finished");
 }
 
-QString linkSentence(const WaitInterval& wait, const QString& who, int workers) {
-    const QString from = shortName(wait.culprit, workers);
+QString messageSentence(const WaitInterval& wait, const QString& who, int workers) {
+    const QString other = shortName(wait.waitedFor(), workers);
+    if (wait.cause == WaitCause::Hub && wait.culprit != wait.node)
+        return wait.linkPeer == noRank
+            ? Words::tr("%1 for %2, which was applying an update.").arg(who, other)
+            : Words::tr("%1 for %2, whose link was busy.").arg(who, other);
     if (wait.linkPeer == noRank)
-        return Words::tr("%1 while %2 was sending.").arg(who, from);
-    if (wait.linkPeer == wait.node)
-        return Words::tr("%1 for a message in transit from %2.").arg(who, from);
-    return Words::tr("%1 while a message was in transit from %2 to %3.")
-        .arg(who, from, shortName(wait.linkPeer, workers));
+        return Words::tr("%1 for %2, which was sending.").arg(who, other);
+    if (wait.cause == WaitCause::Link && wait.culprit == wait.node)
+        return Words::tr("%1 for its own message to reach %2.").arg(who, other);
+    if (wait.cause == WaitCause::Hub || wait.linkPeer == wait.node)
+        return Words::tr("%1 for a message in transit from %2.").arg(who, other);
+    return Words::tr("%1 for %2, whose message to %3 was in transit.")
+        .arg(who, other, shortName(wait.linkPeer, workers));
 }
 
 /// A moment of cluster time, exact to a microsecond.
@@ -56,43 +62,39 @@ QString waitSentence(const WaitInterval& wait, int workers) {
     const QString who
         = Words::tr("%1 waited %2")
               .arg(shortName(wait.node, workers), durationText((wait.end - wait.begin).seconds()));
-    const QString culprit = wait.culprit == noRank ? QString() : shortName(wait.culprit, workers);
-    if (wait.lateStart && wait.cause == WaitCause::Hub)
-        return Words::tr("%1 for %2, which started computing later because %3 served it later.")
-            .arg(who, shortName(wait.linkPeer, workers), culprit);
-    if (wait.lateStart)
-        return Words::tr("%1 for %2, which started computing later because its data arrived later.")
-            .arg(who, culprit);
-    switch (wait.cause) {
-    case WaitCause::Compute:
-        return Words::tr("%1 for %2, which was computing at normal speed.").arg(who, culprit);
-    case WaitCause::Straggler:
-        return Words::tr("%1 for %2, which was still computing.").arg(who, culprit);
-    case WaitCause::Link:
-        return linkSentence(wait, who, workers);
-    case WaitCause::Hub:
-        if (wait.linkPeer == noRank)
-            return Words::tr("%1 for %2, which was applying an update.").arg(who, culprit);
-        return Words::tr("%1 in the queue of %2, which was serving other workers.")
-            .arg(who, culprit);
-    case WaitCause::Barrier:
-        if (wait.culprit == noRank)
-            return Words::tr("%1 until enough workers were ready.").arg(who);
-        return Words::tr("%1 until enough workers were ready; the last to finish computing was %2.")
-            .arg(who, culprit);
-    case WaitCause::Bubble:
-        return Words::tr("%1 in the pipeline bubble, while %2 was computing in another stage.")
-            .arg(who, culprit);
-    case WaitCause::Unexplained:
-        break;
-    }
-    return Words::tr("%1; the cause was not recorded.").arg(who);
+    if (wait.cause == WaitCause::Barrier)
+        return wait.culprit == noRank
+            ? Words::tr("%1 until enough workers were ready.").arg(who)
+            : Words::tr("%1 until enough workers were ready; the last to finish computing was %2.")
+                  .arg(who, shortName(wait.culprit, workers));
+    if (const Rank worker = computingWorker(wait); worker != noRank)
+        return Words::tr("%1 for %2, which was still computing.")
+            .arg(who, shortName(worker, workers));
+    if (wait.waitedFor() == noRank)
+        return Words::tr("%1; the run file does not show for whom.").arg(who);
+    if (wait.cause == WaitCause::Link || wait.cause == WaitCause::Hub)
+        return messageSentence(wait, who, workers);
+    return Words::tr("%1 for %2.").arg(who, shortName(wait.waitedFor(), workers));
 }
 
-QString intervalFacts(Rank node, const LaneInterval& interval, int workers) {
+QString intervalFacts(Rank node, const Lanes& lanes, std::size_t index, Time moment) {
+    LaneInterval interval = lanes.at(node, index);
+    QString state = stateWord(interval.state);
+    if (interval.state == NodeState::Wait)
+        for (const auto& [begin, end] : lanes.receiving(node, interval.begin, interval.end)) {
+            if (end <= moment) {
+                interval.begin = end;
+                continue;
+            }
+            const bool isReceiving = begin <= moment;
+            interval = {isReceiving ? begin : interval.begin, isReceiving ? end : begin,
+                interval.state, interval.step};
+            state = isReceiving ? activityWord(Activity::Receiving) : state;
+            break;
+        }
     const QString head
         = QStringLiteral("%1: %2, %3")
-              .arg(shortName(node, workers), stateWord(interval.state), roundText(interval.step));
+              .arg(shortName(node, lanes.workers()), state, roundText(interval.step));
     if (interval.open)
         return Words::tr("%1\nsince %2").arg(head, momentText(interval.begin));
     return Words::tr("%1\nstart %2, duration %3")
@@ -115,8 +117,10 @@ QString columnFacts(
               .arg(who)
               .arg(axis.step(first) + 1)
               .arg(axis.step(last) + 1);
-    return Words::tr("%1\n%2 % computing, %3 % sending, %4 % updating, %5 % waiting")
-        .arg(head)
+    const QString format = node < lanes.workers()
+        ? Words::tr("%1\n%2 % computing, %3 % sending, %4 % updating, %5 % waiting")
+        : Words::tr("%1\n%2 % computing, %3 % sending or receiving, %4 % updating, %5 % waiting");
+    return format.arg(head)
         .arg(percent(NodeState::Compute))
         .arg(percent(NodeState::Send))
         .arg(percent(NodeState::Update))
@@ -124,14 +128,15 @@ QString columnFacts(
 }
 
 QString timelineKey() {
-    QStringList lines{Words::tr("Dark: computing. Blue: sending. Yellow: waiting."),
+    QStringList lines{
+        Words::tr("Dark: computing. Blue: sending, or a server receiving. Yellow: waiting."),
         Words::tr("Drag the cursor to move within a step.")};
     lines << Words::tr("Dashed vertical line: a fault or setting change took effect.")
           << Words::tr("Line between lanes: a message (visible when zoomed in).")
           << Words::tr("A bar at the end of a message line shows how uncertain the arrival time "
                        "is. The machines' clocks are not exactly in sync.")
-          << Words::tr("Click a wait to see its cause. Scroll to zoom, drag to pan, double-click "
-                       "to reset.");
+          << Words::tr("Click a wait to see whom the node waits for. Scroll to zoom, drag to pan, "
+                       "double-click to reset.");
     return lines.join(u'\n');
 }
 

@@ -8,10 +8,12 @@
 
 namespace ringside {
 
-/// "W1 waited 12.3 ms for W3, which was still computing."
+/// "W1 waited 12.3 ms for W3, which was still computing." It names no cause, because a single wait
+/// does not show whether the run would be faster without it.
 QString waitSentence(const WaitInterval&, int workers);
-/// "W1: sending, round 812\nbegins at 0.7312 s, lasts 1.2 ms".
-QString intervalFacts(Rank, const LaneInterval&, int workers);
+/// "W1: sending, round 812\nbegins at 0.7312 s, lasts 1.2 ms". Of a server's wait, it describes the
+/// part around `moment`: receiving or waiting.
+QString intervalFacts(Rank, const Lanes&, std::size_t index, Time moment);
 /// "W1, rounds 811 to 823\n61 % computing, 10 % sending, 0 % updating, 29 % waiting": of their
 /// time together; first and last by their index.
 QString columnFacts(

@@ -45,14 +45,19 @@ bool before(const WaitInterval& a, const WaitInterval& b) {
     return a.node != b.node ? a.node < b.node : a.begin < b.begin;
 }
 
+/// Whether two pieces read the same. The cause of a wait for a computation is not shown.
+bool isSameWait(const WaitInterval& a, const WaitInterval& b) {
+    if (computingWorker(a) != noRank || computingWorker(b) != noRank)
+        return computingWorker(a) == computingWorker(b);
+    return a.cause == b.cause && a.culprit == b.culprit && a.linkPeer == b.linkPeer;
+}
+
 /// A walk back ends a piece at every message; people see one reason.
 std::vector<WaitInterval> joined(const std::vector<WaitInterval>& pieces) {
     std::vector<WaitInterval> waits;
     for (const WaitInterval& piece : pieces) {
         const bool goesOn = !waits.empty() && waits.back().node == piece.node
-            && waits.back().end == piece.begin && waits.back().cause == piece.cause
-            && waits.back().culprit == piece.culprit && waits.back().linkPeer == piece.linkPeer
-            && waits.back().lateStart == piece.lateStart;
+            && waits.back().end == piece.begin && isSameWait(waits.back(), piece);
         if (goesOn)
             waits.back().end = piece.end;
         else
@@ -146,13 +151,25 @@ std::optional<RoundSlice> WaitFinder::roundOf(const RunStore& store, Step step) 
     return store.holds(step) ? std::optional(store.slice(step)) : std::nullopt;
 }
 
+Rank computingWorker(const WaitInterval& wait) {
+    const bool computes = wait.lateStart || wait.cause == WaitCause::Straggler
+        || wait.cause == WaitCause::Bubble || wait.cause == WaitCause::Compute;
+    const Rank worker
+        = wait.lateStart && wait.cause == WaitCause::Hub ? wait.linkPeer : wait.culprit;
+    return computes && worker != wait.node ? worker : noRank;
+}
+
+Rank awaitedNode(const WaitInterval& wait) {
+    const Rank worker = computingWorker(wait);
+    return worker != noRank ? worker : wait.waitedFor();
+}
+
 std::optional<WaitTarget> targetOf(const WaitInterval& wait, const Lanes& lanes) {
-    const Rank node = wait.waitedFor();
+    const Rank node = awaitedNode(wait);
     if (node < 0 || node >= lanes.nodes())
         return std::nullopt;
     const Time last = std::max(wait.begin, wait.end - Time{1});
-    if (wait.cause != WaitCause::Straggler && wait.cause != WaitCause::Bubble
-        && wait.cause != WaitCause::Compute)
+    if (computingWorker(wait) == noRank)
         return WaitTarget{node, middle(wait), wait.begin, wait.end};
     const auto index = lanes.find(node, last);
     if (!index)

@@ -11,14 +11,19 @@
 
 namespace ringside {
 
+/// The worker that was computing what the node waited for, whatever the cause; otherwise noRank.
+Rank computingWorker(const WaitInterval&);
+/// That worker, or else the node at the other end of the link; noRank if there is none.
+Rank awaitedNode(const WaitInterval&);
+
 /// Where an arrow from a wait points: what held it up.
 struct WaitTarget {
     Rank node = noRank;
     Time at; ///< the arrow's tip
     Time begin, end; ///< what the node did then
 };
-/// Straggler, Host: the culprit's compute, at its end; Link: its sender, Hub: the server, for as
-/// long as the wait. None where the cause names nobody else.
+/// The end of the awaited computation; otherwise the awaited node, for as long as the wait. Empty
+/// if there is no such node.
 std::optional<WaitTarget> targetOf(const WaitInterval&, const Lanes&);
 
 /// Causes of the waits in the rounds on screen, found when they are asked for: a run may have a

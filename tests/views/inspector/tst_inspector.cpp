@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the inspector says of a selected thing: words, rows for the screen, rows with all digits.
+#include "engine/scenario/architectures.h"
 #include "tests/views/timeline/timeline_bench.h"
 #include "views/inspector/inspector_page.h"
 
@@ -40,6 +41,28 @@ private slots:
             = inspect(Selected::ofWait(wait), bench.store, bench.store.slice(6));
         QVERIFY(page.rows.size() > 1); // what the culprit did
         QCOMPARE(page.shownRows.size(), page.rows.size());
+    }
+
+    void everyWaitNamesANodeAndNoCause() {
+        const QRegularExpression named(
+            QStringLiteral(R"(^[WS]\d waited .* (for|from|reach|was) [WS]\d)"));
+        const QRegularExpression cause(
+            QStringLiteral("straggler|bubble|because|normal speed|queue of"));
+        for (const Architecture& architecture : catalog()) {
+            const Scenario scenario = smallScenario(architecture.kind, 4, true);
+            TimelineBench bench(scenario);
+            bench.add(simulated(scenario));
+            WaitFinder finder;
+            const auto& waits = finder.between(bench.store, bench.view.lanes(), 2, 4);
+            QVERIFY(!waits.empty() || !isSynchronous(architecture.kind));
+            for (const WaitInterval& wait : waits) {
+                const InspectorPage page = inspect(Selected::ofWait(wait), bench.store, {});
+                QVERIFY2(
+                    !cause.match(page.summary + page.text()).hasMatch(), qPrintable(page.summary));
+                if (wait.cause != WaitCause::Unexplained && wait.cause != WaitCause::Barrier)
+                    QVERIFY2(named.match(page.summary).hasMatch(), qPrintable(page.summary));
+            }
+        }
     }
 
     void aDeadNodeIsDeadSinceThen() {

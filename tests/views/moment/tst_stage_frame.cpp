@@ -299,6 +299,20 @@ private slots:
         QVERIFY(!liveStateOf(rounds, {}, syntheticScenario(ArchitectureKind::Ps, 1)).slow);
     }
 
+    void aServerThatReceivesIsNotIdle() {
+        const Scenario scenario = syntheticScenario(ArchitectureKind::Ps, 4);
+        const std::vector rounds{starRound({0.020, 0.020, 0.020, 0.020})};
+        const auto activityAt = [&](Rank rank, double seconds) {
+            return node(frameAt(rounds[0], scenario, after(rounds[0], seconds)), rank).activity();
+        };
+        QCOMPARE(activityAt(4, 0.010), Activity::Waiting);
+        QCOMPARE(activityAt(4, 0.022), Activity::Receiving);
+        QCOMPARE(activityAt(0, 0.0245), Activity::Waiting);
+        // Four messages of 1 ms in each direction, in a step of 28.2 ms.
+        QCOMPARE(
+            node(frameOf(liveStateOf(rounds, {}, scenario), scenario), 4).detail, "link busy 28 %");
+    }
+
     void liveAveragesTheNewestRounds() {
         const Scenario scenario = syntheticScenario(ArchitectureKind::Ring, 4);
         std::vector<RoundSlice> rounds;

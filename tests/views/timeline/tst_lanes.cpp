@@ -2,6 +2,7 @@
 #include "tests/support/timing_report.h"
 #include "tests/views/timeline/timeline_bench.h"
 #include "views/timeline/lane_boxes.h"
+#include "views/timeline/timeline_words.h"
 
 #include <QElapsedTimer>
 
@@ -45,6 +46,27 @@ private slots:
         QCOMPARE(lanes.count(1), std::size_t(3));
         lanes.append(states({{7, ms(3), NodeState::Wait, 1}, {-1, ms(4), NodeState::Send, 1}}));
         QCOMPARE(lanes.count(), std::size_t(7));
+    }
+
+    void aServerThatReceivesDoesNotWait() {
+        Lanes lanes;
+        lanes.begin(smallScenario(ArchitectureKind::Ps, 2, false));
+        RunBatch batch = states({{2, ms(0), NodeState::Wait, 0}, {2, ms(8), NodeState::Update, 0},
+            {2, ms(10), NodeState::Wait, 1}});
+        for (const auto& [from, to] : {std::pair{3, 4}, {2, 5}, {7, 9}})
+            batch.messages.push_back({.from = 0,
+                .to = 2,
+                .kind = MessageKind::Push,
+                .firstBit = ms(from),
+                .delivered = ms(to)});
+        lanes.append(batch);
+        // It receives from 2 to 5 ms, and from 7 ms until its update.
+        QCOMPARE(lanes.sums(2, ms(0), ms(10))[std::size_t(NodeState::Send)], ms(4));
+        QCOMPARE(lanes.sums(2, ms(0), ms(10))[std::size_t(NodeState::Wait)], ms(4));
+        QCOMPARE(lanes.sums(2, ms(4), ms(7.5))[std::size_t(NodeState::Send)], ms(1.5));
+        QVERIFY(intervalFacts(2, lanes, 0, ms(3)).startsWith("S0: receiving"));
+        QVERIFY(intervalFacts(2, lanes, 0, ms(6)).startsWith("S0: waiting"));
+        QVERIFY(intervalFacts(2, lanes, 0, ms(6)).endsWith("duration 2.00 ms"));
     }
 
     void lanesFindByTime() {

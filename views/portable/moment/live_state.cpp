@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <utility>
 
 namespace ringside {
 
@@ -23,6 +24,27 @@ void addShares(std::array<double, 5>& shares, const std::vector<StateEvent>& sta
         if (to > from)
             shares[static_cast<std::size_t>(states[i].state)] += (to - from).seconds() / all;
     }
+}
+
+/// The time of the round in which a server waits while data arrives on its link.
+Time receivingTime(const RoundSlice& slice, Rank server) {
+    std::vector<std::pair<Time, Time>> arrivals;
+    for (const MessageEvent& message : slice.messages)
+        if (message.to == server && !info(message.kind).control)
+            arrivals.emplace_back(message.firstBit, std::min(message.delivered, slice.round.end));
+    std::ranges::sort(arrivals);
+    const std::vector<StateEvent>& states = slice.states[std::size_t(server)];
+    Time total, counted = slice.round.begin;
+    for (const auto& [begin, end] : arrivals) {
+        for (std::size_t i = 0; i < states.size() && counted < end; ++i) {
+            const Time from = std::max({states[i].at, begin, counted});
+            const Time to = i + 1 < states.size() ? std::min(states[i + 1].at, end) : end;
+            if (states[i].state == NodeState::Wait && from < to)
+                total += to - from;
+        }
+        counted = std::max(counted, end);
+    }
+    return total;
 }
 
 std::optional<Rank> mostOftenLast(std::span<const RoundSlice> rounds, int workers) {
@@ -60,6 +82,12 @@ NodeFrame nodeOf(Rank rank, const LiveState& live, const Scenario& scenario) {
     node.progress = node.server ? std::nullopt : std::optional(from.shares[1]);
     node.action = activityWord(node.activity());
     node.detail = StageText::tr("%1 % of time").arg(std::lround(*largest * 100));
+    if (node.server) {
+        if (node.state == NodeState::Send)
+            node.action = StageText::tr("sending and receiving");
+        node.detail = StageText::tr("link busy %1 %")
+                          .arg(std::lround(100 * from.shares[std::size_t(NodeState::Send)]));
+    }
 
     node.culprit = live.slow == rank;
     if (node.culprit)
@@ -81,8 +109,16 @@ LiveState liveStateOf(std::span<const RoundSlice> newest, std::span<const NodeAc
         seconds += (slice.round.end - slice.round.begin).seconds();
     std::map<Link, double> bytes;
     for (const RoundSlice& slice : newest) {
-        for (std::size_t node = 0; node < std::min(slice.states.size(), live.nodes.size()); ++node)
-            addShares(live.nodes[node].shares, slice.states[node], slice.round, seconds);
+        for (std::size_t node = 0; node < std::min(slice.states.size(), live.nodes.size());
+             ++node) {
+            std::array<double, 5>& shares = live.nodes[node].shares;
+            addShares(shares, slice.states[node], slice.round, seconds);
+            if (Rank(node) < workers)
+                continue;
+            const double receiving = receivingTime(slice, Rank(node)).seconds() / seconds;
+            shares[std::size_t(NodeState::Send)] += receiving;
+            shares[std::size_t(NodeState::Wait)] -= receiving;
+        }
         for (const MessageEvent& message : slice.messages)
             bytes[{message.from, message.to}] += message.bytes.value / seconds;
     }
@@ -114,7 +150,7 @@ StageFrame frameOf(const LiveState& live, const Scenario& scenario) {
         frame.links.push_back(
             {traffic.link, eitherTree, most > 0 ? traffic.bytesPerSecond / most : 0,
                 StageText::tr("%1/s").arg(bytesText(traffic.bytesPerSecond))});
-    frame.headline = StageText::tr("%1, live, %2 steps per second of cluster time")
+    frame.headline = StageText::tr("%1, %2 steps per second of cluster time")
                          .arg(roundText(live.step))
                          .arg(QLocale().toString(live.roundsPerSecond, 'g', 3));
     return frame;

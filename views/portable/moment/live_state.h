@@ -14,7 +14,9 @@ namespace ringside {
 /// come and go too fast to be seen.
 struct LiveState {
     struct Node {
-        std::array<double, 5> shares{}; ///< of recent cluster time, per NodeState; sum 1 (or all 0)
+        /// Of recent cluster time, per NodeState; sum 1 (or all 0). A server's Send includes the
+        /// time in which it only receives.
+        std::array<double, 5> shares{};
         double bytesPerSecond = 0; ///< payload sent
         std::int64_t messages = 0; ///< sent since the run began
     };

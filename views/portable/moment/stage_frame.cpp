@@ -163,7 +163,7 @@ Activity NodeFrame::activity() const {
     case NodeState::Send:
         return Activity::Sending;
     case NodeState::Wait:
-        return Activity::Waiting;
+        return server && communicating ? Activity::Receiving : Activity::Waiting;
     case NodeState::Finished:
         break;
     }

@@ -46,7 +46,8 @@ QString eagerRoundText(Step round) {
 QString activityWord(Activity activity) {
     const std::array<QString, activityCount> words{StageText::tr("computing"),
         StageText::tr("sending"), StageText::tr("waiting"), StageText::tr("finished"),
-        StageText::tr("frozen"), StageText::tr("dead"), StageText::tr("ready")};
+        StageText::tr("frozen"), StageText::tr("dead"), StageText::tr("ready"),
+        StageText::tr("receiving")};
     return words[std::size_t(activity)];
 }
 

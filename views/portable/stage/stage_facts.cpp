@@ -195,7 +195,10 @@ QString nodeFacts(Rank rank, const StageFrame& frame, const LiveState& live, int
         return qRound(node.shares[static_cast<std::size_t>(state)] * 100);
     };
     QStringList lines{longName(frame.nodes[static_cast<std::size_t>(rank)], workers),
-        StageText::tr("Recent steps: %1 % compute, %2 % send, %3 % update, %4 % wait")
+        (rank < workers
+                ? StageText::tr("Recent steps: %1 % compute, %2 % send, %3 % update, %4 % wait")
+                : StageText::tr(
+                    "Recent steps: %1 % compute, %2 % send or receive, %3 % update, %4 % wait"))
             .arg(percent(NodeState::Compute))
             .arg(percent(NodeState::Send))
             .arg(percent(NodeState::Update))

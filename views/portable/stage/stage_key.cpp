@@ -152,6 +152,8 @@ std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
         keyEntry(Activity::Computing), keyEntry(Activity::Sending), keyEntry(Activity::Waiting)};
     const auto append
         = [&](const KeyEntries& more) { key.insert(key.end(), more.begin(), more.end()); };
+    if (serverCount(scenario) > 0)
+        key.push_back(keyEntry(Activity::Receiving));
     if (style == CardStyle::Disc) {
         append(insetKey(scenario));
         append({{dotSymbol(Ink::Sending), StageText::tr("message")}});

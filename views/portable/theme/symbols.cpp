@@ -72,6 +72,11 @@ Polygon arrowPolygon() {
         {-0.48, 0.1}};
 }
 
+Polygon downArrowPolygon() {
+    return {{-0.1, -0.48}, {0.1, -0.48}, {0.1, -0.16}, {0.34, -0.16}, {0, 0.24}, {-0.34, -0.16},
+        {-0.1, -0.16}};
+}
+
 void addScaled(Symbol& to, const Symbol& symbol, double scale) {
     for (SymbolShape shape : symbol.shapes) {
         for (Polygon& polygon : shape.polygons)
@@ -154,7 +159,9 @@ const ActivityStyle& activityStyle(Activity activity) {
         styleWithIcon(Inactive, OnInactive, {checkPolygon()}),
         styleWithIcon(Inactive, OnInactive, {starPolygon(6, 0.48, 0.13, 0.25)}),
         styleWithIcon(Inactive, OnInactive, {starPolygon(4, 0.5, 0.2, 0.125)}),
-        styleWithIcon(Inactive, OnInactive, {})};
+        styleWithIcon(Inactive, OnInactive, {}),
+        styleWithIcon(
+            Sending, OnSending, {downArrowPolygon(), rectanglePolygon(-0.42, 0.32, 0.42, 0.48)})};
     return styles[std::size_t(activity)];
 }
 

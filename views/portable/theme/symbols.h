@@ -55,8 +55,18 @@ struct Symbol {
 };
 
 /// What a node is doing, as the animation shows it.
-enum class Activity : std::uint8_t { Computing, Sending, Waiting, Finished, Frozen, Dead, Idle };
-inline constexpr int activityCount = 7;
+/// Only a server is Receiving: its link is busy with gradients. The web player uses these numbers.
+enum class Activity : std::uint8_t {
+    Computing,
+    Sending,
+    Waiting,
+    Finished,
+    Frozen,
+    Dead,
+    Idle,
+    Receiving
+};
+inline constexpr int activityCount = 8;
 
 struct ActivityStyle {
     Ink fill, text;
