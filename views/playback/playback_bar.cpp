@@ -60,6 +60,7 @@ PlaybackBar::PlaybackBar(RunNavigator* navigator, QWidget* parent)
     connect(m_player, &LensPlayer::modeChanged, this, &PlaybackBar::refresh);
     connect(navigator, &RunNavigator::replaced, this, &PlaybackBar::refresh);
     connect(navigator, &RunNavigator::grown, this, &PlaybackBar::showPosition);
+    connect(navigator, &RunNavigator::grown, this, &PlaybackBar::showLive);
     connect(navigator, &RunNavigator::refused, m_place, &QLabel::setText);
     refresh();
 }
@@ -128,9 +129,7 @@ void PlaybackBar::setTheme(const Theme& theme) {
 
 void PlaybackBar::refresh() {
     const bool rates = m_player->mode() == LensMode::Live, playing = m_player->isPlaying();
-    m_live->setEnabled(m_player->hasSlice());
-    m_live->setChecked(
-        m_player->hasSlice() && (rates || (playing && m_player->mode() == LensMode::Follow)));
+    showLive();
     m_speed->setEnabled(!rates);
     m_scrubber->setTheme(m_theme, m_theme.hue(m_navigator->store().scenario().architecture.kind));
     const std::pair<QToolButton*, PlaybackSign> signs[]{{m_back, PlaybackSign::Back},
@@ -145,9 +144,16 @@ void PlaybackBar::refresh() {
     showPosition();
 }
 
+void PlaybackBar::showLive() {
+    const bool live = m_player->hasSlice() && m_navigator->isLive();
+    const LensMode mode = m_player->mode();
+    m_live->setEnabled(live);
+    m_live->setChecked(
+        live && (mode == LensMode::Live || (m_player->isPlaying() && mode == LensMode::Follow)));
+}
+
 void PlaybackBar::showPosition() {
-    m_place->setText(
-        m_player->mode() == LensMode::Live ? tr("live, latest steps") : m_scrubber->place());
+    m_place->setText(m_player->mode() == LensMode::Live ? tr("latest steps") : m_scrubber->place());
 }
 
 } // namespace ringside

@@ -28,6 +28,7 @@ private:
     QToolButton* makeOptions();
     void makeSpeed();
     void refresh();
+    void showLive();
     void showPosition();
 
     RunNavigator* m_navigator;

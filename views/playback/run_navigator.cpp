@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/run_navigator.h"
 
+#include "engine/trace/waits.h"
+#include "views/playback/change_effect.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/epoch_starts.h"
 
@@ -50,7 +52,10 @@ void RunNavigator::follow(Session& session) {
     connect(&session, &Session::roundMissing, this, &RunNavigator::missRound);
     connect(&session, &Session::newestRoundRead, m_player,
         [this](const RoundSlicePointer& newest) { m_player->setNewest(*newest); });
-    connect(&session, &Session::scenarioChanged, this, [this, &session] { replace(session); });
+    connect(&session, &Session::scenarioChanged, this, [this, &session] {
+        if (!m_shown || !session.showsScenario()) // a live change keeps the run on screen
+            replace(session);
+    });
     connect(&session, &Session::runReplaced, this, [this, &session] {
         beginRun();
         emit begun();
@@ -75,16 +80,20 @@ void RunNavigator::follow(Session& session) {
 }
 
 void RunNavigator::replace(const Session& session) {
-    m_player->setScenario(session.scenario());
+    const bool shown = session.showsScenario();
+    const Scenario scenario = shown ? m_store.scenario() : session.scenario();
+    m_player->setScenario(scenario);
     m_newest.reset();
     m_news.reset();
     m_newsIsDeath = false;
-    setShown(session.showsScenario());
-    emit replaced(session.scenario());
+    m_change.reset();
+    setShown(shown);
+    emit replaced(scenario);
     refresh(session);
 }
 
 void RunNavigator::refresh(const Session& session) {
+    m_growing = session.isGrowing();
     const auto newest = m_shown ? m_store.newestRound() : std::nullopt;
     if (newest && newest != m_newest) {
         const bool first = !std::exchange(m_newest, newest);
@@ -92,8 +101,10 @@ void RunNavigator::refresh(const Session& session) {
         if (first && session.state() != SessionState::Idle)
             m_player->openAtFirstMessage();
     }
-    if (m_shown)
+    if (m_shown) {
+        showChange();
         showNews();
+    }
     // A run that came to no good end shows how it ended, and not its last whole round for ever.
     m_player->setLast(m_shown && m_store.end() && m_store.end()->outcome == Outcome::Failed);
     emit grown();
@@ -105,7 +116,25 @@ void RunNavigator::hearOf(const std::vector<ChangeEvent>& changes) {
             m_news = std::min(m_news.value_or(change.at), change.at);
             m_newsIsDeath = m_newsIsDeath || change.action == ChangeAction::Kill
                 || change.action == ChangeAction::Depart;
+            m_change.reset(); // the animation jumps past it
+        } else if (change.action == ChangeAction::Set || change.action == ChangeAction::Slow) {
+            // One choice can change several settings. New compute times are the last to show.
+            if (!m_change || affectsComputeTimes(change) || !affectsComputeTimes(*m_change))
+                m_change = change;
+            else
+                m_change->at = change.at;
         }
+}
+
+/// The slow-motion replay is many steps behind the run, so it jumps to the change.
+void RunNavigator::showChange() {
+    const auto effect = m_change ? firstEffectOf(*m_change, m_store) : std::nullopt;
+    if (!effect)
+        return;
+    m_change.reset();
+    m_player->leapTo(m_store.slice(m_store.rounds()[effect->round].step), effect->moment);
+    if (const auto newest = m_store.newestRound())
+        m_player->setNewest(m_store.slice(*newest));
 }
 
 /// Whoever follows a run in slow motion is rounds behind it; a death must not wait for its turn.
@@ -211,6 +240,12 @@ void RunNavigator::followLatest() {
     const auto newest = m_shown ? m_store.newestRound() : std::nullopt;
     if (const auto slice = newest ? sliceAtHand(*newest) : std::nullopt)
         m_player->leapTo(*slice, slice->round.begin);
+}
+
+void RunNavigator::resumeFollowing() {
+    const LensMode mode = m_player->mode();
+    if (mode != LensMode::Live && (mode != LensMode::Follow || !m_player->isPlaying()))
+        followLatest();
 }
 
 void RunNavigator::step(Stride stride, int direction) {

@@ -36,6 +36,8 @@ public:
     std::optional<double> position() const;
     /// The round (index) that a moment belongs to; the run must have rounds.
     std::size_t roundAt(Time) const;
+    /// Whether the run on screen is still in progress.
+    bool isLive() const { return m_shown && m_growing && !m_store.end(); }
     /// Waiting for a round from the file.
     bool isWaiting() const { return m_wanted.has_value(); }
 
@@ -62,6 +64,8 @@ public:
     void goToEnd();
     /// Plays the latest complete step and follows the run from there.
     void followLatest();
+    /// The same if the replay is paused or elsewhere, so that the user's change will be seen.
+    void resumeFollowing();
     /// Whose mini-batches count; worker 0 unless told.
     void setWorker(Rank worker);
 
@@ -103,6 +107,7 @@ private:
     void refresh(const Session& session);
     void hearOf(const std::vector<ChangeEvent>& changes);
     void showNews();
+    void showChange();
     std::optional<std::size_t> shownRound() const;
     std::vector<Time> stops(const RoundSlice&, Stride) const;
     void stepToStop(Stride, int direction, std::size_t round);
@@ -115,6 +120,7 @@ private:
     const RunStore& m_store;
     LensPlayer* m_player;
     bool m_shown = true;
+    bool m_growing = true; ///< see Session::isGrowing()
     Rank m_worker = 0;
     std::optional<Target> m_wanted;
     std::optional<Step> m_asked; ///< under way
@@ -129,6 +135,7 @@ private:
     /// not shown.
     std::optional<Time> m_news;
     bool m_newsIsDeath = false; ///< a death also interrupts a paused or replayed animation
+    std::optional<ChangeEvent> m_change; ///< the latest setting or slowdown, until it is shown
     QTimer m_refresh; ///< gathers what many batches ask for
 };
 

@@ -21,6 +21,8 @@ QJsonValue qtValueOf(const Json& value) {
 
 /// Whether they are the same but for settings that may change then, or even later.
 bool differOnlyIn(Changeable earliest, Scenario a, const Scenario& b) {
+    a.name = b.name; // these only describe the settings
+    a.notes = b.notes;
     for (const Setting& setting : settings())
         if (setting.changeable >= earliest)
             setting.set(a, setting.value(b));
@@ -34,6 +36,14 @@ void forEachChange(Changeable when, const Scenario& before, const Scenario& afte
         if (setting.changeable == when)
             if (const Json value = setting.value(after); value != setting.value(before))
                 use(setting, value);
+}
+
+QStringList changedSettings(Changeable when, const Scenario& before, const Scenario& after) {
+    QStringList texts;
+    forEachChange(when, before, after, [&](const Setting& setting, const Json& value) {
+        texts << QString::fromStdString(setting.path + '=' + jsonText(value));
+    });
+    return texts;
 }
 
 } // namespace
@@ -57,12 +67,11 @@ std::vector<QJsonObject> liveOrders(const Scenario& before, const Scenario& afte
 }
 
 QStringList forkSettings(const Scenario& before, const Scenario& after) {
-    QStringList texts;
-    forEachChange(
-        Changeable::InFork, before, after, [&](const Setting& setting, const Json& value) {
-            texts << QString::fromStdString(setting.path + '=' + jsonText(value));
-        });
-    return texts;
+    return changedSettings(Changeable::InFork, before, after);
+}
+
+QStringList liveSettings(const Scenario& before, const Scenario& after) {
+    return changedSettings(Changeable::Live, before, after);
 }
 
 } // namespace ringside

@@ -19,5 +19,7 @@ bool differForkOnly(const Scenario&, const Scenario&);
 std::vector<QJsonObject> liveOrders(const Scenario& before, const Scenario& after);
 /// What makes a fork differ from its parent, as `--set` takes it: "training.learning_rate=0.05".
 QStringList forkSettings(const Scenario& before, const Scenario& after);
+/// The same for the live settings.
+QStringList liveSettings(const Scenario& before, const Scenario& after);
 
 } // namespace ringside

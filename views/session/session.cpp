@@ -4,7 +4,9 @@
 #include "engine/scenario/script_trace.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/python_presenter.h"
+#include "views/session/run_settings.h"
 #include "views/session/session_files.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 
 #include <QCoreApplication>
@@ -76,6 +78,7 @@ void Session::connectTail() {
 /// Another run is on screen.
 void Session::replaceRun(const Scenario& scenario) {
     m_scenario = scenario;
+    m_liveScenario.reset();
     m_store.begin(m_scenario);
     emit scenarioChanged();
     emit runReplaced();
@@ -119,6 +122,7 @@ void Session::takeEnd() {
         : tr("This run is unfinished: Ringside was terminated during the run.");
     m_failed = m_store.end() && m_store.end()->outcome == Outcome::Failed;
     emit stateChanged();
+    emit fileRead();
 }
 
 void Session::takeScenario(const ScenarioPointer& scenario) {
@@ -152,10 +156,39 @@ void Session::readRound(Step step) {
 bool Session::showsScenario() const {
     if (m_store.empty())
         return false;
-    Scenario shown = m_store.scenario();
+    Scenario shown = m_liveScenario.value_or(m_store.scenario());
     shown.name = m_scenario.name; // words about a set-up are none of it
     shown.notes = m_scenario.notes;
     return shown == m_scenario;
+}
+
+bool Session::endedByItself() const {
+    return m_state == SessionState::Idle && m_startedHere && !m_stopAsked;
+}
+
+bool Session::acceptsLiveChanges() const {
+    // A fork's scenario is not final before it trains.
+    return (m_state == SessionState::Running || (m_state == SessionState::Starting && !m_forking))
+        && m_scenario.cluster.emulate && !needsSimulation(m_scenario);
+}
+
+void Session::changeLive(const Scenario& scenario) {
+    if (scenario == m_scenario)
+        return;
+    m_liveScenario = m_scenario = scenario;
+    emit scenarioChanged();
+}
+
+/// A run can end before a live change takes effect. The change then gets a run of its own, unless
+/// the user has stopped this one.
+void Session::dropMissedChanges() {
+    if (!m_liveScenario || !m_store.end())
+        return;
+    m_liveScenario = withLiveChanges(m_store.scenario(), m_store.changes());
+    if (showsScenario())
+        return;
+    m_startWanted = m_startWanted || !m_stopAsked;
+    emit scenarioChanged();
 }
 
 void Session::setScenario(const Scenario& scenario) {
@@ -170,7 +203,7 @@ void Session::restartWith(const Scenario& scenario) {
         return setScenario(scenario);
     if (scenario == m_nextScenario.value_or(m_scenario))
         return;
-    const bool restarts = m_state != SessionState::Stopping || m_startWanted;
+    const bool restarts = (!m_stopAsked || m_startWanted) && validate(scenario).empty();
     m_nextScenario = scenario;
     m_nextFile.clear();
     stop();
@@ -220,6 +253,7 @@ void Session::endRun(const QString& reason, bool failed) {
         emit recordLost(m_lostRecord);
     if (m_store.end() && m_store.end()->outcome == Outcome::Finished)
         emit runFinished();
+    dropMissedChanges();
     if (const auto next = std::exchange(m_nextScenario, std::nullopt))
         setScenario(*next);
     if (const QString file = std::exchange(m_nextFile, {}); !file.isEmpty())
@@ -250,7 +284,7 @@ void Session::open(const QString& path) {
     m_openingPath = QFileInfo(path).absoluteFilePath(); // it is remembered for starts elsewhere
     m_lostRecord.clear();
     m_opening = m_awaitsScenario = true;
-    m_startWanted = false;
+    m_startWanted = m_startedHere = false;
     const int generation = ++m_generation;
     QMetaObject::invokeMethod(m_tail,
         [tail = m_tail, generation, file = m_openingPath] { tail->open(generation, file); });

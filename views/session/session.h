@@ -67,10 +67,21 @@ public:
     /// Those on which the next runs train; none = they train here.
     JoinedMachines& machines() { return m_machines; }
     const JoinedMachines& machines() const { return m_machines; }
-    /// Whether the run on screen is one of this scenario (nothing has been edited since).
+    /// Whether scenario() has the settings of the run on screen, including its live changes.
     bool showsScenario() const;
+    /// Whether the run on screen was started here and is over, without having been stopped.
+    bool endedByItself() const;
+    /// Whether more rows of the run on screen may arrive.
+    bool isGrowing() const { return m_state != SessionState::Idle || m_opening; }
+    /// Whether start() would emit consentNeeded().
+    bool needsConsent() const;
+    /// Whether a run is in progress whose live settings can change.
+    bool acceptsLiveChanges() const;
 
-    /// Ignored while a run goes on: the controls are locked then.
+    /// Replaces scenario() and keeps the run on screen, which has these settings from now on. The
+    /// caller sends the changes to the cluster.
+    void changeLive(const Scenario& scenario);
+    /// Ignored while a run is in progress.
     void setScenario(const Scenario& scenario);
     /// The same, but a run in progress is stopped, and restarts with this scenario.
     void restartWith(const Scenario& scenario);
@@ -136,6 +147,8 @@ signals:
     void runFinished();
     /// A file has been opened (for the list of recent files).
     void fileOpened(const QString& path);
+    /// All rows of an opened run file are in the store.
+    void fileRead();
     /// The scenario that was opened has a field that former versions needed.
     void fieldLeftOut(const QString& field);
     void openFailed(const QString& path, const QString& sentence);
@@ -176,6 +189,7 @@ private:
     void takeRows(int generation, const RunBatchPointer& batch);
     void takeRowsAhead(int generation, const RunBatchPointer& batch);
     void becomeIdle();
+    void dropMissedChanges();
     QString recordedReason() const;
     void startIfWanted();
     void endRun(const QString& reason, bool failed);
@@ -187,6 +201,7 @@ private:
     JoinedMachines m_machines;
     SessionState m_state = SessionState::Idle;
     Scenario m_scenario;
+    std::optional<Scenario> m_liveScenario; ///< of the run on screen, after its live changes
     std::optional<PythonCode> m_allowedCode;
     RunStore m_store;
     QString m_reason;
@@ -199,6 +214,7 @@ private:
     bool m_failed = false;
     bool m_startWanted = false;
     bool m_stopAsked = false;
+    bool m_startedHere = false; ///< the run on screen, as opposed to an opened file
     bool m_paused = false;
     bool m_opening = false;
     bool m_awaitsScenario = false; ///< of the file that is being opened

@@ -22,11 +22,14 @@ constexpr int closePatienceMs = 2300;
 
 } // namespace
 
+bool Session::needsConsent() const {
+    return executesCode(m_scenario) && m_scenario.python != m_allowedCode;
+}
+
 void Session::start() {
     if (m_state == SessionState::Stopping || m_awaitsScenario)
         m_startWanted = true;
-    else if (m_state == SessionState::Idle && executesCode(m_scenario)
-        && m_scenario.python != m_allowedCode)
+    else if (m_state == SessionState::Idle && needsConsent())
         emit consentNeeded();
     else if (m_state == SessionState::Idle)
         begin({});
@@ -50,6 +53,8 @@ void Session::begin(const QStringList& forkArguments) {
     const int generation = ++m_generation;
     m_forking = !forkArguments.isEmpty();
     m_opening = m_awaitsScenario = m_stopAsked = m_failed = m_startWanted = false;
+    m_startedHere = true;
+    m_liveScenario.reset();
     m_reason.clear();
     m_watch.begin(m_scenario.cluster.workers);
     m_lostRecord.clear();

@@ -25,7 +25,7 @@ class SetupBar : public QWidget {
 public:
     explicit SetupBar(QWidget* parent = nullptr);
 
-    /// `scenario` is the request as adapted, with any changes made during its run.
+    /// `scenario` is the request as adapted, or a shortened simulation of it.
     void setScenario(const Scenario& scenario, const ScenarioRequest& request);
     /// Puts a widget into the rest of the first row.
     void addToFirstRow(QWidget* widget);

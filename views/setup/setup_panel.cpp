@@ -23,6 +23,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPointer>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -324,8 +325,9 @@ void SetupPanel::setLocked(const QString& reason, bool live) {
     // A field that is locked while it has the focus hands it on to the next one that is free, and
     // the panel would scroll there.
     const bool locks = m_lockReason.isEmpty() && !reason.isEmpty();
-    QWidget* focused = QApplication::focusWidget();
-    if (locks && focused && isAncestorOf(focused))
+    const QPointer<QWidget> focused = QApplication::focusWidget();
+    const bool takesFocus = locks && focused && isAncestorOf(focused);
+    if (takesFocus)
         focused->clearFocus();
     m_lockReason = reason;
     m_live = live;
@@ -344,6 +346,8 @@ void SetupPanel::setLocked(const QString& reason, bool live) {
     }
     showMore();
     showFaults();
+    if (takesFocus && focused && focused->isEnabled()) // a live setting may have started this run
+        focused->setFocus();
 }
 
 void SetupPanel::setTheme(const Theme& theme) {

@@ -61,34 +61,11 @@ QString restartWords(const Scenario& scenario, const ClusterDamage& damage, Rank
         : StageText::tr("Kill and restart (with the others' weights)");
 }
 
-/// Why a node's speed cannot be set to `factor`; empty = it can.
-QString speedRefusal(
-    const Scenario& scenario, const ClusterDamage& damage, Rank node, double factor) {
-    if (node >= scenario.cluster.workers)
-        return StageText::tr("servers do not compute gradients");
-    if (!scenario.cluster.emulate)
-        return StageText::tr("requires emulation");
-    if (damage.factorOf(node) == factor)
-        return factor == 1 ? StageText::tr("not slowed down during this run")
-                           : StageText::tr("already at this speed");
-    return {};
-}
-
 } // namespace
-
-QJsonObject slowOrder(const Scenario& scenario, Rank node, double factor) {
-    QJsonObject line = fault(scenario, node, "slow");
-    line.insert(QStringLiteral("factor"), factor);
-    return line;
-}
 
 std::vector<ClusterOrder> nodeOrders(
     const Scenario& scenario, const ClusterDamage& damage, Rank node) {
     std::vector<ClusterOrder> orders;
-    for (const double factor : {2.0, 4.0, 1.0})
-        orders.push_back({factor == 1 ? StageText::tr("Normal speed")
-                                      : StageText::tr("Slow down %1 ×").arg(factor),
-            slowOrder(scenario, node, factor), speedRefusal(scenario, damage, node, factor)});
     const bool frozen = damage.frozen.contains(node);
     orders.push_back({StageText::tr("Freeze"), fault(scenario, node, "freeze"),
         frozen ? StageText::tr("already frozen") : QString()});

@@ -11,14 +11,12 @@ namespace ringside {
 
 /// One thing that can be done to a running cluster by hand.
 struct ClusterOrder {
-    QString words; ///< "Slow down 2 ×"
+    QString words; ///< "Freeze"
     QJsonObject line; ///< for the coordinator: {"do":"fault","node":"worker-3",...}
     QString refusal; ///< why it cannot act now; empty = it can
 };
 
-/// Makes a worker's computations take `factor` times as long.
-QJsonObject slowOrder(const Scenario&, Rank, double factor);
-/// What can be done to a node: slow down, normal speed, freeze, resume, kill, spoil a gradient.
+/// What can be done to a node: freeze, resume, kill, restart, spoil a gradient.
 std::vector<ClusterOrder> nodeOrders(const Scenario&, const ClusterDamage&, Rank);
 /// What can be done to a link: cut and heal (both ways), drop the next message (its way).
 std::vector<ClusterOrder> linkOrders(const Scenario&, const ClusterDamage&, Link);

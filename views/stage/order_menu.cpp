@@ -3,6 +3,8 @@
 
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/session/run_settings.h"
+#include "views/session/short_simulation.h"
 
 #include <QApplication>
 #include <QInputDialog>
@@ -21,27 +23,32 @@ QString linkName(Link link, int workers) {
 
 /// The first line says what the menu is about, and why nothing can be done, where that is so.
 void addHead(QMenu& menu, const QString& name, const OrderMenuState& state) {
-    QAction* head = menu.addAction(
-        state.refusal.isEmpty() ? name : StageText::tr("%1: %2").arg(name, state.refusal));
+    const QString note = state.refusal.isEmpty() && state.startsRun
+        ? StageText::tr("a command starts a new run")
+        : state.refusal;
+    QAction* head = menu.addAction(note.isEmpty() ? name : StageText::tr("%1: %2").arg(name, note));
     head->setEnabled(false);
     menu.addSeparator();
 }
 
-void addOrders(QMenu& menu, const std::vector<ClusterOrder>& orders, const OrderMenuState& state) {
-    for (const ClusterOrder& order : orders) {
-        const bool can = state.refusal.isEmpty() && order.refusal.isEmpty();
-        const QString words = state.refusal.isEmpty() && !order.refusal.isEmpty()
-            ? StageText::tr("%1 (%2)").arg(order.words, order.refusal)
-            : order.words;
-        QAction* action = menu.addAction(words);
-        action->setEnabled(can);
-        QObject::connect(action, &QAction::triggered, &menu,
-            [give = state.give, line = order.line] { give(line); });
-    }
+/// An entry that is disabled, with the reason, if it cannot act.
+QAction* addCommand(
+    QMenu& menu, const QString& text, const QString& refusal, const OrderMenuState& state) {
+    QAction* action = menu.addAction(state.refusal.isEmpty() && !refusal.isEmpty()
+            ? StageText::tr("%1 (%2)").arg(text, refusal)
+            : text);
+    action->setEnabled(state.refusal.isEmpty() && refusal.isEmpty());
+    return action;
 }
 
-bool isSpeed(const ClusterOrder& order) {
-    return order.line.value(QStringLiteral("action")) == QLatin1String("slow");
+void addOrders(QMenu& menu, const std::vector<ClusterOrder>& orders, const OrderMenuState& state) {
+    const bool simulated = needsSimulation(state.scenario);
+    for (const ClusterOrder& order : orders) {
+        const QString refusal
+            = simulated ? StageText::tr("requires real processes") : order.refusal;
+        QObject::connect(addCommand(menu, order.words, refusal, state), &QAction::triggered, &menu,
+            [give = state.give, line = order.line] { give(line); });
+    }
 }
 
 void addLink(QMenu& menu, Link link, const OrderMenuState& state) {
@@ -78,28 +85,42 @@ void askFactor(Rank node, const OrderMenuState& state) {
     dialog->setLabelText(StageText::tr("Compute slowdown factor"));
     dialog->setDoubleDecimals(2);
     dialog->setDoubleRange(0.01, 1000); // what a scenario may say
-    dialog->setDoubleValue(std::max(1.0, state.damage.factorOf(node)));
+    dialog->setDoubleValue(slowdownOf(state.scenario, node).value_or(1));
     QObject::connect(dialog, &QInputDialog::doubleValueSelected, dialog,
-        [give = state.give, scenario = state.scenario, node](
-            double factor) { give(slowOrder(scenario, node, factor)); });
+        [set = state.setSlowdown, node](double factor) { set(node, factor); });
     dialog->open();
+}
+
+void addSlowdowns(QMenu& menu, Rank worker, const OrderMenuState& state) {
+    const QString dead
+        = state.damage.killed.contains(worker) ? StageText::tr("process has exited") : QString();
+    const bool restarts = dead.isEmpty() && state.restartsFor
+        && state.restartsFor(withSlowdown(state.scenario, worker, 2));
+    const auto add = [&](const QString& text, const QString& refusal) {
+        return addCommand(menu,
+            restarts && refusal.isEmpty() ? StageText::tr("%1 (restarts the run)").arg(text) : text,
+            refusal, state);
+    };
+    for (const double factor : {2.0, 4.0, 1.0}) {
+        const bool isCurrent = dead.isEmpty() && slowdownOf(state.scenario, worker) == factor;
+        QAction* action = factor == 1
+            ? add(StageText::tr("Normal speed"),
+                isCurrent ? StageText::tr("no slowdown of its own") : dead)
+            : add(StageText::tr("Slow down %1 ×").arg(factor),
+                isCurrent ? StageText::tr("already at this speed") : dead);
+        QObject::connect(action, &QAction::triggered, &menu,
+            [set = state.setSlowdown, worker, factor] { set(worker, factor); });
+    }
+    QObject::connect(add(StageText::tr("Custom slowdown …"), dead), &QAction::triggered, &menu,
+        [worker, state] { askFactor(worker, state); });
 }
 
 void addNode(QMenu& menu, Rank node, const OrderMenuState& state) {
     const int workers = state.scenario.cluster.workers;
     addHead(menu, capital(longName(node, workers)), state);
-    std::vector<ClusterOrder> speeds = nodeOrders(state.scenario, state.damage, node);
-    const auto rest = std::ranges::stable_partition(speeds, isSpeed);
-    const std::vector<ClusterOrder> others(rest.begin(), rest.end());
-    speeds.erase(rest.begin(), rest.end());
-    addOrders(menu, speeds, state);
-    QAction* another = menu.addAction(StageText::tr("Custom slowdown …"));
-    another->setEnabled(state.refusal.isEmpty()
-        && std::ranges::any_of(
-            speeds, [](const ClusterOrder& order) { return order.refusal.isEmpty(); }));
-    QObject::connect(
-        another, &QAction::triggered, &menu, [node, state] { askFactor(node, state); });
-    addOrders(menu, others, state);
+    if (node < workers)
+        addSlowdowns(menu, node, state);
+    addOrders(menu, nodeOrders(state.scenario, state.damage, node), state);
     if (state.askWhatIf) {
         menu.addSeparator();
         QAction* ask = menu.addAction(StageText::tr("What if this worker were not slow?"));

@@ -14,8 +14,13 @@ namespace ringside {
 struct OrderMenuState {
     Scenario scenario;
     ClusterDamage damage;
-    QString refusal; ///< why nothing can act now (no run goes on); empty = a run trains
+    QString refusal; ///< why no command can act now; empty = they can
     std::function<void(const QJsonObject& line)> give;
+    /// Changes the straggler setting; see withSlowdown().
+    std::function<void(Rank, double factor)> setSlowdown;
+    /// Whether the run in progress would restart for these settings. Empty = never.
+    std::function<bool(const Scenario&)> restartsFor = {};
+    bool startsRun = false; ///< no run is in progress, so each command starts one
     /// Asks the simulator how it would be if a node were normal; also without a run. Empty = not
     /// offered.
     std::function<void(Rank)> askWhatIf = {};

@@ -63,7 +63,9 @@ void StageView::setTheme(const Theme& theme) {
 
 void StageView::setScenario(const Scenario& scenario) {
     const bool same = m_painter && scenario == m_scenario;
-    m_scenario = scenario;
+    m_scenario = m_initialScenario = scenario;
+    m_settingChanges.clear();
+    m_appliedChanges = 0;
     m_slice = {};
     m_annotator.setChanges({});
     m_annotator.setMachines({});
@@ -106,7 +108,8 @@ void StageView::setLive(const LiveState& live) {
         clearCaption();
     }
     m_live = live;
-    m_caption.badge = tr("live");
+    m_caption.badge = tr("data rates");
+    useSettingsAt(Time::max());
     updateFrame({});
     update();
 }
@@ -127,6 +130,7 @@ void StageView::setSlice(const RoundSlice& slice) {
         clearCaption();
     }
     m_slice = slice;
+    useSettingsAt(slice.round.begin);
     m_index = SliceIndex(slice, m_scenario);
     updateFrame(slice.round.begin);
     describe();

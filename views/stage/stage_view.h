@@ -13,6 +13,7 @@
 #include <QPixmap>
 
 #include <memory>
+#include <vector>
 
 namespace ringside {
 
@@ -102,6 +103,7 @@ private:
     enum class Plane { Idle, Live, Lens, Stopped };
     void rebuild();
     void updateFrame(Time moment);
+    void useSettingsAt(Time moment);
     Selected thingAt(const QPointF&) const;
     QString writtenAt(const QPointF&) const;
     QPointF placeOf(const Selected&) const;
@@ -111,7 +113,10 @@ private:
     void describe();
 
     Theme m_theme = Theme::light();
-    Scenario m_scenario;
+    Scenario m_initialScenario;
+    std::vector<ChangeEvent> m_settingChanges; ///< by time
+    std::size_t m_appliedChanges = 0;
+    Scenario m_scenario; ///< with that many of them
     bool m_starting = false;
     bool m_asks = true;
     bool m_following = false; ///< shows the newest step of a run that goes on

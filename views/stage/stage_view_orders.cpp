@@ -3,19 +3,36 @@
 #include "views/stage/stage_view.h"
 
 #include "views/portable/moment/stage_words.h"
+#include "views/session/run_settings.h"
 
 #include <QContextMenuEvent>
 #include <QFocusEvent>
 #include <QKeyEvent>
 
 #include <algorithm>
+#include <span>
+#include <utility>
 
 namespace ringside {
 
 void StageView::setChanges(std::vector<ChangeEvent> changes) {
+    m_settingChanges = changes;
+    std::erase_if(m_settingChanges,
+        [](const ChangeEvent& change) { return change.action != ChangeAction::Set; });
+    std::ranges::stable_sort(m_settingChanges, {}, &ChangeEvent::at);
     m_annotator.setChanges(std::move(changes));
     updateFrame(m_frame.at);
     update();
+}
+
+/// Link captions and the queueing of messages depend on the bandwidth in effect.
+void StageView::useSettingsAt(Time moment) {
+    const std::span<const ChangeEvent> applied(m_settingChanges.begin(),
+        std::ranges::upper_bound(m_settingChanges, moment, {}, &ChangeEvent::at));
+    if (std::exchange(m_appliedChanges, applied.size()) == applied.size())
+        return;
+    m_scenario = withChangedSettings(m_initialScenario, applied);
+    rebuild();
 }
 
 /// Live, everything that has happened counts; in the lens, what had happened at its moment.

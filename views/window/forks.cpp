@@ -4,6 +4,7 @@
 #include "engine/scenario/scenario_json.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/scenario/live_fields.h"
+#include "views/session/run_settings.h"
 #include "views/window/fork_dialog.h"
 #include "views/window/kept_runs.h"
 
@@ -16,8 +17,35 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace ringside {
+
+namespace {
+
+/// The run's scenario with the settings that the user had changed before this many steps.
+Scenario settingsAtFork(const RunStore& store, Step round) {
+    const auto last = store.indexOf(round - 1);
+    const Time moment = last ? store.rounds()[*last].end : Time{};
+    std::vector<ChangeEvent> changes = store.changes();
+    std::erase_if(changes, [moment](const ChangeEvent& change) {
+        return change.action != ChangeAction::Set || change.at > moment;
+    });
+    return withLiveChanges(store.scenario(), changes);
+}
+
+/// A fork inherits live changes as changes planned for time 0, which the controls would not show
+/// and which would override the user's next choice. These arguments make settings of them.
+QStringList inheritedSettings(const Scenario& parent, const Scenario& changed) {
+    if (!parent.changes.empty()) // its later plans must stay
+        return {};
+    QStringList arguments{QStringLiteral("--set"), QStringLiteral("changes=[]")};
+    for (const QString& setting : liveSettings(parent, changed))
+        arguments << QStringLiteral("--set") << setting;
+    return arguments;
+}
+
+} // namespace
 
 Forks::Forks(Workbench& bench, KeptRuns* runs)
     : QObject(bench.window)
@@ -52,12 +80,21 @@ void Forks::ask() {
     if (const auto at = m_bench.navigator->position())
         round = std::min<Step>(Step(*at), round); // of a round under way the ones before it
     auto* dialog
-        = new ForkDialog({session.recordPath(), store.scenario(), *store.run(), rounds,
+        = new ForkDialog({session.recordPath(), settingsAtFork(store, round), *store.run(), rounds,
                              EpochIndex(store.scenario(), store.run(), store.rounds()).progress()},
             round, m_bench.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &ForkDialog::forkWanted, &m_bench.session, &Session::fork);
+    connect(dialog, &ForkDialog::forkWanted, this, &Forks::start);
     dialog->open();
+}
+
+/// `arguments` begin with the run file and "--round N".
+void Forks::start(const QStringList& arguments, const Scenario& scenario) {
+    const RunStore& store = m_bench.session.store();
+    const Scenario inherited = settingsAtFork(store, arguments.at(2).toLongLong());
+    m_bench.session.fork(
+        arguments.first(3) + inheritedSettings(store.scenario(), inherited) + arguments.sliced(3),
+        scenario);
 }
 
 void Forks::offer(const Scenario& scenario) {
@@ -86,7 +123,7 @@ bool Forks::canRepeat() const {
 }
 
 void Forks::repeatWithout(const MessageEvent& message) {
-    Scenario again = m_bench.session.store().scenario();
+    Scenario again = settingsAtFork(m_bench.session.store(), message.step);
     const int workers = again.cluster.workers;
     clearPlans(again);
     again.faults.push_back({.step = 0, // rounds of a fork count from its beginning
@@ -96,9 +133,8 @@ void Forks::repeatWithout(const MessageEvent& message) {
         .message = std::string(info(message.kind).id),
         .part = message.part});
     const std::string faults = jsonText(scenarioToJson(again)["faults"]);
-    m_bench.session.fork(
-        {m_bench.session.recordPath(), QStringLiteral("--round"), QString::number(message.step),
-            QStringLiteral("--set"), QStringLiteral("faults=") + QString::fromStdString(faults)},
+    start({m_bench.session.recordPath(), QStringLiteral("--round"), QString::number(message.step),
+              QStringLiteral("--set"), QStringLiteral("faults=") + QString::fromStdString(faults)},
         again);
 }
 
@@ -116,6 +152,7 @@ void Forks::trainOn() {
         round = std::max<Step>(0, index.firstStep(index.epochOf(round)));
     QStringList arguments{
         m_bench.session.recordPath(), QStringLiteral("--round"), QString::number(round)};
+    arguments << inheritedSettings(parent, wanted);
     for (const QString& setting : forkSettings(parent, wanted))
         arguments << QStringLiteral("--set") << setting;
     m_bench.session.fork(arguments, wanted);

@@ -27,6 +27,7 @@ signals:
 
 private:
     void ask();
+    void start(const QStringList& arguments, const Scenario& scenario);
     void trainOn();
     void offerComparison();
 

@@ -9,69 +9,72 @@
 #include <QJsonObject>
 #include <QMainWindow>
 
-#include <utility>
+#include <vector>
 
 namespace ringside {
 
 namespace {
 
-constexpr int liveIntervalMs = 250; ///< a slider under way gives four orders a second at most
+constexpr int liveIntervalMs = 250; ///< a moving slider sends at most four changes per second
 
 } // namespace
 
 LiveChanges::LiveChanges(Workbench& bench)
     : QObject(bench.window)
     , m_bench(bench) {
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(liveIntervalMs);
-    connect(&m_timer, &QTimer::timeout, this, &LiveChanges::send);
-    connect(&bench.setup, &SetupEdits::editedLive, this, &LiveChanges::change);
-    connect(&bench.session, &Session::orderAnswered, this, &LiveChanges::tellAnswer);
-    connect(&bench.session, &Session::stateChanged, this, [this] {
-        if (m_bench.session.state() != SessionState::Running)
-            end();
+    Session& session = bench.session;
+    m_interval.setSingleShot(true);
+    m_interval.setInterval(liveIntervalMs);
+    connect(&m_interval, &QTimer::timeout, this, &LiveChanges::send);
+    connect(&session, &Session::runReplaced, this,
+        [this, &session] { m_sent = session.store().scenario(); });
+    connect(&bench.setup, &SetupEdits::changed, this, &LiveChanges::send);
+    connect(&session, &Session::stateChanged, this, &LiveChanges::send);
+    connect(&session, &Session::orderAnswered, this, &LiveChanges::onAnswer);
+    connect(&bench.setup, &SetupEdits::refused, this, &LiveChanges::explainRefusal);
+    connect(&bench.setup, &SetupEdits::newRunWanted, this, [this, &session] {
+        if (m_bench.tabs->current() == Tab::Run)
+            session.start();
     });
 }
 
-void LiveChanges::change(const Scenario& wanted) {
-    const Scenario before = scenario();
-    if (wanted == before)
-        return;
-    const std::vector<Fault> faults = validate(wanted);
-    if (differLiveOnly(before, wanted) && faults.empty()) {
-        if (!m_live)
-            m_told = before;
-        m_live = wanted;
-        if (!m_timer.isActive())
-            m_timer.start();
-    } else if (faults.empty() && differForkOnly(before, wanted)) {
-        emit forkWanted(wanted);
-    } else {
-        m_bench.say({tr("Not applied: %1")
-                         .arg(faults.empty() ? tr("this change requires restarting the run.")
-                                             : faultText(faults.front()))});
-    }
-    emit changed();
-}
-
 void LiveChanges::send() {
-    if (!m_live)
+    Session& session = m_bench.session;
+    if (session.state() != SessionState::Running || m_interval.isActive()
+        || session.scenario() == m_sent)
         return;
-    for (const QJsonObject& order : liveOrders(m_told, *m_live))
-        m_bench.session.order(order);
-    m_told = *m_live;
+    const std::vector<QJsonObject> orders = liveOrders(m_sent, session.scenario());
+    m_sent = session.scenario();
+    if (orders.empty())
+        return;
+    for (const QJsonObject& order : orders)
+        session.order(order);
+    m_interval.start();
+    m_bench.navigator->resumeFollowing();
 }
 
-/// What was changed by hand ends with the run: the next one starts from the scenario again.
-void LiveChanges::end() {
-    m_timer.stop();
-    if (std::exchange(m_live, std::nullopt))
-        emit changed();
+void LiveChanges::explainRefusal(const Scenario& edited) {
+    const std::vector<Fault> errors = validate(edited);
+    if (errors.empty() && differForkOnly(m_bench.session.scenario(), edited))
+        emit forkWanted(edited);
+    else
+        m_bench.say({tr("Not applied: %1")
+                         .arg(errors.empty() ? tr("this change requires restarting the run.")
+                                             : faultText(errors.front()))});
 }
 
-/// What other orders do is seen by itself, or told when it happens.
-void LiveChanges::tellAnswer(
+/// Other commands are reported when they take effect.
+void LiveChanges::onAnswer(
     bool accepted, const QString& what, const QString& text, const QString& path) {
+    Session& session = m_bench.session;
+    if (!accepted && what == QStringLiteral("set")) {
+        if (session.state() == SessionState::Running) { // the controls already show the change
+            session.stop();
+            session.start();
+            m_bench.say({tr("The run restarts because it cannot take the change: %1.").arg(text)});
+        }
+        return;
+    }
     if (!accepted)
         return m_bench.say({tr("Not applied: %1.").arg(text)});
     if (what != QStringLiteral("set"))
@@ -82,19 +85,20 @@ void LiveChanges::tellAnswer(
 
 /// A field that was changed, in words; empty: there is none of that path.
 QString LiveChanges::sentence(const QString& path) const {
-    const QString from = tr("The change applies immediately.");
+    const Scenario& scenario = m_bench.session.scenario();
+    const QString from = m_bench.session.paused() ? tr("The change applies when training resumes.")
+                                                  : tr("The change applies immediately.");
     if (path == QStringLiteral("cluster.stragglers"))
-        return tr("The straggler setting is now: %1. %2").arg(stragglerText(scenario()), from);
+        return tr("The straggler setting is now: %1. %2").arg(stragglerText(scenario), from);
     if (path == QStringLiteral("cluster.nodes"))
-        return scenario().cluster.nodes.empty()
+        return scenario.cluster.nodes.empty()
             ? tr("All nodes use the same link settings again. %1").arg(from)
             : tr("Custom link settings now apply to %n node(s). %1", nullptr,
-                int(scenario().cluster.nodes.size()))
+                int(scenario.cluster.nodes.size()))
                   .arg(from);
     const ScenarioField* field = scenarioField(path);
-    return field
-        ? tr("%1 is now %2. %3").arg(field->labelText(), field->valueText(scenario()), from)
-        : QString();
+    return field ? tr("%1 is now %2. %3").arg(field->labelText(), field->valueText(scenario), from)
+                 : QString();
 }
 
 } // namespace ringside

@@ -141,7 +141,7 @@ void MainWindow::makeParts() {
     new TableImport(m_bench);
     new Exports(m_bench, charts);
     auto* live = new LiveChanges(m_bench);
-    auto* edit = new EditMenu(m_bench, *live, m_setup, m_setupBar);
+    auto* edit = new EditMenu(m_bench, m_setup, m_setupBar);
     new RunControls(m_bench, m_runBar, m_setup);
     auto* calibration = new AutoCalibration(m_bench);
     auto* scaling = new ScalingRuns(m_bench, charts, calibration);

@@ -22,7 +22,6 @@
 #include "views/window/compare_tab.h"
 #include "views/window/file_opener.h"
 #include "views/window/focus_order.h"
-#include "views/window/live_changes.h"
 #include "views/window/settings_dialog.h"
 
 #include <QApplication>
@@ -171,7 +170,7 @@ void FileMenu::write(const QString& path) {
     });
 }
 
-EditMenu::EditMenu(Workbench& bench, const LiveChanges& live, SetupPanel* setup, SetupBar* bar)
+EditMenu::EditMenu(Workbench& bench, SetupPanel* setup, SetupBar* bar)
     : QObject(bench.window)
     , m_bench(bench)
     , m_setup(setup)
@@ -193,9 +192,9 @@ EditMenu::EditMenu(Workbench& bench, const LiveChanges& live, SetupPanel* setup,
         ->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_Comma));
     SetupEdits& edits = bench.setup;
     // While a run stops for a restart, the controls already show the next scenario.
-    const auto shown = [this, &live, &edits]() -> const Scenario& {
+    const auto shown = [this, &edits]() -> const Scenario& {
         return m_bench.session.state() == SessionState::Stopping ? edits.scenario()
-                                                                 : live.scenario();
+                                                                 : m_bench.session.scenario();
     };
     const auto showPanel = [this, shown] { m_setup->setScenario(shown(), m_bench.measurements); };
     const auto showBar = [this, shown, &edits] { m_bar->setScenario(shown(), edits.request()); };
@@ -205,20 +204,17 @@ EditMenu::EditMenu(Workbench& bench, const LiveChanges& live, SetupPanel* setup,
     };
     connect(&bench.session, &Session::scenarioChanged, this, show);
     connect(&bench.measurements, &Measurements::changed, this, showPanel);
-    connect(&live, &LiveChanges::changed, this, show);
+    connect(&edits, &SetupEdits::refused, this, showPanel);
     connect(&edits, &SetupEdits::changed, this, showBar);
     connect(&bench.session, &Session::stateChanged, this, &EditMenu::lock);
     connect(setup, &SetupPanel::edited, &edits, &SetupEdits::edit);
     connect(bar, &SetupBar::edited, this,
         [shown, &edits](const Scenario& edited) { edits.choose(Scenario(shown()), edited); });
-    connect(bar, &SetupBar::networkChosen, this, [shown, &edits](const Choice& network) {
-        edits.chooseNetwork(Scenario(shown()), network);
-    });
+    connect(bar, &SetupBar::networkChosen, &edits, &SetupEdits::chooseNetwork);
     connect(bar, &SetupBar::resetWanted, &edits, &SetupEdits::reset);
     connect(bar, &SetupBar::moreWanted, this, [this] { m_bench.tabs->drawer().toggle(m_setup); });
 }
 
-/// The stack enables its actions by itself; during a run the set-up is locked all the same.
 void EditMenu::addUndo() {
     QUndoStack& stack = m_bench.setup.undoStack();
     QAction* undo = stack.createUndoAction(this, tr("&Undo"));
@@ -226,18 +222,11 @@ void EditMenu::addUndo() {
     QAction* redo = stack.createRedoAction(this, tr("&Redo"));
     redo->setShortcut(QKeySequence::Redo);
     m_bench.menus.edit->addActions({undo, redo});
-    const auto enable = [this, &stack, undo, redo] {
-        const bool idle = m_bench.session.state() == SessionState::Idle;
-        undo->setEnabled(idle && stack.canUndo());
-        redo->setEnabled(idle && stack.canRedo());
-    };
-    connect(&stack, &QUndoStack::indexChanged, this, enable);
-    connect(&m_bench.session, &Session::stateChanged, this, enable);
 }
 
 void EditMenu::lock() {
     const SessionState state = m_bench.session.state();
-    const bool live = state == SessionState::Running && m_bench.session.scenario().cluster.emulate;
+    const bool live = m_bench.session.acceptsLiveChanges();
     const QString reason = state == SessionState::Idle ? QString()
         : live ? tr("Network and straggler changes apply at once. Changing the learning rate, "
                     "batch size or training length forks a new run from the current step. For "

@@ -6,7 +6,6 @@
 namespace ringside {
 
 class FileOpener;
-class LiveChanges;
 class MachinesWindow;
 class SetupPanel;
 class SetupBar;
@@ -38,7 +37,7 @@ private:
 class EditMenu : public QObject {
     Q_OBJECT
 public:
-    EditMenu(Workbench& bench, const LiveChanges& live, SetupPanel* setup, SetupBar* bar);
+    EditMenu(Workbench& bench, SetupPanel* setup, SetupBar* bar);
 
     /// Opens all settings of a run with the search for `words`.
     void findSetting(const QString& words = {});

@@ -8,7 +8,7 @@
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/live_fields.h"
+#include "views/session/run_settings.h"
 #include "views/stage/order_menu.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/background.h"
@@ -21,6 +21,7 @@
 #include <QString>
 
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -84,23 +85,78 @@ OrderMenus::OrderMenus(Workbench& bench, StageView* stage, InspectorView* inspec
         });
     connect(&bench.session, &Session::runReplaced, this, [this] { m_ordered = 0; });
     connect(&bench.session, &Session::rowsArrived, this, &OrderMenus::tellFaults);
+    connect(&bench.session, &Session::rowsArrived, this, &OrderMenus::sendPending);
+    connect(&bench.session, &Session::stateChanged, this, [this] {
+        if (m_bench.session.state() == SessionState::Idle && !std::exchange(m_pending, {}).empty())
+            m_bench.say({tr("Not applied: %1.").arg(tr("the run has ended"))});
+    });
 }
 
 OrderMenuState OrderMenus::state() {
     Session& session = m_bench.session;
     OrderMenuState state;
     state.scenario = session.scenario();
-    state.damage = damageAt(session.store().changes(), Time::max());
-    if (session.state() == SessionState::Idle)
-        state.refusal = tr("start a run first");
-    else if (session.state() != SessionState::Running)
-        state.refusal = tr("training is not in progress");
-    state.give = [&session](const QJsonObject& line) { session.order(line); };
+    state.startsRun = session.state() == SessionState::Idle;
+    if (!state.startsRun) {
+        state.damage = damageAt(session.store().changes(), Time::max());
+        state.restartsFor
+            = [this](const Scenario& scenario) { return !m_bench.setup.appliesLive(scenario); };
+    }
+    state.refusal = refusal();
+    state.give = [this](const QJsonObject& line) { give(line); };
+    state.setSlowdown = [this](Rank worker, double factor) { setSlowdown(worker, factor); };
     state.askWhatIf = [this](Rank rank) { askWhatIf(rank); };
     if (m_forks->canRepeat())
         state.repeatWithout
             = [this](const MessageEvent& message) { m_forks->repeatWithout(message); };
     return state;
+}
+
+QString OrderMenus::refusal() const {
+    const Session& session = m_bench.session;
+    if (session.state() == SessionState::Stopping)
+        return tr("the run is stopping");
+    if (session.state() != SessionState::Idle)
+        return {};
+    if (!validate(session.scenario()).empty())
+        return tr("correct the settings first");
+    return session.needsConsent() ? tr("press Run to allow the Python code first") : QString();
+}
+
+/// The run may have ended while the menu was open.
+void OrderMenus::give(const QJsonObject& order) {
+    Session& session = m_bench.session;
+    if (const QString reason = refusal(); !reason.isEmpty())
+        return m_bench.say({tr("Not applied: %1.").arg(reason)});
+    if (session.state() == SessionState::Idle)
+        session.start();
+    if (session.state() == SessionState::Idle) // a file is being opened
+        return;
+    m_pending.push_back(order);
+    sendPending();
+}
+
+/// A fault before the first complete step would leave the animation empty. A run that has stalled
+/// before that step must still take the command that resumes it.
+void OrderMenus::sendPending() {
+    Session& session = m_bench.session;
+    const RunStore& store = session.store();
+    if (m_pending.empty() || session.state() != SessionState::Running
+        || (store.rounds().empty() && store.changes().empty()))
+        return;
+    for (const QJsonObject& order : std::exchange(m_pending, {}))
+        session.order(order);
+    m_bench.navigator->resumeFollowing();
+}
+
+void OrderMenus::setSlowdown(Rank worker, double factor) {
+    SetupEdits& setup = m_bench.setup;
+    const Scenario shown = setup.scenario();
+    if (worker >= shown.cluster.workers)
+        return;
+    setup.choose(shown, withSlowdown(shown, worker, factor));
+    if (m_bench.session.state() == SessionState::Idle && refusal().isEmpty())
+        m_bench.session.start();
 }
 
 void OrderMenus::fillSelected() {
@@ -149,8 +205,8 @@ void OrderMenus::askWhatIf(int rank) {
 /// What has come of an order is told as it is recorded: "Worker 2 was killed in round 12."
 void OrderMenus::tellFaults(const RunBatch& batch) {
     for (const ChangeEvent& change : batch.changes) {
-        if (m_ordered == 0)
-            return;
+        if (m_ordered == 0 || change.action == ChangeAction::Set)
+            continue;
         --m_ordered;
         m_bench.say({changeSentence(change, m_bench.session.store().crew())});
     }

@@ -3,6 +3,10 @@
 
 #include "views/window/workbench.h"
 
+#include <QJsonObject>
+
+#include <vector>
+
 namespace ringside {
 
 class Forks;
@@ -18,6 +22,10 @@ public:
 
 private:
     OrderMenuState state();
+    QString refusal() const;
+    void give(const QJsonObject& order);
+    void sendPending();
+    void setSlowdown(Rank worker, double factor);
     void fillSelected();
     void fillNodes();
     void show(const Selected& thing, const QPoint& globalPosition);
@@ -28,6 +36,7 @@ private:
     InspectorView* m_inspector;
     Forks* m_forks;
     QMenu *m_selected, *m_nodes;
+    std::vector<QJsonObject> m_pending; ///< for the run in progress, until it has a step to show
     int m_ordered = 0; ///< faults by hand that are not yet in the record
 };
 

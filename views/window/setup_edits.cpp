@@ -9,7 +9,9 @@
 #include "views/portable/words/number_text.h"
 #include "views/scenario/live_fields.h"
 #include "views/scenario/scenario_name.h"
+#include "views/session/run_settings.h"
 #include "views/session/session.h"
+#include "views/session/short_simulation.h"
 #include "views/window/window_settings.h"
 
 #include <QElapsedTimer>
@@ -115,6 +117,7 @@ SetupEdits::SetupEdits(Session& session, WindowSettings& settings)
     m_keep.setInterval(keepAfterMs);
     connect(&m_keep, &QTimer::timeout, this, &SetupEdits::keep);
     connect(&session, &Session::scenarioChanged, this, &SetupEdits::onScenarioChanged);
+    connect(&session, &Session::fileRead, this, &SetupEdits::adoptLiveChanges);
     connect(&session, &Session::simulationReduced, this,
         [this](const Scenario& reduced) { m_reduced = reduced; });
 }
@@ -130,74 +133,91 @@ void SetupEdits::onScenarioChanged() {
     m_undo.clear(); // another file: nothing before it is an edit of it
     if (!unsaved)
         return apply(opened);
-    push(opened, tr("Open a file")); // Undo brings the replaced settings back
+    push(opened, Source::OtherScenario, tr("Open a file")); // Undo restores the replaced settings
     m_undo.setClean();
 }
 
-void SetupEdits::apply(const ScenarioRequest& request) {
+/// The controls show the settings that an opened run ended with, as they did after the run itself.
+void SetupEdits::adoptLiveChanges() {
+    const RunStore& store = m_session.store();
+    if (!m_session.showsScenario() || store.changes().empty())
+        return;
+    const Scenario last = withLiveChanges(store.scenario(), store.changes());
+    if (last == store.scenario() || !validate(last).empty())
+        return;
+    const ScenarioRequest request = m_request.withEdit(store.scenario(), last);
+    m_adapted = namedAdaptation(request);
+    m_session.changeLive(m_adapted);
+    push(request, Source::OtherScenario, editText(m_request, request));
+    m_undo.setClean();
+}
+
+bool SetupEdits::appliesLive(const Scenario& scenario) const {
+    return m_session.acceptsLiveChanges() && differLiveOnly(m_session.scenario(), scenario)
+        && validate(scenario).empty();
+}
+
+/// Only what would have changed or restarted the run on screen, had it not ended. Other Python
+/// code never starts unasked.
+bool SetupEdits::needsNewRun(const Scenario& scenario, Source source) const {
+    const Scenario& last = m_session.scenario();
+    if (source == Source::OtherScenario || !m_session.endedByItself() || !m_session.showsScenario()
+        || scenario.python != last.python || !validate(scenario).empty())
+        return false;
+    return source == Source::Bar
+        || (last.cluster.emulate && !needsSimulation(last) && differLiveOnly(last, scenario));
+}
+
+void SetupEdits::apply(const ScenarioRequest& request, Source source) {
     m_request = request;
     m_adapted = namedAdaptation(request);
     m_reduced.reset();
-    m_session.restartWith(m_adapted);
+    const bool startsRun = needsNewRun(m_adapted, source);
+    if (source != Source::OtherScenario && appliesLive(m_adapted))
+        m_session.changeLive(m_adapted);
+    else
+        m_session.restartWith(m_adapted);
     emit changed();
+    if (startsRun && !m_session.showsScenario())
+        emit newRunWanted();
 }
 
-void SetupEdits::push(const ScenarioRequest& request, const QString& text) {
+void SetupEdits::push(const ScenarioRequest& request, Source source, const QString& text) {
     if (request != m_request)
         m_undo.push(new RequestEdit(
-            m_request, request, [this](const ScenarioRequest& next) { apply(next); }, text));
+            m_request, request,
+            [this, source](const ScenarioRequest& next) { apply(next, source); }, text));
 }
 
 void SetupEdits::edit(const Scenario& edited) {
-    if (m_session.state() == SessionState::Running)
-        emit editedLive(edited);
-    else if (m_session.state() == SessionState::Idle)
-        push(m_request.withEdit(m_session.scenario(), edited));
-}
-
-bool SetupEdits::appliesLive(const Scenario& shown, const Scenario& edited) const {
-    return m_session.state() == SessionState::Running && shown.cluster.emulate
-        && differLiveOnly(shown, edited) && validate(edited).empty();
-}
-
-/// What was changed during a run is on screen, so it carries over to the restart.
-ScenarioRequest SetupEdits::requestWithLiveChanges(const Scenario& shown) const {
-    return m_session.state() == SessionState::Running
-        ? m_request.withEdit(m_session.scenario(), shown)
-        : m_request;
+    const SessionState state = m_session.state();
+    if (state == SessionState::Running && !appliesLive(edited))
+        emit refused(edited);
+    else if (state != SessionState::Stopping)
+        push(m_request.withEdit(m_session.scenario(), edited), Source::SettingsPanel);
 }
 
 void SetupEdits::choose(const Scenario& shown, const Scenario& edited) {
-    if (appliesLive(shown, edited))
-        emit editedLive(edited);
-    else
-        push(requestWithLiveChanges(shown).withEdit(shown, edited));
+    push(m_request.withEdit(shown, edited), Source::Bar);
 }
 
-void SetupEdits::chooseNetwork(const Scenario& shown, const Choice& network) {
-    const ScenarioRequest current = requestWithLiveChanges(shown);
-    Scenario own = current.scenario();
+void SetupEdits::chooseNetwork(const Choice& network) {
+    Scenario own = m_request.scenario();
     network.apply(own);
-    const ScenarioRequest next = current.withEdit(current.scenario(), own);
-    Scenario edited = shown;
-    edited.cluster = next.adapted().scenario.cluster;
-    if (appliesLive(shown, edited))
-        emit editedLive(edited);
-    else
-        push(next);
+    push(m_request.withEdit(m_request.scenario(), own), Source::Bar);
 }
 
 void SetupEdits::replace(const Scenario& scenario, const QString& text) {
     if (scenario != m_session.scenario())
-        push(ScenarioRequest::exactly(scenario), text);
+        push(ScenarioRequest::exactly(scenario), Source::OtherScenario, text);
 }
 
 void SetupEdits::loadExample(const Scenario& example, const QString& text) {
-    push(ScenarioRequest(example), text);
+    push(ScenarioRequest(example), Source::OtherScenario, text);
 }
 
 void SetupEdits::reset() {
-    push(m_request.isChanged() ? m_request.reset() : defaultRequest(), tr("Reset"));
+    push(m_request.isChanged() ? m_request.reset() : defaultRequest(), Source::Bar, tr("Reset"));
 }
 
 void SetupEdits::restore() {

@@ -30,13 +30,15 @@ public:
     /// The request as adapted. While a run stops for a restart, the session does not have it yet.
     const Scenario& scenario() const { return m_adapted; }
 
-    /// Takes over what differs from the session's scenario. During a run the set-up stays, and
-    /// editedLive() is all that happens.
+    /// Takes over what differs from the session's scenario. A run in progress takes changes of live
+    /// settings; any other change ends in refused().
     void edit(const Scenario& edited);
     /// The same for the setup bar, which shows `shown`. A run restarts unless it can take the
     /// change while it runs.
     void choose(const Scenario& shown, const Scenario& edited);
-    void chooseNetwork(const Scenario& shown, const Choice& network);
+    void chooseNetwork(const Choice& network);
+    /// Whether the run in progress can continue with this scenario.
+    bool appliesLive(const Scenario& scenario) const;
     /// Starts from this scenario, exactly as it is. `text` names the step for Undo. A run restarts.
     void replace(const Scenario& scenario, const QString& text = {});
     /// The same for a built-in scenario, whose epochs are then counted in samples.
@@ -56,13 +58,19 @@ signals:
     void changed();
     /// The settings file cannot be written; said once.
     void unkept(const QString& sentence);
-    void editedLive(const ringside::Scenario& scenario);
+    /// The run in progress cannot take this edit, and nothing has changed.
+    void refused(const ringside::Scenario& edited);
+    /// A control has changed the settings of a run that had ended by itself.
+    void newRunWanted();
 
 private:
-    bool appliesLive(const Scenario& shown, const Scenario& edited) const;
-    ScenarioRequest requestWithLiveChanges(const Scenario& shown) const;
-    void push(const ScenarioRequest& request, const QString& text = {});
-    void apply(const ScenarioRequest& request);
+    /// Where a change comes from. Undo and Redo treat a run as the change itself does.
+    enum class Source { Bar, SettingsPanel, OtherScenario };
+
+    bool needsNewRun(const Scenario& scenario, Source source) const;
+    void push(const ScenarioRequest& request, Source source, const QString& text = {});
+    void apply(const ScenarioRequest& request, Source source = Source::OtherScenario);
+    void adoptLiveChanges();
     void onScenarioChanged();
 
     Session& m_session;

@@ -153,14 +153,19 @@ private slots:
     }
 
     void ordersSayWhyTheyCannotAct() {
-        const Scenario scenario = syntheticScenario(ArchitectureKind::Ring, 4);
+        Scenario scenario = syntheticScenario(ArchitectureKind::Ring, 4);
+        scenario.cluster.gradientBytes.reset();
+        scenario.cluster.stragglers = {{.worker = 1, .factor = 2}};
         ClusterDamage damage;
         damage.frozen.insert(1);
-        damage.slow[1] = 2;
         QMenu menu;
         std::vector<QJsonObject> given;
-        OrderMenuState state{
-            scenario, damage, {}, [&](const QJsonObject& line) { given.push_back(line); }};
+        std::pair<Rank, double> slowed;
+        OrderMenuState state{scenario, damage, {},
+            [&](const QJsonObject& line) { given.push_back(line); },
+            [&](Rank worker, double factor) {
+                slowed = {worker, factor};
+            }};
         QVERIFY(fillOrderMenu(menu, Selected::ofNode(1), state));
         const auto find = [](const QMenu& in, const QString& begin) -> QAction* {
             for (QAction* action : in.actions())
@@ -172,10 +177,10 @@ private slots:
         QVERIFY(find(menu, "Slow down 2")->text().contains("already"));
         QVERIFY(!find(menu, "Freeze")->isEnabled() && find(menu, "Resume")->isEnabled());
         find(menu, "Slow down 4")->trigger();
-        QCOMPARE(given.size(), std::size_t(1));
-        QCOMPARE(given[0],
-            (QJsonObject{
-                {"do", "fault"}, {"node", "worker-1"}, {"action", "slow"}, {"factor", 4}}));
+        QCOMPARE(slowed, (std::pair<Rank, double>{1, 4}));
+        find(menu, "Resume")->trigger();
+        QCOMPARE(given.at(0),
+            (QJsonObject{{"do", "fault"}, {"node", "worker-1"}, {"action", "resume"}}));
         QVERIFY(!find(menu, "What if"));
         Rank asked = noRank;
         state.askWhatIf = [&](Rank rank) { asked = rank; };
@@ -191,8 +196,7 @@ private slots:
         QVERIFY(dialog);
         dialog->setDoubleValue(2.5);
         dialog->accept();
-        QCOMPARE(given.back(), slowOrder(scenario, 3, 2.5));
-        given.pop_back();
+        QCOMPARE(slowed, (std::pair<Rank, double>{3, 2.5}));
         state.askWhatIf = {};
         QMenu link;
         QVERIFY(fillOrderMenu(link, Selected::ofLink({1, 2}), state));
@@ -236,6 +240,14 @@ private slots:
             QVERIFY(action->menu() || action->isSeparator() || !action->isEnabled());
         QVERIFY(idle.actions().front()->text().contains("no run goes on"));
         QVERIFY(!fillOrderMenu(idle, Selected{}, state));
+        state.refusal.clear();
+        state.startsRun = true;
+        state.scenario.cluster.gradientBytes = 1e6;
+        QMenu simulated;
+        QVERIFY(fillOrderMenu(simulated, Selected::ofNode(0), state));
+        QCOMPARE(simulated.actions().front()->text(), "Worker 0: a command starts a new run");
+        QVERIFY(find(simulated, "Slow down 2")->isEnabled());
+        QVERIFY(!find(simulated, "Freeze (requires real processes)")->isEnabled());
     }
 
     void menuOpensWithMouseAndKeys() {

@@ -22,6 +22,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 namespace ringside {
 
@@ -310,15 +311,32 @@ QString networkText(const Scenario& scenario) {
     return text;
 }
 
+/// "W1 × 2, W3 × 4" for two slowed workers, and their number for more.
+static QString severalStragglersText(const std::vector<Straggler>& stragglers) {
+    std::map<Rank, double> factors;
+    for (const Straggler& straggler : stragglers) {
+        if (straggler.kind != StragglerKind::Fixed || straggler.delayS > 0)
+            return QCoreApplication::translate("Choices", "custom stragglers");
+        factors.try_emplace(straggler.worker, 1).first->second *= straggler.factor;
+    }
+    if (factors.size() > 2)
+        return QCoreApplication::translate("Choices", "%1 stragglers").arg(factors.size());
+    QStringList workers;
+    for (const auto& [worker, factor] : factors)
+        workers
+            << QString::fromUtf8("W%1 × %2").arg(worker).arg(QLocale().toString(factor, 'g', 6));
+    return workers.join(QStringLiteral(", "));
+}
+
 QString stragglerText(const Scenario& scenario) {
     const auto choices = stragglerChoices(scenario);
     if (const int index = matching(choices, scenario); index >= 0)
         return choices[std::size_t(index)].text;
     const auto& stragglers = scenario.cluster.stragglers;
     if (stragglers.size() > 1)
-        return QCoreApplication::translate("Choices", "%1 types (custom)").arg(stragglers.size());
+        return severalStragglersText(stragglers);
     const Straggler& straggler = stragglers.front();
-    if (straggler.kind != StragglerKind::Fixed)
+    if (straggler.kind != StragglerKind::Fixed || (straggler.delayS > 0 && straggler.factor != 1))
         return QCoreApplication::translate("Choices", "custom stragglers");
     if (straggler.delayS > 0)
         return QCoreApplication::translate("Choices", "worker %1 late by %2")

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The controls describe the run on screen, whenever and however the user changes them.
+#include "engine/scenario/scenario_json.h"
+#include "tests/support/paths.h"
+#include "views/playback/playback_bar.h"
+#include "views/setup/setup_bar.h"
+#include "views/stage/stage_view.h"
+#include "views/window/main_window.h"
+#include "views/window/run_page.h"
+
+#include <QApplication>
+#include <QComboBox>
+#include <QFile>
+#include <QMenu>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+using namespace ringside;
+
+class ControlsTest : public QObject {
+    Q_OBJECT
+    QTemporaryDir m_folder;
+    std::unique_ptr<MainWindow> m_window;
+
+    Session& session() { return m_window->session(); }
+    SetupEdits& setup() { return m_window->bench().setup; }
+    StageView& stage() { return *m_window->findChild<RunPage*>()->animation(); }
+    static bool eventually(const std::function<bool()>& holds) {
+        return QTest::qWaitFor(holds, 60000);
+    }
+    bool trains() {
+        return eventually([this] {
+            return session().state() == SessionState::Running
+                && m_window->bench().player->hasSlice();
+        });
+    }
+    bool ends() {
+        return eventually([this] { return session().state() == SessionState::Idle; });
+    }
+    /// In real time, so that the run outlasts the test unless it is finished.
+    void start(const std::vector<std::string>& settings = {}) {
+        setup().replace(withSettings(setup().scenario(), settings));
+        session().setPace(1);
+        session().start();
+    }
+    bool runToTheEnd() {
+        start({"training.epochs=1"});
+        session().finishNow();
+        return ends() && !session().failed();
+    }
+    QComboBox* list(const char* name) {
+        for (QComboBox* box : m_window->findChild<SetupBar*>()->findChildren<QComboBox*>())
+            if (box->accessibleName() == QLatin1String(name))
+                return box;
+        return nullptr;
+    }
+    void choose(const char* name, const QString& text) {
+        const int index = list(name)->findText(text, Qt::MatchStartsWith);
+        QVERIFY2(index >= 0, qPrintable(text));
+        list(name)->setCurrentIndex(index);
+        emit list(name)->activated(index);
+    }
+    void command(Rank worker, const QString& text) {
+        emit stage().menuWanted(Selected::ofNode(worker), {});
+        const std::unique_ptr<QMenu> menu(qobject_cast<QMenu*>(QApplication::activePopupWidget()));
+        QVERIFY(menu);
+        const QList<QAction*> actions = menu->actions();
+        const auto action = std::ranges::find_if(
+            actions, [&](const QAction* entry) { return entry->text().startsWith(text); });
+        QVERIFY2(action != actions.end() && (*action)->isEnabled(), qPrintable(text));
+        (*action)->trigger();
+    }
+    /// The replay is held, so only a jump can bring these slowdowns on screen.
+    bool shows(const std::vector<long>& slowdowns) {
+        return eventually([&] {
+            const LensPlayer& player = *m_window->bench().player;
+            stage().setMoment(player.moment(), {});
+            std::vector<long> shown;
+            for (const NodeFrame& node : stage().frame().nodes)
+                if (!node.server)
+                    shown.push_back(std::lround(node.slowdown));
+            return shown == slowdowns;
+        });
+    }
+    QPushButton* liveButton() {
+        return m_window->findChild<RunPage*>()
+            ->footer()
+            ->findChild<PlaybackBar*>()
+            ->findChild<QPushButton*>("toggle");
+    }
+
+private slots:
+    void initTestCase() { QApplication::setQuitOnLastWindowClosed(false); }
+    void init() {
+        QFile::remove(m_folder.filePath("settings.json"));
+        m_window = std::make_unique<MainWindow>(
+            SessionPaths{buildPath("bin/ringside-cli"), m_folder.filePath("runs")},
+            m_folder.filePath("settings.json"));
+        m_window->show();
+        m_window->bench().player->setShown(false);
+    }
+    void cleanup() {
+        session().stop();
+        QVERIFY(ends());
+        m_window.reset();
+    }
+
+    void theAnimationJumpsToEachChange_data() {
+        QTest::addColumn<QString>("architecture");
+        for (const char* name : {"Ring", "Parameter server", "Eager, solo", "Pipeline"})
+            QTest::newRow(name) << name;
+    }
+    void theAnimationJumpsToEachChange() {
+        QFETCH(QString, architecture);
+        choose("Architecture", architecture);
+        start();
+        QVERIFY(trains());
+        const int generation = session().generation();
+        QSignalSpy resets(m_window->bench().navigator, &RunNavigator::replaced);
+        choose("Stragglers", "one straggler × 4");
+        QVERIFY(shows({0, 0, 0, 4}));
+        m_window->bench().player->setPlaying(false);
+        setup().undoStack().undo();
+        QCOMPARE(list("Stragglers")->currentText(), "no stragglers");
+        QVERIFY(shows({0, 0, 0, 0}));
+        setup().undoStack().redo();
+        QVERIFY(shows({0, 0, 0, 4}));
+        QCOMPARE(session().generation(), generation);
+        QCOMPARE(resets.count(), 0);
+    }
+
+    void choicesOutlastTheRunAndComeBackWithItsFile() {
+        start({"training.epochs=8"});
+        QVERIFY(trains());
+        QVERIFY(liveButton()->isChecked());
+        command(1, "Slow down 2");
+        choose("Network", "1 Gbit/s");
+        command(2, "Slow down 4");
+        QVERIFY(shows({0, 2, 4, 0}));
+        session().finishNow();
+        QVERIFY(ends());
+        const auto describesTheRun = [this] {
+            return session().showsScenario() && m_window->bench().navigator->isShown()
+                && list("Stragglers")->currentText() == u"W1 × 2, W2 × 4"
+                && list("Network")->currentText().startsWith(u"1 Gbit/s");
+        };
+        QVERIFY(describesTheRun());
+        QVERIFY(!liveButton()->isChecked() && !liveButton()->isEnabled());
+        const QString file = session().recordPath();
+        setup().begin(ScenarioRequest(scenarioFromJson(builtInScenarios().front().text)));
+        QSignalSpy read(&session(), &Session::fileRead);
+        session().open(file);
+        QVERIFY(read.wait(60000));
+        QVERIFY(describesTheRun());
+        choose("Stragglers", "no stragglers"); // an opened run is only a starting point
+        QCOMPARE(session().state(), SessionState::Idle);
+    }
+
+    void resetReachesTheCluster() {
+        session().setPace(1);
+        session().start();
+        choose("Stragglers", "one straggler × 2"); // while the processes start
+        QVERIFY(shows({0, 0, 0, 2}));
+        const int generation = session().generation();
+        setup().reset();
+        QVERIFY(shows({0, 0, 0, 0}));
+        QCOMPARE(session().generation(), generation);
+    }
+
+    void aChangeAfterTheEndStartsARun() {
+        QVERIFY(runToTheEnd());
+        choose("Stragglers", "one straggler × 2");
+        QCOMPARE(session().state(), SessionState::Starting);
+        QCOMPARE(session().store().scenario().cluster.stragglers.size(), std::size_t(1));
+        QVERIFY(ends());
+        setup().edit(withSetting(setup().scenario(), "cluster.latency_s=0.001"));
+        QCOMPARE(session().state(), SessionState::Starting);
+        QVERIFY(ends());
+        setup().edit(withSetting(setup().scenario(), "seed=5")); // more such edits may follow
+        QCOMPARE(session().state(), SessionState::Idle);
+    }
+
+    void nothingStartsAfterStopOrOnAnotherTab() {
+        QVERIFY(runToTheEnd());
+        m_window->bench().tabs->select(Tab::Compare);
+        choose("Stragglers", "one straggler × 2");
+        QCOMPARE(session().state(), SessionState::Idle);
+        start({"training.epochs=20"});
+        QVERIFY(trains());
+        session().stop();
+        QVERIFY(ends());
+        choose("Stragglers", "one straggler × 4");
+        QCOMPARE(session().state(), SessionState::Idle);
+    }
+
+    void aCommandAfterTheEndStartsARun() {
+        start({"training.epochs=20"});
+        QVERIFY(trains());
+        command(2, "Kill");
+        QVERIFY(ends() && session().failed());
+        command(1, "Freeze");
+        QVERIFY(eventually([this] { return stage().frame().nodes.at(1).frozen; }));
+        QVERIFY(!stage().frame().nodes.at(2).dead);
+        QVERIFY(!session().store().rounds().empty());
+    }
+
+    void aChangeThatComesTooLateGetsItsOwnRun() {
+        start({"training.epochs=1"});
+        QVERIFY(trains());
+        const int generation = session().generation();
+        // The cluster never learns of this change, as if its run had just ended.
+        const QSignalBlocker unsent(&setup());
+        choose("Stragglers", "one straggler × 2");
+        QVERIFY(eventually([&] { return session().generation() > generation; }));
+        QCOMPARE(session().store().scenario().cluster.stragglers.size(), std::size_t(1));
+    }
+
+    void aForkKeepsLiveChangesAsSettings() {
+        start();
+        QVERIFY(trains());
+        choose("Stragglers", "one straggler × 2");
+        QVERIFY(shows({0, 0, 0, 2}));
+        const int generation = session().generation();
+        setup().edit(withSetting(setup().scenario(), "training.learning_rate=0.01"));
+        for (QPushButton* button : m_window->bench().notice->findChildren<QPushButton*>())
+            if (button->text() == u"Stop and fork")
+                button->click();
+        QVERIFY(eventually([&] { return session().generation() > generation; }) && trains());
+        QCOMPARE(list("Stragglers")->currentText(), "one straggler × 2");
+        QVERIFY(session().scenario().changes.empty());
+        QVERIFY(shows({0, 0, 0, 2}));
+    }
+};
+
+QTEST_MAIN(ControlsTest)
+#include "tst_controls.moc"

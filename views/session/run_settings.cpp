@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/session/run_settings.h"
+
+#include "engine/scenario/scenario_json.h"
+#include "engine/trace/setting_changes.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+namespace {
+
+bool isFixedStraggler(const Straggler& straggler, Rank worker) {
+    return straggler.kind == StragglerKind::Fixed && straggler.worker == worker;
+}
+
+bool hasPlannedSlowdown(const Scenario& scenario, Rank worker) {
+    const std::string name = nodeName(worker, scenario.cluster.workers);
+    return std::ranges::any_of(scenario.faults, [&](const PlannedFault& fault) {
+        return fault.action == FaultAction::Slow && fault.node == name;
+    });
+}
+
+bool isPlannedSetting(const Scenario& scenario, const ChangeEvent& change) {
+    return std::ranges::any_of(scenario.changes, [&](const PlannedChange& planned) {
+        return planned.path == change.field && Time::fromSeconds(planned.clusterS) == change.at;
+    });
+}
+
+} // namespace
+
+Scenario withChangedSettings(const Scenario& scenario, std::span<const ChangeEvent> changes) {
+    std::vector<std::string> assignments;
+    for (const ChangeEvent& event : changes)
+        if (const auto change = plannedChange(event))
+            assignments.push_back(change->path + '=' + change->value);
+    try {
+        return assignments.empty() ? scenario : withSettings(scenario, assignments);
+    } catch (const ScenarioError&) {
+        return scenario; // the rows of a damaged file
+    }
+}
+
+Scenario withLiveChanges(const Scenario& scenario, std::span<const ChangeEvent> changes) {
+    std::vector<ChangeEvent> settings;
+    std::map<Rank, double> slowdowns; // from the control protocol or an earlier release
+    for (const ChangeEvent& change : changes) {
+        if (change.action == ChangeAction::Set && !isPlannedSetting(scenario, change))
+            settings.push_back(change);
+        else if (change.action == ChangeAction::Slow && change.node >= 0
+            && change.node < scenario.cluster.workers && !hasPlannedSlowdown(scenario, change.node))
+            slowdowns[change.node] = change.factor;
+    }
+    Scenario changed = withChangedSettings(scenario, settings);
+    for (const auto& [worker, factor] : slowdowns)
+        if (factor > 0 && factor != 1)
+            changed.cluster.stragglers.push_back({.worker = worker, .factor = factor});
+    return changed;
+}
+
+std::optional<double> slowdownOf(const Scenario& scenario, Rank worker) {
+    if (hasPlannedSlowdown(scenario, worker))
+        return std::nullopt;
+    double factor = 1;
+    for (const Straggler& straggler : scenario.cluster.stragglers) {
+        if (!isFixedStraggler(straggler, worker))
+            continue;
+        if (straggler.delayS > 0)
+            return std::nullopt;
+        factor *= straggler.factor;
+    }
+    return factor;
+}
+
+Scenario withSlowdown(Scenario scenario, Rank worker, double factor) {
+    const std::string name = nodeName(worker, scenario.cluster.workers);
+    std::erase_if(scenario.faults, [&](const PlannedFault& fault) {
+        return fault.action == FaultAction::Slow && fault.node == name;
+    });
+    std::vector<Straggler>& stragglers = scenario.cluster.stragglers;
+    std::erase_if(stragglers,
+        [worker](const Straggler& straggler) { return isFixedStraggler(straggler, worker); });
+    if (factor != 1)
+        stragglers.push_back({.worker = worker, .factor = factor});
+    return scenario;
+}
+
+} // namespace ringside

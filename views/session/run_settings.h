@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario.h"
+#include "engine/trace/changes.h"
+
+#include <optional>
+#include <span>
+
+namespace ringside {
+
+/// The scenario with the settings that these rows of its run have changed.
+Scenario withChangedSettings(const Scenario&, std::span<const ChangeEvent>);
+/// The scenario with the user's live changes as its settings. Planned changes and faults stay
+/// planned.
+Scenario withLiveChanges(const Scenario&, std::span<const ChangeEvent>);
+
+/// The factor of the worker's fixed stragglers: 1 without any. Empty if a delay or a planned fault
+/// slows it as well.
+std::optional<double> slowdownOf(const Scenario&, Rank worker);
+/// Replaces the worker's fixed stragglers and planned slowdowns. Factor 1 only removes them.
+Scenario withSlowdown(Scenario, Rank worker, double factor);
+
+} // namespace ringside
