@@ -224,6 +224,29 @@ private slots:
         QCOMPARE(session().store().scenario().cluster.stragglers.size(), std::size_t(1));
     }
 
+    void aRunThatStoppedBeforeAChangeDoesNotIllustrateIt() {
+        start();
+        QVERIFY(trains());
+        session().setPaused(true);
+        QVERIFY(eventually([this] { return session().paused(); }));
+        choose("Stragglers", "one straggler × 2");
+        session().stop();
+        QVERIFY(ends());
+        QCOMPARE(list("Stragglers")->currentText(), "one straggler × 2");
+        QVERIFY(!m_window->bench().navigator->isShown());
+        setup().undoStack().undo();
+        QVERIFY(m_window->bench().navigator->isShown());
+    }
+
+    void aSimulatedWorkloadIsSimulatedAgain() {
+        start({"cluster.gradient_bytes=1e6", "training.steps=5"});
+        QVERIFY(ends() && !session().failed());
+        command(1, "Slow down 2");
+        QVERIFY(ends() && shows({0, 2, 0, 0}));
+        choose("Stragglers", "no stragglers");
+        QVERIFY(ends() && shows({0, 0, 0, 0}));
+    }
+
     void aForkKeepsLiveChangesAsSettings() {
         start();
         QVERIFY(trains());

@@ -61,6 +61,14 @@ Scenario withLiveChanges(const Scenario& scenario, std::span<const ChangeEvent> 
     return changed;
 }
 
+Scenario finalSettings(const RunStore& store) {
+    std::vector<ChangeEvent> changes = store.changes();
+    std::erase_if(changes, [&rounds = store.rounds()](const ChangeEvent& change) {
+        return rounds.empty() || change.at > rounds.back().begin;
+    });
+    return withLiveChanges(store.scenario(), changes);
+}
+
 std::optional<double> slowdownOf(const Scenario& scenario, Rank worker) {
     if (hasPlannedSlowdown(scenario, worker))
         return std::nullopt;

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/scenario.h"
 #include "engine/trace/changes.h"
+#include "views/portable/moment/run_store.h"
 
 #include <optional>
 #include <span>
@@ -14,6 +15,8 @@ Scenario withChangedSettings(const Scenario&, std::span<const ChangeEvent>);
 /// The scenario with the user's live changes as its settings. Planned changes and faults stay
 /// planned.
 Scenario withLiveChanges(const Scenario&, std::span<const ChangeEvent>);
+/// The same for the last complete step of a run. Later changes are in no step that can be shown.
+Scenario finalSettings(const RunStore&);
 
 /// The factor of the worker's fixed stragglers: 1 without any. Empty if a delay or a planned fault
 /// slows it as well.

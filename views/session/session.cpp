@@ -180,11 +180,11 @@ void Session::changeLive(const Scenario& scenario) {
 }
 
 /// A run can end before a live change takes effect. The change then gets a run of its own, unless
-/// the user has stopped this one.
+/// the user has stopped this one. A failed run stays on screen, to show why it failed.
 void Session::dropMissedChanges() {
-    if (!m_liveScenario || !m_store.end())
+    if (!m_liveScenario || !m_store.end() || m_store.end()->outcome == Outcome::Failed)
         return;
-    m_liveScenario = withLiveChanges(m_store.scenario(), m_store.changes());
+    m_liveScenario = finalSettings(m_store);
     if (showsScenario())
         return;
     m_startWanted = m_startWanted || !m_stopAsked;

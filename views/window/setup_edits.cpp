@@ -142,7 +142,7 @@ void SetupEdits::adoptLiveChanges() {
     const RunStore& store = m_session.store();
     if (!m_session.showsScenario() || store.changes().empty())
         return;
-    const Scenario last = withLiveChanges(store.scenario(), store.changes());
+    const Scenario last = finalSettings(store);
     if (last == store.scenario() || !validate(last).empty())
         return;
     const ScenarioRequest request = m_request.withEdit(store.scenario(), last);

@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(lanes.sums(2, ms(4), ms(7.5))[std::size_t(NodeState::Send)], ms(1.5));
         QVERIFY(intervalFacts(2, lanes, 0, ms(3)).startsWith("S0: receiving"));
         QVERIFY(intervalFacts(2, lanes, 0, ms(6)).startsWith("S0: waiting"));
-        QVERIFY(intervalFacts(2, lanes, 0, ms(6)).endsWith("duration 2.00 ms"));
+        QVERIFY(intervalFacts(2, lanes, 0, ms(6)).endsWith("duration 2 ms"));
     }
 
     void lanesFindByTime() {
@@ -180,8 +180,9 @@ private slots:
             const StateSums sums = lanes.sums(account.node, {}, account.finish);
             QCOMPARE(sums[std::size_t(NodeState::Compute)], account.compute);
             QCOMPARE(sums[std::size_t(NodeState::Update)], account.update);
-            QCOMPARE(sums[std::size_t(NodeState::Send)], account.exposedCommunication);
-            QCOMPARE(sums[std::size_t(NodeState::Wait)], account.wait);
+            const Time received = sums[std::size_t(NodeState::Send)] - account.exposedCommunication;
+            QVERIFY(account.node < 4 ? received == Time{} : received > Time{});
+            QCOMPARE(sums[std::size_t(NodeState::Wait)] + received, account.wait);
         }
     }
 

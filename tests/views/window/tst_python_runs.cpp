@@ -16,6 +16,7 @@
 
 #include <QApplication>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -173,6 +174,22 @@ private slots:
                 std::ranges::any_of(window->findChildren<QLabel*>(), refuses), patienceMs);
         }
         QVERIFY(!QFile::exists(marker));
+    }
+
+    void noWorkerCommandStartsCodeWithoutConsent() {
+        const auto window = newWindow();
+        Scenario scenario = shortScenario();
+        scenario.python = PythonCode{"code.py", passingCode(true)};
+        window->session().setScenario(scenario);
+        emit window->findChild<StageView*>()->menuWanted(Selected::ofNode(1), {});
+        const auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QVERIFY(menu && menu->actions().front()->text().contains(u"allow the Python code"));
+        const auto isCommand = [](const QAction* action) {
+            return action->text().startsWith(u"Slow down") || action->text() == u"Freeze";
+        };
+        QCOMPARE(std::ranges::count_if(menu->actions(), isCommand), 3);
+        for (const QAction* action : menu->actions())
+            QVERIFY(!isCommand(action) || !action->isEnabled());
     }
 
     void embeddedCodeNeedsConsent_data() {

@@ -85,8 +85,9 @@ NodeFrame nodeOf(Rank rank, const LiveState& live, const Scenario& scenario) {
     if (node.server) {
         if (node.state == NodeState::Send)
             node.action = StageText::tr("sending and receiving");
-        node.detail = StageText::tr("link busy %1 %")
-                          .arg(std::lround(100 * from.shares[std::size_t(NodeState::Send)]));
+        const long busy = std::lround(100 * from.shares[std::size_t(NodeState::Send)]);
+        node.detail = StageText::tr("link busy %1 %").arg(busy);
+        node.note = StageText::tr("busy %1 %").arg(busy);
     }
 
     node.culprit = live.slow == rank;
