@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/change_effect.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/trace/waits.h"
 #include "views/portable/moment/cluster_damage.h"
 
@@ -28,13 +29,15 @@ GradientSteps affectedWorkers(const ChangeEvent& change, const RunStore& store) 
     return workers;
 }
 
-/// When the worker starts another gradient or finishes, at `from` or later.
-std::optional<Time> nextGradient(const std::vector<StateEvent>& states, Time from, Step& last) {
+/// When the worker starts another gradient or finishes, at `from` or later. A stage of a split
+/// model gets its compute time when its step begins, which is before its first input arrives.
+std::optional<Time> nextGradient(
+    const std::vector<StateEvent>& states, Time from, bool isStage, Step& last) {
     for (const StateEvent& state : states) {
         const bool computes = state.state == NodeState::Compute;
-        if (computes && state.at < from)
-            last = state.step;
-        else if ((computes && state.step != last) || state.state == NodeState::Finished)
+        if (state.at < from && (computes || isStage))
+            last = std::max(last, state.step);
+        if ((computes && state.step > last) || state.state == NodeState::Finished)
             return state.at;
     }
     return std::nullopt;
@@ -49,6 +52,7 @@ std::optional<ChangeEffect> firstEffectOf(const ChangeEvent& change, const RunSt
         --first;
     GradientSteps pending
         = affectsComputeTimes(change) ? affectedWorkers(change, store) : GradientSteps();
+    const bool isStage = splitsModel(executedKind(store.scenario()));
     Time moment = change.at;
     for (std::size_t index = first; index < rounds.size(); ++index) {
         const RoundRow round = store.shown(index);
@@ -59,7 +63,7 @@ std::optional<ChangeEffect> firstEffectOf(const ChangeEvent& change, const RunSt
                 if (last == pending.end())
                     continue;
                 const auto& states = slice.states[std::size_t(worker)];
-                if (const auto start = nextGradient(states, change.at, last->second)) {
+                if (const auto start = nextGradient(states, change.at, isStage, last->second)) {
                     moment = std::max(moment, *start);
                     pending.erase(last);
                 }

@@ -253,9 +253,9 @@ void Session::endRun(const QString& reason, bool failed) {
         emit recordLost(m_lostRecord);
     if (m_store.end() && m_store.end()->outcome == Outcome::Finished)
         emit runFinished();
-    dropMissedChanges();
     if (const auto next = std::exchange(m_nextScenario, std::nullopt))
         setScenario(*next);
+    dropMissedChanges();
     if (const QString file = std::exchange(m_nextFile, {}); !file.isEmpty())
         return open(file);
     startIfWanted();

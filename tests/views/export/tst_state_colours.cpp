@@ -106,8 +106,11 @@ private slots:
                     const QRgb colour
                         = meanColour(image, stage.layout().cards[std::size_t(node.rank)]);
                     seen.insert(node.activity());
+                    const Activity coloured // a busy link has one colour and two icons
+                        = node.activity() == Activity::Receiving ? Activity::Sending
+                                                                 : node.activity();
                     for (const Vision vision : {Vision::Full, Vision::Deutan})
-                        QVERIFY2(nearestState(colour, theme, vision) == node.activity(),
+                        QVERIFY2(nearestState(colour, theme, vision) == coloured,
                             qPrintable(QString("%1: node %2 is %3 in %4")
                                            .arg(frame.headline)
                                            .arg(node.rank)
