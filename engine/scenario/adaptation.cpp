@@ -6,6 +6,7 @@
 #include "engine/scenario/model_adaptation.h"
 #include "engine/scenario/steady_state.h"
 #include "engine/scenario/validate.h"
+#include "engine/scenario/worker_count.h"
 
 #include <algorithm>
 
@@ -103,20 +104,18 @@ void fitToWorkers(AdaptationDraft& draft) {
     Scenario& scenario = draft.scenario();
     ClusterSettings& cluster = scenario.cluster;
     const int workers = cluster.workers, nodes = workers + serverCount(scenario);
+    // A user who edits the worker count keeps the chosen straggler, and is told where it moved.
+    // Worker counts of a curve or sweep have been through withWorkerCount(), which drops it.
     std::vector<Straggler> stragglers = cluster.stragglers;
-    for (Straggler& straggler : stragglers) {
-        straggler.worker = std::min<Rank>(straggler.worker, workers - 1);
-        straggler.count = std::min(straggler.count, workers);
-    }
-    draft.set("cluster.stragglers", cluster.stragglers, stragglers, AdaptationReason::WorkerCount);
-    ComputeSettings compute = cluster.compute;
-    const auto resize = [&](auto& times) {
-        if (!times.empty() && !compute.repeatWorkers)
-            times.resize(static_cast<std::size_t>(workers), times.back());
-    };
-    resize(compute.perWorker);
-    resize(compute.table);
-    draft.set("cluster.compute", cluster.compute, compute, AdaptationReason::WorkerCount);
+    if (workers > 1)
+        for (Straggler& straggler : stragglers)
+            straggler.worker = std::min<Rank>(straggler.worker, workers - 1);
+    else if (draft.isFixed("cluster.workers"))
+        stragglers.clear();
+    draft.set("cluster.stragglers", cluster.stragglers, stragglersWithin(stragglers, workers),
+        AdaptationReason::WorkerCount);
+    draft.set("cluster.compute", cluster.compute, computeTimesFor(cluster.compute, workers),
+        AdaptationReason::WorkerCount);
     std::vector<NodeOverride> links = cluster.nodes;
     std::erase_if(links, [&](const NodeOverride& link) {
         const Rank rank = rankOf(link.node, workers);

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compute_times.h"
+#include "engine/scenario/worker_count.h"
 
 #include <algorithm>
 #include <cmath>
@@ -91,20 +92,9 @@ bool fitsRacks(const Scenario& scenario, int workers) {
 }
 
 Scenario withWorkers(const Scenario& scenario, int workers) {
-    Scenario changed = scenario;
-    changed.cluster.workers = workers;
+    Scenario changed = withWorkerCount(scenario, workers);
     while (workers % changed.cluster.racks != 0)
         --changed.cluster.racks;
-    for (Straggler& straggler : changed.cluster.stragglers) {
-        straggler.worker = std::min<Rank>(straggler.worker, workers - 1);
-        straggler.count = std::min(straggler.count, workers);
-    }
-    const auto fit = [&](auto& times) {
-        if (!times.empty() && !changed.cluster.compute.repeatWorkers)
-            times.resize(static_cast<std::size_t>(workers), times.back());
-    };
-    fit(changed.cluster.compute.perWorker);
-    fit(changed.cluster.compute.table);
     return changed;
 }
 

@@ -33,7 +33,7 @@ ComputeDraws computeDraws(const Scenario&, double measuredSeconds);
 bool stepsDiffer(const Scenario&);
 /// Whether so many workers of this kind can stand in the scenario's racks, equally many in each.
 bool fitsRacks(const Scenario&, int workers);
-/// The scenario with another number of workers: slow ones and lists of times are kept within it.
+/// withWorkerCount(), in as many of the scenario's racks as these workers can fill evenly.
 /// Replicas and tensor ranks are kept too, so the split of a model can become invalid.
 Scenario withWorkers(const Scenario&, int workers);
 /// Mean over workers and steps, stragglers included: E[C] of the work bound.

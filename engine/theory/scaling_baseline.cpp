@@ -2,12 +2,15 @@
 #include "engine/theory/scaling_baseline.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/compute_times.h"
 #include "engine/scenario/model_partition.h"
 #include "engine/scenario/split_validation.h"
 #include "engine/scenario/transformer.h"
 #include "engine/scenario/transformer_costs.h"
 
 #include <algorithm>
+#include <numeric>
+#include <vector>
 
 namespace ringside::theory {
 
@@ -42,12 +45,38 @@ double recomputedFraction(const Scenario& scenario) {
     return grid.microbatches * fraction;
 }
 
+/// The batch time of the median worker. It counts every lasting difference between workers, whether
+/// the scenario states it as a list of times or as stragglers.
+double medianBatchSeconds(const Scenario& scenario, double computeSeconds) {
+    Scenario steady = scenario;
+    ClusterSettings& cluster = steady.cluster;
+    std::erase_if(cluster.stragglers, [](const Straggler& straggler) {
+        return straggler.kind != StragglerKind::Fixed
+            && straggler.kind != StragglerKind::LinearSkew;
+    });
+    if (cluster.compute.kind == ComputeKind::Table) {
+        for (std::vector<double>& row : cluster.compute.table)
+            row = {std::accumulate(row.begin(), row.end(), 0.0) / static_cast<double>(row.size())};
+    } else if (cluster.compute.kind != ComputeKind::PerWorker) {
+        if (cluster.stragglers.empty())
+            return computeSeconds;
+        cluster.compute = {.kind = ComputeKind::Fixed, .seconds = computeSeconds};
+    }
+    ComputeTimes times(steady, 0);
+    std::vector<double> seconds;
+    for (Rank worker = 0; worker < cluster.workers; ++worker)
+        seconds.push_back(times.of(worker, 0).seconds());
+    std::ranges::sort(seconds);
+    return seconds[(seconds.size() - 1) / 2] / scenario.training.accumulationSteps;
+}
+
 } // namespace
 
 double baselineSampleSeconds(const Scenario& scenario, double computeSeconds) {
     if (scenario.model.transformer)
         return unsplitSampleSeconds(scenario);
-    return computeSeconds * (1 + recomputedFraction(scenario)) / scenario.training.batch;
+    return medianBatchSeconds(scenario, computeSeconds) * (1 + recomputedFraction(scenario))
+        / scenario.training.batch;
 }
 
 } // namespace ringside::theory
