@@ -2,6 +2,7 @@
 #include "engine/prediction/epoch_estimate.h"
 
 #include "engine/prediction/calibration_cache.h"
+#include "engine/prediction/extrapolation.h"
 #include "engine/record/rows.h"
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
@@ -10,6 +11,7 @@
 #include "engine/scenario/script_trace.h"
 #include "engine/scenario/split_validation.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/worker_count.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/scaling_baseline.h"
@@ -106,17 +108,21 @@ EpochEstimate formulaEstimate(const ModelInput& input, const theory::ComputeDraw
 }
 
 bool isQuickToSimulate(const Scenario& scenario) {
-    constexpr int maxWorkers = 64;
-    constexpr double maxTransfersPerStep = 5e5;
-    return scenario.cluster.workers <= maxWorkers
-        && transfersPerStep(scenario) <= maxTransfersPerStep;
+    constexpr double maxTransfers = 1.6e6;
+    const int steps = scenario.model.transformer ? 2 : 8; // the fewest of simulatedEpochTime()
+    return steps * transfersPerStep(scenario) <= maxTransfers;
 }
 
 EpochEstimate estimateEpoch(const ModelInput& input, const std::function<bool()>& keepGoing) {
-    EpochEstimate estimate = formulaEstimate(input);
-    if (estimate.source == EstimateSource::Formula || !isQuickToSimulate(input.scenario))
+    const EpochEstimate estimate = formulaEstimate(input);
+    if (estimate.source == EstimateSource::Formula)
         return estimate;
-    return simulatedEstimate(input, keepGoing);
+    if (isQuickToSimulate(input.scenario))
+        return simulatedEstimate(input, keepGoing);
+    const std::optional<ModelInput> smaller = largestQuickCluster(input);
+    return smaller
+        ? extrapolatedEstimate(estimate, *smaller, simulatedEstimate(*smaller, keepGoing))
+        : estimate;
 }
 
 EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<bool()>& keepGoing) {
@@ -145,9 +151,7 @@ EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<boo
 
 std::optional<Scenario> scalingVariant(const Scenario& scenario, ArchitectureKind kind, int workers,
     AdaptationScope scope, Fault* obstacle) {
-    Scenario resized = scenario;
-    resized.cluster.workers = workers;
-    Adaptation variant = adapt(resized, kind, {.scope = scope});
+    Adaptation variant = adapt(withWorkerCount(scenario, workers), kind, {.scope = scope});
     std::vector<Fault> errors = splitContradictions(variant.scenario);
     if (!theory::fitsRacks(variant.scenario, workers)) {
         errors = std::move(variant.errors);

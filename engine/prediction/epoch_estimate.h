@@ -32,7 +32,7 @@ std::optional<ModelInput> modelInputOfRun(
 enum class EstimateSource : std::uint8_t {
     Formula,
     Simulation, ///< no formula covers the scenario
-    Approximation ///< the formula's value, although it does not cover the scenario
+    Approximation ///< from a formula that does not cover it; see extrapolation.h
 };
 /// "predicted", "simulated" or "approximate".
 std::string_view estimateSourceId(EstimateSource);
@@ -52,7 +52,7 @@ struct EpochEstimate {
 
 /// Fast, and never simulates. `draws` saves time when several architectures share a cluster.
 EpochEstimate formulaEstimate(const ModelInput&, const theory::ComputeDraws* draws = nullptr);
-/// Whether simulating the scenario takes about a second or less.
+/// Whether simulating the scenario takes about two seconds or less.
 bool isQuickToSimulate(const Scenario&);
 /// The formula's value if it covers the scenario, else the simulator's. Stays an approximation if
 /// the simulation would be slow, fails, or is cancelled by `keepGoing`.

@@ -8,6 +8,7 @@
 #include "engine/scenario/model_partition.h"
 #include "engine/scenario/shard_map.h"
 #include "engine/scenario/split_validation.h"
+#include "engine/theory/partial_waiting.h"
 #include "engine/theory/transformer_step.h"
 
 #include <algorithm>
@@ -150,6 +151,9 @@ Constants constantsOf(
     constants.computeVaries = stepsDiffer(scenario);
     constants.caveats = caveatsOf(scenario, !draws.readySeconds.empty());
     constants.readySeconds = std::move(draws.readySeconds);
+    if (!constants.readySeconds.empty() && waitsPartially(scenario))
+        constants.readySeconds
+            = partialWaitingSeconds(scenario, computeSeconds, constants.stepsPerEpoch);
     constants.workerSeconds = std::move(draws.workerSeconds);
     // If all workers are equally slow, as a lone straggler is, nobody waits: it is compute time.
     if (!cluster.stragglers.empty() && !constants.readySeconds.empty() && !workersDiffer(constants))

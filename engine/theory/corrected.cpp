@@ -20,6 +20,14 @@ void addHeadStart(Sum& sum, const Constants& c, double exchanges) {
             -exchanges * got);
 }
 
+/// With varying times, slowestSeconds() comes from partial_waiting.h.
+void addPartialWaiting(Sum& sum, const Constants& c, const char* meaning) {
+    if (!c.computeVaries)
+        addLateness(sum, c);
+    else if (const double wait = slowestSeconds(c) - c.computeSeconds; c.workers > 1 && wait > 0)
+        sum.add(Part::Wait, "K (h - t_c)", meaning, wait);
+}
+
 void addServerTransfers(Sum& sum, const Constants& c) {
     const Shard shard = shardOf(c);
     const double phase = c.workers * shard.bytes / c.bandwidth;
@@ -219,7 +227,9 @@ Corrected localSgd(const Constants& c) {
                 Part::Latency, "2 ceil(K/H) (w-1) alpha", "one latency per hop", hops * c.latency);
         }
     }
-    addLateness(sum, c); // it has the same H steps between two averages
+    addPartialWaiting(sum, c,
+        "waiting for the slowest worker of each period; h is its mean compute time over the H "
+        "steps");
     if (c.stepsPerEpoch > 0)
         addHeadStart(sum, c, averagesPerEpoch(c) / static_cast<double>(c.stepsPerEpoch));
     return sum.take();
@@ -243,7 +253,8 @@ Corrected gossip(const Constants& c) {
     // Who is late hands it on to a neighbour a step, and gets it back: in the long run all go at
     // the pace of the slowest, the largest mean of a cycle of waits. Source: Baccelli, Cohen,
     // Olsder and Quadrat, Synchronization and Linearity, section 3.2.
-    addLateness(sum, c);
+    addPartialWaiting(
+        sum, c, "waiting for slower neighbours; h is the step time on links that take no time");
     return sum.take();
 }
 

@@ -198,15 +198,15 @@ std::string_view eagerLimit(const Scenario& scenario, const Constants& c) {
 
 std::string_view gossipAssumption(const Constants& c) {
     return workersDiffer(c) && c.computeVaries
-        ? "With varying compute times the formula is an upper bound, because workers wait "
-          "only for their neighbours."
+        ? "Compute times vary. Workers wait only for their neighbours, so h is computed step by "
+          "step from the scenario's times."
         : "";
 }
 
 std::string_view localSgdAssumption(const Constants& c) {
     if (workersDiffer(c) && c.computeVaries)
-        return "With varying compute times the formula is an upper bound, because delays partly "
-               "even out between averaging steps.";
+        return "Compute times vary. Delays partly even out between averaging steps, so h is "
+               "computed period by period from the scenario's times.";
     return ringStragglersAssumption(c);
 }
 

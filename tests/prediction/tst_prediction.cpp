@@ -3,6 +3,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
@@ -144,20 +145,94 @@ private slots:
         QCOMPARE(found.wholeEpochSeconds(), simulatedEpochTime(scenario).seconds);
     }
 
-    void aLoneStragglerIsSlowInEveryArchitecture() {
+    void aLoneWorkerIsNormalInEveryArchitecture() {
         Scenario scenario = builtIn("first-run");
         scenario.cluster.stragglers = {{.worker = 3, .factor = 2}};
         for (const Architecture& row : catalog()) {
             const Scenario alone = scalingVariant(scenario, row.kind, 1).value_or(scenario);
-            QCOMPARE(estimate(alone).formula.corrected.computeSeconds, 200 * 0.04);
+            QCOMPARE(estimate(alone).formula.corrected.computeSeconds, 200 * 0.02);
         }
     }
 
-    void aLargeClusterIsOnlyApproximate() {
+    void aStragglerExistsOnlyWhereItsRankDoes() {
         Scenario scenario = builtIn("first-run");
-        scenario.cluster.workers = 200;
-        scenario.cluster.jitterS = 0.001;
-        QCOMPARE(estimate(scenario).source, EstimateSource::Approximation);
+        scenario.cluster.stragglers = {{.worker = 0, .factor = 3}, {.worker = 3, .factor = 2}};
+        const auto stragglersAt = [&](int workers) {
+            return scalingVariant(scenario, ArchitectureKind::Ring, workers)->cluster.stragglers;
+        };
+        QVERIFY(stragglersAt(1).empty());
+        QVERIFY(stragglersAt(3) == std::vector{scenario.cluster.stragglers[0]});
+        QVERIFY(stragglersAt(4) == scenario.cluster.stragglers);
+    }
+
+    void oneClusterHasOneEfficiency() {
+        Scenario stated = builtIn("first-run");
+        stated.cluster.workers = 4;
+        for (const Rank worker : {0, 3})
+            for (const double factor : {2.0, 0.5}) {
+                Scenario listed = stated, table = stated, straggling = stated;
+                straggling.cluster.stragglers = {{.worker = worker, .factor = factor}};
+                listed.cluster.compute = {.kind = ComputeKind::PerWorker};
+                table.cluster.compute = {.kind = ComputeKind::Table};
+                for (Rank rank = 0; rank < 4; ++rank) {
+                    const double seconds = rank == worker ? factor * 0.02 : 0.02;
+                    listed.cluster.compute.perWorker.push_back(seconds);
+                    table.cluster.compute.table.push_back({seconds});
+                }
+                for (const Scenario& scenario : {straggling, listed, table})
+                    for (const int workers : {1, 4, 8}) {
+                        const EpochEstimate found
+                            = estimate(*scalingVariant(scenario, ArchitectureKind::Ring, workers));
+                        QVERIFY(
+                            std::abs(found.scalingEfficiency * found.stepSeconds - 0.02) < 1e-6);
+                    }
+            }
+    }
+
+    void gossipAndLocalSgdDoNotWaitForEveryWorker() {
+        Scenario lognormal = builtIn("first-run");
+        lognormal.cluster.workers = 72;
+        lognormal.cluster.bandwidthBitsPerS = 1e9;
+        lognormal.training.batch = 2;
+        lognormal.training.epochs = 1;
+        Scenario bursty = lognormal, rotating = lognormal;
+        lognormal.cluster.compute = {.kind = ComputeKind::Lognormal, .meanS = 0.02, .cv = 0.5};
+        bursty.cluster.stragglers
+            = {{.kind = StragglerKind::Bursty, .factor = 3, .probability = 0.01}};
+        rotating.cluster.stragglers = {{.kind = StragglerKind::Random, .delayS = 0.05}};
+        for (Scenario scenario : {lognormal, bursty, rotating})
+            for (const auto kind : {ArchitectureKind::Gossip, ArchitectureKind::LocalSgd}) {
+                scenario.architecture.kind = kind;
+                const double ratio
+                    = formulaEstimate(modelInput(scenario, samples, 0)).wholeEpochSeconds()
+                    / simulatedEpochTime(scenario).seconds;
+                QVERIFY2(std::abs(ratio - 1) < 0.06, qPrintable(QString::number(ratio)));
+            }
+    }
+
+    void noArchitectureJumpsAt65Workers() {
+        Scenario scenario = builtIn("first-run");
+        scenario.cluster.jitterS = 0.002;
+        scenario.training.batch = 8;
+        scenario.training.epochs = 1;
+        for (const Architecture& row : catalog())
+            if (!splitsModel(row.kind)) {
+                const EpochEstimate found = estimate(*scalingVariant(scenario, row.kind, 65));
+                QVERIFY2(found.source == EstimateSource::Simulation, row.id.data());
+            }
+    }
+
+    /// The formula alone gives a tenth of this step time.
+    void aClusterTooLargeToSimulateKeepsItsJitter() {
+        Scenario scenario = builtIn("first-run");
+        scenario.cluster.workers = 400;
+        scenario.cluster.jitterS = 0.002;
+        scenario.training.batch = 4;
+        scenario.training.epochs = 1;
+        const EpochEstimate found = estimate(scenario);
+        QCOMPARE(found.source, EstimateSource::Approximation);
+        QVERIFY(
+            std::abs(found.wholeEpochSeconds() / simulatedEpochTime(scenario).seconds - 1) < 0.05);
     }
 
     void deviationIsRelativeToTheModel() {

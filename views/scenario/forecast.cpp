@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/forecast.h"
 
+#include "engine/prediction/extrapolation.h"
 #include "engine/scenario/compute_times.h"
 #include "engine/scenario/network_as_measured.h"
 #include "engine/scenario/sample_count.h"
@@ -52,7 +53,8 @@ std::optional<Forecast> forecast(
         return std::nullopt;
     if (model.host)
         return forecast(modelInput(emulatedEquivalent(*variant, *model.host), samples, 0));
-    if (variant->cluster.compute.repeatWorkers)
+    if (const ComputeSettings& compute = variant->cluster.compute;
+        compute.repeatWorkers || compute.kind == ComputeKind::Table)
         return forecast(modelInput(*variant, samples, 0), draws);
     if (variant->cluster.compute.kind == ComputeKind::PerWorker) // the mean depends on the count
         return forecast(
@@ -66,10 +68,17 @@ std::optional<Forecast> forecast(
 
 Forecast forecast(const ModelInput& input, const ComputeDraws* draws) {
     const EpochEstimate formula = formulaEstimate(input, draws);
-    if (formula.source == EstimateSource::Formula || !isQuickToSimulate(input.scenario))
+    if (formula.source == EstimateSource::Formula)
         return forecastOf(input, formula);
-    const auto simulated = BackgroundEstimates::instance().request(input);
-    Forecast result = forecastOf(input, simulated.value_or(formula));
+    const bool quick = isQuickToSimulate(input.scenario);
+    const std::optional<ModelInput> cluster = quick ? input : largestQuickCluster(input);
+    if (!cluster)
+        return forecastOf(input, formula);
+    const auto simulated = BackgroundEstimates::instance().request(*cluster);
+    Forecast result = forecastOf(input,
+        !simulated  ? formula
+            : quick ? *simulated
+                    : extrapolatedEstimate(formula, *cluster, *simulated));
     result.simulating = !simulated;
     return result;
 }

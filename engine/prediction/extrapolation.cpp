@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/prediction/extrapolation.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/topology.h"
+#include "engine/scenario/worker_count.h"
+#include "engine/theory/order_statistics.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace ringside {
+
+std::optional<ModelInput> largestQuickCluster(const ModelInput& input) {
+    const Scenario& scenario = input.scenario;
+    if (splitsModel(scenario.architecture.kind) || scenario.model.transformer)
+        return std::nullopt;
+    // Bisects the number of whole nodes, or of workers per rack.
+    const int group = scenario.cluster.gpusPerNode.value_or(scenario.cluster.racks);
+    int quick = 1, slow = scenario.cluster.workers / group;
+    while (slow - quick > 1) {
+        const int middle = (quick + slow) / 2;
+        (isQuickToSimulate(scaledDownTo(scenario, middle * group)) ? quick : slow) = middle;
+    }
+    constexpr int minWorkers = 8;
+    if (quick < 2 || quick * group < minWorkers)
+        return std::nullopt;
+    int workers = quick * group;
+    if (topologyOf(scenario.architecture.kind) == Topology::Hypercube
+        && std::has_single_bit(static_cast<unsigned>(scenario.cluster.workers)))
+        workers = static_cast<int>(std::bit_floor(static_cast<unsigned>(workers)));
+    ModelInput smaller{scaledDownTo(scenario, workers), input.samples, input.computeSeconds};
+    if (int& quorum = smaller.scenario.architecture.quorum; quorum > 2)
+        quorum = std::max(2, quorum * workers / scenario.cluster.workers);
+    return smaller;
+}
+
+EpochEstimate extrapolatedEstimate(
+    EpochEstimate formula, const ModelInput& smaller, const EpochEstimate& smallerSimulated) {
+    if (smallerSimulated.source != EstimateSource::Simulation)
+        return formula;
+    // With the draws of the few steps that were simulated, their luck cancels out.
+    constexpr Step simulatedSteps = 8;
+    const Scenario& scenario = smaller.scenario;
+    const Step steps
+        = std::max(stepsPerEpoch(scenario, smaller.samples), totalSteps(scenario, smaller.samples));
+    const theory::ComputeDraws draws
+        = theory::computeDraws(scenario, smaller.computeSeconds, std::min(steps, simulatedSteps));
+    const EpochEstimate smallerFormula = formulaEstimate(smaller, &draws);
+    const double slowdown = smallerSimulated.stepSeconds / smallerFormula.stepSeconds;
+    const double speedup = smallerSimulated.samplesPerSecond / smallerFormula.samplesPerSecond;
+    theory::Corrected& epoch = formula.epoch;
+    // Added time is waiting. Saved time comes out of waiting first, and computing last.
+    double change = (slowdown - 1) * epoch.epochSeconds;
+    epoch.epochSeconds += change;
+    for (double* part : {&epoch.waitSeconds, &epoch.latencySeconds, &epoch.communicationSeconds,
+             &epoch.computeSeconds}) {
+        const double applied = std::max(change, -*part);
+        *part += applied;
+        change -= applied;
+    }
+    epoch.terms.clear();
+    formula.stepSeconds *= slowdown;
+    formula.samplesPerSecond *= speedup;
+    formula.scalingEfficiency *= speedup;
+    return formula;
+}
+
+} // namespace ringside
