@@ -2,6 +2,7 @@
 #include "app/ringside-cli/sweep_summary.h"
 
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/missing_stragglers.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/script_trace.h"
 #include "engine/sweep/paper_sweeps.h"
@@ -128,6 +129,11 @@ std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& mean
         + "Values are means over runs; +- gives the 95 % confidence interval.\n"
           "full epoch: epoch time extrapolated to the full data set; wait: total wait time per "
           "worker.\n";
+    std::vector<int> counts;
+    for (const SweepMean& mean : means)
+        counts.push_back(scenarioAt(plan, mean.values).cluster.workers);
+    if (!counts.empty() && plan.setups.empty())
+        text += missingStragglerLine(plan.base, counts);
     if (const auto range = unequalSampleRange(means))
         text += "Unequal work: the scenarios processed between " + fixedText(range->first, 0)
             + " and " + fixedText(range->second, 0)

@@ -3,6 +3,7 @@
 #include "engine/export/export_table.h"
 #include "engine/scenario/equal_work.h"
 #include "engine/sweep/deterministic_timing.h"
+#include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"
 
 #include <algorithm>
@@ -22,32 +23,6 @@ std::optional<double> numberOf(const std::string& cell) {
 
 std::size_t columnOf(const std::vector<std::string>& columns, const std::string& name) {
     return static_cast<std::size_t>(std::ranges::find(columns, name) - columns.begin());
-}
-
-/// The grid point with the first architecture and all else equal; null if there is none.
-const SweepMean* baselineOf(
-    const SweepPlan& plan, const std::map<std::size_t, SweepMean>& groups, const SweepMean& mean) {
-    const auto axis = std::ranges::find(plan.axes, kindPath, &SweepAxis::path);
-    if (axis == plan.axes.end())
-        return nullptr;
-    std::vector<std::string> values = mean.values;
-    values[static_cast<std::size_t>(axis - plan.axes.begin())] = axis->values.front();
-    const auto found = groups.find(placeOf(plan, values).value_or(placesOf(plan)));
-    return found == groups.end() ? nullptr : &found->second;
-}
-
-/// Seed by seed.
-void addSpeedups(SweepMean& mean, const SweepMean& baseline) {
-    const BySeed times = baseline.bySeed("whole_epoch_s"), rates = baseline.bySeed("samples_per_s");
-    for (std::size_t i = 0; i < mean.repeats.size(); ++i) {
-        const auto time = times.find(mean.repeats[i]), rate = rates.find(mean.repeats[i]);
-        const double own = mean.samples["whole_epoch_s"][i];
-        mean.samples[speedupColumn].push_back(
-            time != times.end() && own > 0 ? time->second / own : NAN);
-        mean.samples[sampleSpeedupColumn].push_back(rate != rates.end() && rate->second > 0
-                ? mean.samples["samples_per_s"][i] / rate->second
-                : NAN);
-    }
 }
 
 } // namespace
@@ -90,11 +65,11 @@ std::vector<SweepMean> sweepMeans(
         for (const std::string& name : sweepMeanColumns())
             mean.samples[name].push_back(numberOf(row[columnOf(columns, name)]).value_or(NAN));
     }
-    for (auto& [place, mean] : groups)
-        if (const SweepMean* baseline = baselineOf(plan, groups, mean))
-            addSpeedups(mean, *baseline);
     std::vector<SweepMean> means;
-    for (auto& [place, mean] : groups) {
+    for (auto& [place, mean] : groups)
+        means.push_back(std::move(mean));
+    addSpeedups(plan, means);
+    for (SweepMean& mean : means) {
         for (const auto& [name, samples] : mean.samples) {
             std::vector<double> known;
             std::ranges::copy_if(samples, std::back_inserter(known),
@@ -105,7 +80,6 @@ std::vector<SweepMean> sweepMeans(
         const Scenario scenario = scenarioAt(plan, mean.values);
         mean.deterministicTiming = hasDeterministicTiming(scenario);
         mean.globalBatch = globalBatch(scenario);
-        means.push_back(std::move(mean));
     }
     return means;
 }

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
 
 namespace ringside {
@@ -44,14 +45,23 @@ bool isOnCurve(const Scenario& scenario, int workers, const std::set<int>& grid)
             || topologyOf(scenario.architecture.kind) != Topology::Hypercube);
 }
 
-/// With `onlyFormulas`, the formulas also stand where the simulator would be more exact.
-ModelCurve curveOf(const Scenario& scenario, const std::set<int>& grid, bool onlyFormulas) {
+/// `runs` has the valid grid points by worker count; the curve omits the others. With
+/// `onlyFormulas`, the formulas also stand where the simulator would be more exact.
+ModelCurve curveOf(
+    const std::map<int, Scenario>& runs, const std::set<int>& grid, bool onlyFormulas) {
     ModelCurve curve;
-    const auto host = scenario.cluster.emulate ? std::nullopt : cachedHostProfile(scenario);
-    if (!host && kindOfProcesses(scenario) == RunKind::Measured)
+    const Scenario& first = runs.begin()->second;
+    const auto host = first.cluster.emulate ? std::nullopt : cachedHostProfile(first);
+    if (!host && kindOfProcesses(first) == RunKind::Measured)
         return curve;
-    const std::int64_t samples = assumedSampleCount(scenario);
+    const std::int64_t samples = assumedSampleCount(first);
     for (const int workers : workersBetween(grid)) {
+        // The next larger run has every straggler that this many workers can have.
+        const auto run = runs.lower_bound(workers);
+        if (run == runs.end() || workers < runs.begin()->first
+            || (grid.contains(workers) && run->first != workers))
+            continue;
+        const Scenario& scenario = run->second;
         const auto variant = scalingVariant(scenario, scenario.architecture.kind, workers);
         if (!variant || !isOnCurve(scenario, workers, grid) || stepsPerEpoch(*variant, samples) < 1)
             continue;
@@ -87,13 +97,13 @@ SweepModel sweepModel(const SweepPlan& plan) {
     if (axis == plan.axes.end())
         return model;
     const std::set<int> grid = workersOf(*axis);
-    for (const SweepPoint& point : sweepPoints(plan)) {
-        if (point.repeat > 1)
-            break;
-        const std::vector<std::string> key = modelKey(plan, point.values);
-        if (!model.contains(key))
-            model[key] = curveOf(point.scenario, grid, showsPublishedEquations(plan));
-    }
+    std::map<std::vector<std::string>, std::map<int, Scenario>> runs;
+    for (const SweepPoint& point : sweepPoints(plan))
+        if (point.repeat == 1)
+            runs[modelKey(plan, point.values)].try_emplace(
+                point.scenario.cluster.workers, point.scenario);
+    for (const auto& [key, byWorkers] : runs)
+        model[key] = curveOf(byWorkers, grid, showsPublishedEquations(plan));
     return model;
 }
 

@@ -6,10 +6,12 @@
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/steady_state.h"
+#include "engine/scenario/worker_count.h"
 #include "engine/sweep/sweep_input.h"
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace ringside {
 
@@ -108,8 +110,13 @@ Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::strin
     try {
         std::vector<std::string> settings;
         Scenario scenario = baseAt(plan, values, settings);
+        const int baseWorkers = scenario.cluster.workers;
         if (!settings.empty())
             scenario = withUncheckedSettings(scenario, settings);
+        if (std::ranges::count(plan.axes, "cluster.workers", &SweepAxis::path) > 0) {
+            const int workers = std::exchange(scenario.cluster.workers, baseWorkers);
+            scenario = withWorkerCount(scenario, workers);
+        }
         return plan.steadyState ? withSteadyState(scenario) : scenario;
     } catch (const ScenarioError& error) {
         refuseAt(plan, values, error.faults());

@@ -3,8 +3,11 @@
 #include "engine/catalog/architecture_words.h"
 #include "engine/catalog/catalog.h"
 #include "engine/export/csv_cells.h"
+#include "engine/scenario/random_timing.h"
 #include "engine/simulated/simulate.h"
 #include "engine/sweep/deterministic_timing.h"
+#include "engine/sweep/sweep_model.h"
+#include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"
 #include "engine/sweep/sweep_time.h"
 
@@ -219,6 +222,52 @@ private slots:
             QCOMPARE(simulate(scenario, {}).end.cluster == first, hasDeterministicTiming(scenario));
             scenario.cluster.jitterS = 1e-3;
             QVERIFY(!hasDeterministicTiming(scenario));
+        }
+    }
+
+    void oneNodesJitterOrLossIsRandom() {
+        for (const NodeOverride& link : {NodeOverride{.node = "worker-1", .jitterS = 0.02},
+                 NodeOverride{.node = "worker-1", .loss = 0.1}}) {
+            Scenario scenario = smallPlan().base;
+            scenario.cluster.nodes = {link};
+            const Time first = simulate(scenario, {}).end.cluster;
+            ++scenario.seed;
+            QVERIFY(simulate(scenario, {}).end.cluster != first);
+            QVERIFY(!hasDeterministicTiming(scenario));
+        }
+        Scenario later = smallPlan().base;
+        later.changes = {{0.01, "cluster.jitter_s", "0.02"}};
+        QVERIFY(hasRandomTiming(later) && !hasDeterministicTiming(later));
+    }
+
+    /// On free links, w normal workers are w times as fast as one, and a straggler halves that.
+    void aSweepOverWorkersHasASpeedup() {
+        SweepPlan plan = smallPlan();
+        plan.base.cluster.bandwidthBitsPerS = 1e13;
+        plan.base.cluster.latencyS = 0;
+        plan.base.cluster.stragglers = {{.worker = 3, .factor = 2}};
+        const SweepAxis workers = sweepAxis("cluster.workers=4,1,3");
+        const std::map<std::string, double> expected{{"1", 1}, {"3", 3}, {"4", 2}};
+        for (const bool withKinds : {false, true}) {
+            plan.axes
+                = withKinds ? std::vector{smallPlan().axes[0], workers} : std::vector{workers};
+            std::map<int, std::vector<std::string>> rows;
+            for (const SweepPoint& point : sweepPoints(plan))
+                rows[point.number] = sweepRow(plan, point, simulate(point.scenario, {}));
+            const std::vector<SweepMean> means = sweepMeans(plan, rows);
+            QCOMPARE(means.size(), placesOf(plan));
+            const SweepModel model = sweepModel(plan);
+            for (const SweepMean& mean : means) {
+                const double speedup = expected.at(mean.values.back());
+                QVERIFY(std::abs(mean.estimates.at(workerSpeedupColumn).mean - speedup) < 1e-3);
+                QVERIFY(std::abs(mean.estimates.at(speedupColumn).mean - (withKinds ? 1 : speedup))
+                    < 1e-3);
+                const auto& points = model.at(modelKey(plan, mean.values)).points;
+                const auto point = std::ranges::find(
+                    points, std::stoi(mean.values.back()), &ModelCurve::Point::workers);
+                QVERIFY(point != points.end());
+                QVERIFY(std::abs(point->samplesPerSecond / (100 / 0.01) - speedup) < 1e-3);
+            }
         }
     }
 

@@ -3,8 +3,10 @@
 #include "engine/catalog/architecture_words.h"
 #include "engine/scenario/script_trace.h"
 #include "engine/sweep/paper_sweeps.h"
+#include "engine/sweep/sweep_speedup.h"
 #include "views/figure/figure_markers.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 #include "views/sweep/field_scale.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
@@ -119,7 +121,8 @@ public:
         : m_results(results)
         , m_result(result)
         , m_against(against)
-        , m_along(placeOf(results.plan, against)) {
+        , m_along(placeOf(results.plan, against))
+        , m_baselineWorkers(baselineWorkers(results.plan, results.means, result)) {
         if (m_along < results.plan.axes.size())
             m_scale.emplace(results.plan.axes[m_along]);
     }
@@ -206,10 +209,10 @@ private:
             : QString();
     }
 
-    /// Null unless the chart shows epoch time or throughput against workers.
+    /// Null unless the chart shows epoch time, throughput or its speed-up against workers.
     const ModelCurve* curveOf(const SweepLine& line) const {
-        if ((m_result != "whole_epoch_s" && m_result != "samples_per_s") || !m_scale
-            || m_against != "cluster.workers" || !m_results.model)
+        if ((m_result != "whole_epoch_s" && m_result != "samples_per_s" && !m_baselineWorkers)
+            || !m_scale || m_against != "cluster.workers" || !m_results.model)
             return nullptr;
         const auto curve
             = m_results.model->find(modelKey(m_results.plan, line.points.front()->values));
@@ -223,7 +226,7 @@ private:
             .line = Qt::DotLine,
             .width = 1.2};
         if (const ModelCurve* curve = curveOf(line);
-            curve && showsPublishedEquations(m_results.plan))
+            curve && showsPublishedEquations(m_results.plan) && !m_baselineWorkers)
             for (const ModelCurve::Point& point : curve->points)
                 if (point.publishedEpochSeconds > 0)
                     series.points << QPointF(m_scale->positionOf(point.workers),
@@ -243,9 +246,17 @@ private:
         const ModelCurve* curve = curveOf(line);
         if (!curve)
             return series;
+        double unit = 1;
+        if (m_baselineWorkers) {
+            const auto baseline
+                = std::ranges::find(curve->points, *m_baselineWorkers, &ModelCurve::Point::workers);
+            if (baseline == curve->points.end())
+                return series;
+            unit = baseline->samplesPerSecond;
+        }
         for (const ModelCurve::Point& point : curve->points)
             series.points << QPointF(m_scale->positionOf(point.workers),
-                m_result == "whole_epoch_s" ? point.epochSeconds : point.samplesPerSecond);
+                m_result == "whole_epoch_s" ? point.epochSeconds : point.samplesPerSecond / unit);
         series.name = (curve->simulated ? SweepChartText::tr("%1, simulated")
                                         : SweepChartText::tr("%1, predicted"))
                           .arg(line.name);
@@ -258,6 +269,7 @@ private:
     const std::string& m_result;
     const std::string& m_against;
     std::size_t m_along;
+    std::optional<int> m_baselineWorkers; ///< set if the result is a speed-up over workers
     std::optional<FieldScale> m_scale; ///< none: a result stands along x
 };
 
@@ -317,14 +329,17 @@ std::string usualResult(const SweepPlan& plan) {
 const std::vector<std::string>& sweepResultColumns() {
     static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
         "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn,
-        "step_s"};
+        "step_s", workerSpeedupColumn};
     return columns;
 }
 
 Figure sweepChart(
     const SweepResults& results, const std::string& result, const std::string& against) {
     Figure figure;
-    const QString what = sweepColumnName(result);
+    const std::optional<int> baseline = baselineWorkers(results.plan, results.means, result);
+    const QString what = baseline
+        ? SweepChartText::tr("Speed-up over %1").arg(workersText(*baseline))
+        : sweepColumnName(result);
     figure.title = against.empty() // no sweep is open
         ? what
         : SweepChartText::tr("%1 vs. %2").arg(what, nameInSentence(sweepColumnName(against)));
@@ -332,8 +347,14 @@ Figure sweepChart(
         ? SweepChartText::tr("This chart needs training results. Run the sweep with real "
                              "processes, or select \"with real training\".")
         : SweepChartText::tr("The chart appears after the first run.");
-    if (result == speedupColumn && placeOf(results.plan, kindPath) == results.plan.axes.size())
-        figure.emptyText = SweepChartText::tr("A speed-up needs a sweep over architectures.");
+    const auto lacks = [&](std::string_view path) {
+        return placeOf(results.plan, path) == results.plan.axes.size();
+    };
+    if (result == speedupColumn && lacks(kindPath) && lacks("cluster.workers"))
+        figure.emptyText
+            = SweepChartText::tr("A speed-up needs a sweep over architectures or workers.");
+    if (result == workerSpeedupColumn && lacks("cluster.workers"))
+        figure.emptyText = SweepChartText::tr("This speed-up needs a sweep over workers.");
     if (results.plan.axes.empty())
         return figure;
     const LineSeries series(results, result, against);
@@ -355,7 +376,7 @@ Figure sweepChart(
             bars.endLabel.clear(); // the axis names them
     figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result) || figure.columns);
     figure.x.title = sweepColumnTitle(against);
-    figure.y.title = sweepColumnTitle(result);
+    figure.y.title = baseline ? what : sweepColumnTitle(result);
     explainMarks(figure, results);
     tellSource(figure, results);
     return figure;

@@ -14,6 +14,7 @@
 #include "engine/scenario/script_trace.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_input.h"
+#include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"
 #include <QCoreApplication>
 #include <QLocale>
@@ -43,7 +44,7 @@ struct ResultColumn {
     double factor = 1;
 };
 /// The results that charts and tables show.
-constexpr std::array<ResultColumn, 10> resultColumns{{
+constexpr std::array<ResultColumn, 11> resultColumns{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("SweepText", "Epoch time"), "s"},
     {"samples_per_s", QT_TRANSLATE_NOOP("SweepText", "Throughput"),
         QT_TRANSLATE_NOOP("SweepText", "samples/s")},
@@ -55,6 +56,7 @@ constexpr std::array<ResultColumn, 10> resultColumns{{
     {"exposed_communication_s", QT_TRANSLATE_NOOP("SweepText", "Exposed communication"), "s"},
     {speedupColumn, QT_TRANSLATE_NOOP("SweepText", "Speed-up"), ""},
     {"step_s", QT_TRANSLATE_NOOP("SweepText", "Step time"), "ms", 1000},
+    {workerSpeedupColumn, QT_TRANSLATE_NOOP("SweepText", "Speed-up from more workers"), ""},
 }};
 const ResultColumn* resultColumn(const std::string& column) {
     const auto found = std::ranges::find_if(
