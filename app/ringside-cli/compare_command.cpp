@@ -40,6 +40,18 @@ std::string valueText(const std::optional<double>& value, ComparedUnit unit) {
     return fixedText(*value, *value == std::floor(*value) ? 0 : 4);
 }
 
+std::string boundedText(
+    const std::optional<double>& low, const std::optional<double>& value, ComparedUnit unit) {
+    return (low ? valueText(low, unit) + " to " : "") + valueText(value, unit);
+}
+
+std::string factorText(const ComparedQuantity& row) {
+    if (const auto range = row.factorRange())
+        return "x " + fixedText(range->first, 2) + " to " + fixedText(range->second, 2);
+    const auto factor = row.factor();
+    return factor ? "x " + fixedText(*factor, *factor < 10 ? 3 : 1) : "-";
+}
+
 /// Shares differ by points; "+" is written.
 std::string differenceText(const ComparedQuantity& row) {
     const auto difference = row.difference();
@@ -72,13 +84,16 @@ std::string comparisonPage(const RunComparison& comparison) {
         std::string name(row.name);
         if (row.id.starts_with("accuracy_") && comparison.targetAccuracy)
             name.replace(name.find("that accuracy"), 4, percentText(*comparison.targetAccuracy));
-        const auto factor = row.factor();
-        table.add({name, valueText(row.first, row.unit), valueText(row.second, row.unit),
-            differenceText(row), factor ? "x " + fixedText(*factor, *factor < 10 ? 3 : 1) : "-"});
+        table.add({name, boundedText(row.firstLow, row.first, row.unit),
+            boundedText(row.secondLow, row.second, row.unit), differenceText(row),
+            factorText(row)});
     }
     page += '\n' + table.text();
-    if (!comparison.cautions.empty())
+    if (!comparison.cautions.empty() || comparison.quantity("accuracy_s"))
         page += '\n';
+    if (comparison.quantity("accuracy_s"))
+        page += "note: The accuracy was reached between two evaluations, so its time is a range. "
+                "Other seeds give other times.\n";
     for (const ComparisonCaution caution : comparison.cautions)
         page += "note: " + std::string(cautionText(caution)) + '\n';
     return page;

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
 
 namespace ringside {
 
@@ -64,6 +65,18 @@ const EvaluationRow* reaching(const RunResult& result, const Value& accuracy) {
     return nullptr;
 }
 
+/// The last evaluation that had not yet reached the accuracy, or else the start of the run.
+std::optional<EvaluationRow> beforeReaching(const RunResult& result, const Value& accuracy) {
+    const EvaluationRow* row = reaching(result, accuracy);
+    if (!row)
+        return std::nullopt;
+    if (row != result.evaluations.data())
+        return *std::prev(row);
+    EvaluationRow start;
+    start.epoch = std::max(0, row->epoch - result.scenario.training.evaluateEveryEpochs);
+    return start;
+}
+
 /// Evaluates one expression for both runs.
 class ComparisonRows {
 public:
@@ -77,6 +90,16 @@ public:
             of(m_comparison.second.result)};
         if (row.first || row.second)
             m_comparison.quantities.push_back(row);
+    }
+
+    /// Makes the values of a row that was added upper bounds.
+    template <typename Of>
+    void setLowerBounds(std::string_view id, Of of) {
+        for (ComparedQuantity& row : m_comparison.quantities)
+            if (row.id == id) {
+                row.firstLow = of(m_comparison.first.result);
+                row.secondLow = of(m_comparison.second.result);
+            }
     }
 
 private:
@@ -202,6 +225,15 @@ void addLearning(ComparisonRows& rows, const Value& target) {
             const EvaluationRow* row = reaching(r, target);
             return row ? Value(static_cast<double>(row->epoch)) : std::nullopt;
         });
+    rows.setLowerBounds("accuracy_s", [&](const RunResult& r) {
+        const auto before = beforeReaching(r, target);
+        return before ? Value(before->at.seconds()) : std::nullopt;
+    });
+    rows.setLowerBounds("accuracy_epochs", [&](const RunResult& r) {
+        const auto before = beforeReaching(r, target);
+        return before && before->epoch + 1 < reaching(r, target)->epoch ? Value(before->epoch + 1)
+                                                                        : std::nullopt;
+    });
 }
 
 void addEager(ComparisonRows& rows) {
@@ -277,11 +309,20 @@ std::vector<ComparisonCaution> cautionsFor(const ComparedRun& a, const ComparedR
 } // namespace
 
 std::optional<double> ComparedQuantity::difference() const {
-    return first && second ? Value(*second - *first) : std::nullopt;
+    return first && second && !firstLow && !secondLow ? Value(*second - *first) : std::nullopt;
 }
 
 std::optional<double> ComparedQuantity::factor() const {
-    return first && second && *first > 0 && *second > 0 ? Value(*second / *first) : std::nullopt;
+    return first && second && *first > 0 && *second > 0 && !firstLow && !secondLow
+        ? Value(*second / *first)
+        : std::nullopt;
+}
+
+std::optional<std::pair<double, double>> ComparedQuantity::factorRange() const {
+    if (!first || !second || (!firstLow && !secondLow) || !(firstLow.value_or(*first) > 0)
+        || !(secondLow.value_or(*second) > 0))
+        return std::nullopt;
+    return std::pair(secondLow.value_or(*second) / *first, *second / firstLow.value_or(*first));
 }
 
 const ComparedQuantity* RunComparison::quantity(std::string_view id) const {

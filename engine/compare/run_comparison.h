@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace ringside {
@@ -27,8 +28,13 @@ struct ComparedQuantity {
     ComparedUnit unit = ComparedUnit::Number;
     Better better = Better::Neither;
     std::optional<double> first, second;
+    /// Set where a value is only an upper bound: the true one lies between this and it.
+    std::optional<double> firstLow, secondLow;
+    /// Both are empty if a value is only a bound.
     std::optional<double> difference() const; ///< second - first
     std::optional<double> factor() const; ///< second / first; empty unless both are above 0
+    /// The least and greatest factor that the bounds allow; empty without bounds, or if one is 0.
+    std::optional<std::pair<double, double>> factorRange() const;
 };
 
 /// The shares of waiting by cause among the quantities, in the order of WaitCause.

@@ -71,7 +71,8 @@ nlohmann::ordered_json comparisonToJson(const RunComparison& comparison) {
             {"unit", unitIds[static_cast<std::size_t>(row.unit)]},
             {"better", betterIds[static_cast<std::size_t>(row.better)]},
             {"first", orNull(row.first)}, {"second", orNull(row.second)},
-            {"difference", orNull(row.difference())}, {"factor", orNull(row.factor())}});
+            {"difference", orNull(row.difference())}, {"factor", orNull(row.factor())},
+            {"first_low", orNull(row.firstLow)}, {"second_low", orNull(row.secondLow)}});
     json["cautions"] = Json::array();
     for (const ComparisonCaution caution : comparison.cautions)
         json["cautions"].push_back({{"id", cautionIds[static_cast<std::size_t>(caution)]},

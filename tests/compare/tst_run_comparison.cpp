@@ -72,6 +72,7 @@ private slots:
     void epochsAreOfAllSamples();
     void differenceAndFactor();
     void accuracyIsTheHighestOfBoth();
+    void timeToAccuracyIsAnInterval();
     void cautionsAreSaid();
     void readsRecords();
     void tellsOfAFileThatIsNone();
@@ -173,6 +174,21 @@ void RunComparisonTest::accuracyIsTheHighestOfBoth() {
     const RunComparison high = compareRuns(madeUp(8, 0.8, 1), madeUp(4, 0.6, 1), 0.7);
     QCOMPARE(valueOf(high, "accuracy_s", false), 8.0);
     QVERIFY(std::isnan(valueOf(high, "accuracy_s", true)));
+}
+
+void RunComparisonTest::timeToAccuracyIsAnInterval() {
+    ComparedRun often = madeUp(8, 0.8, 1), rarely = often;
+    rarely.result.evaluations.erase(rarely.result.evaluations.begin());
+    rarely.result.scenario.training.evaluateEveryEpochs = 2;
+    const RunComparison same = compareRuns(often, rarely, 0.4);
+    for (const char* id : {"accuracy_s", "accuracy_epochs"})
+        QVERIFY(!same.quantity(id)->factor() && !same.quantity(id)->difference());
+    QCOMPARE(same.quantity("accuracy_s")->secondLow, std::optional(0.0));
+    QCOMPARE(same.quantity("accuracy_epochs")->firstLow, std::optional<double>());
+    QCOMPARE(same.quantity("accuracy_epochs")->secondLow, std::optional(1.0));
+    // Between 4 and 8 s, against between 1 and 2 s.
+    const RunComparison faster = compareRuns(often, madeUp(2, 0.8, 1), 0.8);
+    QVERIFY(faster.quantity("accuracy_s")->factorRange() == std::pair(1.0 / 8, 2.0 / 4));
 }
 
 void RunComparisonTest::cautionsAreSaid() {
