@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/missing_stragglers.h"
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/prediction_rows.h"
 #include "app/ringside-cli/range_argument.h"
@@ -19,10 +20,12 @@
 #include "engine/theory/model.h"
 
 #include <algorithm>
+#include <functional>
 #include <iostream>
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ringside {
@@ -98,36 +101,74 @@ std::string secondsCell(double seconds) {
     return fixedText(seconds, 4);
 }
 
-std::string predictionTable(const std::vector<PredictedRow>& rows) {
-    TextTable table({"architecture", "workers", "published equation", "published, adapted",
-        "corrected", "simulated", "samples/s", "sent per worker per step", "step time",
-        "scaling efficiency"});
+/// Appends a column if the rows differ in overlap.
+std::string tableWithOverlapCost(std::vector<std::string> heads,
+    const std::vector<PredictedRow>& rows,
+    const std::function<std::vector<std::string>(const PredictedRow&)>& cellsOf) {
+    if (!rows.empty() && rows.front().stepSecondsWithoutOverlap)
+        heads.emplace_back("step without overlap");
+    TextTable table(heads);
     for (const PredictedRow& row : rows) {
+        std::vector<std::string> cells = cellsOf(row);
+        if (row.stepSecondsWithoutOverlap)
+            cells.push_back(timeText(*row.stepSecondsWithoutOverlap));
+        table.add(std::move(cells));
+    }
+    return table.text();
+}
+
+std::string predictionTable(const std::vector<PredictedRow>& rows) {
+    const auto cellsOf = [](const PredictedRow& row) -> std::vector<std::string> {
         const bool reported = row.printed && row.printed->source == "reported";
         const std::string printed = row.printed ? secondsCell(row.printed->epochSeconds) : "-";
-        table.add({std::string(architecture(row.architecture).name), std::to_string(row.workers),
+        return {std::string(architecture(row.architecture).name), std::to_string(row.workers),
             reported ? printed : "-", reported ? "-" : printed,
             secondsCell(row.corrected.epochSeconds) + (row.model.formulaLimit.empty() ? "" : "*"),
             row.model.source == EstimateSource::Simulation
                 ? secondsCell(row.model.epoch.epochSeconds)
                 : "-",
             fixedText(row.model.samplesPerSecond, 0), byteText(row.bytesPerStepWorker),
-            timeText(row.model.stepSeconds), percentText(row.model.scalingEfficiency)});
-    }
-    return table.text();
+            timeText(row.model.stepSeconds), percentText(row.model.scalingEfficiency)};
+    };
+    return tableWithOverlapCost({"architecture", "workers", "published equation",
+                                    "published, adapted", "corrected", "simulated", "samples/s",
+                                    "sent per worker per step", "step time", "scaling efficiency"},
+        rows, cellsOf);
 }
 
 /// Leaves out the published equations, which know neither overlap nor multi-GPU nodes.
 std::string timingStudyTable(const std::vector<PredictedRow>& rows) {
-    TextTable table({"architecture", "workers", "step time", "samples/s", "scaling efficiency",
-        "epoch time", "overlap", "source"});
-    for (const PredictedRow& row : rows)
-        table.add({std::string(architecture(row.architecture).name), std::to_string(row.workers),
+    const auto cellsOf = [](const PredictedRow& row) -> std::vector<std::string> {
+        return {std::string(architecture(row.architecture).name), std::to_string(row.workers),
             timeText(row.model.stepSeconds),
             fixedText(row.model.samplesPerSecond, row.model.samplesPerSecond < 100 ? 2 : 0),
             percentText(row.model.scalingEfficiency), timeText(row.model.epoch.epochSeconds),
-            row.overlaps ? "yes" : "no", std::string(estimateSourceId(row.model.source))});
-    return table.text();
+            row.overlaps ? "yes" : "no", std::string(estimateSourceId(row.model.source))};
+    };
+    return tableWithOverlapCost({"architecture", "workers", "step time", "samples/s",
+                                    "scaling efficiency", "epoch time", "overlap", "source"},
+        rows, cellsOf);
+}
+
+std::string overlapLine(const std::vector<PredictedRow>& rows) {
+    std::set<std::string_view> ids;
+    for (const PredictedRow& row : rows)
+        if (row.stepSecondsWithoutOverlap && !row.overlaps)
+            ids.insert(architecture(row.architecture).id);
+    std::string list;
+    for (const std::string_view id : ids)
+        list.append(list.empty() ? "" : ", ").append(id);
+    return list.empty() ? ""
+                        : "Ringside does not overlap communication and computation for " + list
+            + ". To compare the algorithms, use the last column.\n";
+}
+
+std::string approximationLine(const std::vector<PredictedRow>& rows) {
+    const auto isApproximate
+        = [](const PredictedRow& row) { return row.model.source == EstimateSource::Approximation; };
+    return std::ranges::any_of(rows, isApproximate)
+        ? "Rows that no formula covers and that were not simulated are approximate.\n"
+        : "";
 }
 
 std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) {
@@ -321,7 +362,8 @@ int predictScenario(const PredictArguments& arguments) {
                   << leftOutLine(scenario, counts, samples) << '\n'
                   << predictionTable(rows);
     std::cout << (arguments.terms ? termTables(rows) : "") << '\n'
-              << omissionLines(all.omitted) << globalBatchLine(rows)
+              << overlapLine(rows) << approximationLine(rows) << omissionLines(all.omitted)
+              << missingStragglerLine(scenario, counts) << globalBatchLine(rows)
               << epochMeaningLines(scenario, rows)
               << (arguments.notes ? noteLines(rows)
                                   : "--notes lists the assumptions of each formula.\n")

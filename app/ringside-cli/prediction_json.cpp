@@ -47,6 +47,9 @@ Json rowToJson(const PredictedRow& row, bool terms) {
         {"scaling_efficiency", row.model.scalingEfficiency},
         {"bytes_per_step_worker", row.bytesPerStepWorker}, {"global_batch", row.globalBatch},
         {"transformer", row.scenario.model.transformer ? transformerJson(row.scenario) : Json()},
+        {"overlap", row.overlaps},
+        {"step_without_overlap_s",
+            row.stepSecondsWithoutOverlap ? Json(*row.stepSecondsWithoutOverlap) : Json()},
         {"notes", row.notes}};
 }
 

@@ -4,12 +4,16 @@
 #include "engine/explain/calibration.h"
 #include "engine/prediction/epoch_estimate.h"
 
+#include <optional>
+
 namespace ringside {
 
 /// The formulas and the model's estimate, each for one epoch.
 struct PredictedRow : theory::Prediction {
     EpochEstimate model;
     bool overlaps = false;
+    /// Set in all rows if only some of them overlap, so that they can be compared.
+    std::optional<double> stepSecondsWithoutOverlap;
     std::int64_t globalBatch = 0;
     Scenario scenario; ///< with this architecture and worker count
 };

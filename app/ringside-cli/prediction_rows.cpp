@@ -57,6 +57,20 @@ Fault sharedReason(const Scenario& scenario, ArchitectureKind kind, const Fault&
                 + " racks"};
 }
 
+void addStepsWithoutOverlap(
+    std::vector<PredictedRow>& rows, std::int64_t samples, const Calibration& calibration) {
+    const auto overlapping = std::ranges::count_if(rows, &PredictedRow::overlaps);
+    if (overlapping == 0 || overlapping == std::ssize(rows))
+        return;
+    for (PredictedRow& row : rows) {
+        Scenario plain = row.scenario;
+        plain.architecture.overlap = Overlap::None;
+        row.stepSecondsWithoutOverlap = row.overlaps
+            ? predictedRow(plain, samples, calibration).model.stepSeconds
+            : row.model.stepSeconds;
+    }
+}
+
 void addOnce(std::vector<std::string>& list, std::string item) {
     if (std::ranges::count(list, item) == 0)
         list.push_back(std::move(item));
@@ -76,6 +90,7 @@ PredictedRows predictedRows(const Scenario& scenario, const std::vector<Architec
             else
                 result.omitted.push_back({kind, workers, sharedReason(scenario, kind, obstacle)});
         }
+    addStepsWithoutOverlap(result.rows, samples, calibration);
     if (!result.rows.empty())
         return result;
     const OmittedRow& first = result.omitted.front();

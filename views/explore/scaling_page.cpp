@@ -61,6 +61,33 @@ ResultRow scalingRow(const QString& name, const ScalingPoint* point) {
     return row;
 }
 
+bool overlapsCommunication(const ScalingPoint& point) {
+    return point.forecast.input.scenario.architecture.overlap != Overlap::None;
+}
+
+/// The first row that overlaps communication, if another row does not; else null.
+const ScalingPoint* overlappingAmongOthers(const ScalingCurves& curves, int workers) {
+    const ScalingPoint* overlapping = nullptr;
+    bool hasOthers = false;
+    for (const ScalingCurve& curve : curves)
+        if (const ScalingPoint* point = curve.at(workers); point && !overlapsCommunication(*point))
+            hasOthers = true;
+        else if (!overlapping)
+            overlapping = point;
+    return hasOthers ? overlapping : nullptr;
+}
+
+QString overlapCostSentence(const Forecast& overlapping) {
+    ModelInput plain = overlapping.input;
+    plain.scenario.architecture.overlap = Overlap::None;
+    const Forecast without = forecast(plain);
+    if (without.simulating || overlapping.simulating)
+        return {};
+    return ScalingPage::tr("%1 without overlap: %2 per step instead of %3.")
+        .arg(architectureName(plain.scenario.architecture.kind), durationText(without.stepSeconds),
+            durationText(overlapping.stepSeconds));
+}
+
 } // namespace
 
 ScalingPage::ScalingPage(
@@ -223,6 +250,9 @@ void ScalingPage::showModel(const Modelled& model) {
     const bool twoNetworks = m_network->currentIndex() > 0 && own && other;
     m_answer->setText(twoNetworks ? networkSentence(own->forecast, other->forecast)
                                   : fastestSentence(m_curves, scenario.cluster.workers));
+    if (const ScalingPoint* point = overlappingAmongOthers(m_curves, scenario.cluster.workers))
+        m_answer->setText(
+            (m_answer->text() + u' ' + overlapCostSentence(point->forecast)).trimmed());
     m_crossover->setText(twoNetworks || scenario.model.transformer
             ? QString()
             : crossoverSentence(
@@ -243,7 +273,11 @@ void ScalingPage::showTable() {
         if (m_network->currentIndex() > 0)
             name += QStringLiteral(", ")
                 + (curve.network.isEmpty() ? networkName(scenario) : curve.network);
-        table.rows.push_back(scalingRow(name, curve.at(scenario.cluster.workers)));
+        const ScalingPoint* point = curve.at(scenario.cluster.workers);
+        if (point && !overlapsCommunication(*point)
+            && overlappingAmongOthers(m_curves, scenario.cluster.workers))
+            name = tr("%1, no overlap").arg(name);
+        table.rows.push_back(scalingRow(name, point));
     }
     m_table->setTable(table);
     m_table->setFixedHeight(m_table->heightForRows(std::min(maxVisibleRows, int(m_curves.size()))));
