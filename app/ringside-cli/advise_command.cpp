@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/advice_notes.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/advice/advice.h"
+#include "engine/advice/conclusion.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/random_timing.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/stragglers.h"
 #include "engine/scenario/transformer_memory.h"
 #include "engine/scenario/words.h"
 
@@ -48,7 +52,10 @@ std::string remedyName(const Advised& row, const Setup& now) {
     case Remedy::Processors:
         return "Twice the compute speed";
     case Remedy::NormalNodes:
-        return "No straggler";
+        return computeTimesVary(now.scenario) ? "No straggler (equal compute times)"
+                                              : "No straggler";
+    case Remedy::NormalLinks:
+        return "No slow link";
     case Remedy::Overlap:
         return "Overlap communication and computation";
     case Remedy::NextStep:
@@ -94,11 +101,12 @@ std::string changeText(double now, double then) {
 }
 
 nlohmann::ordered_json toJson(const Advice& advice, bool all) {
-    nlohmann::ordered_json json{
-        {"kind", advice.simulated ? "simulated" : "predicted"}, {"epoch_s", advice.epochSeconds}};
+    nlohmann::ordered_json json{{"kind", advice.simulated ? "simulated" : "predicted"},
+        {"epoch_s", advice.epochSeconds},
+        {"random_timing", hasRandomTiming(advice.setup.scenario)}};
     if (advice.goal)
         json["goal"] = {{"accuracy", advice.goal->accuracy}, {"cluster_s", advice.goal->seconds},
-            {"epochs", advice.goal->epochs}};
+            {"epochs", advice.goal->epochs}, {"cluster_low_s", advice.goal->lowSeconds}};
     json["rows"] = nlohmann::ordered_json::array();
     for (const Advised& row : advice.rows) {
         if (row.behind && !all)
@@ -110,6 +118,8 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
         if (advice.goal) {
             one["goal_s"] = row.goal ? nlohmann::ordered_json(row.goal->seconds) : nullptr;
             one["goal_epochs"] = row.goal ? nlohmann::ordered_json(row.goal->epochs) : nullptr;
+            one["goal_low_s"] = row.goal ? nlohmann::ordered_json(row.goal->lowSeconds) : nullptr;
+            one["goal_from_one_seed"] = row.goalFromOneSeed;
         }
         one["scenario"] = scenarioToJson(row.setup.scenario);
         json["rows"].push_back(std::move(one));
@@ -128,7 +138,9 @@ std::string toText(const Advice& advice, bool all) {
                          const std::optional<Goal>& goal, bool tried) {
         std::vector<std::string> cells{name, timeText(seconds), change};
         if (advice.goal) {
-            cells.push_back(goal ? timeText(goal->seconds) : tried ? "not reached" : "not tried");
+            cells.push_back(goal ? timeText(goal->lowSeconds) + " to " + timeText(goal->seconds)
+                    : tried      ? "not reached"
+                                 : "not tried");
             cells.push_back(goal ? std::to_string(goal->epochs) : "");
         }
         table.add(std::move(cells));
@@ -137,33 +149,62 @@ std::string toText(const Advice& advice, bool all) {
         true);
     for (const Advised& row : advice.rows)
         if (!row.behind || all)
-            add(remedyText(row, advice.setup) + (row.predicted ? " (predicted)" : ""),
+            add(remedyText(row, advice.setup) + (advice.losesOverlap(row) ? " (no overlap)" : "")
+                    + (row.predicted ? " (predicted)" : "") + (row.goalFromOneSeed ? " *" : ""),
                 row.epochSeconds, changeText(advice.epochSeconds, row.epochSeconds), row.goal,
                 !row.hopeless);
+    std::string text = table.text();
+    const auto shows = [&](const auto& predicate) {
+        return std::ranges::any_of(advice.rows,
+            [&](const Advised& row) { return (all || !row.behind) && predicate(row); });
+    };
+    if (shows([&](const Advised& row) { return advice.losesOverlap(row); }))
+        text += "Without overlap, your scenario would take "
+            + timeText(advice.epochSecondsWithoutOverlap.value_or(0)) + " per epoch.\n";
     const auto isEagerRow
         = [](const Advised& row) { return isEager(row.setup.scenario.architecture.kind); };
-    if (std::ranges::none_of(advice.rows, isEagerRow))
-        return table.text();
-    return table.text()
-        + "To keep the comparison fair, eager-SGD processes as many samples per epoch as "
-          "synchronous SGD.\n";
+    if (std::ranges::any_of(advice.rows, isEagerRow))
+        text += "To keep the comparison fair, eager-SGD processes as many samples per epoch as "
+                "synchronous SGD.\n";
+    if (shows([](const Advised& row) { return row.goalFromOneSeed; }))
+        text += "* Changes the training. One seed cannot rank these rows; use sweep with "
+                "--repeat.\n";
+    return text;
 }
 
 std::string bestSentence(const Advice& advice) {
     const std::string end
         = advice.goal ? " to " + percentText(advice.goal->accuracy) + " accuracy" : " per epoch";
-    const double now = advice.seconds();
-    if (advice.rows.empty() || advice.secondsOf(advice.rows.front()) > now * (1 - leastShare))
-        return "None of these changes reduces the time" + end + '.';
-    const Advised& best = advice.rows.front();
-    return remedyText(best, advice.setup) + ": " + timeText(advice.secondsOf(best)) + end
-        + " instead of " + timeText(now) + '.';
+    const std::string seeds = std::to_string(otherSeedCount) + " other seeds";
+    if (advice.goal && std::ranges::all_of(advice.rows, &Advised::goalFromOneSeed))
+        return "One seed cannot show which change reduces the time" + end + '.';
+    const Conclusion conclusion = conclusionOf(advice);
+    if (conclusion.inconclusive)
+        return "No verdict: over " + seeds + ", the first change saves no significant time.";
+    if (!conclusion.best)
+        return (advice.goal ? "None of the changes without * reduces the time"
+                            : "None of these changes reduces the time")
+            + end + '.';
+    const std::string name = remedyText(*conclusion.best, advice.setup);
+    const double now = advice.seconds(), then = advice.secondsOf(*conclusion.best);
+    std::string text = advice.goal
+        ? "Without changing the training: " + name + ", " + changeText(now, then) + " time" + end
+            + '.'
+        : name + ": " + timeText(then) + end + " instead of " + timeText(now) + '.';
+    if (const auto& saved = conclusion.savedSeconds)
+        text += " Over " + seeds + ", it saves " + timeText(saved->mean) + " +- "
+            + timeText(saved->halfWidth.value_or(0)) + " per epoch (95 % confidence).";
+    if (conclusion.rival)
+        text += " It is not significantly faster than \""
+            + remedyText(*conclusion.rival, advice.setup) + "\".";
+    return text;
 }
 
 int advise(const AdviseArguments& arguments) {
     Interruption interruption;
     const KeepGoing keepGoing = [&] { return !interruption.arrived(); };
-    Advice advice = simulatedAdvice(setupOf(arguments.scenario, arguments.calibration), keepGoing);
+    const Setup setup = setupOf(arguments.scenario, arguments.calibration);
+    Advice advice = simulatedAdvice(setup, keepGoing);
     if (advice.setup.scenario.model.transformer && memoryExcess(advice.setup.scenario))
         say("warning: this layout does not fit into GPU memory; the command layouts finds those "
             "that do.");
@@ -174,7 +215,8 @@ int advise(const AdviseArguments& arguments) {
     if (arguments.json)
         std::cout << jsonText(toJson(advice, arguments.all), 2) << std::endl;
     else
-        std::cout << toText(advice, arguments.all) << bestSentence(advice)
+        std::cout << toText(advice, arguments.all) << adviceNotes(setup.scenario)
+                  << bestSentence(advice)
                   << (advice.simulated ? " (Simulated.)" : " (Predicted: too large to simulate.)")
                   << std::endl;
     return exitCode::done;
@@ -190,8 +232,8 @@ void addAdviseCommand(CLI::App& program, Chosen& chosen) {
     arguments.scenario.addTo(command);
     addCalibrationOption(command, arguments.calibration);
     command.add_flag("--accuracy", arguments.accuracy,
-        "Sort the changes by the time needed to reach a target accuracy. This also trains the "
-        "model in each simulation");
+        "Add the time needed to reach a target accuracy, from training with one seed. Changes that "
+        "alter the training are listed last, unranked");
     command.add_flag("--all", arguments.all, "List every architecture, not only the best ones");
     command.add_flag("--json", arguments.json, "Print the list as JSON");
 }

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/advice_notes.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/setup_argument.h"
+#include "engine/advice/normal_nodes.h"
+#include "engine/advice/planned_epoch.h"
 #include "engine/advice/what_if.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/nearest_name.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/random_timing.h"
+#include "engine/scenario/stragglers.h"
 
 #include <algorithm>
 #include <cmath>
@@ -51,29 +56,88 @@ std::string savedText(const WhatIf& answer) {
     return percentText(std::abs(answer.saved())) + (answer.saved() < 0 ? " more" : " less");
 }
 
+/// A row for several nodes at once.
+struct NodeGroup {
+    std::string id, name;
+    WhatIfEdit edit;
+};
+
+std::vector<NodeGroup> groupsOf(const Setup& setup, const std::vector<Rank>& nodes, bool named) {
+    if (named) {
+        const auto edit = [=](const Scenario& now, Step steps) {
+            return withNormalNodes(now, nodes, setup.measuredSeconds, steps);
+        };
+        return nodes.size() > 1 ? std::vector<NodeGroup>{{"named", "these together", edit}}
+                                : std::vector<NodeGroup>{};
+    }
+    const Scenario& scenario = setup.scenario;
+    const bool hasStragglers = !stragglersOfRun(scenario).empty();
+    const bool hasSlowLinks = !(withoutSlowLinks(scenario) == scenario);
+    std::vector<NodeGroup> groups;
+    if (hasStragglers)
+        groups.push_back({"stragglers",
+            computeTimesVary(scenario) ? "all workers (equal compute times)" : "all stragglers",
+            [](const Scenario& now, Step) { return withoutStragglers(now); }});
+    if (hasSlowLinks)
+        groups.push_back({"links", "all slow links",
+            [](const Scenario& now, Step) { return withoutSlowLinks(now); }});
+    if (hasStragglers && hasSlowLinks)
+        groups.push_back({"all", "all stragglers and slow links",
+            [](const Scenario& now, Step) { return withoutSlowLinks(withoutStragglers(now)); }});
+    return groups;
+}
+
+/// Why the nodes are not simulated one by one; empty if they are.
+std::string omittedNodesNote(const Scenario& scenario) {
+    constexpr std::size_t maxStragglers = 64;
+    if (!canIsolateWorkers(scenario))
+        return "Single workers are omitted, because this straggler pattern cannot be split.\n";
+    return stragglersOfRun(scenario).size() > maxStragglers
+        ? "Single workers are omitted, because so many can be slow. Name one with --normal.\n"
+        : "";
+}
+
 int whatIf(const WhatIfArguments& arguments) {
     Interruption interruption;
+    const auto keepGoing = [&] { return !interruption.arrived(); };
     const Setup question = setupOf(arguments.scenario, arguments.calibration);
-    nlohmann::ordered_json rows = nlohmann::ordered_json::array();
+    const Scenario& scenario = question.scenario;
+    const bool named = !arguments.normal.empty();
+    const std::string omitted = named ? "" : omittedNodesNote(scenario);
+    const std::vector<Rank> nodes
+        = omitted.empty() ? nodesOf(scenario, arguments.normal) : std::vector<Rank>();
+    nlohmann::ordered_json rows = nlohmann::ordered_json::array(),
+                           together = nlohmann::ordered_json::array();
     TextTable table({"node set to normal speed", "current epoch time", "new epoch time", "change"});
     WhatIf answer;
-    for (const Rank node : nodesOf(question.scenario, arguments.normal)) {
-        answer = whatIfNormal(
-            question.scenario, node, question.measuredSeconds,
-            [&] { return !interruption.arrived(); }, rows.empty() ? nullptr : &answer);
-        const std::string name = nodeName(node, question.scenario.cluster.workers);
-        rows.push_back({{"node", name}, {"epoch_s", answer.epochSeconds},
+    const auto earlier = [&] { return answer.steps > 0 ? &answer : nullptr; };
+    const auto add = [&](nlohmann::ordered_json& list, const char* key, const std::string& id,
+                         const std::string& name) {
+        list.push_back({{key, id}, {"epoch_s", answer.epochSeconds},
             {"normal_epoch_s", answer.normalEpochSeconds}, {"different", answer.different}});
         table.add({name, timeText(answer.epochSeconds), timeText(answer.normalEpochSeconds),
             savedText(answer)});
+    };
+    for (const Rank node : nodes) {
+        answer = whatIfNormal(scenario, node, question.measuredSeconds, keepGoing, earlier());
+        const std::string name = nodeName(node, scenario.cluster.workers);
+        add(rows, "node", name, name);
+    }
+    for (const NodeGroup& group : groupsOf(question, nodes, named)) {
+        answer = whatIfEdited(scenario, group.edit, question.measuredSeconds, keepGoing, earlier());
+        add(together, "nodes", group.id, group.name);
     }
     if (arguments.json)
-        std::cout << jsonText(
-            nlohmann::ordered_json{{"kind", "simulated"}, {"steps", answer.steps}, {"rows", rows}},
+        std::cout << jsonText(nlohmann::ordered_json{{"kind", "simulated"}, {"steps", answer.steps},
+                                  {"rows", rows}, {"together", together},
+                                  {"random_timing", hasRandomTiming(comparableScenario(scenario))}},
             2) << '\n';
     else
-        std::cout << table.text() << "Each epoch time comes from a simulation of " << answer.steps
-                  << " steps.\n";
+        std::cout << table.text() << omitted << adviceNotes(scenario)
+                  << (isEager(scenario.architecture.kind)
+                             ? "Eager-SGD processes as many samples per epoch as synchronous SGD.\n"
+                             : "")
+                  << "Each epoch time comes from a simulation of " << answer.steps << " steps.\n";
     std::cout << std::flush;
     return exitCode::done;
 }
@@ -86,7 +150,7 @@ void addWhatIfCommand(CLI::App& program, Chosen& chosen) {
     arguments.scenario.addTo(command);
     addValue(command, "--normal", arguments.normal,
         "The node to simulate at normal speed, such as 3, worker-3 or server-0 (default: each node "
-        "in turn)",
+        "in turn, then all together)",
         "NODE");
     addCalibrationOption(command, arguments.calibration);
     command.add_flag("--json", arguments.json, "Print the result as JSON");

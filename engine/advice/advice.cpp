@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/advice.h"
 
-#include "engine/advice/what_if.h"
+#include "engine/advice/conclusion.h"
+#include "engine/advice/normal_nodes.h"
+#include "engine/advice/planned_epoch.h"
 #include "engine/base/side_by_side.h"
-#include "engine/prediction/epoch_estimate.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/equal_work.h"
-#include "engine/scenario/sample_count.h"
-#include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/planned_changes.h"
+#include "engine/scenario/stragglers.h"
 #include "engine/simulated/epoch_time.h"
-#include "engine/theory/model.h"
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <limits>
 #include <tuple>
 #include <utility>
@@ -22,14 +21,12 @@ namespace ringside {
 namespace {
 
 double predictedSeconds(const Setup& setup) {
-    return formulaEstimate(
-        modelInput(setup.scenario, assumedSampleCount(setup.scenario), setup.measuredSeconds))
-        .wholeEpochSeconds();
+    return predictedMeanEpochSeconds(setup.scenario, setup.measuredSeconds);
 }
 
 template <typename Seconds>
 Advice adviceBy(const Setup& setup, const Seconds& secondsOf) {
-    Advice advice{.setup = {withEqualSamples(asPlanned(setup.scenario)), setup.measuredSeconds}};
+    Advice advice{.setup = {comparableScenario(setup.scenario), setup.measuredSeconds}};
     std::vector<Remedied> remedies = remediesOf(advice.setup);
     const std::vector<double> seconds = sideBySide(remedies.size() + 1, [&](std::size_t number) {
         return secondsOf(number == 0 ? advice.setup : remedies[number - 1].setup);
@@ -37,17 +34,25 @@ Advice adviceBy(const Setup& setup, const Seconds& secondsOf) {
     advice.epochSeconds = seconds.front();
     for (std::size_t i = 0; i < remedies.size(); ++i)
         advice.rows.push_back({std::move(remedies[i]), seconds[i + 1]});
+    if (std::ranges::any_of(advice.rows, std::bind_front(&Advice::losesOverlap, &advice))) {
+        Setup plain = advice.setup;
+        plain.scenario.architecture.overlap = Overlap::None;
+        advice.epochSecondsWithoutOverlap = secondsOf(plain);
+    }
     rankBy(advice, Ranking::EpochTime);
     return advice;
 }
 
-/// All links are as fast as a scenario can say; a node's own slow link stays.
+/// All links are as fast as a scenario can say.
 Setup withPerfectLinks(Setup setup) {
-    ClusterSettings& cluster = setup.scenario.cluster;
-    cluster.allreduceTable.reset();
-    cluster.bandwidthBitsPerS = 1e13;
-    cluster.latencyS = cluster.jitterS = cluster.loss = 0;
-    cluster.betweenRacks = {.bandwidthBitsPerS = 1e13, .latencyS = 0, .shared = false};
+    setup.scenario = withEditThroughout(setup.scenario, [](Scenario& state) {
+        ClusterSettings& cluster = state.cluster;
+        cluster.allreduceTable.reset();
+        cluster.nodes.clear();
+        cluster.bandwidthBitsPerS = 1e13;
+        cluster.latencyS = cluster.jitterS = cluster.loss = 0;
+        cluster.betweenRacks = {.bandwidthBitsPerS = 1e13, .latencyS = 0, .shared = false};
+    });
     return setup;
 }
 
@@ -63,12 +68,20 @@ double Advice::secondsOf(const Advised& row) const {
     return row.goal ? row.goal->seconds : std::numeric_limits<double>::infinity();
 }
 
+bool Advice::losesOverlap(const Advised& row) const {
+    return setup.scenario.architecture.overlap != Overlap::None
+        && row.setup.scenario.architecture.overlap == Overlap::None;
+}
+
 /// Those that are equal, or never there, stay by epoch.
 void rankBy(Advice& advice, Ranking ranking) {
     advice.ranking = ranking;
+    const auto isUnranked
+        = [&](const Advised& row) { return ranking == Ranking::GoalTime && row.goalFromOneSeed; };
     std::ranges::sort(advice.rows, {}, [&](const Advised& row) {
-        return std::tuple(advice.secondsOf(row), row.epochSeconds, row.remedy,
-            row.setup.scenario.architecture.kind, row.setup.scenario.architecture.schedule);
+        return std::tuple(isUnranked(row), isUnranked(row) ? 0 : advice.secondsOf(row),
+            row.epochSeconds, row.remedy, row.setup.scenario.architecture.kind,
+            row.setup.scenario.architecture.schedule);
     });
     constexpr double worthwhile = 0.99; // or sending within a step is as good, and simpler
     const auto simpler = std::ranges::find(advice.rows, Remedy::Overlap, &Advised::remedy);
@@ -101,28 +114,30 @@ Advice simulatedAdvice(const Setup& setup, const KeepGoing& keepGoing) {
     };
     if (tooLarge(setup))
         return predictedAdvice(setup);
-    Advice advice = adviceBy(setup, [&](const Setup& one) {
+    const auto secondsOf = [&](const Setup& one) {
         return tooLarge(one)
             ? predictedSeconds(one)
-            : simulatedEpochTime(one.scenario, one.measuredSeconds, keepGoing).seconds;
-    });
+            : simulatedMeanEpoch(one.scenario, one.measuredSeconds, keepGoing).seconds;
+    };
+    Advice advice = adviceBy(setup, secondsOf);
     advice.simulated = true;
     for (Advised& row : advice.rows)
         row.predicted = tooLarge(row.setup);
+    addOtherSeeds(advice, secondsOf);
     return advice;
 }
 
 std::optional<SlowNodes> slowNodes(const Setup& setup, const KeepGoing& keepGoing) {
-    const Setup now{withEqualSamples(asPlanned(setup.scenario)), setup.measuredSeconds};
-    const Setup normal{withNormalNodes(now.scenario), setup.measuredSeconds};
-    if (normal.scenario == now.scenario)
+    const Setup now{comparableScenario(setup.scenario), setup.measuredSeconds};
+    if (stragglersOfRun(now.scenario).empty())
         return std::nullopt;
+    const Setup normal{withoutStragglers(now.scenario), setup.measuredSeconds};
     const std::array setups{now, normal, withPerfectLinks(now), withPerfectLinks(normal)};
     const std::vector<double> seconds = sideBySide(setups.size(), [&](std::size_t number) {
         const Setup& one = setups[number];
-        return simulatedEpochTime(one.scenario, one.measuredSeconds, keepGoing).seconds;
+        return simulatedMeanEpoch(one.scenario, one.measuredSeconds, keepGoing).seconds;
     });
-    return SlowNodes{onlySlowNode(now.scenario), seconds[0], seconds[1], seconds[2], seconds[3]};
+    return SlowNodes{onlyStraggler(now.scenario), seconds[0], seconds[1], seconds[2], seconds[3]};
 }
 
 } // namespace ringside

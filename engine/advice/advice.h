@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/advice/remedies.h"
+#include "engine/base/chance.h"
 
 #include <functional>
 #include <optional>
@@ -13,6 +14,7 @@ struct Goal {
     double accuracy = 0; ///< share of the test samples, 0 to 1
     int epochs = 0; ///< until the first evaluation that has it
     double seconds = 0; ///< cluster time until then
+    double lowSeconds = 0; ///< of the evaluation before; the accuracy was reached in between
 };
 
 /// A remedy with what it does.
@@ -25,6 +27,9 @@ struct Advised : Remedied {
     /// no shorter than those of an architecture that waits for everybody.
     bool hopeless = false;
     bool predicted = false; ///< by formula, in advice that is otherwise simulated
+    /// Its goal comes from a training of its own with one seed, so it cannot be ranked.
+    bool goalFromOneSeed = false;
+    BySeed otherSeeds; ///< epoch seconds; only of the leading rows, and only if timing is random
 };
 
 /// What is to be short: an epoch, or, because some changes need more epochs, the time to the goal.
@@ -32,15 +37,19 @@ enum class Ranking { EpochTime, GoalTime };
 
 /// What would help most.
 struct Advice {
-    Setup setup; ///< as it is, without plans
+    Setup setup; ///< see comparableScenario()
     double epochSeconds = 0;
+    BySeed otherSeeds; ///< as in Advised
+    std::optional<double> epochSecondsWithoutOverlap; ///< set if any row losesOverlap()
     bool simulated = false; ///< else by formula
-    std::vector<Advised> rows; ///< best first
+    std::vector<Advised> rows; ///< best first; by goal time, those with goalFromOneSeed follow
     std::optional<Goal> goal;
     Ranking ranking = Ranking::EpochTime; ///< of the rows
     /// What the ranking is by, of the set-up and of a row; infinite where the goal is not reached.
     double seconds() const;
     double secondsOf(const Advised&) const;
+    /// Whether the row's architecture cannot overlap communication as the set-up does.
+    bool losesOverlap(const Advised&) const;
 };
 void rankBy(Advice&, Ranking);
 
@@ -49,7 +58,7 @@ using KeepGoing = std::function<bool()>;
 /// Whether a few steps can be simulated within seconds.
 bool isAffordableToSimulate(const Scenario&);
 
-/// By formula, at once: a few milliseconds. Plans of the scenario are taken as carried out.
+/// By formula, at once: a few milliseconds.
 Advice predictedAdvice(const Setup&);
 /// By the simulator, so that a run of processes shows the same times; up to some seconds. Throws as
 /// simulatedEpochTime(). What is not affordable in a timing study is predicted instead.
@@ -59,7 +68,7 @@ Advice simulatedAdvice(const Setup&, const KeepGoing& = {});
 /// seconds.
 void addGoal(Advice&, const KeepGoing& = {});
 
-/// What being slow costs, both ways: taken out of the set-up, and put into a cluster whose links
+/// What stragglers cost, both ways: taken out of the set-up, and put into a cluster whose links
 /// take no time. Seconds of an epoch.
 struct SlowNodes {
     Rank only = noRank; ///< the slow node; noRank: several are

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/advice.h"
+#include "engine/advice/planned_epoch.h"
 
 #include "engine/base/side_by_side.h"
 #include "engine/node/node.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>
@@ -41,9 +44,12 @@ std::vector<EvaluationRow> trained(
 }
 
 std::optional<Goal> reached(const std::vector<EvaluationRow>& evaluations, double accuracy) {
-    for (const EvaluationRow& row : evaluations)
+    double before = 0;
+    for (const EvaluationRow& row : evaluations) {
         if (row.testAccuracy >= accuracy)
-            return Goal{accuracy, row.epoch, row.at.seconds()};
+            return Goal{accuracy, row.epoch, row.at.seconds(), before};
+        before = row.at.seconds();
+    }
     return std::nullopt;
 }
 
@@ -77,9 +83,25 @@ bool isOneOfSeveral(const Advised& row) {
     return row.remedy == Remedy::Architecture && isSynchronous(kindOf(row));
 }
 
-/// After as many epochs, which take as long as the row says.
-Goal paced(const Goal& goal, double epochSeconds, const Advised& row) {
-    return {goal.accuracy, goal.epochs, goal.seconds * row.epochSeconds / epochSeconds};
+/// The cluster time of the first epochs of a run.
+double secondsOfEpochs(const Setup& setup, int epochs, const KeepGoing& keepGoing) {
+    if (epochs < 1)
+        return 0;
+    Scenario scenario = setup.scenario;
+    scenario.training.steps.reset();
+    scenario.training.epochs = epochs;
+    return epochs * simulatedMeanEpoch(scenario, setup.measuredSeconds, keepGoing).seconds
+        / wholeEpochFactor(scenario, assumedSampleCount(scenario));
+}
+
+/// After as many epochs, which take as long as the row says. With planned events, epochs differ.
+Goal paced(const Goal& goal, double epochSeconds, const Advised& row, const Advice& advice,
+    const KeepGoing& keepGoing) {
+    if (!advice.setup.scenario.faults.empty() || !advice.setup.scenario.changes.empty())
+        return {goal.accuracy, goal.epochs, secondsOfEpochs(row.setup, goal.epochs, keepGoing),
+            secondsOfEpochs(row.setup, goal.epochs - 1, keepGoing)};
+    const double factor = row.epochSeconds / epochSeconds;
+    return {goal.accuracy, goal.epochs, goal.seconds * factor, goal.lowSeconds * factor};
 }
 
 std::optional<Goal> trainedGoal(const Advised& row, const Goal& today, const KeepGoing& keepGoing) {
@@ -88,13 +110,13 @@ std::optional<Goal> trainedGoal(const Advised& row, const Goal& today, const Kee
 
 /// One that learns as another row does need not train.
 std::optional<Goal> goalOf(const Advised& row, const Advice& advice, const KeepGoing& keepGoing) {
-    if (row.learnsAlike)
-        return paced(*advice.goal, advice.epochSeconds, row);
+    if (!row.goalFromOneSeed)
+        return paced(*advice.goal, advice.epochSeconds, row, advice, keepGoing);
     if (row.hopeless)
         return std::nullopt;
     for (const Advised& other : advice.rows)
         if (isOneOfSeveral(row) && isOneOfSeveral(other) && !other.learnsAlike && other.goal)
-            return paced(*other.goal, other.epochSeconds, row);
+            return paced(*other.goal, other.epochSeconds, row, advice, keepGoing);
     return trainedGoal(row, *advice.goal, keepGoing);
 }
 
@@ -103,7 +125,7 @@ std::vector<Advised*> rowsToTrain(Advice& advice) {
     std::vector<Advised*> rows;
     bool several = false;
     for (Advised& row : advice.rows)
-        if (!row.learnsAlike && !row.hopeless
+        if (row.goalFromOneSeed && !row.hopeless
             && !(isOneOfSeveral(row) && std::exchange(several, true)))
             rows.push_back(&row);
     return rows;
@@ -122,8 +144,13 @@ void addGoal(Advice& advice, const KeepGoing& keepGoing) {
     if (!goal || goal->accuracy <= 0)
         return;
     advice.goal = goal;
-    for (Advised& row : advice.rows)
+    // In these architectures, any change of timing changes the weights.
+    const bool timingAffectsTraining
+        = isEager(scenario.architecture.kind) || updatesOnArrival(scenario.architecture.kind);
+    for (Advised& row : advice.rows) {
         row.hopeless = isHopeless(row, advice);
+        row.goalFromOneSeed = !row.learnsAlike || timingAffectsTraining;
+    }
     const std::vector<Advised*> first = rowsToTrain(advice);
     sideBySide(
         first.size(),

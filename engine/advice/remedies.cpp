@@ -1,24 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/remedies.h"
 
-#include "engine/advice/what_if.h"
+#include "engine/advice/normal_nodes.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/adaptation.h"
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/planned_changes.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/split_validation.h"
+#include "engine/scenario/stragglers.h"
 #include "engine/scenario/transformer_memory.h"
 #include "engine/scenario/words.h"
 #include "engine/theory/order_statistics.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace ringside {
 
 namespace {
 
+/// Applies a remedy to the values of planned changes too.
+template <void (*apply)(Setup&)>
+void throughout(Setup& setup) {
+    setup.scenario = withEditThroughout(setup.scenario, [&](Scenario& state) {
+        Setup period{std::move(state), setup.measuredSeconds};
+        apply(period);
+        state = std::move(period.scenario);
+    });
+}
+
+/// Each new server gets the link of an existing one.
 void doubleServers(Setup& setup) {
-    if (serverCount(setup.scenario) > 0)
-        setup.scenario.architecture.servers *= 2;
+    ClusterSettings& cluster = setup.scenario.cluster;
+    const int servers = serverCount(setup.scenario);
+    if (servers == 0)
+        return;
+    setup.scenario.architecture.servers *= 2;
+    for (NodeOverride link : std::vector(cluster.nodes))
+        if (const Rank rank = rankOf(link.node, cluster.workers); rank >= cluster.workers) {
+            link.node = nodeName(rank + servers, cluster.workers);
+            cluster.nodes.push_back(std::move(link));
+        }
 }
 
 void doubleBandwidth(Setup& setup) {
@@ -64,7 +89,11 @@ void doubleProcessors(Setup& setup) {
 }
 
 void normaliseNodes(Setup& setup) {
-    setup.scenario = withNormalNodes(setup.scenario);
+    setup.scenario = withoutStragglers(setup.scenario);
+}
+
+void normaliseLinks(Setup& setup) {
+    setup.scenario = withoutSlowLinks(setup.scenario);
 }
 
 void overlap(Setup& setup) {
@@ -85,8 +114,19 @@ void doubleBatch(Setup& setup) {
     setup.measuredSeconds *= 2;
 }
 
+/// Each new worker gets the link of an existing one, unless that is slow.
 void doubleWorkers(Setup& setup) {
-    setup.scenario = theory::withWorkers(setup.scenario, 2 * setup.scenario.cluster.workers);
+    const int workers = setup.scenario.cluster.workers;
+    setup.scenario = theory::withWorkers(setup.scenario, 2 * workers);
+    ClusterSettings& cluster = setup.scenario.cluster;
+    for (const NodeOverride& link : std::vector(cluster.nodes)) {
+        NodeOverride copy = withoutSlowParts(link, cluster);
+        const Rank rank = rankOf(link.node, workers);
+        if (rank >= workers || copy == NodeOverride{.node = link.node})
+            continue;
+        copy.node = nodeName(rank + workers, cluster.workers);
+        cluster.nodes.push_back(std::move(copy));
+    }
     if (splitsModel(setup.scenario.architecture.kind))
         setup.scenario.architecture.dataParallel *= 2;
 }
@@ -121,23 +161,38 @@ void compress(Setup& setup) {
         setup.scenario.architecture.compression = Compression::TopK;
 }
 
+/// With another global batch, a slowdown must still come at the same point of an epoch.
+void rescalePlannedSteps(Scenario& changed, const Scenario& original) {
+    const std::int64_t samples = assumedSampleCount(original);
+    const Step before = stepsPerEpoch(original, samples), after = stepsPerEpoch(changed, samples);
+    const auto rescale = [&](std::optional<Step>& step, Step min) {
+        if (step && before > 0)
+            step = std::max(min, *step * after / before);
+    };
+    for (PlannedFault& fault : changed.faults)
+        rescale(fault.step, 0);
+    if (!changed.faults.empty() || !changed.changes.empty())
+        rescale(changed.training.steps, 1);
+}
+
 struct Row {
     Remedy remedy;
     void (*apply)(Setup&);
     bool learnsAlike = true;
 };
 constexpr Row rows[]{
-    {Remedy::Servers, doubleServers},
-    {Remedy::Bandwidth, doubleBandwidth},
-    {Remedy::Latency, halveLatency},
-    {Remedy::SteadyLinks, steadyLinks},
+    {Remedy::Servers, throughout<doubleServers>},
+    {Remedy::Bandwidth, throughout<doubleBandwidth>},
+    {Remedy::Latency, throughout<halveLatency>},
+    {Remedy::SteadyLinks, throughout<steadyLinks>},
     {Remedy::Processors, doubleProcessors},
     {Remedy::NormalNodes, normaliseNodes},
+    {Remedy::NormalLinks, normaliseLinks},
     {Remedy::Overlap, overlap},
     {Remedy::NextStep, beginNextStep},
     {Remedy::Microbatches, addMicrobatches},
     {Remedy::Batch, doubleBatch, false},
-    {Remedy::Workers, doubleWorkers, false},
+    {Remedy::Workers, throughout<doubleWorkers>, false},
     {Remedy::Compression, compress, false},
 };
 
@@ -148,6 +203,7 @@ std::vector<Remedied> remediesOf(const Setup& setup) {
     for (const Row& row : rows) {
         Remedied changed{row.remedy, setup, row.learnsAlike};
         row.apply(changed.setup);
+        rescalePlannedSteps(changed.setup.scenario, setup.scenario);
         if (!(changed.setup.scenario == setup.scenario) && validate(changed.setup.scenario).empty())
             remedies.push_back(std::move(changed));
     }
@@ -156,12 +212,16 @@ std::vector<Remedied> remediesOf(const Setup& setup) {
     for (const Architecture& other : catalog()) {
         if (other.kind == now || splitsModel(other.kind) != splitsModel(now))
             continue;
-        const Adaptation changed
-            = adapt(setup.scenario, other.kind, {.scope = AdaptationScope::Comparison});
-        if (changed.errors.empty())
-            remedies.push_back({Remedy::Architecture, {changed.scenario, setup.measuredSeconds},
+        bool valid = true;
+        const Scenario changed = withEditThroughout(setup.scenario, [&](Scenario& state) {
+            Adaptation adapted = adapt(state, other.kind, {.scope = AdaptationScope::Comparison});
+            valid = valid && adapted.errors.empty();
+            state = std::move(adapted.scenario);
+        });
+        if (valid && (changed.changes.empty() || validate(changed).empty()))
+            remedies.push_back({Remedy::Architecture, {changed, setup.measuredSeconds},
                 isSynchronous(now) && isSynchronous(other.kind)
-                    && changed.scenario.architecture.compression
+                    && changed.architecture.compression
                         == setup.scenario.architecture.compression});
     }
     if (setup.scenario.model.transformer && !memoryExcess(setup.scenario))

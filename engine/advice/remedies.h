@@ -22,7 +22,7 @@ enum class Remedy : std::uint8_t {
     Latency, ///< half of it, of every link
     SteadyLinks, ///< no jitter, no loss
     Processors, ///< batches in half the time
-    NormalNodes, ///< nobody is slower than the others
+    NormalNodes, ///< withoutStragglers()
     Overlap, ///< send while the backward pass still computes
     Architecture, ///< another one
     Batch, ///< of twice as many samples
@@ -30,11 +30,12 @@ enum class Remedy : std::uint8_t {
     Compression, ///< only the largest entries of a gradient are sent
     NextStep, ///< begin the next step before all sums are there, first layers first
     Microbatches, ///< about twice as many
-    Schedule ///< another pipeline schedule
+    Schedule, ///< another pipeline schedule
+    NormalLinks ///< withoutSlowLinks()
 };
-inline constexpr std::array<std::string_view, 14> remedyIds{"servers", "bandwidth", "latency",
+inline constexpr std::array<std::string_view, 15> remedyIds{"servers", "bandwidth", "latency",
     "steady_links", "processors", "normal_nodes", "overlap", "architecture", "batch", "workers",
-    "compression", "next_step", "microbatches", "schedule"};
+    "compression", "next_step", "microbatches", "schedule", "normal_links"};
 
 struct Remedied {
     Remedy remedy = Remedy::Servers;
@@ -45,7 +46,7 @@ struct Remedied {
 };
 
 /// Every remedy that changes something and that the scenario can have; each other architecture and
-/// pipeline schedule counts once. The scenario has no plans (asPlanned()).
+/// pipeline schedule counts once. A remedy holds for the whole run of a comparableScenario().
 std::vector<Remedied> remediesOf(const Setup&);
 
 } // namespace ringside

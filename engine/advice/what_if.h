@@ -17,21 +17,6 @@ namespace ringside {
 /// The scenario with what was changed by hand or by plan during a run: slowed workers stay slow,
 /// changed settings stay changed. It has no more faults to come.
 Scenario asItStands(const Scenario&, std::span<const ChangeEvent>);
-/// The same for a scenario that has not run: as what it plans leaves it.
-Scenario asPlanned(const Scenario&);
-
-/// The scenario in which a node has nothing of its own that slows it down:
-/// no straggler touches it and no slow fault; it has the cluster's bandwidth and latency; of stated
-/// compute times that are longer than the others' it gets the others' median. What is drawn for
-/// everybody alike (distributions, video_like) stays as drawn. Random delays of the other workers
-/// stay as they are; for that compute times become a table of `steps` gradients.
-Scenario withNormalNode(const Scenario&, Rank, double measuredSeconds, Step steps);
-
-/// The same for every node at once. Of a scenario without plans, as the next.
-Scenario withNormalNodes(const Scenario&);
-/// The node that has something of its own that slows it down, where there is one and no other; else
-/// noRank.
-Rank onlySlowNode(const Scenario&);
 
 /// Mean seconds of an epoch of all samples.
 struct WhatIf {
@@ -43,8 +28,13 @@ struct WhatIf {
     double saved() const { return epochSeconds > 0 ? 1 - normalEpochSeconds / epochSeconds : 0; }
 };
 
-/// Faults other than slow are left out both times. Throws as simulatedEpochTime().
-/// `earlier`, the answer for another node, saves simulating the unchanged scenario again.
+/// Changes a scenario of which `steps` steps are simulated.
+using WhatIfEdit = std::function<Scenario(const Scenario&, Step steps)>;
+/// Simulates comparableScenario() without and with the edit. Throws as simulatedEpochTime().
+/// `earlier`, the answer for another edit, saves simulating the unchanged scenario again.
+WhatIf whatIfEdited(const Scenario&, const WhatIfEdit&, double measuredSeconds,
+    const std::function<bool()>& keepGoing = {}, const WhatIf* earlier = nullptr);
+/// The same for withNormalNodes() of one node.
 WhatIf whatIfNormal(const Scenario&, Rank, double measuredSeconds,
     const std::function<bool()>& keepGoing = {}, const WhatIf* earlier = nullptr);
 

@@ -2,9 +2,8 @@
 // What would help most: the times of the list are those of runs, and closed forms say which they
 // are.
 #include "engine/advice/advice.h"
+#include "engine/advice/conclusion.h"
 
-#include "engine/catalog/catalog.h"
-#include "engine/scenario/adaptation.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
@@ -60,7 +59,7 @@ private slots:
     void slownessCostsWhatTheClosedFormSays();
     void plannedSlownessStaysWithEveryArchitecture();
     void accuracyComesWhenTrainingSaysSo();
-    void theFirstIsTheSoonestAtTheGoal();
+    void oneSeedRanksNothingThatChangesTheTraining();
     void theNextStepBeginsEarlyWhereThatGains();
     void endsWhenTold();
 };
@@ -175,7 +174,7 @@ void TestAdvice::plannedSlownessStaysWithEveryArchitecture() {
     const Advice a = predictedAdvice({planned}), b = predictedAdvice({stated});
     QCOMPARE(a.rows.size(), b.rows.size());
     for (std::size_t i = 0; i < a.rows.size(); ++i)
-        QCOMPARE(a.rows[i].setup.scenario, b.rows[i].setup.scenario);
+        QVERIFY(near(a.rows[i].epochSeconds, b.rows[i].epochSeconds));
 }
 
 /// A faster network changes no weight, so the time to an accuracy shrinks as the epoch does: the
@@ -200,31 +199,26 @@ void TestAdvice::accuracyComesWhenTrainingSaysSo() {
     }
 }
 
-/// One slow worker: eager kinds have the shortest epochs, and need more of them. No architecture,
-/// trained by itself, is at the accuracy before the first row.
-void TestAdvice::theFirstIsTheSoonestAtTheGoal() {
+/// One slow worker: with some seeds eager-SGD reaches the accuracy first, and with others last.
+void TestAdvice::oneSeedRanksNothingThatChangesTheTraining() {
     Scenario scenario = clusterOf(ArchitectureKind::Ring);
     scenario.cluster.stragglers = {{.worker = 3, .factor = 3}};
-    Advice advice = simulatedAdvice({scenario});
-    addGoal(advice);
-    QVERIFY(advice.goal);
-    QCOMPARE(advice.ranking, Ranking::GoalTime);
-    QVERIFY(std::ranges::is_sorted(
-        advice.rows, {}, [&](const Advised& row) { return advice.secondsOf(row); }));
-    const auto first = std::ranges::find(advice.rows, Remedy::Architecture, &Advised::remedy);
-    for (const Architecture& other : catalog()) {
-        if (splitsModel(other.kind))
-            continue;
-        Scenario changed
-            = adapt(scenario, other.kind, {.scope = AdaptationScope::Comparison}).scenario;
-        changed.training.epochs = 3 * advice.goal->epochs;
-        const RunResult run
-            = simulate(changed, {.train = true, .untilAccuracy = advice.goal->accuracy});
-        for (const EvaluationRow& row : run.evaluations)
-            QVERIFY2(row.testAccuracy < advice.goal->accuracy
-                    || row.at.seconds() > 0.99 * first->goal->seconds,
-                other.id.data());
+    for (const std::uint64_t seed : {1, 3}) {
+        scenario.seed = seed;
+        Advice advice = simulatedAdvice({scenario});
+        addGoal(advice);
+        QCOMPARE(advice.ranking, Ranking::GoalTime);
+        QVERIFY(std::ranges::is_partitioned(advice.rows, &Advised::learnsAlike));
+        const Advised* best = conclusionOf(advice).best;
+        QVERIFY(best);
+        QCOMPARE(best->remedy, Remedy::NormalNodes);
+        const Goal& goal = *best->goal;
+        QVERIFY(std::abs((goal.seconds - goal.lowSeconds) / best->epochSeconds - 1) < 0.01);
     }
+    scenario.architecture.kind = ArchitectureKind::EagerSolo; // timing changes its weights
+    Advice eager = simulatedAdvice({scenario});
+    addGoal(eager);
+    QVERIFY(eager.goal && !conclusionOf(eager).best);
 }
 
 void TestAdvice::endsWhenTold() {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "What if that node were normal": what is taken from it, and what an epoch then takes.
+#include "engine/advice/normal_nodes.h"
 #include "engine/advice/what_if.h"
 
 #include "engine/scenario/compute_times.h"
@@ -61,9 +62,9 @@ void TestWhatIf::isThePlainScenarioWithoutItsStragglers() {
     slow.cluster.stragglers = {{.worker = 1, .delayS = 0.2}};
     slow.cluster.nodes = {{.node = "worker-1", .bandwidthBitsPerS = 1e6}};
     slow.faults = {{.step = 3, .node = "worker-1", .action = FaultAction::Slow}};
-    QCOMPARE(withNormalNode(slow, 1, 0, 10), plain);
+    QCOMPARE(withNormalNodes(slow, {1}, 0, 10), plain);
     // What slows another worker stays.
-    QCOMPARE(withNormalNode(slow, 2, 0, 10), slow);
+    QCOMPARE(withNormalNodes(slow, {2}, 0, 10), slow);
 }
 
 void TestWhatIf::sparesOneWorkerOfSharedStragglers_data() {
@@ -79,7 +80,7 @@ void TestWhatIf::sparesOneWorkerOfSharedStragglers() {
     Scenario scenario = ringOf(4);
     scenario.cluster.stragglers = {shared(static_cast<StragglerKind>(kind))};
     const Step steps = 40;
-    const Scenario normal = withNormalNode(scenario, 3, 0, steps);
+    const Scenario normal = withNormalNodes(scenario, {3}, 0, steps);
     ComputeTimes before(scenario, 0), after(normal, 0);
     bool touched = false;
     for (Step k = 0; k < steps; ++k) {
@@ -94,12 +95,12 @@ void TestWhatIf::sparesOneWorkerOfSharedStragglers() {
 void TestWhatIf::givesStatedTimesTheOthersMedian() {
     Scenario scenario = ringOf(4);
     scenario.cluster.compute = {.kind = ComputeKind::PerWorker, .perWorker = {1, 9, 2, 3}};
-    QCOMPARE(withNormalNode(scenario, 1, 0, 10).cluster.compute.perWorker[1], 2.0);
-    QCOMPARE(withNormalNode(scenario, 0, 0, 10), scenario); // it is faster than they are
+    QCOMPARE(withNormalNodes(scenario, {1}, 0, 10).cluster.compute.perWorker[1], 2.0);
+    QCOMPARE(withNormalNodes(scenario, {0}, 0, 10), scenario); // it is faster than they are
     scenario.cluster.compute
         = {.kind = ComputeKind::Table, .table = {{1, 3}, {2, 2}, {2}, {4, 12}}};
-    const auto& table = withNormalNode(scenario, 3, 0, 10).cluster.compute.table;
-    QCOMPARE(table[3], (std::vector<double>{1, 3})); // mean 2, in its own proportions
+    const auto table = withNormalNodes(scenario, {3}, 0, 10).cluster.compute.table;
+    QCOMPARE(table[3], std::vector<double>{2}); // steady, as in withoutStragglers()
     QCOMPARE(table[0], scenario.cluster.compute.table[0]);
 }
 

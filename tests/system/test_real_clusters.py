@@ -42,6 +42,23 @@ class RealClustersTest(unittest.TestCase):
         row = json.loads(self.cli("predict", "s.json", "--kind", kind, "--json").stdout)["rows"][0]
         self.assertAlmostEqual(row["step_s"], expected, places=8)
 
+    def test_rows_that_differ_in_overlap_show_the_step_without_it(self):
+        command = "predict resnet-50 --network ethernet-10 --workers 64 --kind ring --kind tree".split()
+        ring, tree = json.loads(self.cli(*command, "--json").stdout)["rows"]
+        plain = json.loads(self.cli(*command, "--set", "architecture.overlap=none", "--json").stdout)["rows"]
+        self.assertEqual([ring["overlap"], tree["overlap"]], [True, False])
+        self.assertEqual([ring["step_without_overlap_s"], tree["step_without_overlap_s"]],
+                         [row["step_s"] for row in plain])
+        self.assertIn("step without overlap", self.cli(*command).stdout)
+
+    def test_whatif_has_a_row_for_all_stragglers_that_advise_repeats(self):
+        normal = json.loads(self.cli("advise", write_scenario(), "--json").stdout)["epoch_s"]
+        slow = write_scenario(stragglers=[{"kind": "fixed", "worker": worker, "factor": 2} for worker in (1, 2)])
+        together, = json.loads(self.cli("whatif", slow, "--json").stdout)["together"]
+        rows = json.loads(self.cli("advise", slow, "--json").stdout)["rows"]
+        self.assertEqual(together["normal_epoch_s"], normal)
+        self.assertEqual([row["epoch_s"] for row in rows if row["remedy"] == "normal_nodes"], [normal])
+
     def test_default_segment_is_a_sixteenth_of_a_shard_as_sent(self):
         for options, size, segment in [({}, 212008, 13250.5), ({"servers": 3}, 960000, 20000), ({}, 8000, 1448),
                                        ({}, 26e9, 1e9), ({"compression": "top_k", "keep": 0.1}, 8e5, 1e4)]:

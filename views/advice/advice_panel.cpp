@@ -164,8 +164,10 @@ QString AdvicePanel::howText() const {
             + u' ' + how;
     if (m_advice.ranking == Ranking::EpochTime)
         return how;
-    return tr("Ranked by the time to reach %1 test accuracy. Your scenario takes %2.")
-               .arg(shareText(m_advice.goal->accuracy), durationText(m_advice.goal->seconds))
+    return tr("Your scenario reaches %1 test accuracy between %2 and %3. One seed cannot rank the "
+              "changes that alter the training.")
+               .arg(shareText(m_advice.goal->accuracy), durationText(m_advice.goal->lowSeconds),
+                   durationText(m_advice.goal->seconds))
         + u' ' + how;
 }
 

@@ -167,7 +167,8 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     // A run says what an epoch takes; how many it needs is the simulator's word.
     const double seconds = runs ? promised * runs->mean / row.epochSeconds : promised;
     const QString name = remedyName(row, advice.setup);
-    m_place->setText(QString::number(shown.place));
+    const bool unranked = advice.ranking == Ranking::GoalTime && row.goalFromOneSeed;
+    m_place->setText(unranked ? QStringLiteral("–") : QString::number(shown.place));
     m_name->setText(name);
     m_detail->setText(remedyDetail(row));
     m_bar->setAccessibleName(name);
@@ -176,6 +177,9 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     QStringList words{runs ? runsText(*runs, m_scenario) : QString(), goalText(row, advice)};
     if (row.predicted)
         words << tr("predicted: too large to simulate");
+    if (advice.losesOverlap(row) && advice.epochSecondsWithoutOverlap)
+        words << tr("no overlap; your scenario would take %1 per epoch without it")
+                     .arg(durationText(*advice.epochSecondsWithoutOverlap));
     words.removeAll(QString());
     const bool underWay = trial && trial->error.isEmpty();
     const QString under = trial ? trialText(*trial) : words.join(QStringLiteral(", "));
@@ -185,7 +189,9 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     m_seconds->setText(reached ? durationText(seconds)
             : row.hopeless     ? QStringLiteral("–")
                                : tr("not reached"));
-    m_difference->setText(reached ? differenceText(today, seconds) : QString());
+    m_difference->setText(!reached ? QString()
+            : unranked             ? tr("one seed")
+                                   : differenceText(today, seconds));
     m_note->setText(under);
     m_note->setVisible(!under.isEmpty());
     static_cast<QStackedWidget*>(m_button->parentWidget())->setCurrentIndex(underWay ? 1 : 0);

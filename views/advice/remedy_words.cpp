@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/remedy_words.h"
 
-#include "engine/advice/what_if.h"
+#include "engine/advice/conclusion.h"
+#include "engine/advice/normal_nodes.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster_links.h"
+#include "engine/scenario/random_timing.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/transformer_memory.h"
 #include "views/portable/moment/stage_words.h"
@@ -27,6 +29,10 @@ QString nodeOrAll(Rank only, int workers) {
     return only == noRank ? AdviceText::tr("the slow nodes") : longName(only, workers);
 }
 
+QString oneSeedText() {
+    return AdviceText::tr("Timing is random, and these times are for one seed.");
+}
+
 const Advised* rowOf(const Advice& advice, Remedy remedy) {
     const auto found = std::ranges::find(advice.rows, remedy, &Advised::remedy);
     return found == advice.rows.end() ? nullptr : &*found;
@@ -38,12 +44,16 @@ QString compared(
     constexpr double close = 0.05; // of the shorter one
     const double a = first.epochSeconds, b = second.epochSeconds;
     const bool none = !differs(advice.epochSeconds, std::min(a, b));
-    if (!none && std::abs(a - b) > close * std::min(a, b))
+    const bool oneSeed = advice.simulated && hasRandomTiming(advice.setup.scenario);
+    if (!oneSeed && !none && std::abs(a - b) > close * std::min(a, b))
         return AdviceText::tr("%1 would help more: %2 per epoch instead of %3. %4: %5.")
             .arg(remedyName(a < b ? first : second, advice.setup), durationText(std::min(a, b)),
                 durationText(advice.epochSeconds), remedyName(a < b ? second : first, advice.setup),
                 durationText(std::max(a, b)));
-    return (none ? AdviceText::tr("Neither.") : alike) + u' '
+    return (oneSeed       ? oneSeedText()
+                   : none ? AdviceText::tr("Neither.")
+                          : alike)
+        + u' '
         + AdviceText::tr("%1: %2 per epoch. %3: %4. With neither change: %5.")
               .arg(remedyName(first, advice.setup), durationText(a),
                   remedyName(second, advice.setup), durationText(b),
@@ -70,11 +80,13 @@ QString remedyName(const Advised& row, const Setup& now) {
     case Remedy::Processors:
         return AdviceText::tr("Faster processors");
     case Remedy::NormalNodes: {
-        const Rank only = onlySlowNode(now.scenario);
+        const Rank only = onlyStraggler(now.scenario);
         return only == noRank ? AdviceText::tr("No stragglers")
                               : AdviceText::tr("%1 at normal speed")
                                     .arg(capital(longName(only, now.scenario.cluster.workers)));
     }
+    case Remedy::NormalLinks:
+        return AdviceText::tr("No slow links");
     case Remedy::Overlap:
         return AdviceText::tr("Overlap communication");
     case Remedy::NextStep:
@@ -120,6 +132,8 @@ QString remedyDetail(const Advised& row) {
     case Remedy::Processors:
         return AdviceText::tr("half the compute time");
     case Remedy::NormalNodes:
+        return AdviceText::tr("equal compute times");
+    case Remedy::NormalLinks:
         return AdviceText::tr("as fast as the others");
     case Remedy::Overlap:
         return AdviceText::tr("layer by layer");
@@ -152,7 +166,7 @@ QString differenceText(double now, double then) {
 }
 
 QString goalText(const Advised& row, const Advice& advice) {
-    if (!advice.goal || row.learnsAlike)
+    if (!advice.goal || !row.goalFromOneSeed)
         return {};
     const int today = advice.goal->epochs;
     if (row.hopeless)
@@ -173,20 +187,30 @@ QString goalText(const Advised& row, const Advice& advice) {
 QString bestSentence(const Advice& advice) {
     if (advice.rows.empty() || !(advice.epochSeconds > 0))
         return globalBatchError(advice.setup.scenario).question;
-    const Advised& best = advice.rows.front();
-    const double today = advice.seconds(), then = advice.secondsOf(best);
-    const bool helps = then < today && differs(today, then);
-    if (advice.ranking == Ranking::EpochTime)
-        return helps
-            ? AdviceText::tr("%1: %2 per epoch instead of %3.")
-                  .arg(remedyName(best, advice.setup), durationText(then), durationText(today))
-            : AdviceText::tr("None of these changes makes an epoch shorter.");
-    const QString accuracy = shareText(advice.goal->accuracy);
-    return helps
-        ? AdviceText::tr("%1: reaches %2 accuracy in %3 instead of %4.")
-              .arg(
-                  remedyName(best, advice.setup), accuracy, durationText(then), durationText(today))
-        : AdviceText::tr("None of these changes reaches %1 accuracy sooner.").arg(accuracy);
+    const bool byGoal = advice.ranking == Ranking::GoalTime;
+    const QString accuracy = byGoal ? shareText(advice.goal->accuracy) : QString();
+    if (byGoal && std::ranges::all_of(advice.rows, &Advised::goalFromOneSeed))
+        return AdviceText::tr("One seed cannot show which change reaches %1 accuracy sooner.")
+            .arg(accuracy);
+    const Conclusion conclusion = conclusionOf(advice);
+    if (conclusion.inconclusive)
+        return AdviceText::tr("Timing is random, and the first change saves no significant time.");
+    if (!conclusion.best)
+        return byGoal ? AdviceText::tr("No change that keeps the weight updates reaches %1 "
+                                       "accuracy sooner.")
+                            .arg(accuracy)
+                      : AdviceText::tr("None of these changes makes an epoch shorter.");
+    const QString name = remedyName(*conclusion.best, advice.setup);
+    const double today = advice.seconds(), then = advice.secondsOf(*conclusion.best);
+    const QString sentence = byGoal
+        ? AdviceText::tr("%1: the same weight updates, and %2 less time to %3 accuracy.")
+              .arg(name, shareText(1 - then / today), accuracy)
+        : AdviceText::tr("%1: %2 per epoch instead of %3.")
+              .arg(name, durationText(then), durationText(today));
+    return conclusion.rival ? sentence + u' '
+            + AdviceText::tr("“%1” is not significantly slower.")
+                  .arg(remedyName(*conclusion.rival, advice.setup))
+                            : sentence;
 }
 
 Verdict globalBatchError(const Scenario& scenario) {
@@ -232,6 +256,11 @@ Verdict slowNodesVerdict(const SlowNodes& slow, const Scenario& scenario) {
     const QString alone
         = AdviceText::tr("In an otherwise ideal cluster, %1 would add %2 per epoch.")
               .arg(name, durationText(slow.costAlone()));
+    if (hasRandomTiming(scenario))
+        return {{}, alone + u' ' + oneSeedText()};
+    if (slow.cost() <= 0)
+        return {AdviceText::tr("Fix the network first"),
+            alone + u' ' + AdviceText::tr("In your scenario, this delay costs no time.")};
     if (hidden < 0.1 * slow.costAlone())
         return {AdviceText::tr("Fix %1 first").arg(name),
             alone + u' '

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/slow_nodes_panel.h"
 
+#include "engine/advice/normal_nodes.h"
 #include "views/advice/remedy_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
@@ -11,6 +12,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -52,7 +54,7 @@ SlowNodesPanel::SlowNodesPanel(QWidget* parent)
 void SlowNodesPanel::setSlowNodes(const std::optional<SlowNodes>& slow, const Scenario& scenario) {
     m_slow = slow;
     m_bars->setSlowNodes(slow);
-    const bool pending = !slow && !scenario.cluster.stragglers.empty();
+    const bool pending = !slow && !stragglersOfRun(scenario).empty();
     m_bars->setVisible(slow || pending); // keeps its space while a slider moves
     m_button->setVisible(!pending && !(slow && isTimingStudy(scenario)));
     m_title->setText(slow ? tr("Time lost to %1").arg(slowNodesName(*slow, scenario))
@@ -63,7 +65,7 @@ void SlowNodesPanel::setSlowNodes(const std::optional<SlowNodes>& slow, const Sc
             pending ? tr("The cost of this scenario's stragglers has not been simulated.")
                     : tr("This scenario has no stragglers.")};
     m_head->setText(verdict.question);
-    m_head->setVisible(slow.has_value());
+    m_head->setVisible(!verdict.question.isEmpty());
     m_text->setText(verdict.answer);
     m_button->setText(
         slow ? tr("Try both with real processes") : tr("Make one worker half as fast"));
@@ -85,11 +87,13 @@ void SlowNodesBars::setTheme(const Theme& theme) {
 }
 
 QString SlowNodesBars::lessText() const {
-    return tr("%1 less").arg(durationText(m_slow->cost()));
+    return (m_slow->cost() < 0 ? tr("%1 more") : tr("%1 less"))
+        .arg(durationText(std::abs(m_slow->cost())));
 }
 
 QString SlowNodesBars::moreText() const {
-    return tr("%1 more").arg(durationText(m_slow->costAlone()));
+    return (m_slow->costAlone() < 0 ? tr("%1 less") : tr("%1 more"))
+        .arg(durationText(std::abs(m_slow->costAlone())));
 }
 
 void SlowNodesBars::paintEvent(QPaintEvent*) {

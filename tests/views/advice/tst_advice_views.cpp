@@ -58,6 +58,7 @@ private slots:
     void aClickRunsProcessesThatTakeAsLong();
     void saysWhyATrialFailed();
     void slowNodesAreSpokenOfBothWays();
+    void oneSeedGivesNoVerdict();
 };
 
 /// The published example: two servers and twice the bandwidth help the same.
@@ -160,6 +161,31 @@ void TestAdviceViews::slowNodesAreSpokenOfBothWays() {
     QVERIFY(says(panel, QStringLiteral("would expose more")));
     buttonOf(panel)->click();
     QCOMPARE(tried.size(), 1);
+}
+
+void TestAdviceViews::oneSeedGivesNoVerdict() {
+    Scenario scenario = busyServer(4);
+    scenario.architecture.kind = ArchitectureKind::Ring;
+    scenario.model.layers = {196, 16, 10};
+    scenario.cluster.compute = {.kind = ComputeKind::Lognormal, .meanS = 0.02, .cv = 0.5};
+    SlowNodesPanel slow;
+    slow.setSlowNodes(slowNodes({scenario}), scenario);
+    QVERIFY(says(slow, "for one seed") && !says(slow, "Fix "));
+
+    Advice advice = simulatedAdvice({scenario});
+    QVERIFY(!verdictOf(advice).answer.contains("would help more"));
+    addGoal(advice);
+    const Measurements none;
+    const RunQueue trials(QStringLiteral("none"), {});
+    rankBy(advice, Ranking::GoalTime);
+    RemedyRow row(none, trials);
+    const auto eager = std::ranges::find_if(advice.rows, [](const Advised& one) {
+        return isEager(one.setup.scenario.architecture.kind) && one.goal;
+    });
+    QVERIFY(eager != advice.rows.end());
+    row.setRow({1, *eager, advice.seconds()}, advice, Theme::light());
+    QVERIFY(says(row, "one seed") && !says(row, " less"));
+    QVERIFY(bestSentence(advice).contains("the same weight updates"));
 }
 
 QTEST_MAIN(TestAdviceViews)

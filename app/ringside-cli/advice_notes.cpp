@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/advice_notes.h"
+
+#include "engine/advice/planned_epoch.h"
+#include "engine/scenario/random_timing.h"
+
+namespace ringside {
+
+std::string adviceNotes(const Scenario& scenario) {
+    const Scenario simulated = comparableScenario(scenario);
+    std::string text;
+    if (!simulated.faults.empty() || !simulated.changes.empty())
+        text += "Epoch times are means over the run, with slowdowns and changes at their planned "
+                "times.\n";
+    if (simulated.faults.size() < scenario.faults.size())
+        text += "Planned faults other than slowdowns are left out.\n";
+    if (hasRandomTiming(simulated))
+        text += "Timing is random. The table is for seed " + std::to_string(scenario.seed)
+            + "; other seeds give other times.\n";
+    return text;
+}
+
+} // namespace ringside

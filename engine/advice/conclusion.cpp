@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/advice/conclusion.h"
+
+#include "engine/base/side_by_side.h"
+#include "engine/scenario/random_timing.h"
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+namespace ringside {
+
+namespace {
+
+/// The indices of the first two visible rows that qualify.
+std::vector<std::size_t> leadingRows(
+    const Advice& advice, const std::function<bool(const Advised&)>& qualifies) {
+    std::vector<std::size_t> indices;
+    for (std::size_t i = 0; i < advice.rows.size() && indices.size() < 2; ++i)
+        if (!advice.rows[i].behind && qualifies(advice.rows[i]))
+            indices.push_back(i);
+    return indices;
+}
+
+bool isSignificantSaving(const BySeed& faster, const BySeed& slower) {
+    if (faster.empty() || slower.empty())
+        return false;
+    const Estimate saved = differenceOf(faster, slower).estimate;
+    return saved.halfWidth && saved.mean > *saved.halfWidth;
+}
+
+} // namespace
+
+void addOtherSeeds(Advice& advice, const std::function<double(const Setup&)>& epochSecondsOf) {
+    std::set<std::size_t> leaders;
+    for (const bool onlyAlike : {false, true})
+        for (const std::size_t index :
+            leadingRows(advice, [&](const Advised& row) { return row.learnsAlike || !onlyAlike; }))
+            leaders.insert(index);
+    if (!hasRandomTiming(advice.setup.scenario)
+        && std::ranges::none_of(leaders,
+            [&](std::size_t index) { return hasRandomTiming(advice.rows[index].setup.scenario); }))
+        return;
+    const auto bySeed = [&](const Setup& setup, double ownSeconds) {
+        const bool random = hasRandomTiming(setup.scenario);
+        const std::vector<double> seconds = sideBySide(otherSeedCount, [&](std::size_t index) {
+            Setup reseeded = setup;
+            reseeded.scenario.seed += index + 1;
+            return random ? epochSecondsOf(reseeded) : ownSeconds;
+        });
+        BySeed found;
+        for (std::size_t index = 0; index < seconds.size(); ++index)
+            found[setup.scenario.seed + index + 1] = seconds[index];
+        return found;
+    };
+    advice.otherSeeds = bySeed(advice.setup, advice.epochSeconds);
+    for (const std::size_t index : leaders) {
+        Advised& row = advice.rows[index];
+        row.otherSeeds = bySeed(row.setup, row.epochSeconds);
+    }
+}
+
+Conclusion conclusionOf(const Advice& advice) {
+    constexpr double minSavedShare = 0.005;
+    const std::vector<std::size_t> leaders = leadingRows(advice, [&](const Advised& row) {
+        return advice.ranking == Ranking::EpochTime || !row.goalFromOneSeed;
+    });
+    if (leaders.empty())
+        return {};
+    const Advised& first = advice.rows[leaders.front()];
+    const auto isRandom = [&](const Setup& other) {
+        return advice.simulated
+            && (hasRandomTiming(first.setup.scenario) || hasRandomTiming(other.scenario));
+    };
+    if (isRandom(advice.setup) && !isSignificantSaving(first.otherSeeds, advice.otherSeeds))
+        return {.inconclusive = true};
+    if (advice.secondsOf(first) > (1 - minSavedShare) * advice.seconds())
+        return {};
+    Conclusion conclusion{.best = &first};
+    if (isRandom(advice.setup))
+        conclusion.savedSeconds = differenceOf(first.otherSeeds, advice.otherSeeds).estimate;
+    if (const Advised& second = advice.rows[leaders.back()]; &second != &first
+        && isRandom(second.setup) && !isSignificantSaving(first.otherSeeds, second.otherSeeds))
+        conclusion.rival = &second;
+    return conclusion;
+}
+
+} // namespace ringside
