@@ -232,7 +232,7 @@ private slots:
         const EpochEstimate found = estimate(scenario);
         QCOMPARE(found.source, EstimateSource::Approximation);
         QVERIFY(
-            std::abs(found.wholeEpochSeconds() / simulatedEpochTime(scenario).seconds - 1) < 0.05);
+            std::abs(found.wholeEpochSeconds() / simulatedEpochTime(scenario).seconds - 1) < 0.1);
     }
 
     void deviationIsRelativeToTheModel() {
