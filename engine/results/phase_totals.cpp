@@ -239,10 +239,14 @@ PhaseTotals PhaseTracker::totals(std::size_t phase) const {
     if (phase + 1 == m_phases.size())
         useFinalAccounts(totals);
     countGradients(totals, sums.paces);
-    for (Rank server = m_workers; server < m_nodes; ++server)
-        totals.serverLinkBusy = std::max(totals.serverLinkBusy,
-            sums.servers[static_cast<std::size_t>(server - m_workers)].busy(
-                *linkOf(cluster, nodeName(server, m_workers)).bandwidthBitsPerS / 8));
+    for (Rank server = m_workers; cluster.emulate && server < m_nodes; ++server) {
+        const Time busy = sums.servers[static_cast<std::size_t>(server - m_workers)].busy(
+            *linkOf(cluster, nodeName(server, m_workers)).bandwidthBitsPerS / 8);
+        totals.serverLinkBusy = std::max(totals.serverLinkBusy, busy);
+        NodeAccount& account = totals.accounts[static_cast<std::size_t>(server)];
+        // The part of a server's wait in which its link is receiving.
+        account.receiveBusy = std::clamp(busy - account.exposedCommunication, Time{}, account.wait);
+    }
     return totals;
 }
 

@@ -71,6 +71,19 @@ void addShareTexts(FigureBars& bars) {
     }
 }
 
+/// A server waits while its link receives, but is not idle then.
+void addReceivingTexts(FigureBars& bars, std::span<const PhaseSummary> phases) {
+    for (qsizetype row = 0; row < bars.rows.size(); ++row) {
+        Time receiving;
+        for (const PhaseSummary& phase : phases)
+            receiving += phase.accounts[std::size_t(row)].receiveBusy;
+        if (receiving > Time{})
+            bars.endTexts[row]
+                = WaitingFigureText::tr("%1, receives %2")
+                      .arg(bars.endTexts[row], shareText(receiving.seconds() / bars.whole));
+    }
+}
+
 QString periodText(const RunStore& store, std::optional<std::size_t> phase) {
     if (!phase)
         return store.end() ? WaitingFigureText::tr("whole run") : WaitingFigureText::tr("so far");
@@ -121,6 +134,8 @@ Figure waitingFigure(
     }
     bars.whole = std::max({totals->elapsed.seconds(), longestBar(bars), 1e-12});
     addShareTexts(bars);
+    addReceivingTexts(
+        bars, phase ? std::span(run->phases).subspan(*phase, 1) : std::span(run->phases));
     for (std::size_t i = 0; i < bars.parts.size(); ++i)
         figure.legend.push_back(
             {.word = i < busyParts ? bars.parts[i].name

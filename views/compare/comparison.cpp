@@ -4,6 +4,7 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/script_trace.h"
+#include "engine/scenario/worker_count.h"
 #include "views/compare/comparison_words.h"
 #include "views/compare/variant_names.h"
 #include "views/portable/scenario/setup_summary.h"
@@ -151,9 +152,9 @@ void Comparison::shortenTimingStudies() {
     Step steps = std::numeric_limits<Step>::max();
     for (Scenario* study : studies) {
         if (study->cluster.workers > workers)
-            *study = scalingVariant(
-                theory::withWorkers(*study, workers), study->architecture.kind, workers)
-                         .value_or(*study);
+            *study
+                = scalingVariant(scaledDownTo(*study, workers), study->architecture.kind, workers)
+                      .value_or(*study);
         *study = shortSimulation(*study).scenario;
         steps = std::min(steps, totalSteps(*study, assumedSampleCount(*study)));
     }

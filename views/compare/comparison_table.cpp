@@ -49,12 +49,17 @@ void addQuantity(ResultTable& table, const QString& name, const RunSetQuantity& 
     ResultRow row{{{name}}};
     std::optional<double> best;
     QSet<QString> texts;
+    const bool areBounds = quantity.firstLow || quantity.secondLow; // between two evaluations
     for (const std::optional<double>& value : quantity.values) {
-        texts << row.cells.emplace_back(ResultCell{valueText(value, quantity.unit)}).text;
+        texts << row.cells
+                     .emplace_back(
+                         ResultCell{(areBounds && value ? QStringLiteral("≤ ") : QString())
+                             + valueText(value, quantity.unit)})
+                     .text;
         if (value && (!best || (*value < *best) == (quantity.better == Better::Less)))
             best = value;
     }
-    const bool ranked = quantity.better != Better::Neither && texts.size() > 1
+    const bool ranked = !areBounds && quantity.better != Better::Neither && texts.size() > 1
         && std::ranges::count(quantity.values, std::optional<double>()) == 0;
     for (ResultCell& cell : row.cells)
         if (ranked && cell.text == valueText(best, quantity.unit))
@@ -95,7 +100,6 @@ QString resultText(const RunSet& results, std::size_t index, double target) {
         const auto seconds = secondsToTarget(result, target);
         return seconds ? ComparisonText::tr("%1 after %2")
                              .arg(qualityText(result.scenario, target), clusterTimeText(*seconds))
-                + speedupText(index > 0 ? secondsToTarget(first, target) : std::nullopt, seconds)
                        : ComparisonText::tr("missed the target; ended at %1").arg(quality);
     }
     const RunSetQuantity* time = results.quantity("whole_epoch_s");

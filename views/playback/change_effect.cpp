@@ -2,7 +2,6 @@
 #include "views/playback/change_effect.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/trace/waits.h"
 #include "views/portable/moment/cluster_damage.h"
 
 #include <algorithm>
@@ -29,13 +28,11 @@ GradientSteps affectedWorkers(const ChangeEvent& change, const RunStore& store) 
     return workers;
 }
 
-/// When the worker starts another gradient or finishes, at `from` or later. A stage of a split
-/// model gets its compute time when its step begins, which is before its first input arrives.
-std::optional<Time> nextGradient(
-    const std::vector<StateEvent>& states, Time from, bool isStage, Step& last) {
+/// When the worker starts another gradient or finishes, at `from` or later.
+std::optional<Time> nextGradient(const std::vector<StateEvent>& states, Time from, Step& last) {
     for (const StateEvent& state : states) {
         const bool computes = state.state == NodeState::Compute;
-        if (state.at < from && (computes || isStage))
+        if (state.at < from && computes)
             last = std::max(last, state.step);
         if ((computes && state.step > last) || state.state == NodeState::Finished)
             return state.at;
@@ -45,14 +42,26 @@ std::optional<Time> nextGradient(
 
 } // namespace
 
+bool affectsComputeTimes(const ChangeEvent& change) {
+    return change.action == ChangeAction::Slow
+        || (change.action == ChangeAction::Set && change.field.starts_with("cluster.stragglers"));
+}
+
 std::optional<ChangeEffect> firstEffectOf(const ChangeEvent& change, const RunStore& store) {
     const std::vector<RoundRow>& rounds = store.rounds();
     std::size_t first = rounds.size();
     while (first > 0 && rounds[first - 1].end > change.at)
         --first;
-    GradientSteps pending
-        = affectsComputeTimes(change) ? affectedWorkers(change, store) : GradientSteps();
-    const bool isStage = splitsModel(executedKind(store.scenario()));
+    GradientSteps pending;
+    if (affectsComputeTimes(change) && splitsModel(executedKind(store.scenario()))) {
+        // A later stage gets its compute time before the step's first pass, so that step may still
+        // have the old one.
+        while (first < rounds.size() && rounds[first].begin < change.at)
+            ++first;
+        first = store.end() && !rounds.empty() ? std::min(first + 1, rounds.size() - 1) : first + 1;
+    } else if (affectsComputeTimes(change)) {
+        pending = affectedWorkers(change, store);
+    }
     Time moment = change.at;
     for (std::size_t index = first; index < rounds.size(); ++index) {
         const RoundRow round = store.shown(index);
@@ -63,7 +72,7 @@ std::optional<ChangeEffect> firstEffectOf(const ChangeEvent& change, const RunSt
                 if (last == pending.end())
                     continue;
                 const auto& states = slice.states[std::size_t(worker)];
-                if (const auto start = nextGradient(states, change.at, isStage, last->second)) {
+                if (const auto start = nextGradient(states, change.at, last->second)) {
                     moment = std::max(moment, *start);
                     pending.erase(last);
                 }

@@ -18,4 +18,7 @@ struct ChangeEffect {
 /// is incomplete.
 std::optional<ChangeEffect> firstEffectOf(const ChangeEvent&, const RunStore&);
 
+/// Whether the change gives a worker other compute times.
+bool affectsComputeTimes(const ChangeEvent&);
+
 } // namespace ringside

@@ -5,6 +5,7 @@
 #include "engine/scenario/buckets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/script_trace.h"
+#include "engine/scenario/worker_count.h"
 #include "engine/scenario/workloads.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/portable/words/number_text.h"
@@ -69,9 +70,9 @@ Scenario withAffordableStep(const Scenario& scenario, const std::vector<Architec
     for (int workers = scenario.cluster.workers / 2; workers > 0 && stepCost(reduced, kinds) > 1;
          workers /= 2) {
         const int fitting = workers > group ? workers / group * group : workers;
-        reduced = scalingVariant(
-            theory::withWorkers(scenario, fitting), scenario.architecture.kind, fitting)
-                      .value_or(reduced);
+        reduced
+            = scalingVariant(scaledDownTo(scenario, fitting), scenario.architecture.kind, fitting)
+                  .value_or(reduced);
     }
     return reduced;
 }

@@ -2,6 +2,7 @@
 #include "views/window/order_menus.h"
 
 #include "engine/advice/what_if.h"
+#include "engine/scenario/random_timing.h"
 #include "engine/scenario/script_trace.h"
 #include "views/inspector/inspector_view.h"
 #include "views/portable/moment/change_words.h"
@@ -58,7 +59,10 @@ QString whatIfSentence(const Scenario& scenario, Rank node, double measuredSecon
                               "measure it, or set a fixed compute time.");
     const QString name = longName(node, scenario.cluster.workers);
     try {
-        return sentenceOf(whatIfNormal(scenario, node, measuredSeconds), name);
+        return sentenceOf(whatIfNormal(scenario, node, measuredSeconds), name)
+            + (hasRandomTiming(scenario)
+                    ? u' ' + WhatIfText::tr("Timing is random, and these times are for one seed.")
+                    : QString());
     } catch (const std::exception& error) {
         return WhatIfText::tr("The simulation failed: %1").arg(QString::fromUtf8(error.what()));
     }
