@@ -278,10 +278,6 @@
         <translation>%1: %2 pro Epoche statt %3.</translation>
     </message>
     <message>
-        <source>None of these changes reaches %1 accuracy sooner.</source>
-        <translation>Keine dieser Änderungen führt früher zu %1 Genauigkeit.</translation>
-    </message>
-    <message>
         <source>More servers or faster links?</source>
         <translation>Mehr Server oder Bandbreite?</translation>
     </message>
@@ -338,10 +334,6 @@
         <translation>entfällt: veraltete Gradienten, kein Speedup</translation>
     </message>
     <message>
-        <source>%1: reaches %2 accuracy in %3 instead of %4.</source>
-        <translation>%1: %2 Genauigkeit nach %3 statt nach %4.</translation>
-    </message>
-    <message>
         <source>%1 would help more: %2 per epoch instead of %3. %4: %5.</source>
         <translation>%1 – die bessere Wahl: %2 pro Epoche statt %3. %4: %5.</translation>
     </message>
@@ -380,6 +372,42 @@
     <message>
         <source>does not fit into GPU memory</source>
         <translation>passt nicht in den GPU-Speicher</translation>
+    </message>
+    <message>
+        <source>Timing is random, and these times are for one seed.</source>
+        <translation>Die Zeiten sind zufällig und gelten hier für einen Seed.</translation>
+    </message>
+    <message>
+        <source>No slow links</source>
+        <translation>Keine langsamen Links</translation>
+    </message>
+    <message>
+        <source>equal compute times</source>
+        <translation>gleiche Rechenzeiten</translation>
+    </message>
+    <message>
+        <source>One seed cannot show which change reaches %1 accuracy sooner.</source>
+        <translation>Ein Seed zeigt nicht, welche Änderung %1 Genauigkeit früher erreicht.</translation>
+    </message>
+    <message>
+        <source>Timing is random, and the first change saves no significant time.</source>
+        <translation>Die Zeiten sind zufällig, und die erste Änderung spart nicht signifikant Zeit.</translation>
+    </message>
+    <message>
+        <source>No change that keeps the weight updates reaches %1 accuracy sooner.</source>
+        <translation>Keine Änderung mit denselben Updates erreicht %1 Genauigkeit früher.</translation>
+    </message>
+    <message>
+        <source>%1: the same weight updates, and %2 less time to %3 accuracy.</source>
+        <translation>%1: dieselben Updates und %2 weniger Zeit bis %3 Genauigkeit.</translation>
+    </message>
+    <message>
+        <source>“%1” is not significantly slower.</source>
+        <translation>„%1“ ist nicht signifikant langsamer.</translation>
+    </message>
+    <message>
+        <source>In your scenario, this delay costs no time.</source>
+        <translation>In Ihrem Szenario kostet diese Verzögerung keine Zeit.</translation>
     </message>
 </context>
 <context>
@@ -1223,10 +1251,6 @@
         <translation>Vorhersage und Läufe (%1)</translation>
     </message>
     <message>
-        <source>settings changed during this run; the prediction uses the initial ones</source>
-        <translation>Einstellungen im Lauf geändert; die Vorhersage nutzt die Anfangswerte</translation>
-    </message>
-    <message>
         <source>How the epoch time changes with the number of workers</source>
         <translation>Wie lange eine Epoche mit 1, 2, … Workern dauert</translation>
     </message>
@@ -1390,10 +1414,6 @@
         <translation>zeitweise langsam</translation>
     </message>
     <message>
-        <source>%1 types (custom)</source>
-        <translation>%1 Arten (angepasst)</translation>
-    </message>
-    <message>
         <source>custom stragglers</source>
         <translation>eigene Straggler</translation>
     </message>
@@ -1452,6 +1472,10 @@
     <message>
         <source>%1 transformer</source>
         <translation>%1-Transformer</translation>
+    </message>
+    <message>
+        <source>%1 stragglers</source>
+        <translation>%1 Straggler</translation>
     </message>
 </context>
 <context>
@@ -3240,10 +3264,6 @@
         <translation>Der quadrierte Abstand eines Replikats von den Referenzgewichten.</translation>
     </message>
     <message>
-        <source>Time spent waiting for an eager-SGD round to start, for example because a straggler was chosen to start it.</source>
-        <translation>Warten auf den Start einer Eager-SGD-Runde, auch wenn ein Straggler ihr Initiator ist.</translation>
-    </message>
-    <message>
         <source>Eager-SGD (arXiv 1908.04207) starts the allreduce before all workers are ready. Late workers contribute stale gradients or zeros.</source>
         <translation>Eager-SGD (arXiv 1908.04207) startet das Allreduce, bevor alle Worker bereit sind. Verspätete Worker tragen veraltete Gradienten oder Nullen bei.</translation>
     </message>
@@ -3324,20 +3344,12 @@
         <translation>Tensor-Rang</translation>
     </message>
     <message>
-        <source>As a cause of waiting: time spent waiting for a worker that computes at normal speed. A server waits like this in every step; only the time beyond the median compute time counts as straggler.</source>
-        <translation>Als Warteursache: Wartezeit auf einen Worker, der mit normaler Geschwindigkeit rechnet. Ein Server wartet so in jedem Schritt; nur die Zeit über dem Median der Rechenzeiten zählt als Straggler.</translation>
-    </message>
-    <message>
         <source>gradient computation</source>
         <translation>Gradientenberechnung</translation>
     </message>
     <message>
         <source>The animation slows a step down, gives waiting its share of the time, and speeds up only while every worker computes. Training is not affected.</source>
         <translation>Die Animation verlangsamt einen Schritt, gibt dem Warten seinen Anteil an der Zeit und beschleunigt nur, solange alle Worker rechnen. Das Training bleibt unberührt.</translation>
-    </message>
-    <message>
-        <source>Time in which a node is blocked and not sending. It is yellow in every view. Its cause is a straggler, a link, a server queue, a barrier, a pipeline bubble or another worker&apos;s gradient computation. A wait counts as straggler only if compute times can differ.</source>
-        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Sie ist in jeder Ansicht gelb. Ihre Ursache ist ein Straggler, ein Link, eine Server-Warteschlange, eine Barriere, eine Pipeline-Blase oder die Gradientenberechnung eines anderen Workers. Als Straggler zählt sie nur, wenn sich die Rechenzeiten unterscheiden können.</translation>
     </message>
     <message>
         <source>MFU</source>
@@ -3362,6 +3374,18 @@
     <message>
         <source>sequence parallelism</source>
         <translation>Sequenz-Parallelität</translation>
+    </message>
+    <message>
+        <source>As a cause of waiting: time spent waiting for a worker that computes at normal speed. A server waits like this in every step.</source>
+        <translation>Als Warteursache: Wartezeit auf einen Worker, der mit normaler Geschwindigkeit rechnet. Ein Server wartet so in jedem Schritt.</translation>
+    </message>
+    <message>
+        <source>Time in which a node is blocked and not sending. It is yellow in every view. Its cause is a straggler, a link, a server queue, a barrier, a pipeline bubble or another worker&apos;s gradient computation. The straggler&apos;s share is the part that would disappear without stragglers.</source>
+        <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Sie ist in jeder Ansicht gelb. Ihre Ursache ist ein Straggler, ein Link, eine Server-Warteschlange, eine Barriere, eine Pipeline-Blase oder die Gradientenberechnung eines anderen Workers. Der Anteil des Stragglers ist der Teil, der ohne Straggler wegfiele.</translation>
+    </message>
+    <message>
+        <source>Time spent waiting for an eager-SGD round to start, as far as it would remain without stragglers.</source>
+        <translation>Warten auf den Start einer Eager-SGD-Runde, soweit es auch ohne Straggler bliebe.</translation>
     </message>
 </context>
 <context>
@@ -3721,10 +3745,6 @@
         <translation>Größe</translation>
     </message>
     <message>
-        <source>wait: %1</source>
-        <translation>Warten: %1</translation>
-    </message>
-    <message>
         <source>dead</source>
         <translation>tot</translation>
     </message>
@@ -3807,6 +3827,10 @@
     <message>
         <source>since t = %1</source>
         <translation>seit t = %1</translation>
+    </message>
+    <message>
+        <source>Elapsed time: %1 (compute %2, sending %3, receiving or waiting %4).</source>
+        <translation>Vergangene Zeit: %1 (Rechnen %2, Senden %3, Empfangen oder Warten %4).</translation>
     </message>
 </context>
 <context>
@@ -4597,10 +4621,6 @@
 <context>
     <name>LiveEpoch</name>
     <message>
-        <source>A worker died, so this run is not comparable with the curves.</source>
-        <translation>Worker ausgefallen: nicht mit den Kurven vergleichbar.</translation>
-    </message>
-    <message>
         <source>Epoch %1</source>
         <translation>Epoche %1</translation>
     </message>
@@ -4635,6 +4655,22 @@
     <message>
         <source>Epoch time (s)</source>
         <translation>Epochenzeit (s)</translation>
+    </message>
+    <message>
+        <source>Epoch %1: %2 %3, across a change</source>
+        <translation>Epoche %1: %2 %3, über eine Änderung hinweg</translation>
+    </message>
+    <message>
+        <source>No prediction: a node or link has failed.</source>
+        <translation>Keine Vorhersage: Ein Knoten oder Link ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Epochs %1–%2</source>
+        <translation>Epochen %1–%2</translation>
+    </message>
+    <message>
+        <source>No epoch is complete yet.</source>
+        <translation>Noch ist keine Epoche vollständig.</translation>
     </message>
 </context>
 <context>
@@ -5317,10 +5353,6 @@
         <translation>%1 mit Ringside %2 (Anzahl Rechner: %3, Kerne insgesamt: %4)</translation>
     </message>
     <message>
-        <source>The straggler, worker %1, contributed on time in %2 of %3 rounds.</source>
-        <translation>Der Straggler, Worker %1, hat in %2 von %3 Runden rechtzeitig beigetragen.</translation>
-    </message>
-    <message>
         <source>simulated: a simulator computed the times; no worker processes were started</source>
         <translation>simuliert: Die Zeiten stammen aus einer Simulation in virtueller Zeit, ohne Worker-Prozesse</translation>
     </message>
@@ -5569,14 +5601,6 @@
     <message>
         <source>An epoch takes %1; no formula covers this scenario.</source>
         <translation>Eine Epoche dauert %1; für dieses Szenario gilt keine Formel.</translation>
-    </message>
-    <message>
-        <source>Workers wait %1 of the time.</source>
-        <translation>Die Worker warten %1 der Zeit.</translation>
-    </message>
-    <message>
-        <source>%1 of the contributions have no fresh gradient.</source>
-        <translation>%1 der Beiträge enthalten keinen frischen Gradienten.</translation>
     </message>
     <message>
         <source>Test accuracy: %1.</source>
@@ -5987,6 +6011,172 @@
     <message>
         <source>Epoch time (s)</source>
         <translation>Epochenzeit (s)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 processes shared %n core(s).</source>
+        <translation>
+            <numerusform>%1 Prozesse teilten sich %n Kern.</numerusform>
+            <numerusform>%1 Prozesse teilten sich %n Kerne.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Latency and bandwidth include waiting for a core, so they do not describe the network.</source>
+        <translation>Latenz und Bandbreite enthalten das Warten auf einen Kern und beschreiben daher nicht das Netzwerk.</translation>
+    </message>
+</context>
+<context>
+    <name>RunVerdict</name>
+    <message>
+        <source>%1 per epoch</source>
+        <translation>%1 pro Epoche</translation>
+    </message>
+    <message>
+        <source>%1 per full epoch</source>
+        <translation>%1 pro volle Epoche</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1 processes share %2 cores, so waiting includes waiting for a core.</source>
+        <translation>%1 Prozesse teilen sich %2 Kerne; die Wartezeit enthält daher das Warten auf einen Kern.</translation>
+    </message>
+    <message>
+        <source>%1 processes share one core, so waiting includes waiting for that core.</source>
+        <translation>%1 Prozesse teilen sich einen Kern; die Wartezeit enthält daher das Warten auf diesen Kern.</translation>
+    </message>
+    <message>
+        <source>A batch takes %1× as long as in the calibration, so the cores may be busy.</source>
+        <translation>Ein Batch dauert %1× so lange wie bei der Kalibrierung; die Kerne sind womöglich ausgelastet.</translation>
+    </message>
+    <message>
+        <source>A server&apos;s link is busy %3 of the time, and communication costs %1 of %2.</source>
+        <translation>Der Link eines Servers ist %3 der Zeit belegt, und die Kommunikation kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>After the change at %1: %2</source>
+        <translation>Nach der Änderung bei %1: %2</translation>
+    </message>
+    <message>
+        <source>Before the first change: %1</source>
+        <translation>Vor der ersten Änderung: %1</translation>
+    </message>
+    <message>
+        <source>Communication costs %1 of %2.</source>
+        <translation>Die Kommunikation kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Computation takes %1 of %2.</source>
+        <translation>Das Rechnen dauert %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Eager-SGD adds %1 to a synchronous run&apos;s %2.</source>
+        <translation>Eager-SGD braucht %1 mehr als synchrone %2.</translation>
+    </message>
+    <message>
+        <source>Eager-SGD saves %1 of a synchronous run&apos;s %2.</source>
+        <translation>Eager-SGD spart %1 gegenüber synchronen %2.</translation>
+    </message>
+    <message>
+        <source>Eager-SGD saves nothing of a synchronous run&apos;s %1.</source>
+        <translation>Eager-SGD spart nichts gegenüber synchronen %1.</translation>
+    </message>
+    <message>
+        <source>In its rounds, %1 of the gradients are stale and %2 are skipped.</source>
+        <translation>In den Runden sind %1 der Gradienten veraltet und %2 ausgelassen.</translation>
+    </message>
+    <message>
+        <source>No cost can be given after a message from %1 to %2 was lost.</source>
+        <translation>Nach dem Verlust einer Nachricht von %1 an %2 lassen sich keine Kosten angeben.</translation>
+    </message>
+    <message>
+        <source>No cost can be given while %1 is frozen.</source>
+        <translation>Solange %1 eingefroren ist, lassen sich keine Kosten angeben.</translation>
+    </message>
+    <message>
+        <source>No cost can be given while the link between %1 and %2 is cut.</source>
+        <translation>Solange der Link zwischen %1 und %2 getrennt ist, lassen sich keine Kosten angeben.</translation>
+    </message>
+    <message>
+        <source>No cost can be given without %1.</source>
+        <translation>Ohne %1 lassen sich keine Kosten angeben.</translation>
+    </message>
+    <message>
+        <source>No cost can be given, because this old run file does not record the new setting.</source>
+        <translation>Es lassen sich keine Kosten angeben, weil diese alte Laufdatei die neue Einstellung nicht enthält.</translation>
+    </message>
+    <message>
+        <source>Server updates cost %1 of %2.</source>
+        <translation>Die Updates am Server kosten %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The pipeline bubble costs %1 of %2.</source>
+        <translation>Die Pipeline-Blase kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s link is busy %3 of the time, and communication costs %1 of %2.</source>
+        <translation>Der Link des Servers ist %3 der Zeit belegt, und die Kommunikation kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The split is uneven: %1 computes %2× as long as the median.</source>
+        <translation>Die Aufteilung ist ungleich: %1 rechnet %2× so lange wie der Median.</translation>
+    </message>
+    <message>
+        <source>The straggler costs %1 of %2.</source>
+        <translation>Der Straggler kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The straggler costs %1.</source>
+        <translation>Der Straggler kostet %1.</translation>
+    </message>
+    <message>
+        <source>The straggler costs no time.</source>
+        <translation>Der Straggler kostet keine Zeit.</translation>
+    </message>
+    <message>
+        <source>The stragglers cost %1 of %2.</source>
+        <translation>Die Straggler kosten %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The stragglers cost %1.</source>
+        <translation>Die Straggler kosten %1.</translation>
+    </message>
+    <message>
+        <source>The stragglers cost no time.</source>
+        <translation>Die Straggler kosten keine Zeit.</translation>
+    </message>
+    <message>
+        <source>They wait mostly for %1, which computes %2× as long as the median.</source>
+        <translation>Sie warten meist auf %1, der %2× so lange rechnet wie der Median.</translation>
+    </message>
+    <message>
+        <source>Too few steps to tell what the time goes to.</source>
+        <translation>Zu wenige Schritte, um die Zeit aufzuschlüsseln.</translation>
+    </message>
+    <message>
+        <source>Varying compute times cost %1 of %2.</source>
+        <translation>Schwankende Rechenzeiten kosten %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Varying compute times cost %1.</source>
+        <translation>Schwankende Rechenzeiten kosten %1.</translation>
+    </message>
+    <message>
+        <source>Varying compute times cost no time.</source>
+        <translation>Schwankende Rechenzeiten kosten keine Zeit.</translation>
+    </message>
+    <message>
+        <source>Workers compute for %1 of %2.</source>
+        <translation>Die Worker rechnen %1 von %2.</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>Server %1</translation>
+    </message>
+    <message>
+        <source>worker %1</source>
+        <translation>Worker %1</translation>
     </message>
 </context>
 <context>
@@ -8433,10 +8623,6 @@
         <translation>Residuum: %1 × Gradientennorm</translation>
     </message>
     <message>
-        <source>%1, live, %2 steps per second of cluster time</source>
-        <translation>%1, live, %2 Schritte pro Sekunde Clusterzeit</translation>
-    </message>
-    <message>
         <source>ring hop %1 of %2</source>
         <translation>Ring-Hop %1 von %2</translation>
     </message>
@@ -8599,10 +8785,6 @@
     <message>
         <source>servers do not compute gradients</source>
         <translation>Server berechnen keine Gradienten</translation>
-    </message>
-    <message>
-        <source>requires emulation</source>
-        <translation>erfordert Emulation</translation>
     </message>
     <message>
         <source>already at this speed</source>
@@ -9288,10 +9470,6 @@
         <translation>mehrere Worker warten auf %1</translation>
     </message>
     <message>
-        <source>not slowed down during this run</source>
-        <translation>in diesem Lauf nicht verlangsamt</translation>
-    </message>
-    <message>
         <source>The ranks&apos; calls do not match in %1</source>
         <translation>Die Aufrufe der Ränge passen in %1 nicht zusammen</translation>
     </message>
@@ -9344,6 +9522,46 @@
         <source>weight gradients</source>
         <translation>Gewichtsgradienten</translation>
     </message>
+    <message>
+        <source>sending and receiving</source>
+        <translation>sendet und empfängt</translation>
+    </message>
+    <message>
+        <source>link busy %1 %</source>
+        <translation>Link zu %1 % belegt</translation>
+    </message>
+    <message>
+        <source>busy %1 %</source>
+        <translation>%1 % belegt</translation>
+    </message>
+    <message>
+        <source>%1, %2 steps per second of cluster time</source>
+        <translation>%1, %2 Schritte pro Sekunde Clusterzeit</translation>
+    </message>
+    <message>
+        <source>Recent steps: %1 % compute, %2 % send or receive, %3 % update, %4 % wait</source>
+        <translation>Letzte Schritte: %1 % Rechnen, %2 % Senden oder Empfangen, %3 % Update, %4 % Warten</translation>
+    </message>
+    <message>
+        <source>a command starts a new run</source>
+        <translation>ein Befehl startet einen neuen Lauf</translation>
+    </message>
+    <message>
+        <source>requires real processes</source>
+        <translation>erfordert echte Prozesse</translation>
+    </message>
+    <message>
+        <source>%1 (restarts the run)</source>
+        <translation>%1 (startet den Lauf neu)</translation>
+    </message>
+    <message>
+        <source>no slowdown of its own</source>
+        <translation>keine eigene Verlangsamung</translation>
+    </message>
+    <message>
+        <source>sending (server: also receiving)</source>
+        <translation>sendet (Server: auch Empfang)</translation>
+    </message>
 </context>
 <context>
     <name>StatusSentence</name>
@@ -9364,20 +9582,8 @@
         <translation>Nicht bereit. %1</translation>
     </message>
     <message>
-        <source>all workers synchronize at a barrier in every step.</source>
-        <translation>Alle Worker synchronisieren sich in jedem Schritt an einer Barriere.</translation>
-    </message>
-    <message>
-        <source>each round waits for a quorum of workers.</source>
-        <translation>Jede Runde wartet auf ein Quorum von Workern.</translation>
-    </message>
-    <message>
         <source>Waiting for the first step.</source>
         <translation>Warten auf den ersten Schritt.</translation>
-    </message>
-    <message>
-        <source>Single worker: all time is spent computing.</source>
-        <translation>Nur ein Worker: Die gesamte Zeit ist Rechenzeit.</translation>
     </message>
     <message>
         <source>ran at %1× real time</source>
@@ -9388,92 +9594,8 @@
         <translation>läuft mit %1× Echtzeit</translation>
     </message>
     <message>
-        <source>No stragglers and little network overhead: computation takes %1 of elapsed time.</source>
-        <translation>Keine Straggler und kaum Netzwerk-Overhead: Rechnen braucht %1 der Laufzeit.</translation>
-    </message>
-    <message>
-        <source>no step waits for all workers.</source>
-        <translation>Es gibt keine Barriere über alle Worker.</translation>
-    </message>
-    <message>
-        <source>only occasional rounds wait for all workers.</source>
-        <translation>Nur gelegentliche (volle) Runden warten auf alle Worker.</translation>
-    </message>
-    <message>
-        <source>No worker waited more than %1 in total during %2 of training.</source>
-        <translation>In %2 Training wartete jeder Worker insgesamt bis zu %1.</translation>
-    </message>
-    <message>
-        <source>the first worker to finish its gradient starts the allreduce.</source>
-        <translation>der erste Worker mit fertigem Gradienten startet das Allreduce.</translation>
-    </message>
-    <message>
-        <source>Workers compute %1 of the time; the rest is pipeline bubble and communication.</source>
-        <translation>Die Worker rechnen %1 der Zeit; der Rest ist Pipeline-Blase und Kommunikation.</translation>
-    </message>
-    <message>
-        <source>Workers compute %1 of the time and spend the rest in allreduces.</source>
-        <translation>Die Worker rechnen %1 der Zeit; der Rest entfällt auf Allreduces.</translation>
-    </message>
-    <message>
-        <source>each round waits for one random worker, however slow it is.</source>
-        <translation>jede Runde wartet auf einen zufälligen Worker, wie langsam er auch ist.</translation>
-    </message>
-    <message>
-        <source>Downtime is not counted.</source>
-        <translation>Ausfallzeit zählt nicht mit.</translation>
-    </message>
-    <message>
-        <source>%1 is late but not slow: it gets each result just after the initiator.</source>
-        <translation>%1 ist verspätet, aber nicht langsam: Er erhält jedes Ergebnis knapp nach dem Initiator.</translation>
-    </message>
-    <message>
-        <source>%1 workers are late but not slow: they get each result just after the initiator.</source>
-        <translation>%1 Worker sind verspätet, aber nicht langsam: Sie erhalten jedes Ergebnis knapp nach dem Initiator.</translation>
-    </message>
-    <message>
         <source>Adding up the wait times.</source>
         <translation>Die Wartezeiten werden summiert.</translation>
-    </message>
-    <message>
-        <source>Workers compute %1 of the time. Worker %2 is a straggler (%3), and the others wait for it.</source>
-        <translation>Die Worker rechnen %1 der Zeit. Worker %2 ist ein Straggler (%3), und die anderen warten auf ihn.</translation>
-    </message>
-    <message>
-        <source>The split is uneven: worker %1 computes %2× as long as the median.</source>
-        <translation>Die Aufteilung ist ungleich: Worker %1 rechnet %2× so lange wie der Median.</translation>
-    </message>
-    <message>
-        <source>Every step waits for the slowest worker. This has cost each worker %1 on average (%2 of elapsed time).</source>
-        <translation>Jeder Schritt wartet auf den langsamsten Worker. Das hat jeden Worker im Mittel %1 gekostet (%2 der Laufzeit).</translation>
-    </message>
-    <message>
-        <source>Worker %1 causes the largest share (%2).</source>
-        <translation>Worker %1 verursacht den größten Anteil (%2).</translation>
-    </message>
-    <message>
-        <source>The network is the bottleneck: communication takes %1 of elapsed time.</source>
-        <translation>Das Netzwerk ist der Engpass: Die Kommunikation braucht %1 der Laufzeit.</translation>
-    </message>
-    <message>
-        <source>Stragglers cause little waiting: communication takes %1 of elapsed time.</source>
-        <translation>Straggler verursachen wenig Wartezeit: Die Kommunikation braucht %1 der Laufzeit.</translation>
-    </message>
-    <message>
-        <source>No stragglers: communication takes %1 of elapsed time.</source>
-        <translation>Keine Straggler: Die Kommunikation braucht %1 der Laufzeit.</translation>
-    </message>
-    <message>
-        <source>Worker %1 causes %2 of the waiting for stragglers, though it came last in only %3 of %4 steps. The others waited %5 for it on average (%6 of elapsed time).</source>
-        <translation>Worker %1 verursacht %2 der Wartezeit auf Straggler, obwohl er nur in %3 von %4 Schritten Letzter war. Die anderen warteten im Mittel %5 auf ihn (%6 der Laufzeit).</translation>
-    </message>
-    <message>
-        <source>Worker %1 arrived last in %2 of %3 steps; the others waited %4 for it on average (%5 of elapsed time).</source>
-        <translation>Worker %1 war in %2 von %3 Schritten Letzter; die anderen warteten im Mittel %4 auf ihn (%5 der Laufzeit).</translation>
-    </message>
-    <message>
-        <source>Workers compute %1 of the time; the rest is communication that they cannot hide.</source>
-        <translation>Die Worker rechnen %1 der Zeit; der Rest ist Kommunikation, die sie nicht verbergen können.</translation>
     </message>
 </context>
 <context>
@@ -9848,8 +9970,16 @@
         <translation>%1, publiziert</translation>
     </message>
     <message>
-        <source>A speed-up needs a sweep over architectures.</source>
-        <translation>Ein Speed-up braucht einen Sweep über Architekturen.</translation>
+        <source>Speed-up over %1</source>
+        <translation>Speed-up (Basis: %1)</translation>
+    </message>
+    <message>
+        <source>A speed-up needs a sweep over architectures or workers.</source>
+        <translation>Ein Speed-up braucht einen Sweep über Architekturen oder Worker.</translation>
+    </message>
+    <message>
+        <source>This speed-up needs a sweep over workers.</source>
+        <translation>Dieser Speed-up braucht einen Sweep über Worker.</translation>
     </message>
 </context>
 <context>
@@ -10114,6 +10244,10 @@
     <message>
         <source>Step time</source>
         <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Speed-up from more workers</source>
+        <translation>Speed-up durch mehr Worker</translation>
     </message>
 </context>
 <context>
@@ -10491,14 +10625,6 @@
     <message>
         <source>The worker count is not a power of two. Traffic is shown for the busiest worker, and the formula can be off by 25 %.</source>
         <translation>Die Worker-Zahl ist keine Zweierpotenz. Die Datenmenge gilt für den größten Sender, und die Formel kann um 25 % abweichen.</translation>
-    </message>
-    <message>
-        <source>With varying compute times the formula is an upper bound, because delays partly even out between averaging steps.</source>
-        <translation>Bei schwankenden Rechenzeiten ist die Formel eine obere Schranke, weil sich Verzögerungen zwischen den Mittelungen teils ausgleichen.</translation>
-    </message>
-    <message>
-        <source>With varying compute times the formula is an upper bound, because workers wait only for their neighbours.</source>
-        <translation>Bei schwankenden Rechenzeiten ist die Formel eine obere Schranke, weil Worker nur auf ihre Nachbarn warten.</translation>
     </message>
     <message>
         <source>all workers wait for the server&apos;s update</source>
@@ -11020,6 +11146,22 @@
         <source>the passes and the update of the slowest stage</source>
         <translation>die Durchläufe und das Update der langsamsten Stufe</translation>
     </message>
+    <message>
+        <source>Compute times vary. Delays partly even out between averaging steps, so h is computed period by period from the scenario&apos;s times.</source>
+        <translation>Die Rechenzeiten schwanken. Verzögerungen gleichen sich zwischen den Mittelungen teilweise aus, daher wird h Periode für Periode aus den Zeiten des Szenarios berechnet.</translation>
+    </message>
+    <message>
+        <source>Compute times vary. Workers wait only for their neighbours, so h is computed step by step from the scenario&apos;s times.</source>
+        <translation>Die Rechenzeiten schwanken. Worker warten nur auf ihre Nachbarn, daher wird h Schritt für Schritt aus den Zeiten des Szenarios berechnet.</translation>
+    </message>
+    <message>
+        <source>waiting for slower neighbours; h is the step time on links that take no time</source>
+        <translation>Warten auf langsamere Nachbarn; h ist die Schrittzeit bei Links ohne Übertragungszeit</translation>
+    </message>
+    <message>
+        <source>waiting for the slowest worker of each period; h is its mean compute time over the H steps</source>
+        <translation>Warten auf den langsamsten Worker jeder Periode; h ist seine mittlere Rechenzeit über die H Schritte</translation>
+    </message>
 </context>
 <context>
     <name>ThroughputFigure</name>
@@ -11099,10 +11241,6 @@
         <translation>fertig</translation>
     </message>
     <message>
-        <source>%1 while %2 was sending.</source>
-        <translation>%1, während %2 sendete.</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
     </message>
@@ -11139,20 +11277,8 @@ seit %2</translation>
         <translation>%1 auf eine Nachricht von %2, die unterwegs war.</translation>
     </message>
     <message>
-        <source>%1 while a message was in transit from %2 to %3.</source>
-        <translation>%1, während eine Nachricht von %2 an %3 unterwegs war.</translation>
-    </message>
-    <message>
-        <source>%1 in the queue of %2, which was serving other workers.</source>
-        <translation>%1 in der Warteschlange von %2, der andere bediente.</translation>
-    </message>
-    <message>
         <source>%1 until enough workers were ready.</source>
         <translation>%1, bis genug Worker fertig waren.</translation>
-    </message>
-    <message>
-        <source>%1; the cause was not recorded.</source>
-        <translation>%1; die Ursache wurde nicht aufgezeichnet.</translation>
     </message>
     <message>
         <source>%1
@@ -11171,10 +11297,6 @@ Beginn bei %2, Dauer %3</translation>
     <message>
         <source>Line between lanes: a message (visible when zoomed in).</source>
         <translation>Linie zwischen Spuren: eine Nachricht (beim Vergrößern sichtbar).</translation>
-    </message>
-    <message>
-        <source>Click a wait to see its cause. Scroll to zoom, drag to pan, double-click to reset.</source>
-        <translation>Klick auf eine Wartezeit zeigt die Ursache. Mausrad: zoomen; Ziehen: verschieben; Doppelklick: zurücksetzen.</translation>
     </message>
     <message>
         <source>%1
@@ -11209,24 +11331,42 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>Ziehen Sie den Cursor, um sich innerhalb eines Schritts zu bewegen.</translation>
     </message>
     <message>
-        <source>%1 in the pipeline bubble, while %2 was computing in another stage.</source>
-        <translation>%1 in der Pipeline-Blase, während %2 in einer anderen Stufe rechnete.</translation>
+        <source>%1 for %2, whose link was busy.</source>
+        <translation>%1 auf %2, dessen Link belegt war.</translation>
     </message>
     <message>
-        <source>%1 for %2, which started computing later because %3 served it later.</source>
-        <translation>%1 auf %2, der später zu rechnen begann, weil %3 ihn später bediente.</translation>
+        <source>%1 for %2, which was sending.</source>
+        <translation>%1 auf %2, der gerade sendete.</translation>
     </message>
     <message>
-        <source>%1 for %2, which started computing later because its data arrived later.</source>
-        <translation>%1 auf %2, der später zu rechnen begann, weil seine Daten später ankamen.</translation>
+        <source>%1 for its own message to reach %2.</source>
+        <translation>%1, bis die eigene Nachricht %2 erreichte.</translation>
     </message>
     <message>
-        <source>%1 for %2, which was computing at normal speed.</source>
-        <translation>%1 auf %2, der mit normaler Geschwindigkeit rechnete.</translation>
+        <source>%1 for %2, whose message to %3 was in transit.</source>
+        <translation>%1 auf %2, dessen Nachricht an %3 unterwegs war.</translation>
     </message>
     <message>
-        <source>Dark: computing. Blue: sending. Yellow: waiting.</source>
-        <translation>Dunkel: rechnet. Blau: sendet. Gelb: wartet.</translation>
+        <source>%1; the run file does not show for whom.</source>
+        <translation>%1; die Laufdatei zeigt nicht, auf wen.</translation>
+    </message>
+    <message>
+        <source>%1 for %2.</source>
+        <translation>%1 auf %2.</translation>
+    </message>
+    <message>
+        <source>%1
+%2 % computing, %3 % sending or receiving, %4 % updating, %5 % waiting</source>
+        <translation>%1
+%2 % Rechnen, %3 % Senden oder Empfangen, %4 % Aktualisieren, %5 % Warten</translation>
+    </message>
+    <message>
+        <source>Dark: computing. Blue: sending, or a server receiving. Yellow: waiting.</source>
+        <translation>Dunkel: rechnet. Blau: sendet, oder ein Server empfängt. Gelb: wartet.</translation>
+    </message>
+    <message>
+        <source>Click a wait to see whom the node waits for. Scroll to zoom, drag to pan, double-click to reset.</source>
+        <translation>Klick auf eine Wartezeit zeigt, auf wen der Knoten wartet. Mausrad: zoomen; Ziehen: verschieben; Doppelklick: zurücksetzen.</translation>
     </message>
 </context>
 <context>
@@ -11414,6 +11554,26 @@ Kein einzelner Worker war Letzter.</translation>
         <source>Share of the run (%)</source>
         <translation>Anteil am Lauf (%)</translation>
     </message>
+    <message>
+        <source>%1, receives %2</source>
+        <translation>%1, empfängt %2</translation>
+    </message>
+    <message>
+        <source>since the change at %1</source>
+        <translation>seit der Änderung bei %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>Fewer than two steps have ended in this time.</source>
+        <translation>In dieser Zeit wurden weniger als zwei Schritte beendet.</translation>
+    </message>
+    <message>
+        <source>Share of the time (%)</source>
+        <translation>Anteil der Zeit (%)</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -11562,6 +11722,10 @@ Kein einzelner Worker war Letzter.</translation>
         <source>If %1 were not slow, an epoch would take %2 instead of %3 (%4).</source>
         <translation>Wäre %1 nicht langsam, dauerte eine Epoche %2 statt %3: %4.</translation>
     </message>
+    <message>
+        <source>Timing is random, and these times are for one seed.</source>
+        <translation>Die Zeiten sind zufällig und gelten hier für einen Seed.</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -11661,10 +11825,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Nach Epochenzeit geordnet, bis die Zeit zur Genauigkeit bekannt ist.</translation>
     </message>
     <message>
-        <source>Ranked by the time to reach %1 test accuracy. Your scenario takes %2.</source>
-        <translation>Geordnet nach der Zeit bis %1 Testgenauigkeit (aktuell %2).</translation>
-    </message>
-    <message>
         <source>time to %1 accuracy</source>
         <translation>Zeit bis %1 Genauigkeit</translation>
     </message>
@@ -11675,6 +11835,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Each row changes one setting. This is a timing study: effects on accuracy are unknown.</source>
         <translation>Eine Änderung pro Zeile. Dies ist eine Zeitstudie: Die Folgen für die Genauigkeit sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>Your scenario reaches %1 test accuracy between %2 and %3. One seed cannot rank the changes that alter the training.</source>
+        <translation>Ihr Szenario erreicht %1 Testgenauigkeit zwischen %2 und %3. Ein Seed reicht nicht, um Änderungen zu ordnen, die das Training verändern.</translation>
     </message>
 </context>
 <context>
@@ -11829,6 +11993,18 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>&amp;Published equation (arXiv 1909.02061)</source>
         <translation>&amp;Publizierte Gleichung (arXiv 1909.02061)</translation>
+    </message>
+    <message>
+        <source>seconds; dashed: %1</source>
+        <translation>Sekunden; gestrichelt: %1</translation>
+    </message>
+    <message>
+        <source>link busy %1</source>
+        <translation>Link belegt %1</translation>
+    </message>
+    <message>
+        <source>idle %1</source>
+        <translation>frei %1</translation>
     </message>
 </context>
 <context>
@@ -14463,6 +14639,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>The straggler setting is now: %1. %2</source>
         <translation>Straggler jetzt: %1. %2</translation>
     </message>
+    <message>
+        <source>The run restarts because it cannot take the change: %1.</source>
+        <translation>Der Lauf startet neu, weil er die Änderung nicht übernehmen kann: %1.</translation>
+    </message>
+    <message>
+        <source>The change applies when training resumes.</source>
+        <translation>Die Änderung gilt, sobald das Training fortgesetzt wird.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::MachineTable</name>
@@ -14760,10 +14944,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
 <context>
     <name>ringside::OrderMenus</name>
     <message>
-        <source>start a run first</source>
-        <translation>starten Sie zuerst einen Lauf</translation>
-    </message>
-    <message>
         <source>Click a node or a link first</source>
         <translation>Zuerst einen Knoten oder Link anklicken</translation>
     </message>
@@ -14776,12 +14956,28 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>&amp;Knoten</translation>
     </message>
     <message>
-        <source>training is not in progress</source>
-        <translation>das Training läuft gerade nicht</translation>
-    </message>
-    <message>
         <source>To try a PyTorch script on another cluster, use Compare.</source>
         <translation>Um ein PyTorch-Skript auf einem anderen Cluster zu erproben, verwenden Sie „Vergleich“.</translation>
+    </message>
+    <message>
+        <source>Not applied: %1.</source>
+        <translation>Nicht übernommen: %1.</translation>
+    </message>
+    <message>
+        <source>the run has ended</source>
+        <translation>der Lauf ist beendet</translation>
+    </message>
+    <message>
+        <source>the run is stopping</source>
+        <translation>der Lauf wird gestoppt</translation>
+    </message>
+    <message>
+        <source>correct the settings first</source>
+        <translation>korrigieren Sie zuerst die Einstellungen</translation>
+    </message>
+    <message>
+        <source>press Run to allow the Python code first</source>
+        <translation>drücken Sie zuerst „Start“, um den Python-Code zu erlauben</translation>
     </message>
 </context>
 <context>
@@ -14886,10 +15082,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Zeitlupe abspielen (Leertaste)</translation>
     </message>
     <message>
-        <source>live, latest steps</source>
-        <translation>live, letzte Schritte</translation>
-    </message>
-    <message>
         <source>Sets the replay speed, from 0.01 to 100 times the default (keys 1 to 4). Training is not affected.</source>
         <translation>Tempo der Zeitlupe, vom 0,01- bis zum 100-Fachen des Standards (Tasten 1 bis 4). Ohne Einfluss auf den Lauf.</translation>
     </message>
@@ -14920,6 +15112,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Replay options</source>
         <translation>Wiedergabeoptionen</translation>
+    </message>
+    <message>
+        <source>latest steps</source>
+        <translation>letzte Schritte</translation>
     </message>
 </context>
 <context>
@@ -15218,6 +15414,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Compare with the scenario: %1</source>
         <translation>Mit dem Szenario vergleichen: %1</translation>
+    </message>
+    <message>
+        <source>no overlap; your scenario would take %1 per epoch without it</source>
+        <translation>ohne Überlappung; Ihr Szenario bräuchte so %1 pro Epoche</translation>
+    </message>
+    <message>
+        <source>one seed</source>
+        <translation>ein Seed</translation>
     </message>
 </context>
 <context>
@@ -15636,6 +15840,14 @@ bei %2</translation>
     <message>
         <source>The compute time is that of one %1.</source>
         <translation>Die Rechenzeit ist die einer %1.</translation>
+    </message>
+    <message>
+        <source>%1 without overlap: %2 per step instead of %3.</source>
+        <translation>%1 ohne Überlappung: %2 pro Schritt statt %3.</translation>
+    </message>
+    <message>
+        <source>%1, no overlap</source>
+        <translation>%1, ohne Überlappung</translation>
     </message>
 </context>
 <context>
@@ -16232,10 +16444,6 @@ bei %2</translation>
         <translation>Start drücken</translation>
     </message>
     <message>
-        <source>live</source>
-        <translation>live</translation>
-    </message>
-    <message>
         <source>Not ready yet</source>
         <translation>Noch nicht bereit</translation>
     </message>
@@ -16254,6 +16462,10 @@ bei %2</translation>
     <message>
         <source>The recorded calls of the script are simulated on this cluster.</source>
         <translation>Die aufgezeichneten Aufrufe des Skripts werden auf diesem Cluster simuliert.</translation>
+    </message>
+    <message>
+        <source>data rates</source>
+        <translation>Datenraten</translation>
     </message>
 </context>
 <context>

@@ -122,6 +122,16 @@
     </message>
 </context>
 <context>
+    <name>ResidualText</name>
+    <message numerus="yes">
+        <source>%1 processes shared %n core(s).</source>
+        <translation>
+            <numerusform>%1 processes shared %n core.</numerusform>
+            <numerusform>%1 processes shared %n cores.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ScenarioField</name>
     <message numerus="yes">
         <source>%1 and %n more setting(s)</source>
