@@ -39,12 +39,12 @@ std::string remedyName(const Advised& row, const Setup& now) {
     case Remedy::Servers:
         return "Double the servers to " + std::to_string(scenario.architecture.servers);
     case Remedy::Bandwidth:
-        if (rackCount(scenario.cluster) > 1)
+        if (rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty())
             return "Double the bandwidth of all links";
         return "Double the bandwidth to "
             + bitRateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
     case Remedy::Latency:
-        if (rackCount(scenario.cluster) > 1)
+        if (rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty())
             return "Halve the latency of all links";
         return "Halve the latency to " + timeText(headlineSpeed(scenario.cluster).latencyS);
     case Remedy::SteadyLinks:

@@ -7,6 +7,7 @@
 #include "engine/advice/what_if.h"
 #include "engine/catalog/catalog.h"
 #include "engine/results/result.h"
+#include "engine/scenario/quantity_text.h"
 
 namespace ringside {
 
@@ -49,6 +50,10 @@ Setup setupOf(const ScenarioArgument& argument, const std::string& path) {
     if (isRunFile(argument.name())) {
         const RunResult run = resultFromRecord(argument.name());
         scenario = asItStands(scenario, run.changes);
+        if (run.verdict && run.verdict->since)
+            say("note: this run was changed. All times are for its settings after the last change, "
+                "at "
+                + timeText(run.verdict->since->seconds()) + '.');
         if (calibration.seconds <= 0)
             calibration.seconds = run.run.calibratedComputeS;
     }

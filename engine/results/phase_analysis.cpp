@@ -141,6 +141,13 @@ AttributedWaits PhaseAnalysis::waits(PhaseTracker::Tracing tracing) const {
         slower.resize(m_computeSeconds.size());
         std::iota(slower.begin(), slower.end(), 0);
     }
+    if (!usesMeasuredTimes() && !computeTimesVary(m_scenario) && workersRunSameSteps(m_scenario)) {
+        // The slowest sets the pace. The others' delays are hidden behind it and cost nothing.
+        const auto secondsOf
+            = [this](Rank worker) { return m_computeSeconds[static_cast<std::size_t>(worker)]; };
+        const double slowest = secondsOf(std::ranges::max(slower, {}, secondsOf));
+        std::erase_if(slower, [&](Rank worker) { return secondsOf(worker) < 0.99 * slowest; });
+    }
     return waitsAgainst(*normal, m_totals, slower);
 }
 

@@ -22,7 +22,9 @@ std::string textOfKey(const nlohmann::json& source, const char* name) {
 bool isCompared(const std::string& column, const std::string& stored) {
     constexpr std::string_view ignored[]{"wall_s", "record", "data.path", "corrected_epoch_s",
         "printed_epoch_s", "model_epoch_s", "model_source"};
-    return !stored.empty() && std::ranges::count(ignored, column) == 0;
+    // The causes of waiting are an analysis, which later releases may correct.
+    const bool isCause = column.starts_with("wait_") && column != "wait_s";
+    return !stored.empty() && !isCause && std::ranges::count(ignored, column) == 0;
 }
 
 bool sameResult(const std::vector<std::string>& columns, const std::vector<std::string>& first,

@@ -131,6 +131,11 @@ class CompatibilityTest(unittest.TestCase):
             stored = by_column(csv_lines(old / f"{table}.csv"))
             for row, old_row in zip(by_column(exported(run, table)), stored, strict=True):
                 old_row.pop("text", None)  # wording may change
+                if table == "nodes":  # the causes of waiting were corrected, but keep their sum
+                    causes = [name for name in old_row if name.startswith("wait_") and name != "wait_s"]
+                    self.assertLessEqual(set(causes), set(row))
+                    self.assertAlmostEqual(sum(float(row[name]) for name in causes),
+                                           sum(float(old_row.pop(name)) for name in causes))
                 self.assert_contains(row, old_row)
 
     def test_new_runs_fill_the_deprecated_columns(self) -> None:

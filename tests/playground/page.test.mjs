@@ -76,7 +76,7 @@ test('compares two scenarios and keeps both in the link', async () => {
   await tab.waitForText('#summary', 'takes 2.');
   await tab.page.click('#compare');
   await tab.choose('#control-architecture', 'solo');
-  await tab.waitForText('#summary p:last-child', 'no fresh gradient');
+  await tab.waitForText('#summary p:last-child', 'are skipped');
   await tab.page.waitForSelector('#hand-in:not([hidden])');
   assert.match(await tab.download('#svg-timeline', 'timeline.svg'), /A: Ring.*B: Solo/s);
   await tab.page.focus('#control-workers');

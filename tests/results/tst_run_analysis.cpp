@@ -86,7 +86,7 @@ private slots:
         QCOMPARE(verdictText(verdictIn(run)), "The stragglers cost 2 s of 3 s per epoch.");
         COMPARE_WITHIN(waitedFor(run, 0, WaitCause::Straggler), 100 * 0.04, 1e-3);
         COMPARE_WITHIN(waitedFor(run, 1, WaitCause::Straggler), 100 * 0.02, 1e-3);
-        QVERIFY(run.blame.chargedTo(2, WaitCause::Straggler).seconds() > 7);
+        COMPARE_WITHIN(run.blame.chargedTo(2, WaitCause::Straggler).seconds(), 4 + 2 + 4, 0.01);
     }
 
     /// Eight workers push and pull 53,032 bytes each, at 12.5 MB/s.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/live_epoch.h"
 
+#include "engine/library/measurement.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/record/throughput.h"
 #include "engine/scenario/architectures.h"

@@ -154,21 +154,21 @@ private slots:
         QVERIFY2(stamps().contains("prediction and measured runs"), qPrintable(stamps().join('|')));
     }
 
-    void epochTimesSayWhichRunIsNotAmongThem() {
+    void epochTimesStateTheSettingsAfterAChange() {
         const Scenario scenario = firstRun();
         RunStore store;
         store.begin(scenario);
         const Measurements measurements;
-        const auto says = [&] {
+        const auto deniesStragglers = [&] {
             return makeFigure(ChartKind::EpochTime, {scenario, store, measurements}, {})
-                .stamps.join('|')
-                .contains("settings changed during");
+                .stamps.contains("no stragglers");
         };
-        QVERIFY(!says());
+        QVERIFY(deniesStragglers());
         RunBatch slowed;
-        slowed.changes.push_back({.node = 3, .action = ChangeAction::Slow, .factor = 4});
+        slowed.changes.push_back(
+            {.at = Time::fromSeconds(1), .node = 3, .action = ChangeAction::Slow, .factor = 4});
         store.append(slowed);
-        QVERIFY(says());
+        QVERIFY(!deniesStragglers());
     }
 
     void forecastSumsItsPartsAndKnowsStragglers() {

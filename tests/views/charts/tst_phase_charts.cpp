@@ -151,12 +151,15 @@ private slots:
         AGREE(changed.verdict().costSeconds, fresh.verdict().costSeconds, 0.02 * total);
         QCOMPARE(changed.verdict().kind, fresh.verdict().kind);
         AGREE(changed.verdict().serverLinkBusy, fresh.verdict().serverLinkBusy, 0.03);
+        // Under solo, an offset between equal workers persists, and makes the later ones stale.
+        if (ArchitectureKind(kind) == ArchitectureKind::EagerSolo)
+            return;
         AGREE(changed.verdict().staleShare, fresh.verdict().staleShare, 0.03);
         AGREE(changed.verdict().skippedShare, fresh.verdict().skippedShare, 0.03);
     }
 
-    /// The ring takes 1.35 s per epoch, and 50 x 60 ms more with a worker at a quarter of the
-    /// speed.
+    /// The ring takes 1.35 s per epoch, and 50 x (60 ms - 2 latencies) more with a worker at a
+    /// quarter of the speed.
     void everythingDescribesThePhaseOnScreen() {
         Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
         scenario.training.epochs = 6;
@@ -171,7 +174,7 @@ private slots:
         QVERIFY(run.chart(ChartKind::Waiting).bars.stragglers.contains(2));
         QVERIFY(run.chart(ChartKind::Waiting, 10).bars.stragglers.isEmpty());
         QVERIFY(StatusSentence::ofRun(run.store, &run.totals)
-                    .endsWith("The straggler costs 3 s of 4.34 s per epoch."));
+                    .endsWith("The straggler costs 2.99 s of 4.34 s per epoch."));
         QVERIFY(StatusSentence::ofRun(run.store, &run.totals, 10)
                     .startsWith("Before the first change: Communication costs"));
         const QList<QPointF> steps = run.chart(ChartKind::EpochHistory).series.front().points;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The animation, the timeline, the matrix, videos and web pages describe a run alike.
 #include "engine/catalog/catalog.h"
+#include "engine/results/result.h"
 #include "engine/scenario/settings.h"
 #include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
@@ -197,13 +198,11 @@ private slots:
         QVERIFY(std::ranges::none_of(run.stage.frame().nodes, &NodeFrame::culprit));
     }
 
-    void pageStatesTheRecordedWait() {
+    void pageStatesTheVerdict() {
         const ShownRun run(cluster(ArchitectureKind::EagerMajority));
-        const Time longest = std::ranges::max(run.store.accounts(), {}, &NodeAccount::wait).wait;
-        const QString sentence = pageSentence(run.page());
-        QVERIFY2(sentence.contains("No worker waited more than " + durationText(longest.seconds())),
-            qPrintable(sentence));
-        QVERIFY(sentence.contains("worker 3"));
+        const PageRun page = run.page();
+        QCOMPARE(pageSentence(page).toStdString(),
+            verdictText(resultFromRecord(page.file).verdict.value_or(RunVerdict())));
     }
 
     void epochsMayDifferInLength() {

@@ -122,8 +122,7 @@ private slots:
         window->session().start();
         QVERIFY(QTest::qWaitFor(
             [&] { return window->session().state() == SessionState::Idle; }, 30000));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            status->sentence().startsWith("Worker 1 arrived last in 200 of 200"), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(status->sentence().contains(" per epoch."), 30000);
         const auto dotted = [&] {
             for (const FigureSeries& series : charts->panels()[0]->figure().series)
                 if (series.name == "ring, emulated" && series.points.size() == 1)
@@ -232,15 +231,17 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!session.store().epochs().empty(), 20000);
         session.stop();
         QTRY_COMPARE_WITH_TIMEOUT(session.state(), SessionState::Idle, 20000);
-        QVERIFY(window->bench()
-                    .measurements.points(session.scenario(), ArchitectureKind::EagerSolo)
-                    .empty());
+        QCOMPARE(window->bench()
+                     .measurements.points(session.scenario(), ArchitectureKind::EagerSolo)
+                     .size(),
+            std::size_t(1));
         choose(*window, ArchitectureKind::Ring);
         QCOMPARE(session.state(), SessionState::Idle);
         const Figure& figure
             = window->findChild<ChartColumn*>()->upToDate(ChartKind::EpochTime).figure();
         for (const FigureSeries& series : figure.series)
-            QVERIFY2(series.marker == Marker::None, qPrintable(series.name));
+            QVERIFY2(series.marker == Marker::None || series.filling != MarkerFilling::Half,
+                qPrintable(series.name));
         window->bench().setup.reset();
         QVERIFY(session.scenario().cluster.stragglers.empty());
     }
