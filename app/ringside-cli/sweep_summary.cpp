@@ -130,6 +130,7 @@ std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& mean
           "full epoch: epoch time extrapolated to the full data set; wait: total wait time per "
           "worker.\n";
     std::vector<int> counts;
+    counts.reserve(means.size());
     for (const SweepMean& mean : means)
         counts.push_back(scenarioAt(plan, mean.values).cluster.workers);
     if (!counts.empty() && plan.setups.empty())

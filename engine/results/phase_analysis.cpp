@@ -33,6 +33,7 @@ double averageOf(const std::vector<double>& values) {
 
 std::vector<double> computeSecondsPerGradient(const PhaseTotals& totals) {
     std::vector<double> seconds;
+    seconds.reserve(totals.gradients.size());
     for (std::size_t worker = 0; worker < totals.gradients.size(); ++worker)
         seconds.push_back(
             totals.accounts[worker].compute.seconds() / std::max(totals.gradients[worker], 1.0));

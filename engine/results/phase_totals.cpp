@@ -240,8 +240,10 @@ PhaseTotals PhaseTracker::totals(std::size_t phase) const {
         useFinalAccounts(totals);
     countGradients(totals, sums.paces);
     for (Rank server = m_workers; cluster.emulate && server < m_nodes; ++server) {
-        const Time busy = sums.servers[static_cast<std::size_t>(server - m_workers)].busy(
-            *linkOf(cluster, nodeName(server, m_workers)).bandwidthBitsPerS / 8);
+        const double bitsPerS = linkOf(cluster, nodeName(server, m_workers))
+                                    .bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS);
+        const Time busy
+            = sums.servers[static_cast<std::size_t>(server - m_workers)].busy(bitsPerS / 8);
         totals.serverLinkBusy = std::max(totals.serverLinkBusy, busy);
         NodeAccount& account = totals.accounts[static_cast<std::size_t>(server)];
         // The part of a server's wait in which its link is receiving.

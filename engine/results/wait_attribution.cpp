@@ -38,6 +38,7 @@ void chargeAs(BlameMatrix& blame, const Blame& total, const std::vector<Blame>& 
     if (pattern.empty())
         return charge(blame, total);
     std::vector<Time> weights;
+    weights.reserve(pattern.size());
     for (const Blame& entry : pattern)
         weights.push_back(entry.waited);
     const std::vector<Time> parts = dividedAs(total.waited, weights);

@@ -26,12 +26,12 @@ std::vector<Scenario> settingsOverTime(const Scenario& scenario) {
     states.front().changes.clear();
     for (const std::size_t index : orderOfChanges(scenario)) {
         const PlannedChange& change = scenario.changes[index];
-        Scenario next = states.back();
         try {
-            next = withUncheckedSettings(next, {change.path + '=' + change.value});
+            states.push_back(
+                withUncheckedSettings(states.back(), {change.path + '=' + change.value}));
         } catch (const ScenarioError&) { // validate() reports it; a run would ignore the change
+            states.push_back(states.back());
         }
-        states.push_back(std::move(next));
     }
     return states;
 }

@@ -25,11 +25,15 @@ bool isOverWorkers(const SweepPlan& plan, const std::string& column) {
         && (column == workerSpeedupColumn || (column == speedupColumn && !comparesKinds));
 }
 
+int workerCount(const std::string& value) {
+    return static_cast<int>(std::strtod(value.c_str(), nullptr));
+}
+
 /// `means` must not be empty.
 std::string fewestWorkersValue(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     const std::size_t axis = axisIndex(plan, "cluster.workers").value_or(0);
     return std::ranges::min_element(means, {}, [&](const SweepMean& mean) {
-        return std::atoi(mean.values[axis].c_str());
+        return workerCount(mean.values[axis]);
     })->values[axis];
 }
 
@@ -83,7 +87,7 @@ std::optional<int> baselineWorkers(
     const SweepPlan& plan, const std::vector<SweepMean>& means, const std::string& column) {
     if (means.empty() || !isOverWorkers(plan, column))
         return std::nullopt;
-    return std::atoi(fewestWorkersValue(plan, means).c_str());
+    return workerCount(fewestWorkersValue(plan, means));
 }
 
 } // namespace ringside

@@ -64,6 +64,7 @@ double medianBatchSeconds(const Scenario& scenario, double computeSeconds) {
     }
     ComputeTimes times(steady, 0);
     std::vector<double> seconds;
+    seconds.reserve(static_cast<std::size_t>(cluster.workers));
     for (Rank worker = 0; worker < cluster.workers; ++worker)
         seconds.push_back(times.of(worker, 0).seconds());
     std::ranges::sort(seconds);

@@ -16,6 +16,7 @@
 #include <array>
 #include <cmath>
 #include <fstream>
+#include <stdexcept>
 
 using namespace ringside;
 
@@ -30,6 +31,12 @@ Scenario builtIn(std::string_view name) {
 
 EpochEstimate estimate(const Scenario& scenario) {
     return estimateEpoch(modelInput(scenario, samples, 0));
+}
+
+Scenario variantOf(const Scenario& scenario, ArchitectureKind kind, int workers) {
+    if (auto variant = scalingVariant(scenario, kind, workers))
+        return *variant;
+    throw std::invalid_argument("the architecture does not allow this number of workers");
 }
 
 Scenario randomScenario(QRandomGenerator& random) {
@@ -158,7 +165,7 @@ private slots:
         Scenario scenario = builtIn("first-run");
         scenario.cluster.stragglers = {{.worker = 0, .factor = 3}, {.worker = 3, .factor = 2}};
         const auto stragglersAt = [&](int workers) {
-            return scalingVariant(scenario, ArchitectureKind::Ring, workers)->cluster.stragglers;
+            return variantOf(scenario, ArchitectureKind::Ring, workers).cluster.stragglers;
         };
         QVERIFY(stragglersAt(1).empty());
         QVERIFY(stragglersAt(3) == std::vector{scenario.cluster.stragglers[0]});
@@ -182,7 +189,7 @@ private slots:
                 for (const Scenario& scenario : {straggling, listed, table})
                     for (const int workers : {1, 4, 8}) {
                         const EpochEstimate found
-                            = estimate(*scalingVariant(scenario, ArchitectureKind::Ring, workers));
+                            = estimate(variantOf(scenario, ArchitectureKind::Ring, workers));
                         QVERIFY(
                             std::abs(found.scalingEfficiency * found.stepSeconds - 0.02) < 1e-6);
                     }
@@ -217,7 +224,7 @@ private slots:
         scenario.training.epochs = 1;
         for (const Architecture& row : catalog())
             if (!splitsModel(row.kind)) {
-                const EpochEstimate found = estimate(*scalingVariant(scenario, row.kind, 65));
+                const EpochEstimate found = estimate(variantOf(scenario, row.kind, 65));
                 QVERIFY2(found.source == EstimateSource::Simulation, row.id.data());
             }
     }

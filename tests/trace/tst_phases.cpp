@@ -51,6 +51,7 @@ private slots:
             changeAt(4, ChangeAction::Restart, 2)};
         const PhaseList phases({}, changes);
         std::vector<std::size_t> counts;
+        counts.reserve(phases.size());
         for (std::size_t phase = 0; phase < phases.size(); ++phase)
             counts.push_back(phases[phase].disruptions.size());
         QCOMPARE(counts, (std::vector<std::size_t>{0, 1, 2, 1, 0}));

@@ -208,6 +208,7 @@ Figure epochHistoryFigure(const ShownPhase& shown, const Measurements& measureme
         return figure;
     }
     std::vector<EpochComparison> phases;
+    phases.reserve(store.phases().size());
     for (std::size_t index = 0; index < store.phases().size(); ++index)
         phases.emplace_back(store, *run, store.phases()[index], measurements);
     const ArchitectureKind kind = store.scenario().architecture.kind;
