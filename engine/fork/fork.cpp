@@ -5,12 +5,14 @@
 #include "engine/fork/fork_weights.h"
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
+#include "engine/scenario/planned_changes.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/strategies/optimizer.h"
 #include "engine/trace/setting_changes.h"
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <set>
 
 namespace ringside {
@@ -50,6 +52,25 @@ std::vector<PlannedFault> faultsFrom(const std::vector<PlannedFault>& faults, St
     }
     before.insert(before.end(), after.begin(), after.end());
     return before;
+}
+
+/// Changes before the fork become initial settings, so that a fork's own settings replace them.
+/// Later planned changes are timed from the fork.
+Scenario withChangesFrom(Scenario parent, const ForkSource& source) {
+    std::vector<ChangeEvent> before = source.changes;
+    std::erase_if(before, [&](const ChangeEvent& change) { return change.at > source.at; });
+    repeatChanges(parent, before);
+    const auto isPast = [&](const PlannedChange& change) {
+        return Time::fromSeconds(change.clusterS) <= source.at;
+    };
+    std::vector<PlannedChange> later = parent.changes;
+    std::erase_if(later, isPast);
+    std::erase_if(parent.changes, std::not_fn(isPast));
+    parent = settingsOverTime(parent).back();
+    for (PlannedChange& change : later)
+        change.clusterS -= source.at.seconds();
+    parent.changes = std::move(later);
+    return parent;
 }
 
 void requireRound(const ForkSource& source, Step round) {
@@ -214,11 +235,7 @@ Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGo
         throw FileError("Cannot fork: " + change + ". Restore the data, or start a new run.");
     Scenario parent = source.scenario;
     parent.faults = faultsFrom(parent.faults, request.round, source.at);
-    std::vector<ChangeEvent> before = source.changes;
-    std::erase_if(before, [&](const ChangeEvent& change) { return change.at > source.at; });
-    repeatChanges(parent, before);
-    for (PlannedChange& change : parent.changes) // what has changed is so from the beginning
-        change.clusterS = std::max(0.0, change.clusterS - source.at.seconds());
+    parent = withChangesFrom(std::move(parent), source);
     Fork fork;
     if (request.applySettings)
         fork.scenario = request.applySettings(parent);

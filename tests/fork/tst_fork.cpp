@@ -173,6 +173,19 @@ private slots:
         QCOMPARE(rest.end.weightsSha256, whole.end.weightsSha256);
     }
 
+    void itsSettingsReplaceAnEarlierChange() {
+        Scenario planned = smallScenario(ArchitectureKind::Ring), plain = planned;
+        planned.changes = {{1e-6, "cluster.latency_s", "0.02"}};
+        record(planned, path("planned"));
+        record(plain, path("plain"));
+        const auto secondsAfter = [&](const char* parent, const char* fork) {
+            const ForkRequest request{
+                path(parent).toStdString(), 5, {"cluster.latency_s=0.001"}, {}};
+            return record(prepareFork(request), path(fork)).end.cluster.seconds();
+        };
+        QCOMPARE(secondsAfter("planned", "first"), secondsAfter("plain", "second"));
+    }
+
     /// What has changed before the fork is so from its beginning, the rest comes when it would
     /// have.
     void changesKeepTheirPlace() {
@@ -180,11 +193,10 @@ private slots:
         scenario.changes = {{1e-6, "cluster.latency_s", "0.002"}, {1000, "cluster.loss", "0.1"}};
         const RunResult whole = record(scenario, path("whole"));
         const Fork fork = prepareFork({path("whole").toStdString(), 5, {}, {}});
-        QCOMPARE(fork.scenario.changes.size(), 2U);
-        QCOMPARE(fork.scenario.changes[0].clusterS, 0.0);
-        QCOMPARE(fork.scenario.changes[0].path, std::string("cluster.latency_s"));
+        QCOMPARE(fork.scenario.cluster.latencyS, 0.002);
+        QCOMPARE(fork.scenario.changes.size(), 1U);
         QVERIFY(
-            fork.scenario.changes[1].clusterS < 1000 && fork.scenario.changes[1].clusterS > 900);
+            fork.scenario.changes[0].clusterS < 1000 && fork.scenario.changes[0].clusterS > 900);
         QCOMPARE(fork.start.origin.changes, std::string());
         QCOMPARE(record(fork, path("fork")).end.weightsSha256, whole.end.weightsSha256);
     }

@@ -116,17 +116,16 @@ QString remedyDetail(const Advised& row) {
     if ((scenario.model.transformer || row.remedy == Remedy::Architecture)
         && memoryExcess(scenario))
         return AdviceText::tr("does not fit into GPU memory");
+    const bool linksDiffer = rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty();
     switch (row.remedy) {
     case Remedy::Servers:
         return AdviceText::tr("%1 servers, one shard each").arg(scenario.architecture.servers);
     case Remedy::Bandwidth:
-        return rackCount(scenario.cluster) > 1
-            ? AdviceText::tr("on all links")
-            : rateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
+        return linksDiffer ? AdviceText::tr("on all links")
+                           : rateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
     case Remedy::Latency:
-        return rackCount(scenario.cluster) > 1
-            ? AdviceText::tr("on all links")
-            : durationText(headlineSpeed(scenario.cluster).latencyS);
+        return linksDiffer ? AdviceText::tr("on all links")
+                           : durationText(headlineSpeed(scenario.cluster).latencyS);
     case Remedy::SteadyLinks:
         return AdviceText::tr("no jitter or packet loss");
     case Remedy::Processors:

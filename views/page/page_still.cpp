@@ -10,6 +10,7 @@
 #include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
+#include <map>
 
 namespace ringside {
 
@@ -35,16 +36,43 @@ double loopShare(const LensClock& clock, Time t) {
     return 0.97 * clock.screenAt(t) / std::max(clock.duration(), 1e-9);
 }
 
-/// Changes the fill of its element with a node's state. `ink` selects a card's or its text's.
-std::string stateFills(
-    const std::vector<StateEvent>& states, const LensClock& clock, Ink ActivityStyle::*ink) {
+/// When a node starts each of its activities. A waiting server is receiving while data arrives.
+std::vector<std::pair<Time, Activity>> activitiesOf(
+    const RoundSlice& slice, Rank rank, bool isServer) {
+    const std::vector<StateEvent>& states = slice.states[std::size_t(rank)];
+    std::map<Time, int> arrivals; // the change in the number of arriving messages
+    for (const StateEvent& state : states)
+        arrivals.try_emplace(state.at, 0);
+    for (const MessageEvent& message : slice.messages)
+        if (isServer && message.to == rank && !info(message.kind).control) {
+            ++arrivals[message.firstBit];
+            --arrivals[message.delivered];
+        }
+    std::vector<std::pair<Time, Activity>> activities;
+    int arriving = 0;
+    for (const auto& [at, change] : arrivals) {
+        arriving += change;
+        const auto next = std::ranges::upper_bound(states, at, {}, &StateEvent::at);
+        if (next == states.begin() || at > slice.round.end)
+            continue;
+        NodeFrame node{.state = std::prev(next)->state};
+        node.server = isServer;
+        node.communicating = arriving > 0;
+        if (activities.empty() || activities.back().second != node.activity())
+            activities.emplace_back(at, node.activity());
+    }
+    return activities;
+}
+
+/// Changes the fill of its element with a node's activity. `ink` selects a card's or its text's.
+std::string stateFills(const std::vector<std::pair<Time, Activity>>& activities,
+    const LensClock& clock, Ink ActivityStyle::*ink) {
     constexpr std::size_t maxChanges = 40;
     std::string values, times;
-    for (std::size_t i = 0; i < std::min(states.size(), maxChanges); ++i) {
+    for (std::size_t i = 0; i < std::min(activities.size(), maxChanges); ++i) {
         const char* const separator = i == 0 ? "" : ";";
-        values += separator
-            + stillColor(activityStyle(NodeFrame{.state = states[i].state}.activity()).*ink);
-        times += separator + digits(i == 0 ? 0 : loopShare(clock, states[i].at));
+        values += separator + stillColor(activityStyle(activities[i].second).*ink);
+        times += separator + digits(i == 0 ? 0 : loopShare(clock, activities[i].first));
     }
     return "<animate attributeName=\"fill\" calcMode=\"discrete\" values=\"" + values
         + "\" keyTimes=\"" + times + "\" dur=\"" + digits(clock.duration())
@@ -84,12 +112,13 @@ std::string cardsMarkup(const RoundSlice& slice, const StageLayout& layout) {
     std::string markup;
     for (std::size_t node = 0; node < std::min(layout.cards.size(), slice.states.size()); ++node) {
         const QRectF& box = layout.cards[node].rect;
+        const auto activities = activitiesOf(slice, Rank(node), Rank(node) >= layout.workers);
         markup += "<rect rx=\"8\" x=\"" + digits(box.x()) + "\" y=\"" + digits(box.y())
             + "\" width=\"" + digits(box.width()) + "\" height=\"" + digits(box.height()) + "\">"
-            + stateFills(slice.states[node], clock, &ActivityStyle::fill) + "</rect><text x=\""
+            + stateFills(activities, clock, &ActivityStyle::fill) + "</rect><text x=\""
             + digits(box.center().x()) + "\" y=\"" + digits(box.center().y() + 4) + "\">"
             + escaped(shortName(Rank(node), layout.workers))
-            + stateFills(slice.states[node], clock, &ActivityStyle::text) + "</text>";
+            + stateFills(activities, clock, &ActivityStyle::text) + "</text>";
     }
     return markup;
 }
