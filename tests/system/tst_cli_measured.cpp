@@ -56,21 +56,36 @@ void CliMeasured::aGradientTakesItsProcessorTime() {
     }
 }
 
-/// Without emulation, worker 1 really takes 200 ms longer per step. No simulation knows this host's
-/// network, so the result says whom the other worker waited for, and no more.
+/// Without emulation, the operating system stops one worker for nine tenths of the time. No
+/// simulation knows this host's network, so the result says whom the other worker waited for, and
+/// no more.
 void CliMeasured::aSlowedWorkerIsNamedWithoutACause() {
-    const CallResult result = m_cli.call({"run", "first-run", "--set", "cluster.emulate=false",
-        "--set", R"(cluster.compute={"kind":"measured"})", "--set", "cluster.workers=2", "--set",
-        "training.steps=10", "--set",
-        R"(cluster.stragglers=[{"kind":"fixed","worker":1,"delay_s":0.2}])", "--json"});
-    QVERIFY2(result.code == 0, result.error);
-    const QJsonObject verdict = result.json()["verdict"].toObject();
+    const auto process = m_cli.start({"run", "first-run", "--set", "cluster.emulate=false", "--set",
+        R"(cluster.compute={"kind":"measured"})", "--set", "cluster.workers=2", "--set",
+        "model.layers=[196,512,512,10]", "--set", "training.batch=2000", "--set",
+        "training.epochs=12", "--record", "slowed.ringside", "--control"});
+    QVERIFY(awaitState(*process, "running"));
+    const QList<qint64> nodes = nodesOf(process->processId());
+    QCOMPARE(nodes.size(), 2);
+    while (sendSignal(nodes.back(), SIGSTOP) && process->state() == QProcess::Running) {
+        QTest::qWait(45);
+        sendSignal(nodes.back(), SIGCONT);
+        QTest::qWait(5);
+    }
+    sendSignal(nodes.back(), SIGCONT);
+    QCOMPARE(ended(*process).code, 0);
+    const QJsonObject result = m_cli.call(words("inspect slowed.ringside --json")).json();
+    const QJsonArray workers = result["nodes"].toArray();
+    const int slowed = workers[1]["compute_s"].toDouble() > workers[0]["compute_s"].toDouble();
+    const QJsonObject verdict = result["verdict"].toObject();
     QCOMPARE(verdict["kind"].toString(), "observed");
     QVERIFY(verdict["cost_s"].isNull());
-    QVERIFY2(verdict["text"].toString().contains("They wait mostly for worker 1"),
-        qPrintable(verdict["text"].toString()));
-    const QJsonObject other = result.json()["nodes"].toArray().first().toObject();
-    QVERIFY(other["wait_s"].toDouble() > 1);
+    const QString text = verdict["text"].toString();
+    QVERIFY2(
+        text.contains(QString("They wait mostly for worker %1").arg(slowed)), qPrintable(text));
+    qInfo("%s", qPrintable(text));
+    const QJsonObject other = workers[1 - slowed].toObject();
+    QVERIFY(other["wait_s"].toDouble() > other["compute_s"].toDouble());
     QCOMPARE(other["wait_by_cause_s"].toObject()["U"].toDouble(), other["wait_s"].toDouble());
 }
 
