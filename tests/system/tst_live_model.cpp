@@ -69,8 +69,8 @@ private slots:
             "Estimate: 1.35 s emulated, 1.35 s predicted (+0.0 %)");
         session.finishNow();
         QVERIFY(awaitPoints("ring, emulated", 1));
-        QVERIFY(points("ring, live").isEmpty());
         QVERIFY(awaitIdle());
+        QVERIFY(awaitPoints("ring, live", 0));
     }
 
     void oneButtonFillsTheChart() {
@@ -84,8 +84,9 @@ private slots:
         m_window->findChild<QAction*>("scalingRuns")->trigger();
         for (const char* name : {"ring", "parameter server", "peer to peer"})
             QVERIFY2(awaitPoints(QString(name) + ", emulated", 3), name);
-        QCOMPARE(points("ring, emulated").front(), QPointF(1, 8));
-        QCOMPARE(points("ring, predicted").front(), QPointF(1, 8));
+        // A lone worker is not the straggler: 200 steps of 20 ms.
+        QCOMPARE(points("ring, emulated").front(), QPointF(1, 4));
+        QCOMPARE(points("ring, predicted").front(), QPointF(1, 4));
         QVERIFY(awaitPoints("parameter server, simulated", 8));
         QCOMPARE(points("parameter server, simulated")[2], points("parameter server, emulated")[2]);
     }
