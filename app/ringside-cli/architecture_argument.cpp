@@ -6,7 +6,8 @@
 #include "app/ringside-cli/transformer_output.h"
 #include "engine/catalog/architecture_words.h"
 #include "engine/compare/scenario_differences.h"
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation_draft.h"
+#include "engine/scenario/compute_times.h"
 #include "engine/scenario/nearest_name.h"
 #include "engine/scenario/scenario_json.h"
 #include "engine/scenario/split_validation.h"
@@ -41,6 +42,12 @@ void printAdaptation(const Scenario& before, const Adaptation& adaptation) {
             + reasonText(adjustment.reason));
     for (const AdaptationReason note : adaptation.notes)
         say(std::string("note: ") + reasonText(note));
+}
+
+void noteUnscaledBatch(const Scenario& before, const Scenario& after) {
+    if (after.training.batch != before.training.batch
+        && after.cluster.compute == before.cluster.compute && hasFixedTimePerBatch(after))
+        say(std::string("note: ") + reasonText(AdaptationReason::UnscaledCompute));
 }
 
 /// Names --architecture in the refusal if that would make the scenario valid.
@@ -101,8 +108,12 @@ Scenario ArchitectureArgument::appliedTo(
     if (!chosen && own.model.transformer && own.architecture == scenario.architecture
         && own.cluster.workers != scenario.cluster.workers && !hasValidSplit(own))
         chosen = own.architecture.kind;
-    if (!chosen)
-        return strictly(own, scenario.architecture.kind, assignments);
+    if (!chosen) {
+        own = strictly(own, scenario.architecture.kind, assignments);
+        if (!namesPath(assignedPaths(assignments), "cluster.compute"))
+            noteUnscaledBatch(scenario, own);
+        return own;
+    }
     if (assigns(assignments, "architecture.kind") && own.architecture.kind != *chosen)
         throw ScenarioError(
             "--architecture", "contradicts --set architecture.kind; use one of the two");
@@ -112,6 +123,9 @@ Scenario ArchitectureArgument::appliedTo(
     if (!adaptation.errors.empty())
         throw ScenarioError(adaptation.errors);
     const Scenario adapted = checkedScenario(adaptation.scenario);
+    if (!namesPath(kept, "cluster.compute")
+        && std::ranges::count(adaptation.notes, AdaptationReason::UnscaledCompute) == 0)
+        noteUnscaledBatch(scenario, adapted);
     if (kind())
         printAdaptation(own, adaptation);
     else

@@ -37,7 +37,8 @@ Task<> directAllreduce(Node& node, Vector gradient, std::span<float> sum, Tag);
 /// the parameters), in 2((w-1) W/(wB) + alpha). Summed in rank order: the same bits on every
 /// replica, and the same as peer to peer. Source: arXiv 1909.02061, section on peer to peer, as
 /// its reviews report it.
-Task<> shardedAllreduce(Node& node, Vector gradient, Vector sum, Step step);
+/// Chunk j of bucket k travels as part k w + j.
+Task<> shardedAllreduce(Node& node, Vector gradient, Vector sum, Step step, int bucket = 0);
 
 /// Sums `gradient` over all workers, in place: in exchange k every rank swaps the whole vector with
 /// rank xor 2^k and adds. floor(log2 w) exchanges of alpha + W/B; when w is no power of two, the

@@ -57,6 +57,23 @@ void Node::signal(Rank to, const Tag& tag) {
         nic(to).signal(packetFor(to, tag, {0}));
 }
 
+void Node::noteAt(const Tag& tag, Time due) {
+    Alarm& alarm = m_alarms.emplace_back();
+    alarm.node = this;
+    alarm.tag = tag;
+    m_setup.loop.at(due, Order::Other, rank(), &alarm);
+}
+
+void Node::Alarm::fire(Time, std::uint64_t) {
+    Node& owner = *node;
+    if (owner.keeps(this))
+        return;
+    const Tag due = tag;
+    owner.m_alarms.remove_if([this](const Alarm& alarm) { return &alarm == this; });
+    if (!owner.m_dead)
+        owner.note(due);
+}
+
 void Node::announce(Rank to, const Tag& tag, Time due) {
     m_setup.wire.appear(packetFor(to, tag, {0}), due);
 }

@@ -67,6 +67,8 @@ public:
 
     /// A message to another activity of this node, there at once.
     void note(const Tag& tag) { m_inbox.deliver(packetFor(rank(), tag, {0})); }
+    /// The same at a later time, after the computations that end then.
+    void noteAt(const Tag&, Time due);
     /// A message that appears at its receiver (this node too) at `due`, as the last thing of that
     /// instant, without any network; only in virtual time.
     void announce(Rank to, const Tag&, Time due);
@@ -198,6 +200,12 @@ private:
         void fire(Time at, std::uint64_t) override;
     };
 
+    struct Alarm final : EventTarget {
+        Node* node = nullptr;
+        Tag tag;
+        void fire(Time at, std::uint64_t) override;
+    };
+
     static Task<> watch(Node& node, Task<> task);
     Packet* packetFor(Rank to, const Tag&, Bytes size);
     void throwIfFailed() const;
@@ -243,6 +251,7 @@ private:
     Time m_heardByNobody; ///< between processes
     std::deque<Ticket> m_tickets; ///< pool with stable addresses
     std::vector<Ticket*> m_freeTickets;
+    std::list<Alarm> m_alarms; ///< those that have not fired
     LastCompute m_lastCompute, m_compute; ///< the second may lack pieces
     std::function<void(Step)> m_onWork;
     std::function<void(const Remark&)> m_onGivingUp;

@@ -26,7 +26,7 @@ bool mayBeStopped(const Scenario& scenario) {
 }
 
 bool mayOvertake(const ArchitectureSettings& a) {
-    return stepsOverlap(a) && a.transmit == Transmit::FirstLayersFirst;
+    return stepsOverlap(a) && a.transmit != Transmit::InOrder;
 }
 
 std::unique_ptr<CoupledWire> coupledWire(const GenerationSetup& setup, Coupling& coupling) {

@@ -5,6 +5,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/model_adaptation.h"
 #include "engine/scenario/steady_state.h"
+#include "engine/scenario/stragglers.h"
 #include "engine/scenario/validate.h"
 #include "engine/scenario/worker_count.h"
 
@@ -191,6 +192,17 @@ void countEpochsInSamples(AdaptationDraft& draft) {
             AdaptationReason::StepsPerWorker);
 }
 
+/// With random or measured compute times no two workers are equally fast, so the window is no help.
+void openActivationWindow(AdaptationDraft& draft) {
+    Scenario& scenario = draft.scenario();
+    Scenario base = scenario;
+    base.cluster.stragglers.clear();
+    if (isEager(draft.kind()) && scenario.cluster.emulate && !scenario.architecture.activationS
+        && scenario.cluster.compute.kind != ComputeKind::Measured && !computeTimesVary(base))
+        draft.set("architecture.activation_window", scenario.architecture.activationWindow, true,
+            AdaptationReason::OnlyStragglersLate);
+}
+
 /// Linear scaling divides an asynchronous server's learning rate by the workers, which matches the
 /// unscaled rate of a mean gradient.
 void keepUpdateSize(AdaptationDraft& draft) {
@@ -243,8 +255,10 @@ Adaptation adaptWith(const Scenario& requested, ArchitectureKind kind,
         draft.set("architecture.quorum", quorum,
             std::clamp(scenario.cluster.workers - 1, 1, quorum), AdaptationReason::Quorum);
     if (scope == AdaptationScope::Full
-        || (scope == AdaptationScope::Comparison && familyOf(kind) != familyOf(own)))
+        || (scope == AdaptationScope::Comparison && familyOf(kind) != familyOf(own))) {
         countEpochsInSamples(draft);
+        openActivationWindow(draft);
+    }
     if (scope != AdaptationScope::Options)
         keepUpdateSize(draft);
     if (scope == AdaptationScope::Full)

@@ -35,6 +35,7 @@ enum class AdaptationReason : std::uint8_t {
     UpdateSize,
     Quorum,
     SteadyState,
+    OnlyStragglersLate,
     // Only in notes.
     OneLevel,
     NotSplit,

@@ -148,13 +148,13 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
         "Split the weights into equal shards, or assign whole tensors to the servers round-robin."}
         .with(when::ps),
     Field{"overlap", &ArchitectureSettings::overlap, "Overlap",
-        "Sends gradient buckets during the backward pass. The ring and peer-to-peer architectures "
-        "can also keep sending during the next forward pass, where each layer waits only for its "
-        "own allreduce."}
+        "Sends gradient buckets during the backward pass. The parameter server, peer to peer and "
+        "the ring can also keep sending during the next forward pass, where each layer waits only "
+        "for its own new weights."}
         .with(when::overlapping),
     Field{"transmit", &ArchitectureSettings::transmit, "Send order",
-        "Queued messages are sent in FIFO order or by priority. Priority goes to the first layers, "
-        "because the next forward pass needs them first."}
+        "Queued messages are sent in FIFO order, or by the priority of their layer: the first "
+        "layers, which the next forward pass needs first, the smallest or the largest."}
         .with(when::acrossSteps),
     Field{"buckets", &ArchitectureSettings::buckets, "Buckets",
         "Splits the gradient into buckets, either by layer or into equal parts. You can also list "
@@ -258,8 +258,13 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
         .with(when::eager),
     Field{"activation_s", &ArchitectureSettings::activationS, "Activation",
         "Simulated time needed to notify the workers that an eager-SGD round has started. Their "
-        "gradients are collected after this delay. Real runs ignore it.",
+        "gradients are collected after this delay. Only in simulation.",
         {0, 60, Unit::Seconds}}
+        .with(when::eager),
+    Field{"activation_window", &ArchitectureSettings::activationWindow, "Activation window",
+        "Workers receive a round's result at slightly different times. With this setting, a worker "
+        "that started later may finish its gradient before it joins the next round, so that only "
+        "slower workers are late. The window's length follows from the links."}
         .with(when::eager),
     Field{"barrier_each_round", &ArchitectureSettings::barrierEachRound, "Barrier after each round",
         "All workers synchronize at a barrier after each round."}

@@ -18,7 +18,7 @@ constexpr Architecture architectureRows[]{
         .shortName = "parameter server",
         .family = Family::ParameterServer,
         .topology = Topology::Star,
-        .features = OverlapsBuckets | Compresses,
+        .features = OverlapsBuckets | OverlapsSteps | Compresses,
         .summary = "Workers pull the weights from the servers and push their gradients back. Each "
                    "server updates its shard when all gradients have arrived.",
         .traffic = "W",
@@ -48,6 +48,7 @@ constexpr Architecture architectureRows[]{
         .shortName = "peer, sharded",
         .family = Family::Allreduce,
         .topology = Topology::Mesh,
+        .features = OverlapsBuckets,
         .summary = "Each worker reduces one chunk of the gradient and sends the result directly to "
                    "all others.",
         .traffic = "2(w-1)/w W",

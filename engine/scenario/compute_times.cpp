@@ -212,4 +212,22 @@ void multiplyTimes(ComputeSettings& compute, double factor) {
             seconds *= factor;
 }
 
+bool hasFixedTimePerBatch(const Scenario& scenario) {
+    const ComputeKind kind = scenario.cluster.compute.kind;
+    return kind != ComputeKind::Measured && kind != ComputeKind::PerSample
+        && scenario.cluster.emulate && !scenario.model.transformer
+        && !(scenario.python && scenario.python->trace);
+}
+
+Scenario withScaledBatch(Scenario scenario, int batch) {
+    constexpr double picoseconds = 1e12; // rounding to the clock's unit makes scaling reversible
+    if (ComputeSettings& compute = scenario.cluster.compute; hasFixedTimePerBatch(scenario)) {
+        multiplyTimes(compute, static_cast<double>(batch) / scenario.training.batch);
+        for (double* seconds : {&compute.seconds, &compute.lowS, &compute.highS, &compute.meanS})
+            *seconds = std::round(*seconds * picoseconds) / picoseconds;
+    }
+    scenario.training.batch = batch;
+    return scenario;
+}
+
 } // namespace ringside

@@ -37,5 +37,9 @@ private:
 
 /// All its times as many times as long.
 void multiplyTimes(ComputeSettings&, double factor);
+/// Whether the scenario states its compute time per batch, so that a larger batch costs no time.
+bool hasFixedTimePerBatch(const Scenario&);
+/// The scenario with another batch size and the same compute time per sample.
+Scenario withScaledBatch(Scenario, int batch);
 
 } // namespace ringside

@@ -2,6 +2,10 @@
 #include "engine/scenario/model_units.h"
 #include "engine/scenario/architectures.h"
 
+#include <algorithm>
+#include <functional>
+#include <numeric>
+
 namespace ringside {
 
 namespace {
@@ -90,6 +94,20 @@ std::vector<ModelUnit> unitsOf(const Scenario& scenario) {
     if (shardsState(a.kind) && a.zeroStage == 1)
         return {wholeModel(scenario.model.layers)};
     return a.units.listed.empty() ? layersOf(scenario.model.layers) : listedUnits(scenario);
+}
+
+std::vector<std::int16_t> sendPriorities(std::span<const ModelUnit> units, Transmit transmit) {
+    std::vector<std::size_t> order(units.size());
+    std::iota(order.begin(), order.end(), 0);
+    const auto size = [&](std::size_t unit) { return units[unit].fraction; };
+    if (transmit == Transmit::SmallestFirst)
+        std::ranges::stable_sort(order, std::less(), size);
+    else if (transmit == Transmit::LargestFirst)
+        std::ranges::stable_sort(order, std::greater(), size);
+    std::vector<std::int16_t> priorities(units.size());
+    for (std::size_t place = 0; transmit != Transmit::InOrder && place < order.size(); ++place)
+        priorities[order[place]] = static_cast<std::int16_t>(place);
+    return priorities;
 }
 
 } // namespace ringside

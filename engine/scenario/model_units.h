@@ -3,6 +3,7 @@
 
 #include "engine/scenario/scenario.h"
 
+#include <span>
 #include <vector>
 
 namespace ringside {
@@ -32,5 +33,8 @@ std::vector<ModelUnit> layersOf(const std::vector<int>& widths);
 /// another. Of a list each
 /// layer belongs to the unit in which its middle lies: who computes needs whole layers.
 std::vector<ModelUnit> unitsOf(const Scenario&);
+/// The send priority of each unit; 0 is the highest. Of two equally large units, the earlier one
+/// goes first.
+std::vector<std::int16_t> sendPriorities(std::span<const ModelUnit>, Transmit);
 
 } // namespace ringside

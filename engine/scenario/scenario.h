@@ -86,6 +86,7 @@ struct ArchitectureSettings {
     Collective collective = Collective::Ring;
     std::optional<double>
         activationS; ///< "activation_s": snapshot so long after the trigger; simulation only
+    bool activationWindow = false; ///< see activation_window.h
     bool barrierEachRound = false;
     int fullRoundEvery = 0; ///< K: round r with (r+1) mod K = 0 waits for everybody; 0 = never
     int streakLimit

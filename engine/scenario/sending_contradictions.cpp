@@ -6,6 +6,7 @@
 #include "engine/scenario/object_reader.h"
 #include "engine/scenario/validate.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace ringside {
@@ -44,17 +45,22 @@ void compareTransmit(FaultList& faults, const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
     if (!stepsOverlap(a) || a.transmit == Transmit::InOrder)
         return;
+    const std::string order = '"' + std::string(textOf(a.transmit)) + '"';
     if (scenario.cluster.sharing == Sharing::Fifo)
         faults.add("architecture.transmit",
-            "\"first_layers_first\" works only if messages are split into packets. Set "
-            "cluster.sharing to \"fair\", or choose another send order");
+            order
+                + " works only if messages are split into packets. Set "
+                  "cluster.sharing to \"fair\", or choose another send order");
     const std::size_t units = unitsOf(scenario).size();
-    const auto workers = static_cast<std::size_t>(scenario.cluster.workers);
-    if (topologyOf(a.kind) == Topology::Mesh && units * workers > mostQueues)
+    const auto peers
+        = static_cast<std::size_t>(std::max(scenario.cluster.workers, serverCount(scenario)));
+    if (topologyOf(a.kind) != Topology::Ring && units * peers > mostQueues)
         faults.add("architecture.transmit",
-            "there are too many units (weight groups) for \"first_layers_first\" with p2p: units "
-            "times workers must be at most 60,000, got "
-                + std::to_string(units * workers));
+            "there are too many units (weight groups) for " + order + " with "
+                + std::string(textOf(a.kind))
+                + ": units "
+                  "times workers must be at most 60,000, got "
+                + std::to_string(units * peers));
 }
 
 /// The units are all of the model, and all of the work.

@@ -44,7 +44,7 @@ enum class Quota : std::uint8_t { PerWorker, Shared };
 /// step, or also while the next step begins, each layer as soon as its own sum is there.
 enum class Overlap : std::uint8_t { None, WithinStep, AcrossSteps };
 /// What leaves first of all that waits in a network interface.
-enum class Transmit : std::uint8_t { InOrder, FirstLayersFirst };
+enum class Transmit : std::uint8_t { InOrder, FirstLayersFirst, SmallestFirst, LargestFirst };
 /// What of a gradient is sent: all, the entries of largest magnitude, signs, or steps of a 254th.
 enum class Compression : std::uint8_t { None, TopK, Sign, Int8 };
 enum class Mix : std::uint8_t { CombineThenAdapt, AdaptThenCombine };

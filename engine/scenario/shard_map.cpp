@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/shard_map.h"
 
+#include "engine/scenario/architectures.h"
+
 #include <algorithm>
 
 namespace ringside {
@@ -85,6 +87,9 @@ ShardMap::ShardMap(const Scenario& scenario)
     const bool even = scenario.architecture.placement == Placement::Even;
     const int servers = scenario.architecture.servers;
     std::vector<Bucket> buckets = bucketsOf(scenario);
+    if (stepsOverlap(scenario.architecture) && hasServers(scenario.architecture.kind))
+        for (const ModelUnit& unit : unitsOf(scenario))
+            buckets.insert(buckets.begin(), Bucket{unit});
     if (buckets.empty())
         buckets.push_back({{0, parameters, 1}, 1, 0});
     m_buckets = static_cast<int>(buckets.size());

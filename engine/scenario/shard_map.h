@@ -21,6 +21,7 @@ struct Parcel {
 };
 
 /// Which parameters each server keeps, and how pushes are cut into buckets (one without overlap).
+/// With overlap across steps the buckets are the units, the last one first.
 /// even: contiguous shares of whole parameters, the first (parameters mod S) one longer.
 /// whole_variables: weight matrices in layer order, then biases, dealt round-robin, as TensorFlow's
 /// replica_device_setter does. Where the scenario states W, sizes are shares of that.

@@ -60,8 +60,9 @@ constexpr Word<ModelSync> modelSyncWords[]{
 constexpr Word<Quota> quotaWords[]{{"per_worker", Quota::PerWorker}, {"shared", Quota::Shared}};
 constexpr Word<Overlap> overlapWords[]{{"none", Overlap::None},
     {"within_step", Overlap::WithinStep}, {"across_steps", Overlap::AcrossSteps}};
-constexpr Word<Transmit> transmitWords[]{
-    {"in_order", Transmit::InOrder}, {"first_layers_first", Transmit::FirstLayersFirst}};
+constexpr Word<Transmit> transmitWords[]{{"in_order", Transmit::InOrder},
+    {"first_layers_first", Transmit::FirstLayersFirst}, {"smallest_first", Transmit::SmallestFirst},
+    {"largest_first", Transmit::LargestFirst}};
 constexpr Word<Compression> compressionWords[]{{"none", Compression::None},
     {"top-k", Compression::TopK}, {"sign", Compression::Sign}, {"int8", Compression::Int8}};
 constexpr Word<Deal> dealWords[]{{"shuffled", Deal::Shuffled}, {"by_class", Deal::ByClass}};

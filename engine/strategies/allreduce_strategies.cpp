@@ -43,7 +43,8 @@ const AllreduceStrategy& allreduceStrategy(ArchitectureKind kind) {
                 [](Node& node, Replica& replica, Step step) {
                     return shardedAllreduce(node, replica.gradient(), replica.sumVector(), step);
                 },
-            .inPlace = false},
+            .inPlace = false,
+            .overlapped = trainP2pOverlapped},
         {.kind = ArchitectureKind::RecursiveDoubling,
             .messages = {Exchange},
             .allreduce =

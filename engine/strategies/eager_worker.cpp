@@ -16,6 +16,7 @@ EagerWorker::EagerWorker(
     , m_settings(scenario.architecture)
     , m_watch(scenario)
     , m_trigger(node, members, m_watch, scenario)
+    , m_window(node, scenario, replica.plan())
     , m_buffer(scenario.architecture.lateGradient,
           replica.trains() ? static_cast<std::size_t>(replica.parameters()) : 0)
     , m_delivery(node)
@@ -33,7 +34,14 @@ EagerWorker::EagerWorker(
         m_clean.emplace(static_cast<std::size_t>(replica.parameters()), node.workers());
 }
 
+Work EagerWorker::gradientWork(bool onResult) {
+    if (onResult)
+        m_window.beginGradient(m_round);
+    return m_replica.gradientWork(m_round, m_started++);
+}
+
 Step EagerWorker::gradientReady() {
+    m_window.endGradient(m_round);
     m_replica.requireFinite(m_round);
     const bool late = m_round < m_taken;
     if (m_clean)

@@ -7,6 +7,7 @@
 #include "engine/strategies/replica.h"
 #include "engine/strategies/round_trigger.h"
 #include "engine/strategies/send_buffer.h"
+#include "engine/strategies/window_timer.h"
 
 #include <deque>
 
@@ -24,6 +25,7 @@ public:
     Step rounds() const { return m_rounds; }
     bool over() const { return m_applied >= rounds(); }
     RoundTrigger& trigger() { return m_trigger; }
+    WindowTimer& window() { return m_window; }
     Membership& members() { return m_members; }
     /// Some have died or were started anew, and the others go on: what this worker waits for is
     /// asked for anew.
@@ -34,8 +36,9 @@ public:
     /// Waits for the weights of a worker that lives, if this process was started anew.
     Task<> receiveState();
 
-    /// The next gradient, for the round that this worker works for.
-    Work gradientWork() { return m_replica.gradientWork(m_round, m_started++); }
+    /// The next gradient, for the round that this worker works for. `onResult`: it begins as the
+    /// previous round's result arrives, and not in the middle of a round.
+    Work gradientWork(bool onResult);
     /// The gradient is ready: puts it into the send buffer, arrives where the policy says so, and
     /// returns the round whose result the worker waits for. Throws NotFinite.
     Step gradientReady();
@@ -88,6 +91,7 @@ private:
     ArchitectureSettings m_settings;
     RoundWatch m_watch;
     RoundTrigger m_trigger;
+    WindowTimer m_window;
     SendBuffer m_buffer;
     Node::Notice m_delivery;
     std::size_t m_values; ///< of the gradients in a sum

@@ -62,8 +62,13 @@ void Participant::setChanges(const std::vector<LiveChange>& changes) {
     m_node.forgetNetworkChanges();
     if (conditions())
         conditions()->forgetChanges();
-    if (m_eager)
+    if (m_eager) {
         m_eager->trigger().forgetChanges();
+        m_eager->window().forgetChanges();
+        for (const LiveChange& change : changes)
+            if (change.network)
+                m_eager->window().setLinks(change.at, change.scenario);
+    }
     for (const LiveChange& change : changes)
         if (change.network)
             m_node.changeNetwork(change.at, change.network);
@@ -139,6 +144,9 @@ void Participant::start() {
     case Family::Allreduce:
         return m_node.spawn(trainWithAllreduce(m_node, *m_replica));
     case Family::ParameterServer:
+        if (stepsOverlap(m_settings))
+            return m_node.spawn(m_shard ? serveAcrossSteps(m_node, *m_shard)
+                                        : trainAcrossSteps(m_node, *m_replica));
         if (m_shard)
             return m_node.spawn(servePs(m_node, *m_shard));
         return m_node.spawn(m_replica->buckets().empty() ? trainPs(m_node, *m_replica)

@@ -22,11 +22,13 @@ Task<> trainCompressed(Node&, Replica&);
 Task<> trainRingOverlapped(Node&, Replica&);
 Task<> trainP2pOverlapped(Node&, Replica&);
 Task<> trainPsOverlapped(Node&, Replica&);
-/// Ring and peer to peer with steps that overlap: unit by unit the gradient leaves when its
-/// backward pass is over, and the next forward pass of a unit waits for the sum of that unit alone.
+/// Overlap across steps: unit by unit the gradient leaves when its backward pass is over, and the
+/// next forward pass of a unit waits for the new weights of that unit alone.
 /// The weights are those of the synchronous step. Source of sending first layers first: Jayarajan
 /// et al., MLSys 2019 (arXiv 1905.03960).
 Task<> trainAcrossSteps(Node&, Replica&);
+/// Its parameter server: updates a unit as soon as all workers have pushed it, and sends it back.
+Task<> serveAcrossSteps(Node&, Shard&);
 /// Fully sharded (ZeRO-3, FSDP): every worker keeps a share of the model; unit by unit the weights
 /// are gathered, used and thrown away, and the gradient is added up where its share is kept.
 /// Source: Rajbhandari et al., SC 2020 (arXiv 1910.02054).

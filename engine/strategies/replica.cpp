@@ -314,7 +314,7 @@ void Replica::tell(Step step, int unit, UnitWork work) const {
         .step = step,
         .work = work,
         .unit = unit,
-        .own = {(1 + optimizerStateRatio(m_scenario)) * size},
+        .own = {(1 + (m_node.servers() > 0 ? 0 : optimizerStateRatio(m_scenario))) * size},
         .weights = {},
         .gradient = {size}});
 }

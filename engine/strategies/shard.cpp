@@ -14,7 +14,8 @@ Shard::Shard(Node& node, const Scenario& scenario, const RunPlan& plan, bool tra
     , m_trains(trains)
     , m_map(scenario)
     , m_optimizer(scenario.training)
-    , m_pushes(static_cast<std::size_t>(node.workers())) {
+    , m_pushes(static_cast<std::size_t>(node.workers()))
+    , m_priorities(sendPriorities(unitsOf(scenario), scenario.architecture.transmit)) {
     if (!trains)
         return;
     m_weights = ownPart(firstWeights(scenario, plan), 1);
@@ -57,6 +58,29 @@ Work Shard::updateWork(Step step) {
     return work;
 }
 
+Shard::UnitUpdate Shard::nextUnitUpdate(Step step) {
+    UnitUpdate update{.work = updateWork(step),
+        .bucket = m_queuedUnits.front().front().part() / m_node.servers()};
+    for (Message& push : m_queuedUnits.front()) {
+        update.senders.push_back(push.from());
+        keep(std::move(push));
+    }
+    m_queuedUnits.pop_front();
+    m_bucket = update.bucket;
+    update.work.duration = Time::fromSeconds(update.work.duration.seconds()
+        * m_map.push(index(), update.bucket).size.value / m_map.whole(index()).size.value);
+    return update;
+}
+
+std::vector<float> Shard::weightsOf(int bucket) const {
+    std::vector<float> weights;
+    for (const Parcel::Range& range : m_map.push(index(), bucket).ranges)
+        if (m_trains)
+            weights.insert(weights.end(), m_weights.begin() + range.local,
+                m_weights.begin() + range.local + range.count);
+    return weights;
+}
+
 void Shard::add(const Message& push) {
     if (!m_trains)
         return;
@@ -81,9 +105,19 @@ void Shard::run() {
             add(part);
         parts.clear();
     }
-    m_optimizer.update(m_weights, m_sum,
-        effectiveLearningRate(m_scenario, m_step + m_plan.origin(), m_plan.stepsPerEpoch),
-        m_node.workers());
+    const double rate
+        = effectiveLearningRate(m_scenario, m_step + m_plan.origin(), m_plan.stepsPerEpoch);
+    if (!m_bucket)
+        return m_optimizer.update(m_weights, m_sum, rate, m_node.workers());
+    for (const Parcel::Range& range : m_map.push(index(), *m_bucket).ranges) {
+        const auto part = [&](std::vector<float>& values) {
+            return std::span(values).subspan(
+                static_cast<std::size_t>(range.local), static_cast<std::size_t>(range.count));
+        };
+        if (m_trains)
+            m_optimizer.updatePart(range.local, part(m_weights), part(m_sum),
+                {rate, static_cast<double>(m_node.workers()), m_step});
+    }
 }
 
 void Shard::done(Step step) {

@@ -4,6 +4,8 @@
 #include "engine/scenario/shard_map.h"
 #include "engine/strategies/replica.h"
 
+#include <deque>
+
 namespace ringside {
 
 /// One server's share of the weights, its ranges one after another, and what it needs to update
@@ -21,6 +23,18 @@ public:
     void keep(Message push);
     /// The update with all pushes kept, as work for Node::compute.
     Work updateWork(Step step);
+    /// Overlap across steps: all workers' pushes of one unit, in order of arrival. Units are
+    /// updated in the order in which they are queued.
+    void queueUnit(std::vector<Message> pushes) { m_queuedUnits.push_back(std::move(pushes)); }
+    struct UnitUpdate {
+        Work work; ///< for Node::compute; takes the unit's share of the update time
+        int bucket = 0;
+        std::vector<Rank> senders; ///< in order of arrival
+    };
+    UnitUpdate nextUnitUpdate(Step step);
+    /// This server's part of a unit's weights, and its send priority.
+    std::vector<float> weightsOf(int bucket) const;
+    std::int16_t priorityOf(int bucket) const { return m_priorities.rbegin()[bucket]; }
     /// Writes its optimizer state to its positions in that of the whole model.
     void addVelocity(std::span<float> whole) const;
     /// Hands out the weights where an evaluation is due.
@@ -41,6 +55,9 @@ private:
     std::vector<float> m_unpacked; ///< a push that came compressed
     std::vector<std::vector<Message>> m_pushes; ///< by rank
     Step m_step = 0;
+    std::vector<std::int16_t> m_priorities; ///< by unit
+    std::deque<std::vector<Message>> m_queuedUnits;
+    std::optional<int> m_bucket; ///< of the update in progress; none: the whole shard
 };
 
 } // namespace ringside

@@ -35,6 +35,7 @@ Task<> contribute(Node& node, EagerWorker& worker, Collective collective) {
             co_await worker.trigger().activation().next();
         if (worker.members().dismissed())
             break;
+        co_await worker.window().passed(round);
         while (worker.members().halted())
             co_await worker.members().change().next();
         worker.members().beginStep(round);
@@ -73,12 +74,13 @@ Task<> trainEager(Node& node, EagerWorker& worker, const ArchitectureSettings& s
         node.spawn(countArrivals(node, worker));
     node.spawn(contribute(node, worker, settings.collective));
     co_await worker.receiveState();
-    while (!worker.delivered(worker.rounds() - 1)) {
-        const bool computed = co_await node.compute(worker.gradientWork());
+    for (bool waits = true; !worker.delivered(worker.rounds() - 1);) {
+        const bool computed
+            = co_await node.compute(worker.gradientWork(waits || settings.barrierEachRound));
         if (!computed)
             break;
         const Step round = worker.gradientReady();
-        const bool waits = !worker.delivered(round);
+        waits = !worker.delivered(round);
         co_await applyResults(node, worker, settings.modelSync);
         while (!worker.delivered(round)) {
             // Who joined an open round late may be the one whom all others meet at a

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/allreduce.h"
+#include "engine/scenario/architectures.h"
 #include "engine/strategies/overlap.h"
 #include "engine/strategies/programs.h"
 
@@ -8,8 +9,11 @@ namespace ringside {
 namespace {
 Task<> exchange(Node& node, Replica& replica, Step step, int k) {
     const Bucket& bucket = replica.buckets()[static_cast<std::size_t>(k)];
-    co_await directAllreduce(node, replica.gradient(bucket), replica.sum(bucket).values(),
-        {MessageKind::Gradient, step, k});
+    if (!hasFeature(replica.settings().kind, BuffersAllGradients))
+        co_await shardedAllreduce(node, replica.gradient(bucket), replica.sum(bucket), step, k);
+    else
+        co_await directAllreduce(node, replica.gradient(bucket), replica.sum(bucket).values(),
+            {MessageKind::Gradient, step, k});
 }
 } // namespace
 

@@ -22,6 +22,7 @@ struct Exchange {
     int times = 0; ///< left
     BytesPerSecond rate{};
     Time latency{};
+    int priority = 0;
 };
 
 /// Around the ring: 2(w-1) times a chunk, each when the one before is in. Peer to peer: once, the
@@ -51,11 +52,12 @@ Exchange exchangeOf(ArchitectureKind kind, const Constants& c, const ModelUnit& 
 class Link {
 public:
     Link(ArchitectureKind kind, const Constants& c, double computing)
-        : m_constants(c)
-        , m_in(c.units.size()) {
+        : m_in(c.units.size()) {
+        const std::vector<std::int16_t> priorities = sendPriorities(c.units, c.transmit);
         for (std::size_t unit = c.units.size(); unit-- > 0;) {
             m_computed += Time::fromSeconds(c.units[unit].backward * computing);
             m_exchanges.push_back(exchangeOf(kind, c, c.units[unit], m_computed));
+            m_exchanges.back().priority = priorities[unit];
         }
         std::ranges::reverse(m_exchanges);
         while (sendSegment()) { }
@@ -65,12 +67,13 @@ public:
     Time busy() const { return m_busy; } ///< something is under way
 
 private:
-    /// Of all that may leave now the lowest unit, or what may for the longest time; else what will
-    /// first. Null: all is sent.
+    /// Of all that may leave now, the one with the highest priority, or else the longest wait. If
+    /// none may, the one that will be first. Null: all is sent.
     Exchange* choose() {
         const auto goesBefore = [&](const Exchange& one, const Exchange& other) {
             const bool bothWait = one.ready <= m_now && other.ready <= m_now;
-            return one.ready < other.ready && !(bothWait && m_constants.firstLayersFirst);
+            return bothWait && one.priority != other.priority ? one.priority < other.priority
+                                                              : one.ready < other.ready;
         };
         Exchange* chosen = nullptr;
         for (Exchange& one : m_exchanges)
@@ -96,7 +99,6 @@ private:
         return true;
     }
 
-    const Constants& m_constants;
     std::vector<Exchange> m_exchanges; ///< by unit
     std::vector<Time> m_in;
     Time m_now, m_until, m_computed, m_busy;

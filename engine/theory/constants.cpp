@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/equations.h"
 
+#include "engine/scenario/activation_window.h"
 #include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/compressed_size.h"
@@ -142,7 +143,8 @@ Constants constantsOf(
     constants.allreduceTable = allreduceTableInUse(scenario);
     constants.period = scenario.architecture.period;
     constants.overlap = scenario.architecture.overlap != Overlap::None;
-    constants.firstLayersFirst = scenario.architecture.transmit == Transmit::FirstLayersFirst;
+    constants.transmit = scenario.architecture.transmit;
+    constants.activationWindow = activationWindowSeconds(scenario);
     constants.stepsPerEpoch = stepsPerEpoch(scenario, samples);
     constants.wholeParameters = cluster.gradientBytes ? 0 : parameterCount(scenario.model.layers);
     constants.quorum = scenario.architecture.quorum;

@@ -40,6 +40,14 @@ Corrected eagerRound(ArchitectureKind kind, const Constants& c) {
     const int hops = std::bit_width(static_cast<unsigned>(c.workers - 1));
     add(result.latencySeconds, "K ceil(log2 w) alpha",
         "notifying all workers that the round has started (upper bound)", hops * c.latency);
+    // Nobody waits beyond the normal compute time, so the window is free unless a round starts
+    // sooner.
+    if (const double window = std::min(c.activationWindow, c.computeSeconds - trigger.seconds);
+        window > 1e-12)
+        add(result.latencySeconds, "K t_w",
+            "activation window: workers that are still computing delay their contributions (upper "
+            "bound)",
+            window);
     if (triggerOf(kind) == Trigger::Quorum)
         add(result.latencySeconds, "K alpha",
             "each worker reports that it is ready, so the quorum can be counted", c.latency);

@@ -93,14 +93,14 @@ Notes serverNotes(const Constants& c) {
 }
 
 std::string_view serverAssumption(const Constants& c) {
-    if (workersDiffer(c) && (c.servers > 1 || !c.buckets.empty()))
+    if (workersDiffer(c) && (c.servers > 1 || c.overlap))
         return "The formula assumes that the straggler sends its gradient after all others have "
                "been sent. This holds with one server and no overlap.";
     return commonStepAssumption(c);
 }
 
 bool serverRunIsExact(const Constants& c) {
-    return c.racks == 1 && serverFormIsExact(c) && c.buckets.empty()
+    return c.racks == 1 && serverFormIsExact(c) && c.buckets.empty() && c.units.empty()
         && (c.compressedBytes == 0 || c.servers == 1);
 }
 

@@ -24,6 +24,8 @@ Corrected peerShards(const Constants& c) {
         sum.add(Part::Communication, "K (w-1) W/(w B)",
             "allgather: each worker sends its summed chunk to all others", phase);
         sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
+        addOverlap(sum, ArchitectureKind::P2pSharded, c,
+            (static_cast<double>(c.buckets.size()) - 1) * 2 * c.latency);
     }
     addLateness(sum, c);
     return sum.take();
@@ -155,9 +157,8 @@ constexpr Formulas formulaRows[]{
         .corrected = peerToPeer,
         .printed = printedPeerToPeer,
         .printedFlaw
-        = "We take Eqs. 16-18 of arXiv 1909.02061 to mean that a worker sends 1/w of its "
-          "gradient per step, at bandwidth B/(2(w-1)). In practice, it sends the full "
-          "gradient to all other workers.",
+        = "Eqs. 16-18 of arXiv 1909.02061 describe an exchange of chunks (p2p-sharded). Here, each "
+          "worker sends its full gradient to all others.",
         .bytesPerStep = [](const Constants& c) { return (c.workers - 1) * sentGradientBytes(c); },
         .chunks = unchunked,
         .bucketSeconds
@@ -168,9 +169,13 @@ constexpr Formulas formulaRows[]{
     {
         .kind = ArchitectureKind::P2pSharded,
         .corrected = peerShards,
+        .printed = printedPeerToPeer,
         .printedFlaw
-        = "Eqs. 16-18 of arXiv 1909.02061 may describe this architecture, but they appear to "
-          "ignore how many messages are sent.",
+        = "Eqs. 16-18 of arXiv 1909.02061 describe this architecture. They omit only the latency.",
+        .bucketSeconds =
+            [](const Constants& c, double bytes) {
+                return 2 * ((c.workers - 1) * bytes / (c.workers * c.bandwidth) + c.latency);
+            },
     },
     {
         .kind = ArchitectureKind::Ring,

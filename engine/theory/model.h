@@ -49,13 +49,15 @@ struct Constants {
         = 0; ///< shares of W are whole parameters of this many; 0 = real numbers
     int quorum = 1; ///< Q (eager-quorum)
     bool doubling = false; ///< the eager kinds' collective is recursive doubling
+    double activationWindow = 0; ///< eager-SGD: its length, see activation_window.h
     bool sharedQuota = false; ///< ps-async: an epoch is K w pushes of whoever comes
     bool computeVaries = false; ///< compute times change from step to step
     std::vector<double> readySeconds; ///< expected, by place: see order_statistics.h
     std::vector<double> workerSeconds; ///< mean of each worker, by rank
     std::vector<Bucket> buckets; ///< overlap (ring, p2p, the push of ps); empty = none
     std::vector<ModelUnit> units; ///< of a sharded model, and of steps that overlap; else none
-    bool firstLayersFirst = false; ///< steps that overlap: what leaves first of all that waits
+    Transmit transmit
+        = Transmit::InOrder; ///< steps that overlap: what leaves first of all that waits
     int optimizerSlots = 0; ///< floats of optimizer state per parameter
     double optimizerStateRatio = 0; ///< size of the optimizer state in units of W
     int zeroStage = 3; ///< of a sharded model

@@ -23,6 +23,23 @@ double pushesIn(const Constants& c, double first, double end) {
     return in;
 }
 
+/// Overlap across steps. A server's link receives the pushes of one unit after the other, and at
+/// the same time sends the new weights in that order.
+Overlapped pushesAndPulls(const Constants& c) {
+    const double share = c.largestShare > 0 ? c.largestShare : 1.0 / c.servers;
+    const double oneWay = std::max(1.0, c.workers * share) * c.modelBytes / c.bandwidth;
+    std::vector<double> pulled(c.units.size());
+    double computed = 0, in = 0, out = 0;
+    for (std::size_t unit = c.units.size(); unit-- > 0;) {
+        computed += c.units[unit].backward * c.computeSeconds;
+        in = std::max(in, computed) + c.units[unit].fraction * oneWay;
+        pulled[unit] = out = std::max(out, in) + c.units[unit].fraction * oneWay;
+    }
+    for (std::size_t unit = 0; unit < c.units.size(); ++unit)
+        computed = std::max(computed, pulled[unit]) + c.units[unit].forward * c.computeSeconds;
+    return {2 * oneWay, 2 * oneWay + c.computeSeconds - computed};
+}
+
 } // namespace
 
 double ringAllreduceSeconds(const Constants& c, double bufferBytes) {
@@ -34,7 +51,7 @@ double ringAllreduceSeconds(const Constants& c, double bufferBytes) {
 Overlapped overlappedPush(const Constants& c) {
     Overlapped result;
     if (c.buckets.empty())
-        return result;
+        return c.units.empty() ? result : pushesAndPulls(c);
     const bool uneven = c.largestShare > 0;
     const double share = uneven ? c.largestShare : 1.0 / c.servers;
     result.exchange = std::max(1.0, c.workers * share) * c.modelBytes / c.bandwidth;
@@ -73,7 +90,7 @@ Overlapped overlapped(ArchitectureKind kind, const Constants& c) {
 }
 
 void addOverlap(Sum& sum, ArchitectureKind kind, const Constants& c, double extraLatency) {
-    if (c.buckets.empty())
+    if (c.buckets.empty() && !overlapsSteps(kind, c))
         return;
     if (constexpr double rounding = 1e-13; extraLatency > rounding)
         sum.add(Part::Latency, "K (G-1) n alpha",
@@ -81,7 +98,9 @@ void addOverlap(Sum& sum, ArchitectureKind kind, const Constants& c, double extr
             "times",
             extraLatency);
     sum.add(Part::Communication, "-K h",
-        "overlapping communication with the backward pass saves time h per step",
+        c.buckets.empty()
+            ? "overlapping communication with both passes saves time h per step"
+            : "overlapping communication with the backward pass saves time h per step",
         -overlapped(kind, c).hidden);
 }
 

@@ -26,7 +26,10 @@ Notes notesOf(const Formulas& formulas, const Constants& c) {
                            "all batches of a step.");
     if (!c.buckets.empty())
         notes.emplace_back(formulas.bucketNote);
-    if (overlapsSteps(formulas.kind, c))
+    if (overlapsSteps(formulas.kind, c) && hasServers(formulas.kind))
+        notes.emplace_back("The time h saved by overlap assumes that layers are sent in the order "
+                           "of the backward pass.");
+    else if (overlapsSteps(formulas.kind, c))
         notes.emplace_back(
             "The step time T has no closed form, so Ringside computes it message by "
             "message for one link. T is exact if all workers and links are identical.");

@@ -164,13 +164,15 @@ private slots:
         QCOMPARE(faultOf({"architecture.kind=ps", overlap}), QString());
         QVERIFY(faultOf({"architecture.kind=recursive-doubling", overlap})
                     .startsWith("architecture.overlap: \"within_step\" is available with ps, "
-                                "p2p, ring, sharded, hierarchical and gossip"));
+                                "p2p, p2p-sharded, ring, sharded, hierarchical and gossip"));
         const char* across = "architecture.overlap=across_steps";
         QCOMPARE(faultOf({"architecture.transmit=first_layers_first", across}), QString());
-        for (const char* kind : {"architecture.kind=ps", "architecture.kind=recursive-doubling"})
-            QVERIFY(faultOf({kind, across})
-                        .startsWith("architecture.overlap: \"across_steps\" is available with p2p "
-                                    "and ring"));
+        for (const char* kind :
+            {"architecture.kind=p2p-sharded", "architecture.kind=recursive-doubling"})
+            QVERIFY(
+                faultOf({kind, across})
+                    .startsWith("architecture.overlap: \"across_steps\" is available with ps, p2p "
+                                "and ring"));
         QVERIFY(
             faultOf({"architecture.transmit=first_layers_first", across, "cluster.sharing=fifo"})
                 .startsWith("architecture.transmit: "));

@@ -65,6 +65,7 @@ Scenario randomScenario(std::uint64_t number) {
         cluster.stragglers.push_back({.kind = StragglerKind::LinearSkew, .stepS = 0.003});
     scenario.training.batch = 100;
     scenario.training.steps = static_cast<Step>(1 + random.below(24));
+    a.activationWindow = random.below(2) == 0;
     return scenario;
 }
 

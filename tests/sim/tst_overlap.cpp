@@ -79,7 +79,8 @@ private slots:
         QTest::addColumn<int>("kind");
         QTest::addColumn<int>("workers");
         QTest::addColumn<int>("buckets");
-        for (const ArchitectureKind kind : {ArchitectureKind::Ring, ArchitectureKind::P2p})
+        for (const ArchitectureKind kind :
+            {ArchitectureKind::Ring, ArchitectureKind::P2p, ArchitectureKind::P2pSharded})
             for (const int workers : {1, 2, 3, 4, 8})
                 for (const int buckets : {0, 1, 2, 4, 8, 37})
                     QTest::addRow("%d w=%d G=%d", static_cast<int>(kind), workers, buckets)

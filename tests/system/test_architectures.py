@@ -173,11 +173,39 @@ class Sweeps(Case):
     def test_the_published_equations_are_too_optimistic(self):
         self.cli("sweep paper-models --out s")
         rows = self.rows("s/sweep.csv")
-        self.assertEqual(len(rows), 35)
+        self.assertEqual(len(rows), 42)
         for row in rows:
             self.assertNear(float(row["epoch_s"]), float(row["model_epoch_s"]), 0.01)
-            if row["workers"] == "7":
+            if row["workers"] == "7" and row["architecture"] != "p2p-sharded":
                 self.assertLess(float(row["printed_epoch_s"]), 0.95 * float(row["epoch_s"]))
+        last = {row["architecture"]: row for row in rows}
+        self.assertNear(float(last["p2p-sharded"]["printed_epoch_s"]), float(last["p2p-sharded"]["epoch_s"]), 0.005)
+        self.assertNear(float(last["p2p-sharded"]["epoch_s"]), float(last["ring"]["epoch_s"]), 0.02)
+
+    def test_a_streak_grows_with_the_run_but_no_update_is_delayed_longer(self):
+        self.cli("sweep paper-streaks --repeat 1 --vary architecture.kind=eager-solo --out s")
+        rows = self.rows("s/sweep.csv")
+        self.assertEqual(len(rows), 5)
+        for row in rows:
+            self.assertEqual(row["longest_late_streak"], row["training.steps"])
+            self.assertIn(row["largest_staleness"], ("3", "4"))  # the straggler is 3 times slower
+
+    def test_a_batch_at_a_fixed_time_is_named(self):
+        done = self.cli("sweep first-run --simulate --vary batch=25,50 --out s")
+        self.assertIn("same compute time per batch", done.stdout)
+        self.assertIn("its compute time did not", self.cli("predict first-run --set batch=50").stderr)
+        self.assertEqual(self.cli("predict first-run --set batch=50 --set compute.seconds=0.04").stderr, "")
+
+    def test_a_sweep_without_the_activation_window_resumes_without_it(self):
+        command = "sweep one-slow-worker --architecture eager-solo --simulate --set epochs=1 --vary workers=4,6 --out s"
+        self.cli(command + " --set activation_window=false")
+        description = self.folder / "s/sweep.json"
+        plan = json.loads(description.read_text())
+        del plan["scenario"]["architecture"]["activation_window"]  # as an earlier release wrote it
+        description.write_text(json.dumps(plan))
+        self.assertNotIn("activation_window", self.cli(command + " --resume --repeat 2").stderr)
+        self.assertEqual(len(self.rows("s/sweep.csv")), 4)
+        self.assertIn("adjusted architecture.activation_window", self.cli(command + "2").stderr)
 
     def test_solo_has_the_reported_speedups(self):
         text = self.cli("sweep paper-eager --repeat 1 --set epochs=12 --out s").stdout

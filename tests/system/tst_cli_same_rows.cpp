@@ -251,8 +251,19 @@ void TestCliSameRows::runEqualsSimulation_data() {
         add(qPrintable(QString("allreduce table, ") + variant),
             {QString("architecture.") + variant, "cluster.segment_bytes=null", uneven,
                 R"(cluster.allreduce_table={"workers":4,"rows":[[3000,0.002],[60000,0.0001]]})"});
-    for (const char* kind : {"ring", "p2p"})
-        for (const char* transmit : {"in_order", "first_layers_first"})
+    add("sharded peers overlapped",
+        {"architecture.kind=p2p-sharded", "architecture.overlap=within_step", uneven});
+    add("two servers across steps",
+        {"architecture.kind=ps", "architecture.servers=2", "architecture.overlap=across_steps",
+            "architecture.transmit=largest_first", "architecture.update_s=0.001", uneven});
+    for (const char* latency : {"0", "0.002"})
+        add(qPrintable(QString("activation window, latency %1").arg(latency)),
+            {"architecture.kind=eager-solo", "architecture.activation_window=true",
+                "cluster.workers=5", QString("cluster.latency_s=") + latency, slow});
+    add("activation window, random times",
+        {"architecture.kind=eager-majority", "architecture.activation_window=true", uneven});
+    for (const char* kind : {"ring", "p2p", "ps"})
+        for (const char* transmit : {"in_order", "first_layers_first", "smallest_first"})
             add(qPrintable(QString("%1 across steps, %2").arg(kind, transmit)),
                 {QString("architecture.kind=") + kind, "architecture.overlap=across_steps",
                     QString("architecture.transmit=") + transmit, uneven, stragglers,

@@ -341,17 +341,17 @@ void ChartColumn::draw(ChartKind kind) {
     for (const RunToCompare& run : m_choice.compared)
         if (!curves.empty())
             curves.push_back(run.architecture);
-    const ChartData data{m_session.scenario(), ofThisSetup ? m_session.store() : noRun,
+    const ChartData input{m_session.scenario(), ofThisSetup ? m_session.store() : noRun,
         m_measurements, ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step, true};
-    Figure figure = makeFigure(kind, data, m_choice);
+    Figure figure = makeFigure(kind, input, m_choice);
     Figure whole = figure;
     if (kind == ChartKind::EpochTime) {
         endAtLastRun(whole);
         figure.title = chartTitle(kind); // the header has no room for more
         figure.subtitle.clear();
         labelPoints(figure, m_session.scenario());
-        if (const QString readout
-            = epochReadout({data.store, data.totals, data.store.phaseOf(m_step)}, m_measurements);
+        if (const QString readout = epochReadout(
+                {input.store, input.totals, input.store.phaseOf(m_step)}, m_measurements);
             !readout.isEmpty())
             figure.note = readout;
     }
@@ -360,7 +360,7 @@ void ChartColumn::draw(ChartKind kind) {
         shortenEpochHistory(figure);
     if (kind == ChartKind::Waiting && !shown->isEnlarged() && !figure.bars.rows.isEmpty()) {
         figure = withoutCauses(figure);
-        showServerLinks(figure.bars, data.totals->phases[data.store.phaseOf(m_step)]);
+        showServerLinks(figure.bars, input.totals->phases[input.store.phaseOf(m_step)]);
     }
     shown->setWhole(whole);
     shown->setFigure(figure);

@@ -156,13 +156,12 @@ private slots:
         QCOMPARE(slow[0].worker, 3);
     }
 
-    /// Worker 1 joins each allreduce one latency after its initiator, and so finishes it later.
+    /// Without an activation window, worker 1 joins each allreduce one latency after its initiator.
     void healthyLateWorkerGetsItsReason() {
         ShownRun run(cluster(ArchitectureKind::EagerSolo));
         run.stage.setMoment(run.store.rounds()[30].lastArrival + Time::fromSeconds(0.001), {});
-        QCOMPARE(run.stage.frame().nodes[1].role,
-            QString("not slow: %1 behind").arg(durationText(1e-4)));
-        QVERIFY(run.stage.factsOf(1).contains("Not a straggler: this worker computes"));
+        QCOMPARE(
+            run.stage.frame().nodes[1].role, QString("started %1 later").arg(durationText(1e-4)));
     }
 
     void videoShowsEagerLabels() {

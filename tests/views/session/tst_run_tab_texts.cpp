@@ -138,7 +138,7 @@ QString defectOf(const QString& text, bool straggler) {
     static const QRegularExpression part(R"((?<![\d.])(\d+) of (\d+)(?![\d.]))");
     static const QRegularExpression invalid(R"((^|[\s(])[-−]\d|\b(nan|inf)\b|%L?\d)");
     static const QRegularExpression blame(R"(straggler|× slower|slowest)");
-    static const QRegularExpression harmless("Not a straggler|as counted by the slowest worker");
+    static const QRegularExpression harmless("as counted by the slowest worker");
     for (const QRegularExpressionMatch& match : share.globalMatch(text))
         if (match.captured(1).toDouble() > 100)
             return "share above 100 %";

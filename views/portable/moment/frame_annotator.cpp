@@ -165,11 +165,6 @@ void FrameAnnotator::explainDelay(NodeFrame& node, Time start, Rank other, Time 
     if (later <= 0 && longer <= 0)
         setLateReason(node, StageText::tr("late: %1 was first").arg(name),
             StageText::tr("Late because %1 started the round first").arg(name));
-    else if (later > 0 && longer <= 0)
-        setLateReason(node, StageText::tr("not slow: %1 behind").arg(delay),
-            StageText::tr("Not a straggler: this worker computes at least as fast as %2, but "
-                          "started %1 later because the previous result reached it later")
-                .arg(delay, name));
     else if (later >= longer)
         setLateReason(node, StageText::tr("started %1 later").arg(delay),
             StageText::tr("Late because this worker started computing %1 later than %2")

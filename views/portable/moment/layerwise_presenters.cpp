@@ -93,11 +93,19 @@ protected:
     }
 };
 
+/// A server's weights of the shown step belong to the exchange of the step before.
+bool isOfExchange(const MessageEvent& message, const RoundSlice& slice) {
+    return !info(message.kind).control
+        && !(message.kind == MessageKind::Weights && message.step == slice.round.step);
+}
+
 /// Steps that overlap: how much of each unit's exchange has come.
 void unitParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
     std::vector<double> all(static_cast<std::size_t>(index.units)), here(all);
     for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
         const MessageEvent& message = slice.messages[i];
+        if (!isOfExchange(message, slice))
+            continue;
         const auto unit = static_cast<std::size_t>(index.unitOf(message));
         all[unit] += message.bytes.value;
         here[unit] += message.bytes.value * elapsedFraction(message.firstBit, message.delivered, t);
@@ -121,8 +129,12 @@ QString overlappingPhase(StageFrame& frame, const RoundSlice& slice, const Slice
     }
     if (!pass || frame.at >= slice.round.end)
         return pass ? StageText::tr("complete") : StageText::tr("computing");
-    frame.step = StageText::tr("%1 of %2 sums").arg(sums).arg(index.units);
-    const QString words = StageText::tr("%1 through %2; allreduce: %3 complete")
+    const bool hasServers = index.servers > 0;
+    frame.step = (hasServers ? StageText::tr("%1 of %2 layers") : StageText::tr("%1 of %2 sums"))
+                     .arg(sums)
+                     .arg(index.units);
+    const QString words = (hasServers ? StageText::tr("%1 through %2; push and pull: %3 complete")
+                                      : StageText::tr("%1 through %2; allreduce: %3 complete"))
                               .arg(workText(pass->work), unitText(*pass, index), frame.step);
     return pass->step > slice.round.step ? StageText::tr("next step: %1").arg(words) : words;
 }
@@ -130,7 +142,8 @@ QString overlappingPhase(StageFrame& frame, const RoundSlice& slice, const Slice
 class OverlappingStepsPresenter : public Presenter {
 public:
     QString label(const MessageEvent& message, const SliceIndex& index) const override {
-        return QStringLiteral("L%1").arg(index.unitOf(message) + 1);
+        return info(message.kind).control ? Presenter::label(message, index)
+                                          : QStringLiteral("L%1").arg(index.unitOf(message) + 1);
     }
     void fillCard(
         NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
@@ -139,6 +152,19 @@ public:
     QString phase(
         StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) const override {
         return overlappingPhase(frame, slice, index);
+    }
+    void describeNode(NodeFrame& node, const NodeTraffic& traffic, const RoundSlice& slice,
+        const SliceIndex& index, Time t) const override {
+        if (!node.server)
+            return Presenter::describeNode(node, traffic, slice, index, t);
+        const bool sends = node.state == NodeState::Send;
+        const std::vector<std::size_t>& moving = sends ? traffic.leaving : traffic.arriving;
+        node.action = activityWord(node.activity());
+        if (node.state == NodeState::Update)
+            node.action = StageText::tr("updating");
+        else if (!moving.empty())
+            node.action = (sends ? StageText::tr("sending %1") : StageText::tr("receiving %1"))
+                              .arg(label(slice.messages[moving.front()], index));
     }
 
 protected:

@@ -69,6 +69,9 @@ QString Presenter::label(const MessageEvent& message, const SliceIndex& index) c
     case MessageKind::Chunk: // with overlap: the chunk's number within its bucket
     case MessageKind::Average:
         return QStringLiteral("c%1").arg(partOf(message) % std::max(1, index.members));
+    case MessageKind::Shard:
+    case MessageKind::Reduced:
+        return QStringLiteral("c%1").arg(partOf(message) % std::max(1, index.workers));
     case MessageKind::Gradient:
         return QStringLiteral("g%1").arg(index.compressed ? message.part : message.from);
     case MessageKind::Weights:

@@ -31,7 +31,8 @@ const Presenter& presenterOf(const Scenario& scenario) {
         return scriptOf(scenario) ? scriptPresenter() : pythonPresenter();
     switch (familyOf(executedKind(scenario))) {
     case Family::ParameterServer:
-        return serverPresenter();
+        return stepsOverlap(scenario.architecture) ? overlappingStepsPresenter()
+                                                   : serverPresenter();
     case Family::AsyncServer:
         return asyncServerPresenter();
     case Family::Sharded:

@@ -78,6 +78,8 @@ struct SliceIndex {
     int nodes() const { return workers + servers; }
     /// Of steps that overlap: which unit's gradient a message has a part of.
     int unitOf(const MessageEvent& message) const {
+        if (units > 0 && servers > 0) // pushes and pulls count from the last unit
+            return std::clamp(units - 1 - message.part / servers, 0, units - 1);
         const int parts = topologyOf(kind) == Topology::Ring ? 2 * workers : 1;
         return units > 0 ? std::clamp(message.part / parts, 0, units - 1) : 0;
     }

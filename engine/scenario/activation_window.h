@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/time.h"
+#include "engine/scenario/scenario.h"
+
+namespace ringside {
+
+/// The longest time for which an eager-SGD worker delays its contribution to finish a gradient: an
+/// upper bound on the interval in which the workers receive the result of one allreduce. 0 without
+/// architecture.activation_window.
+double activationWindowSeconds(const Scenario&);
+
+/// The time of a gradient without stragglers; with random compute times, their mean. A worker's
+/// window closes when it has computed for this long.
+Time normalGradientTime(const Scenario&, double measuredSeconds, Rank worker);
+
+} // namespace ringside
