@@ -125,7 +125,11 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     constexpr double formerDefaultSegment = 262144;
     if (!plan.base.cluster.segmentBytes && stored.base.cluster.segmentBytes == formerDefaultSegment)
         plan.base.cluster.segmentBytes = formerDefaultSegment;
-    plan.base = arguments.architecture.appliedTo(arguments.presets.appliedTo(plan.base), settings);
+    PathSet kept; // --architecture of an earlier release did not choose the activation window
+    if (resumes && !stored.base.architecture.activationWindow)
+        kept.insert("architecture.activation_window");
+    plan.base
+        = arguments.architecture.appliedTo(arguments.presets.appliedTo(plan.base), settings, kept);
     std::set<std::string> given;
     for (const std::string& text : arguments.vary) {
         SweepAxis axis = sweepAxis(text);

@@ -39,6 +39,10 @@ std::vector<std::string> joinedCells(
     return first;
 }
 
+constexpr const char* equationKey
+    = "corrected: the corrected equation.\n"
+      "published: the equation of arXiv 1909.02061, as quoted in reviews or adapted.\n";
+
 std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     TextTable table(
         joinedCells(axisPaths(plan),
@@ -59,9 +63,7 @@ std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& m
                         fixedText(point.samplesPerSecond, 0),
                         fixedText(point.publishedSamplesPerSecond, 0)}));
     }
-    return table.text()
-        + "corrected: the corrected equation.\n"
-          "published: the equation of arXiv 1909.02061, as quoted in reviews or adapted.\n";
+    return table.text() + equationKey;
 }
 
 std::string speedupTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
@@ -78,6 +80,38 @@ std::string speedupTable(const SweepPlan& plan, const std::vector<SweepMean>& me
     return table.text()
         + "speed-up: over the first architecture, with the 95 % confidence interval.\n"
           "reported: arXiv 1908.04207, Figure 10, which counts steps rather than samples.\n";
+}
+
+std::string baselineTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    TextTable table(joinedCells(axisPaths(plan), {"full epoch (s)", "speed-up"}), plan.axes.size());
+    for (const SweepMean& mean : means)
+        table.add(joinedCells(mean.values,
+            {estimateText(mean, "whole_epoch_s", 1, 3), estimateText(mean, speedupColumn, 1, 2)}));
+    return table.text()
+        + "speed-up: over the first architecture, with the 95 % confidence interval.\n";
+}
+
+std::string batchTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    TextTable table(
+        joinedCells(axisPaths(plan), {"epoch (s)", "corrected", "published"}), plan.axes.size());
+    for (const SweepMean& mean : means)
+        table.add(joinedCells(mean.values,
+            {estimateText(mean, "epoch_s", 1, 2), estimateText(mean, "corrected_epoch_s", 1, 2),
+                estimateText(mean, "printed_epoch_s", 1, 2)}));
+    return table.text() + equationKey;
+}
+
+std::string streakTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    TextTable table(
+        joinedCells(axisPaths(plan), {"runs", "late streak", "staleness"}), plan.axes.size());
+    for (const SweepMean& mean : means)
+        table.add(joinedCells(mean.values,
+            {std::to_string(mean.runs()), estimateText(mean, lateStreakColumn, 1, 1),
+                estimateText(mean, stalenessColumn, 1, 1)}));
+    return table.text()
+        + "late streak: the most rounds in a row in which one worker had no fresh gradient.\n"
+          "staleness: the most rounds by which one gradient was delayed.\n"
+          "Values are means over runs; +- gives the 95 % confidence interval.\n";
 }
 
 } // namespace
@@ -104,13 +138,19 @@ static std::string scriptMeansTable(const SweepPlan& plan, const std::vector<Swe
     return table.text() + "step: mean without the first step; wait: total wait time per worker.\n";
 }
 
-std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     if (scriptOf(plan.base))
         return scriptMeansTable(plan, means);
     if (showsPublishedEquations(plan) && !sweepModel(plan).empty())
         return equationTable(plan, means);
     if (plan.base.name == eagerPaperSweep)
         return speedupTable(plan, means);
+    if (plan.base.name == batchPaperSweep)
+        return batchTable(plan, means);
+    if (plan.base.name == baselinePaperSweep)
+        return baselineTable(plan, means);
+    if (plan.base.name == streakPaperSweep)
+        return streakTable(plan, means);
     TextTable table(
         joinedCells(axisPaths(plan),
             {"runs", "step (ms)", "full epoch (s)", "samples/s", "wait (s)", "test accuracy"}),
@@ -144,6 +184,14 @@ std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& mean
             + std::to_string(batches->first) + " and " + std::to_string(batches->second)
             + " samples per step.\n";
     return text;
+}
+
+std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    return resultTable(plan, means)
+        + (variesBatchAtFixedTime(plan)
+                ? "Every batch size has the same compute time per batch. To scale it, set "
+                  "cluster.compute.kind=per_sample and cluster.compute.seconds.\n"
+                : "");
 }
 
 } // namespace ringside

@@ -9,17 +9,29 @@
 
 namespace ringside {
 
-/// The built-in sweeps that repeat the experiments of arXiv 1909.02061 and arXiv 1908.04207.
-inline constexpr std::string_view modelPaperSweep = "paper-models", eagerPaperSweep = "paper-eager";
+/// The built-in sweeps that test the claims of arXiv 1909.02061 and arXiv 1908.04207.
+inline constexpr std::string_view modelPaperSweep
+    = "paper-models",
+    batchPaperSweep = "mini-batch-falsifier", overlapPaperSweep = "paper-overlap",
+    orderPaperSweep = "paper-send-order", eagerPaperSweep = "paper-eager",
+    accuracyPaperSweep = "paper-accuracy", baselinePaperSweep = "paper-baselines",
+    streakPaperSweep = "paper-streaks";
+std::vector<BuiltInSweep> paperSweeps();
+
 inline constexpr std::string_view stragglerDelayPath = "cluster.stragglers[0].delay_s";
 
 /// Whether the sweep's results are shown beside the equations of arXiv 1909.02061.
 inline bool showsPublishedEquations(const SweepPlan& plan) {
-    return plan.base.name == modelPaperSweep;
+    return plan.base.name == modelPaperSweep || plan.base.name == batchPaperSweep;
 }
 
-/// The speed-up over the ring that arXiv 1908.04207 reports for this grid point. nullopt if the
-/// paper has none, or if the point's timing differs from that of the built-in sweep.
+inline bool showsReportedSpeedups(const SweepPlan& plan) {
+    return plan.base.name == eagerPaperSweep || plan.base.name == baselinePaperSweep;
+}
+
+/// The speed-up over the sweep's first architecture that arXiv 1908.04207 reports for this grid
+/// point. nullopt if the paper has none, or if the point's timing differs from that of the built-in
+/// sweep.
 std::optional<double> reportedSpeedup(
     const SweepPlan& plan, const std::vector<std::string>& values);
 

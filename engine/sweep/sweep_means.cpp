@@ -30,7 +30,8 @@ std::size_t columnOf(const std::vector<std::string>& columns, const std::string&
 const std::vector<std::string>& sweepMeanColumns() {
     static const std::vector<std::string> columns{"step_s", "epoch_s", "whole_epoch_s",
         "samples_per_s", "compute_s", "exposed_communication_s", "wait_s", "train_loss",
-        "test_loss", "test_accuracy", "corrected_epoch_s", "samples_processed", "model_epoch_s"};
+        "test_loss", "test_accuracy", "corrected_epoch_s", "samples_processed", "model_epoch_s",
+        "printed_epoch_s", lateStreakColumn, stalenessColumn};
     return columns;
 }
 

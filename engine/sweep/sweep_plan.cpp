@@ -2,6 +2,7 @@
 #include "engine/sweep/sweep_plan.h"
 
 #include "engine/base/whole_range.h"
+#include "engine/scenario/compute_times.h"
 #include "engine/scenario/json_text.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/scenario_json.h"
@@ -218,6 +219,16 @@ Scenario scenarioAt(const SweepPlan& plan, const std::vector<std::string>& value
     } catch (const ScenarioError& error) {
         refuseAt(plan, values, error.faults());
     }
+}
+
+bool variesBatchAtFixedTime(const SweepPlan& plan) {
+    const auto varies = [&](std::string_view prefix) {
+        return std::ranges::any_of(plan.axes, [prefix](const SweepAxis& axis) {
+            return axis.path.starts_with(prefix) && axis.values.size() > 1;
+        });
+    };
+    return varies("training.batch") && !varies("cluster.compute")
+        && hasFixedTimePerBatch(plan.base);
 }
 
 std::vector<SweepPoint> sweepPoints(const SweepPlan& plan, std::vector<SkippedPoint>* skipped) {

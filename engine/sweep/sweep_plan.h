@@ -52,6 +52,9 @@ std::optional<std::size_t> placeOf(const SweepPlan&, std::span<const std::string
 /// The scenario of a grid point with the first seed. Throws ScenarioError.
 Scenario scenarioAt(const SweepPlan&, const std::vector<std::string>& values);
 
+/// Whether the sweep varies the batch size, but not the stated compute time per batch.
+bool variesBatchAtFixedTime(const SweepPlan&);
+
 /// One run of a sweep.
 struct SweepPoint {
     int number = 0; ///< from 1, in the order of the table
@@ -86,6 +89,7 @@ struct BuiltInSweep {
     std::string_view name;
     std::string_view title; ///< a question
     std::string_view text; ///< JSON
+    std::string_view result{}; ///< the column that its chart shows at first; empty = the usual one
 };
 /// The sweeps that ship with the program.
 const std::vector<BuiltInSweep>& builtInSweeps();

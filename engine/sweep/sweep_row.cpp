@@ -77,6 +77,16 @@ void addQuality(std::vector<std::string>& row, const RunResult& result) {
         row.push_back(decimal(value));
 }
 
+void addLateRounds(std::vector<std::string>& row, const RunResult& result) {
+    if (!result.eager)
+        return row.resize(row.size() + 2);
+    std::int64_t longest = 0;
+    for (Rank worker = 0; worker < result.scenario.cluster.workers; ++worker)
+        longest = std::max(longest, result.eager->longestLateStreak(worker));
+    row.push_back(std::to_string(longest));
+    row.push_back(std::to_string(result.eager->largestAge()));
+}
+
 } // namespace
 
 std::vector<std::string> sweepColumns(const SweepPlan& plan) {
@@ -87,7 +97,7 @@ std::vector<std::string> sweepColumns(const SweepPlan& plan) {
     for (const DeprecatedCell& cell : deprecatedRunCells({}))
         columns.emplace_back(cell.column);
     columns.emplace_back("wait_bubble_s"); // last, so that no earlier column moves
-    columns.emplace_back("wait_compute_s");
+    columns.insert(columns.end(), {"wait_compute_s", lateStreakColumn, stalenessColumn});
     return columns;
 }
 
@@ -127,6 +137,7 @@ std::vector<std::string> sweepRow(
     for (const WaitCause cause : {WaitCause::Bubble, WaitCause::Compute})
         row.push_back(decimal(
             sumsOf(result).causes[static_cast<std::size_t>(cause)] / scenario.cluster.workers));
+    addLateRounds(row, result);
     return row;
 }
 

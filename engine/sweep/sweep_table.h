@@ -70,6 +70,10 @@ struct SweepMean {
 /// Estimates that are not columns of sweep-means.csv. A sweep that varies the architecture has the
 /// epoch time of its first architecture over each point's, and the same for the time per sample.
 inline constexpr const char *speedupColumn = "speedup", *sampleSpeedupColumn = "sample_speedup";
+/// Eager-SGD, in rounds: the longest streak of one worker without a fresh gradient, and the largest
+/// staleness of one gradient.
+inline constexpr const char *lateStreakColumn = "longest_late_streak",
+                            *stalenessColumn = "largest_staleness";
 /// The columns that are averaged.
 const std::vector<std::string>& sweepMeanColumns();
 std::vector<SweepMean> sweepMeans(

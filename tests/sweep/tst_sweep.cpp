@@ -332,18 +332,20 @@ private slots:
     void batchFalsifiesThePrintedRing() {
         const auto found
             = std::ranges::find(builtInSweeps(), "mini-batch-falsifier", &BuiltInSweep::name);
-        SweepPlan plan = sweepFromText(found->text);
-        plan.simulate = true;
-        std::map<std::string, std::vector<double>> communication;
+        const SweepPlan plan = sweepFromText(found->text);
+        QVERIFY(!variesBatchAtFixedTime(plan));
+        const std::vector<std::string> columns = sweepColumns(plan);
+        // 15,000 samples per worker at 0.2 ms, and 6 hops of 218,058 bytes per allreduce.
+        constexpr double compute = 3, transfer = 6 * 218058 / 125e6, latency = 6 * 1e-4;
         for (const SweepPoint& point : sweepPoints(plan)) {
-            const RunResult result = simulate(point.scenario, {});
-            const double epoch = (result.epochs[0].end - result.epochs[0].begin).seconds();
-            communication[point.values[0]].push_back(
-                epoch - 0.02 * static_cast<double>(result.run.stepsPerEpoch));
-        }
-        for (const auto& [kind, seconds] : communication) {
-            QVERIFY(std::abs(seconds[0] / seconds[2] - 4) < 0.01);
-            QVERIFY(std::abs(seconds[1] / seconds[2] - 2) < 0.01);
+            const auto row = sweepRow(plan, point, simulate(point.scenario, {}));
+            const auto cell = [&](const char* name) {
+                return std::stod(
+                    row[std::size_t(std::ranges::find(columns, name) - columns.begin())]);
+            };
+            const double steps = 15000.0 / point.scenario.training.batch;
+            QVERIFY(std::abs(cell("epoch_s") - compute - steps * (transfer + latency)) < 1e-3);
+            QVERIFY(std::abs(cell("printed_epoch_s") - compute - transfer) < 1e-3);
         }
     }
 

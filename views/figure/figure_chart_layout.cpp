@@ -6,6 +6,7 @@
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_marks.h"
 #include "views/figure/figure_overlay.h"
+#include "views/figure/figure_panels.h"
 #include "views/figure/legend_layout.h"
 
 #include <QFontMetricsF>
@@ -22,10 +23,11 @@ namespace ringside {
 double FigureChart::tickInterval(const FigureAxis& axis, bool upright, const QSizeF& area) const {
     if (!axis.names.isEmpty())
         return axis.step; // a name says nothing about its neighbours
-    const double length = axis.high - axis.low - 2 * axis.room;
+    const double length = axis.panelLength() - 2 * axis.room;
     const double steps = std::max(1.0, std::floor(length / axis.step + 1e-6));
     const double room = upright ? area.height() / (1.8 * m_textPixels)
-                                : area.width() / (labelWidth(Qt::Horizontal) + 1.5 * m_textPixels);
+                                : area.width() * axis.panelLength() / (axis.high - axis.low)
+            / (labelWidth(Qt::Horizontal) + 1.5 * m_textPixels);
     for (double decade = 1; decade < steps; decade *= 10)
         for (const double factor : {1.0, 2.0, 5.0})
             if (factor * decade < steps && steps / (factor * decade) <= room)
@@ -49,7 +51,7 @@ double FigureChart::labelWidth(Qt::Orientation along) const {
     const FigureAxis& axis = along == Qt::Horizontal ? m_figure.x : m_figure.y;
     const QFontMetricsF metrics{textFont()};
     double widest = 0;
-    const double last = axis.high + 1e-6 * axis.step;
+    const double last = axis.low + axis.panelLength() + 1e-6 * axis.step;
     for (double value = axis.low + axis.room; value <= last; value += axis.step)
         widest = std::max(widest, metrics.horizontalAdvance(tickLabel(along, value)));
     return widest;
@@ -175,7 +177,8 @@ QRectF FigureChart::legendRect() const {
 void FigureChart::placeLegend() {
     m_legend = legendItems(*this);
     m_legendHeight = 0;
-    if (m_legend.empty() || placeLegendInPlot(m_legend, *this, m_area))
+    if (m_legend.empty()
+        || (m_figure.x.panels.isEmpty() && placeLegendInPlot(m_legend, *this, m_area)))
         return;
     const double line = m_textPixels;
     double oneRow = 0;
@@ -193,7 +196,8 @@ bool FigureChart::setArea() {
     const double line = m_textPixels;
     const FigureFrame frame(*this);
     const double gap = showsAxis(Qt::Vertical) ? 0.6 : 0.3; // for the highest tick label
-    const double top = frame.above() + (gap + markRows(*this) * markRowHeight) * line;
+    const double top
+        = frame.above() + (gap + markRows(*this) * markRowHeight) * line + panelTitleHeight(*this);
     const double bottom = belowPlot() + frame.below();
     const auto [left, right] = sideMargins();
     // Whole pixels: Qt Charts leaves out the grid's last line where rounding puts it outside.
@@ -223,10 +227,12 @@ QList<double> FigureChart::ticks(Qt::Orientation along) const {
     const FigureAxis& axis = across ? m_figure.x : m_figure.y;
     const double interval = (across ? m_x : m_y)->tickInterval();
     const double first = axis.low + axis.room;
-    const double last = axis.high + 1e-9 * (axis.high - axis.low);
+    const double length = axis.panelLength();
+    const double last = axis.low + (1 + 1e-9) * length - (axis.panels.isEmpty() ? 0 : axis.room);
     QList<double> positions;
-    for (int i = 0; interval > 0 && first + i * interval <= last; ++i)
-        positions << first + i * interval;
+    for (qsizetype panel = 0; panel < std::max<qsizetype>(1, axis.panels.size()); ++panel)
+        for (int i = 0; interval > 0 && first + i * interval <= last; ++i)
+            positions << first + i * interval + double(panel) * length;
     return positions;
 }
 

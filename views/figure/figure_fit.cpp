@@ -56,7 +56,7 @@ void fitAxesToData(Figure& figure) {
     const QPointF limit = dataLimit(figure);
     if (!(y.base > 1) && limit.y() >= y.low + y.step && limit.y() <= y.high)
         y.high = limit.y() + 0.05 * (limit.y() - y.low);
-    if (!x.names.isEmpty())
+    if (!x.names.isEmpty() || !x.panels.isEmpty())
         return;
     endAxisAt(x, limit.x());
     const auto hasMarkers = [](const FigureSeries& one) { return one.marker != Marker::None; };

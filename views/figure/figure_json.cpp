@@ -137,6 +137,7 @@ void describe(Io& io, FigureAxis& axis) {
     io("base", axis.base);
     io("names", axis.names);
     io("label", axis.label);
+    io("panels", axis.panels);
 }
 
 template <typename Io>

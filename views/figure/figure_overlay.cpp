@@ -6,6 +6,7 @@
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_legend.h"
 #include "views/figure/figure_marks.h"
+#include "views/figure/figure_panels.h"
 #include "views/figure/figure_point_labels.h"
 #include "views/figure/figure_points.h"
 #include "views/figure/figure_spans.h"
@@ -42,6 +43,7 @@ void FigureOverlay::refresh() {
 
 void FigureOverlay::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) {
     painter->setRenderHint(QPainter::Antialiasing);
+    paintPanels(*painter, *m_chart);
     paintMarkLines(*painter, *m_chart);
     paintPoints(*painter, *m_chart);
     paintBars(*painter, *m_chart);

@@ -2,6 +2,7 @@
 #include "views/setup/setup_panel.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/compute_times.h"
 #include "engine/scenario/script_trace.h"
 #include "engine/scenario/settings.h"
 #include "engine/scenario/split_validation.h"
@@ -245,11 +246,8 @@ void SetupPanel::connectControls() {
         m_moreButton->setChecked(true);
         m_scroll->verticalScrollBar()->setValue(0);
     });
-    connect(m_batch, &ValueSlider::chosen, this, [this](int batch) {
-        Scenario changed = m_scenario;
-        changed.training.batch = batch;
-        send(changed);
-    });
+    connect(m_batch, &ValueSlider::chosen, this,
+        [this](int batch) { send(withScaledBatch(m_scenario, batch)); });
     connect(m_policy, &QComboBox::activated, this, [this](int index) {
         Scenario changed = m_scenario;
         changed.architecture.onDeath = index == 1 ? OnDeath::Continue : OnDeath::Stop;

@@ -40,11 +40,14 @@ QString skippedPointsText(const SweepPlan& plan, const std::vector<SkippedPoint>
 }
 
 QString studyConditions(const SweepResults& results) {
-    if (commonSetup(results.plan).isEmpty())
-        return unequalSamplesNote(results.means);
-    const QString common
-        = StudyConditionsText::tr("Common to all runs: %1.").arg(commonSetup(results.plan));
-    return (common + QLatin1Char(' ') + unequalSamplesNote(results.means)).trimmed();
+    QStringList sentences;
+    if (const QString common = commonSetup(results.plan); !common.isEmpty())
+        sentences << StudyConditionsText::tr("Common to all runs: %1.").arg(common);
+    if (variesBatchAtFixedTime(results.plan))
+        sentences << StudyConditionsText::tr(
+            "Every batch size has the same compute time per batch.");
+    sentences << unequalSamplesNote(results.means);
+    return sentences.join(QLatin1Char(' ')).trimmed();
 }
 
 } // namespace ringside

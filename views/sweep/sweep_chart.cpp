@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A result of a sweep against one of its fields, or against another result.
 #include "engine/catalog/architecture_words.h"
+#include "engine/scenario/compute_times.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/script_trace.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_speedup.h"
@@ -149,7 +151,7 @@ public:
         dots.width = 1.5;
         const bool alone = !model.points.isEmpty() || !line.named || isCategorical();
         dots.line = alone ? Qt::NoPen : styles[place % styles.size()];
-        if (dots.line == Qt::DotLine && m_results.plan.base.name == eagerPaperSweep)
+        if (dots.line == Qt::DotLine && showsReportedSpeedups(m_results.plan))
             dots.line = Qt::DashDotLine; // dots stand for published values
         FigureSeries published = publishedOf(line);
         published.strength = model.strength = dots.strength = strengthOf(figure, line);
@@ -158,6 +160,33 @@ public:
         if (!model.points.isEmpty() && line.named)
             figure.series.push_back(model);
         figure.series.push_back(std::move(dots));
+    }
+
+    /// Two equations per line would hide each other in one plot.
+    bool hasPanelPerLine() const {
+        const SweepPlan& plan = m_results.plan;
+        return showsPublishedEquations(plan) && m_against == "cluster.workers" && m_scale
+            && placeOf(plan, runKindPath) == plan.axes.size() && plan.axes.size() == 2;
+    }
+
+    /// Epoch time or throughput without any communication.
+    FigureSeries idealOf(const SweepLine& line) const {
+        FigureSeries series{
+            .name = SweepChartText::tr("%1, ideal").arg(line.name), .width = 1, .strength = 0.7};
+        const ModelCurve* curve = curveOf(line);
+        if (!curve || m_baselineWorkers)
+            return series;
+        const Scenario scenario = scenarioAt(m_results.plan, line.points.front()->values);
+        if (scenario.cluster.compute.kind == ComputeKind::Measured)
+            return series;
+        const double perWorker = scenario.training.batch / ComputeTimes(scenario, 0).meanSeconds();
+        const auto samples = static_cast<double>(assumedSampleCount(scenario));
+        for (const ModelCurve::Point& point : curve->points) {
+            const double throughput = point.workers * perWorker;
+            series.points << QPointF(m_scale->positionOf(point.workers),
+                m_result == "whole_epoch_s" ? samples / throughput : throughput);
+        }
+        return series;
     }
 
     bool isCategorical() const { return m_scale && m_scale->isNamed(); }
@@ -170,7 +199,7 @@ private:
     /// Where the dashes tell published from corrected, and in bars, series of one architecture
     /// differ in shade.
     double strengthOf(const Figure& figure, const SweepLine& line) const {
-        if (!showsPublishedEquations(m_results.plan) && !isCategorical())
+        if ((!showsPublishedEquations(m_results.plan) && !isCategorical()) || hasPanelPerLine())
             return 1;
         const auto earlier = std::ranges::count_if(figure.series, [&](const FigureSeries& series) {
             return series.marker != Marker::None && series.architecture == line.kind
@@ -219,12 +248,29 @@ private:
         return curve == m_results.model->end() ? nullptr : &curve->second;
     }
 
+    /// An equation's epoch time at each run, along a field for which there is no model curve.
+    QList<QPointF> equationAtRuns(const SweepLine& line, const char* column) const {
+        QList<QPointF> points;
+        if (!showsPublishedEquations(m_results.plan) || m_result != "whole_epoch_s" || !m_scale
+            || isCategorical() || curveOf(line))
+            return points;
+        for (const SweepMean* mean : line.points)
+            if (const auto& known = mean->estimates;
+                known.contains(column) && known.at("epoch_s").mean > 0)
+                points << QPointF(m_scale->positionOf(mean->values[m_along]),
+                    known.at(column).mean * known.at("whole_epoch_s").mean
+                        / known.at("epoch_s").mean);
+        std::ranges::sort(points, {}, &QPointF::x);
+        return points;
+    }
+
     /// The equations or the speed-ups of the paper that the sweep repeats.
     FigureSeries publishedOf(const SweepLine& line) const {
         FigureSeries series{.name = SweepChartText::tr("%1, published").arg(line.name),
             .architecture = line.kind,
             .line = Qt::DotLine,
-            .width = 1.2};
+            .width = 1.2,
+            .points = equationAtRuns(line, "printed_epoch_s")};
         if (const ModelCurve* curve = curveOf(line);
             curve && showsPublishedEquations(m_results.plan) && !m_baselineWorkers)
             for (const ModelCurve::Point& point : curve->points)
@@ -232,7 +278,8 @@ private:
                     series.points << QPointF(m_scale->positionOf(point.workers),
                         m_result == "whole_epoch_s" ? point.publishedEpochSeconds
                                                     : point.publishedSamplesPerSecond);
-        if (m_result != speedupColumn || m_against != stragglerDelayPath)
+        if (m_result != speedupColumn
+            || (m_against != stragglerDelayPath && m_against != "cluster.bandwidth_bits_per_s"))
             return series;
         for (const SweepMean* mean : line.points)
             if (const auto reported = reportedSpeedup(m_results.plan, mean->values))
@@ -242,7 +289,10 @@ private:
 
     /// The formulas' times between the runs, too; nothing where they have none.
     FigureSeries modelOf(const SweepLine& line) const {
-        FigureSeries series;
+        FigureSeries series{.name = SweepChartText::tr("%1, predicted").arg(line.name),
+            .architecture = line.kind,
+            .width = 1.5,
+            .points = equationAtRuns(line, "corrected_epoch_s")};
         const ModelCurve* curve = curveOf(line);
         if (!curve)
             return series;
@@ -257,11 +307,8 @@ private:
         for (const ModelCurve::Point& point : curve->points)
             series.points << QPointF(m_scale->positionOf(point.workers),
                 m_result == "whole_epoch_s" ? point.epochSeconds : point.samplesPerSecond / unit);
-        series.name = (curve->simulated ? SweepChartText::tr("%1, simulated")
-                                        : SweepChartText::tr("%1, predicted"))
-                          .arg(line.name);
-        series.architecture = line.kind;
-        series.width = 1.5;
+        if (curve->simulated)
+            series.name = SweepChartText::tr("%1, simulated").arg(line.name);
         return series;
     }
 
@@ -301,6 +348,74 @@ FigureAxis fittedAxis(const Figure& figure, Qt::Orientation along, bool fromZero
     return niceAxis(fromZero ? 0 : std::max(0.0, low - room), high + room, 6);
 }
 
+/// The series of each panel, before they are moved to its place on the x axis.
+struct Panel {
+    QString title;
+    std::vector<FigureSeries> series;
+};
+
+void addPanels(Figure& figure, std::vector<Panel> panels, const FigureAxis& axis) {
+    std::erase_if(panels, [](const Panel& panel) { return panel.series.empty(); });
+    QStringList titles;
+    for (const Panel& panel : panels)
+        titles << panel.title;
+    if (titles.isEmpty())
+        return;
+    figure.x = panelledAxis(axis, titles);
+    for (std::size_t i = 0; i < panels.size(); ++i)
+        for (FigureSeries& series : panels[i].series) {
+            for (QList<QPointF>* points : {&series.points, &series.singles})
+                for (QPointF& point : *points)
+                    point.rx() += double(i) * figure.x.panelLength();
+            figure.series.push_back(std::move(series));
+        }
+}
+
+std::vector<FigureSeries> seriesOf(const LineSeries& series, const std::vector<SweepLine>& lines) {
+    Figure figure;
+    std::size_t named = 0;
+    for (const SweepLine& line : lines) {
+        series.add(figure, line, named);
+        named += line.named;
+    }
+    separateMarkers(figure.series);
+    return figure.series;
+}
+
+std::vector<Panel> panelPerLine(const LineSeries& series, const std::vector<SweepLine>& lines) {
+    std::vector<Panel> panels;
+    for (const SweepLine& line : lines) {
+        Panel& panel = panels.emplace_back(Panel{line.name, seriesOf(series, {line})});
+        for (FigureSeries& one : panel.series)
+            one.endLabel.clear();
+        if (FigureSeries ideal = series.idealOf(line);
+            !ideal.points.isEmpty() && !panel.series.empty())
+            panel.series.insert(panel.series.begin(), std::move(ideal));
+    }
+    return panels;
+}
+
+/// A worker's streak is easily mistaken for the delay of its gradients, so they stand side by side.
+std::vector<Panel> streakPanels(const SweepResults& results, const std::string& against) {
+    std::vector<Panel> panels;
+    for (const std::string column : {lateStreakColumn, stalenessColumn}) {
+        Panel& panel = panels.emplace_back(Panel{sweepColumnName(column),
+            seriesOf(LineSeries(results, column, against), linesOf(results, against))});
+        for (FigureSeries& one : panel.series) {
+            one.name = QStringLiteral("%1, %2").arg(one.name, nameInSentence(panel.title));
+            if (panels.size() > 1)
+                one.endLabel.clear();
+        }
+    }
+    return panels;
+}
+
+/// The built-in sweep that a plan was made from, or null.
+const BuiltInSweep* builtInSweepOf(const SweepPlan& plan) {
+    const auto found = std::ranges::find(builtInSweeps(), plan.base.name, &BuiltInSweep::name);
+    return found == builtInSweeps().end() ? nullptr : &*found;
+}
+
 bool isQuality(const std::string& column) {
     return column.starts_with("test_") || column.starts_with("train_");
 }
@@ -321,15 +436,15 @@ std::string usualResult(const SweepPlan& plan) {
     const bool learns = !plan.simulate || plan.train;
     if (scriptOf(plan.base))
         return "step_s";
-    if (plan.base.name == eagerPaperSweep)
-        return speedupColumn;
+    if (const BuiltInSweep* sweep = builtInSweepOf(plan); sweep && !sweep->result.empty())
+        return std::string(sweep->result);
     return usualField(plan) == "cluster.workers" || !learns ? "whole_epoch_s" : "test_accuracy";
 }
 
 const std::vector<std::string>& sweepResultColumns() {
     static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
         "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn,
-        "step_s", workerSpeedupColumn};
+        "step_s", workerSpeedupColumn, lateStreakColumn, stalenessColumn};
     return columns;
 }
 
@@ -358,25 +473,41 @@ Figure sweepChart(
     if (results.plan.axes.empty())
         return figure;
     const LineSeries series(results, result, against);
-    std::size_t named = 0;
-    for (const SweepLine& line : linesOf(results, against)) {
-        series.add(figure, line, named);
-        named += line.named;
-    }
+    const std::optional<FigureAxis> fieldAxis = series.axis();
+    const bool showsStreaks = result == lateStreakColumn && fieldAxis && !series.isCategorical();
+    if (fieldAxis && (showsStreaks || series.hasPanelPerLine()))
+        addPanels(figure,
+            showsStreaks ? streakPanels(results, against)
+                         : panelPerLine(series, linesOf(results, against)),
+            *fieldAxis);
+    else
+        figure.series = seriesOf(series, linesOf(results, against));
     if (figure.series.empty())
         return figure;
-    separateMarkers(figure.series);
     figure.keyed = true;
     figure.marksApart = true;
     figure.emptyText.clear();
-    figure.x = series.axis().value_or(fittedAxis(figure, Qt::Horizontal, false));
-    figure.columns = series.isCategorical();
+    if (figure.x.panels.isEmpty())
+        figure.x = fieldAxis.value_or(fittedAxis(figure, Qt::Horizontal, false));
+    // Bars start at zero, which would hide a difference of two points of accuracy.
+    figure.columns = series.isCategorical()
+        && !(isQuality(result) && results.plan.base.name == accuracyPaperSweep);
     if ((against == kindPath || against == setupPath) && groupedBy(results.plan, against).empty())
         for (FigureSeries& bars : figure.series)
             bars.endLabel.clear(); // the axis names them
     figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result) || figure.columns);
     figure.x.title = sweepColumnTitle(against);
     figure.y.title = baseline ? what : sweepColumnTitle(result);
+    if (showsStreaks) {
+        figure.y.title = SweepChartText::tr("Rounds");
+        figure.title = SweepChartText::tr("Late streak of a worker and delay of a gradient vs. %1")
+                           .arg(nameInSentence(sweepColumnName(against)));
+    }
+    if (const SweepPlan& plan = results.plan; result == speedupColumn && !baseline
+        && !lacks(kindPath) && plan.base.name == baselinePaperSweep)
+        figure.y.title = SweepChartText::tr("Speed-up over %1")
+                             .arg(sweepValueText(std::string(kindPath),
+                                 plan.axes[placeOf(plan, kindPath)].values.front()));
     explainMarks(figure, results);
     tellSource(figure, results);
     return figure;

@@ -147,6 +147,10 @@ SweepPlan SweepForm::written() const {
                 field.toStdString(), tr("enter values separated by commas").toStdString());
         plan.axes.push_back(sweepAxisOf(field.toStdString(), values));
     }
+    if (ComputeSettings& compute = plan.base.cluster.compute;
+        variesBatchAtFixedTime(plan) && plan.setups.empty() && compute.kind == ComputeKind::Fixed)
+        compute
+            = {.kind = ComputeKind::PerSample, .seconds = compute.seconds / m_base.training.batch};
     plan.steadyState = isTimingStudy(m_base)
         && std::ranges::count(plan.axes, "training.steps", &SweepAxis::path) == 0;
     return plan;

@@ -26,9 +26,13 @@ bool hasWhiskers(const Figure& figure) {
 }
 
 bool isPublished(const FigureSeries& series, const SweepResults& results) {
-    const std::string& name = results.plan.base.name;
     return series.marker == Marker::None && series.line == Qt::DotLine
-        && (name == modelPaperSweep || name == eagerPaperSweep);
+        && (showsPublishedEquations(results.plan) || showsReportedSpeedups(results.plan));
+}
+
+bool hasIdeal(const Figure& figure) {
+    return std::ranges::any_of(
+        figure.series, [](const FigureSeries& series) { return !series.architecture; });
 }
 
 bool hasModel(const Figure& figure, const SweepResults& results) {
@@ -83,6 +87,8 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
         legend.push_back({.word = modelSourceText(results), .line = Qt::DashLine});
     if (const QString published = publishedText(figure, results); !published.isEmpty())
         legend.push_back({.word = published, .line = Qt::DotLine});
+    if (hasIdeal(figure))
+        legend.push_back({.word = SweepLegendText::tr("ideal"), .line = Qt::SolidLine});
     if (std::ranges::any_of(figure.series, [](const FigureSeries& series) {
             return !series.pointLabels.join(QString()).isEmpty();
         }))
@@ -95,8 +101,11 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
 QString captionOf(const Figure& figure, const SweepResults& results) {
     QStringList names;
     for (const FigureSeries& series : figure.series)
-        if (series.marker != Marker::None && !names.contains(series.name))
-            names << series.name;
+        if (const QString name = figure.x.panels.isEmpty() ? series.name : series.endLabel;
+            series.marker != Marker::None && !name.isEmpty() && !names.contains(name))
+            names << name;
+    if (names.isEmpty())
+        names = figure.x.panels;
     QStringList sentences{
         QStringLiteral("%1: %2.").arg(figure.title, QLocale().createSeparatedList(names))};
     const QString runs = runsText(results);
@@ -114,9 +123,14 @@ QString captionOf(const Figure& figure, const SweepResults& results) {
                       .arg(runs)
                 : SweepLegendText::tr("Points: means of %1 seeds.").arg(runs));
     if (hasModel(figure, results))
-        sentences << SweepLegendText::tr("Lines: %1.").arg(modelSourceText(results));
+        sentences << (showsPublishedEquations(results.plan)
+                ? SweepLegendText::tr("Dashed lines: %1.")
+                : SweepLegendText::tr("Lines: %1."))
+                         .arg(modelSourceText(results));
     if (const QString published = publishedText(figure, results); !published.isEmpty())
         sentences << SweepLegendText::tr("Dotted lines: %1.").arg(published);
+    if (hasIdeal(figure))
+        sentences << SweepLegendText::tr("Solid lines: ideal scaling, without communication.");
     sentences << studyConditions(results);
     return sentences.join(QLatin1Char(' '));
 }

@@ -27,7 +27,7 @@ namespace ringside {
 
 namespace {
 
-constexpr std::string_view workersPath = "cluster.workers";
+constexpr std::string_view workersPath = "cluster.workers", epochByPath = "training.epoch_by";
 
 struct SweepText {
     Q_DECLARE_TR_FUNCTIONS(SweepText)
@@ -44,7 +44,7 @@ struct ResultColumn {
     double factor = 1;
 };
 /// The results that charts and tables show.
-constexpr std::array<ResultColumn, 11> resultColumns{{
+constexpr std::array<ResultColumn, 13> resultColumns{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("SweepText", "Epoch time"), "s"},
     {"samples_per_s", QT_TRANSLATE_NOOP("SweepText", "Throughput"),
         QT_TRANSLATE_NOOP("SweepText", "samples/s")},
@@ -57,6 +57,10 @@ constexpr std::array<ResultColumn, 11> resultColumns{{
     {speedupColumn, QT_TRANSLATE_NOOP("SweepText", "Speed-up"), ""},
     {"step_s", QT_TRANSLATE_NOOP("SweepText", "Step time"), "ms", 1000},
     {workerSpeedupColumn, QT_TRANSLATE_NOOP("SweepText", "Speed-up from more workers"), ""},
+    {lateStreakColumn, QT_TRANSLATE_NOOP("SweepText", "Longest late streak of a worker"),
+        QT_TRANSLATE_NOOP("SweepText", "rounds")},
+    {stalenessColumn, QT_TRANSLATE_NOOP("SweepText", "Largest delay of one gradient"),
+        QT_TRANSLATE_NOOP("SweepText", "rounds")},
 }};
 const ResultColumn* resultColumn(const std::string& column) {
     const auto found = std::ranges::find_if(
@@ -71,7 +75,15 @@ const ResultColumn* resultColumn(const std::string& column) {
     QT_TRANSLATE_NOOP("SweepText", "Is an epoch's communication independent of the batch size?"),
     QT_TRANSLATE_NOOP("SweepText", "How do quorum size and full rounds affect accuracy?"),
     QT_TRANSLATE_NOOP("SweepText", "Servers, peer to peer or ring? (arXiv 1909.02061)"),
-    QT_TRANSLATE_NOOP("SweepText", "How much faster is eager-SGD? (arXiv 1908.04207)")};
+    QT_TRANSLATE_NOOP("SweepText", "How much faster is eager-SGD? (arXiv 1908.04207)"),
+    QT_TRANSLATE_NOOP("SweepText", "Is overlap the ring's advantage? (arXiv 1909.02061)"),
+    QT_TRANSLATE_NOOP("SweepText", "Does it help to send layers by size?"),
+    QT_TRANSLATE_NOOP(
+        "SweepText", "Does severe imbalance cost eager-SGD accuracy? (arXiv 1908.04207)"),
+    QT_TRANSLATE_NOOP(
+        "SweepText", "When does eager-SGD beat the asynchronous server? (arXiv 1908.04207)"),
+    QT_TRANSLATE_NOOP(
+        "SweepText", "How long can eager-SGD leave out a worker? (arXiv 1908.04207)")};
 
 QString withUnit(const QString& name, const QString& unit) {
     return unit.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, unit);
@@ -146,6 +158,9 @@ std::string valueOfText(const std::string& path, const QString& text) {
                 return std::string(runKindIds[i]);
         return text.toStdString();
     }
+    for (const char* value : {"rounds", "samples"})
+        if (path == epochByPath && text == sweepValueText(path, value))
+            return value;
     if (const NumberField* number = numberField(path))
         if (const auto value = valueOf(text, number->unit))
             return QByteArray::number(*value, 'g', QLocale::FloatingPointShortest).toStdString();
@@ -207,6 +222,14 @@ QString sweepValueText(const std::string& path, const std::string& value) {
         if (isNumber)
             return unitText(known, number->unit);
     }
+    if (path == epochByPath) // beside each other, they name what the runs have in common
+        return value == "samples" ? SweepText::tr("equal samples") : SweepText::tr("equal steps");
+    const ScenarioField* field = scenarioField(wordOf(path));
+    if (const auto* choice = field ? std::get_if<ChoiceField>(&field->kind) : nullptr)
+        for (const char* word : choice->words)
+            if (const QString text = QCoreApplication::translate("ScenarioField", word);
+                choiceValue(*field, text) == value)
+                return text;
     return wordOf(value);
 }
 
@@ -283,7 +306,8 @@ QString sweepValuePhrase(const std::string& path, const std::string& value) {
     const QString text = sweepValueText(path, value);
     if (path == workersPath)
         return SweepText::tr("%n worker(s)", nullptr, text.toInt());
-    const bool speaks = path == kindPath || path == runKindPath || path == setupPath;
+    const bool speaks
+        = path == kindPath || path == runKindPath || path == setupPath || path == epochByPath;
     return speaks ? text : QStringLiteral("%1 %2").arg(nameInSentence(sweepFieldName(path)), text);
 }
 

@@ -94,9 +94,11 @@ void FileMenu::addExamples() {
         }
     }
     QMenu* papers = examples->actions().constLast()->menu();
-    for (const std::string_view name : {modelPaperSweep, eagerPaperSweep})
-        papers->addAction(questionText(std::string(name)), this,
-            [this, name] { m_bench.window->findChild<CompareTab*>()->runBuiltInSweep(name); });
+    papers->addSeparator();
+    for (const BuiltInSweep& sweep : paperSweeps())
+        papers->addAction(questionText(std::string(sweep.name)), this, [this, name = sweep.name] {
+            m_bench.window->findChild<CompareTab*>()->runBuiltInSweep(name);
+        });
 }
 
 void FileMenu::remember(const QString& path) {

@@ -55,10 +55,29 @@ QString FigureAxis::displayTitle() const {
 QString FigureAxis::numberAt(double position) const {
     return label.isEmpty() || base > 1 || !names.isEmpty()
         ? labelAt(position)
-        : printed(format.left(conversionEnd(format)), position);
+        : printed(format.left(conversionEnd(format)), valueAt(position));
+}
+
+double FigureAxis::panelLength() const {
+    return (high - low) / double(std::max<qsizetype>(1, panels.size()));
+}
+
+FigureAxis panelledAxis(FigureAxis axis, const QStringList& titles) {
+    const double length = axis.high - axis.low - 2 * axis.room;
+    axis.low += axis.room;
+    axis.room = 0.12 * length;
+    axis.low -= axis.room;
+    axis.high = axis.low + double(titles.size()) * (length + 2 * axis.room);
+    axis.panels = titles;
+    return axis;
 }
 
 double FigureAxis::valueAt(double position) const {
+    if (!panels.isEmpty()) {
+        constexpr double precision = 1e9; // hides the rounding error of the shift
+        position -= panelLength() * std::floor((position - low) / panelLength());
+        position = std::round(position * precision) / precision + 0.0;
+    }
     return base > 1 ? std::pow(base, position) : position;
 }
 

@@ -16,7 +16,13 @@ struct FigureAxis {
     double room = 0; ///< of low and high that is beyond the first and the last tick
     // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
     QString label = {}; ///< quantity and unit, "Epoch time (s)"; empty = the title
+    /// The titles of panels that stand side by side, each with the same ticks. The range from low
+    /// to high covers all of them.
+    // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
+    QStringList panels = {};
 
+    /// The length of one panel; of the whole axis if it has none.
+    double panelLength() const;
     /// The text along the axis.
     QString displayTitle() const;
     /// labelAt() without the unit if the label states it.
@@ -34,6 +40,8 @@ FigureAxis niceAxis(double low, double high, int ticks);
 /// An axis of powers of `base` (> 1) that holds the values `low` to `high` (> 0), with at most
 /// `ticks` steps of whole exponents.
 FigureAxis powerAxis(double low, double high, double base, int ticks);
+/// Repeats a numeric axis once per title. A position in panel i is shifted by i panelLength().
+FigureAxis panelledAxis(FigureAxis axis, const QStringList& titles);
 /// An axis on which each name has its place: 0, 1, 2 ..., with room at both ends.
 FigureAxis namedAxis(const QStringList& names);
 
