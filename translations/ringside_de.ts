@@ -107,6 +107,10 @@
         <source>About twice as many micro-batches as stages keep the bubble small.</source>
         <translation>Etwa doppelt so viele Mikro-Batches wie Stufen halten die Blase klein.</translation>
     </message>
+    <message>
+        <source>Workers of normal speed then contribute on time, although they start at slightly different times.</source>
+        <translation>Normal schnelle Worker tragen dann rechtzeitig bei, obwohl sie zu leicht verschiedenen Zeiten beginnen.</translation>
+    </message>
 </context>
 <context>
     <name>AdjustedSetup</name>
@@ -860,10 +864,6 @@
         <translation>Wenn Rechenzeiten wie Videolängen streuen: Wie viel Zeit kostet das Warten auf alle Worker, und wie viel Genauigkeit bringt es?</translation>
     </message>
     <message>
-        <source>With one allreduce per mini-batch, communication time per epoch has the ratio 4 : 2 : 1 for batch sizes 50, 100 and 200. Eq. 21 of arXiv 1909.02061, as quoted in secondary sources, does not depend on the batch size.</source>
-        <translation>Mit einem Allreduce pro Mini-Batch verhält sich die Kommunikationszeit pro Epoche bei Batchgrößen 50, 100 und 200 wie 4 : 2 : 1. Gl. 21 aus arXiv 1909.02061 hängt laut Sekundärquellen nicht von der Batchgröße ab.</translation>
-    </message>
-    <message>
         <source>Workers pull the weights from the servers and push their gradients back. Each server updates its shard when all gradients have arrived.</source>
         <translation>Worker holen die Gewichte von den Servern und senden ihre Gradienten zurück. Jeder Server aktualisiert seinen Shard, sobald alle Gradienten da sind.</translation>
     </message>
@@ -880,20 +880,12 @@
         <translation>Acht Worker in zwei Racks tauschen Gradienten von 872 kB aus, mit 1 Gbit/s im Rack und einem Uplink von 100 Mbit/s. Im flachen Ring quert jeder Chunk den Uplink; ein Allreduce dauert 122 ms. Hierarchisches Allreduce reduziert zuerst im Rack und braucht 81 ms. Wählen Sie zum Vergleich den Ring. Am größten ist der Gewinn mit einem Uplink pro Worker („Gemeinsamer Uplink“ aus): 29 ms.</translation>
     </message>
     <message>
-        <source>In solo eager-SGD, a slow worker can miss every round. Worker 7 takes three times as long as the others (±5 %), so its gradients are always late. They are still applied, about three rounds later. Lemma 6.1 of arXiv 1908.04207 claims that a worker can miss only a limited number of rounds in a row. This run is a counterexample.</source>
-        <translation>Bei Solo-Eager-SGD kann ein langsamer Worker jede Runde verpassen. Worker 7 braucht dreimal so lange wie die anderen (±5 %), seine Gradienten kommen also immer zu spät. Sie werden etwa drei Runden später dennoch angewendet. Lemma 6.1 in arXiv 1908.04207 behauptet eine Schranke für in Folge verpasste Runden; dieser Lauf hat keine.</translation>
-    </message>
-    <message>
         <source>Models the CIFAR-10 experiment of arXiv 1908.04207 (figure 12): the 8 workers have delays of 50 to 400 ms, rotating by one worker per step. As published, majority eager-SGD is 1.29 times as fast as synchronous SGD, and accuracy falls from 92.6 % to 90.0 %. Solo is 3.15 times as fast but reaches only 58.0 %. Here all times are divided by five.</source>
         <translation>Bildet das CIFAR-10-Experiment aus arXiv 1908.04207 (Abbildung 12) nach: Die 8 Worker haben Verzögerungen von 50 bis 400 ms, die pro Schritt um einen Worker rotieren. Laut Artikel ist Mehrheits-Eager-SGD 1,29-mal so schnell wie synchrones SGD; die Genauigkeit fällt von 92,6 % auf 90,0 %. Solo ist 3,15-mal so schnell, erreicht aber nur 58,0 %. Hier sind alle Zeiten durch fünf geteilt.</translation>
     </message>
     <message>
         <source>Models the ImageNet experiment of arXiv 1908.04207 (figure 11), where 4 of 64 workers are delayed per step. Here 8 workers have short slow phases, giving 0.5 stragglers per step on average. The 40 ms compute time varies by ±1 % to avoid ties. Published result: solo eager-SGD is 1.25 to 1.29 times as fast, at 75.2 % instead of 75.7 % accuracy, with models synchronized every 10 epochs.</source>
         <translation>Bildet das ImageNet-Experiment aus arXiv 1908.04207 (Abbildung 11) nach, in dem pro Schritt 4 von 64 Workern verzögert sind. Hier haben 8 Worker kurze langsame Phasen, im Mittel 0,5 Straggler pro Schritt. Die Rechenzeit beträgt 40 ms ±1 %, um Gleichstände zu vermeiden. Publiziert: Solo-Eager-SGD ist 1,25- bis 1,29-mal so schnell, bei 75,2 % statt 75,7 % Genauigkeit und Modellsynchronisation alle 10 Epochen.</translation>
-    </message>
-    <message>
-        <source>Models the UCF101 experiment of arXiv 1908.04207 (figure 13): compute times vary like video lengths (log-normal, coefficient of variation 0.57). Published speedups over synchronous SGD: 1.27 for majority eager-SGD at equal accuracy, 1.64 for solo at 9 points lower accuracy. Here the mean compute time is 50 ms instead of 1.235 s.</source>
-        <translation>Bildet das UCF101-Experiment aus arXiv 1908.04207 (Abbildung 13) nach: Die Rechenzeiten streuen wie Videolängen (lognormal, Variationskoeffizient 0,57). Publizierte Speedups gegenüber synchronem SGD: Mehrheit 1,27 bei gleicher Genauigkeit, Solo 1,64 bei 9 Punkten weniger. Hier ist die mittlere Rechenzeit 50 ms statt 1,235 s.</translation>
     </message>
     <message>
         <source>Models the hyperplane regression of arXiv 1908.04207 (figure 10): in each step, one random worker of 8 is delayed by three quarters of a step. The published speedup of solo eager-SGD over synchronous SGD is 1.75. This version is reduced from 8,192 to 256 dimensions, with all times divided by five.</source>
@@ -1076,10 +1068,6 @@
         <translation>Tensor</translation>
     </message>
     <message>
-        <source>The experiment of arXiv 1909.02061: one, two and four parameter servers (PS), peer to peer (P2P) and a ring, with 1 to 7 workers. The paper&apos;s bandwidth and compute time are unknown. With these, one server spends as long communicating as computing at five workers.</source>
-        <translation>Das Experiment aus arXiv 1909.02061: ein, zwei und vier Parameter-Server (PS), Peer-to-Peer (P2P) und ein Ring mit 1 bis 7 Workern. Bandbreite und Rechenzeit des Artikels sind unbekannt. Mit diesen Werten dauert die Kommunikation bei einem Server und fünf Workern so lange wie das Rechnen.</translation>
-    </message>
-    <message>
         <source>The hyperplane regression of arXiv 1908.04207: in each step, one random worker of eight is delayed. As in the paper, every run has 768 steps, so eager-SGD processes fewer samples. The hyperplane has 256 dimensions instead of 8,192.</source>
         <translation>Die Hyperebenen-Regression aus arXiv 1908.04207: In jedem Schritt wird ein zufälliger von acht Workern verzögert. Wie im Artikel hat jeder Lauf 768 Schritte, daher verarbeitet Eager-SGD weniger Samples. Die Hyperebene hat 256 statt 8.192 Dimensionen.</translation>
     </message>
@@ -1138,6 +1126,42 @@
     <message>
         <source>Shape: the model&apos;s config.json, and arXiv 2407.21783. Sequences of 8,192 tokens.</source>
         <translation>Abmessungen: die config.json des Modells und arXiv 2407.21783. Sequenzen mit 8.192 Tokens.</translation>
+    </message>
+    <message>
+        <source>A review of arXiv 1909.02061 proposes to order the layers&apos; messages by size. Communication continues during the next forward pass. The layers of this MLP grow towards the output, as in VGG; in the paper&apos;s MLP, one layer dominates.</source>
+        <translation>Ein Review zu arXiv 1909.02061 schlägt vor, die Nachrichten der Schichten nach Größe zu ordnen. Die Kommunikation läuft im nächsten Forward-Pass weiter. Die Schichten dieses MLP wachsen wie bei VGG zum Ausgang hin; im MLP des Papers dominiert eine Schicht.</translation>
+    </message>
+    <message>
+        <source>Compute times vary like video lengths, as in the UCF101 experiment of arXiv 1908.04207, where solo loses 9 points. The paper gives every run the same number of steps, in which eager-SGD processes fewer samples. This sweep also compares at equal samples.</source>
+        <translation>Die Rechenzeiten streuen wie Videolängen, wie im UCF101-Experiment aus arXiv 1908.04207, in dem Solo 9 Punkte verliert. Das Paper gibt jedem Lauf gleich viele Schritte, in denen Eager-SGD weniger Samples verarbeitet. Dieser Sweep vergleicht auch bei gleich vielen Samples.</translation>
+    </message>
+    <message>
+        <source>Each sample takes 0.2 ms, so an epoch has the same compute time at every batch size. Eq. 21 of arXiv 1909.02061, as quoted in reviews, counts one allreduce per epoch and is therefore flat. With one allreduce per step, communication falls as 4 : 2 : 1.</source>
+        <translation>Jedes Sample braucht 0,2 ms, daher hat eine Epoche bei jeder Batchgröße dieselbe Rechenzeit. Gl. 21 aus arXiv 1909.02061, wie in Reviews zitiert, zählt ein Allreduce pro Epoche und ist deshalb konstant. Mit einem Allreduce pro Schritt sinkt die Kommunikation im Verhältnis 4 : 2 : 1.</translation>
+    </message>
+    <message>
+        <source>In solo eager-SGD, a slow worker can miss every round. Worker 7 takes three times as long as the others (±5 %), so its gradients are always late. They are still applied, about three rounds later. Lemma 6.1 of arXiv 1908.04207 bounds this delay of one update. It does not bound the number of rounds in a row for which a worker is late.</source>
+        <translation>Bei Solo-Eager-SGD kann ein langsamer Worker jede Runde verpassen. Worker 7 braucht dreimal so lange wie die anderen (±5 %), seine Gradienten kommen also immer zu spät. Sie werden trotzdem angewendet, etwa drei Runden später. Lemma 6.1 aus arXiv 1908.04207 begrenzt diese Verzögerung eines Updates. Es begrenzt nicht, wie viele Runden in Folge ein Worker zu spät ist.</translation>
+    </message>
+    <message>
+        <source>Models the UCF101 experiment of arXiv 1908.04207 (figure 13): compute times vary like video lengths (log-normal, coefficient of variation 0.57). Published speedups over synchronous SGD: 1.27 for majority eager-SGD at equal accuracy, 1.64 for solo at 9 points lower accuracy. Here the mean compute time is 50 ms instead of 1.235 s, and the MLP loses far less accuracy (sweep paper-accuracy).</source>
+        <translation>Bildet das UCF101-Experiment aus arXiv 1908.04207 (Abbildung 13) nach: Die Rechenzeiten streuen wie Videolängen (lognormal, Variationskoeffizient 0,57). Veröffentlichte Speedups gegenüber synchronem SGD: 1,27 für Majority-Eager-SGD bei gleicher Genauigkeit, 1,64 für Solo bei 9 Punkten weniger Genauigkeit. Hier beträgt die mittlere Rechenzeit 50 ms statt 1,235 s, und das MLP verliert weit weniger Genauigkeit (Sweep paper-accuracy).</translation>
+    </message>
+    <message>
+        <source>One worker of eight takes three times as long. Lemma 6.1 of arXiv 1908.04207 bounds how often one update can be rejected in a row. That is not the number of rounds in a row for which one worker is late.</source>
+        <translation>Einer von acht Workern braucht dreimal so lange. Lemma 6.1 aus arXiv 1908.04207 begrenzt, wie oft ein Update in Folge abgelehnt werden kann. Das ist nicht die Zahl der Runden, die ein Worker in Folge zu spät ist.</translation>
+    </message>
+    <message>
+        <source>The experiment of arXiv 1909.02061: one, two and four parameter servers (PS), peer to peer (P2P) and a ring, with 1 to 7 workers. The paper describes sharded P2P, which exchanges chunks; plain P2P sends whole gradients. The paper&apos;s bandwidth and compute time are unknown. With these, one server spends as long communicating as computing at five workers.</source>
+        <translation>Das Experiment aus arXiv 1909.02061: ein, zwei und vier Parameterserver (PS), Peer-to-Peer (P2P) und ein Ring, mit 1 bis 7 Workern. Das Paper beschreibt P2P mit Sharding, das Chunks austauscht; einfaches P2P sendet ganze Gradienten. Bandbreite und Rechenzeit des Papers sind unbekannt. Mit diesen Werten kommuniziert ein Server bei fünf Workern so lange, wie gerechnet wird.</translation>
+    </message>
+    <message>
+        <source>arXiv 1908.04207 reports that solo eager-SGD is 2.64 times as fast as an asynchronous parameter server, and gossip 2.09 times, with 64 workers and ResNet-50. Here 8 workers have the imbalance of light-imbalance, and all runs process the same samples.</source>
+        <translation>Laut arXiv 1908.04207 ist Solo-Eager-SGD mit 64 Workern und ResNet-50 2,64-mal so schnell wie ein asynchroner Parameterserver, Gossip 2,09-mal. Hier haben 8 Worker das Ungleichgewicht von light-imbalance, und alle Läufe verarbeiten gleich viele Samples.</translation>
+    </message>
+    <message>
+        <source>arXiv 1909.02061 credits the ring with overlapping communication and computation. Here each architecture runs with and without overlap, on the paper&apos;s MLP. Its first layer holds 92 % of the gradient and is ready last.</source>
+        <translation>arXiv 1909.02061 schreibt dem Ring die Überlappung von Kommunikation und Berechnung zu. Hier läuft jede Architektur mit und ohne Überlappung auf dem MLP des Papers. Dessen erste Schicht enthält 92 % des Gradienten und ist zuletzt fertig.</translation>
     </message>
 </context>
 <context>
@@ -7268,10 +7292,6 @@
         <translation>Anteil verlorener Netzwerkpakete, von 0 bis 0,5. Jedes verlorene Paket wird einmal erneut gesendet.</translation>
     </message>
     <message>
-        <source>Queued messages are sent in FIFO order or by priority. Priority goes to the first layers, because the next forward pass needs them first.</source>
-        <translation>Wartende Nachrichten werden nach FIFO oder nach Priorität gesendet. Vorrang haben die ersten Schichten, weil der nächste Forward-Pass sie zuerst braucht.</translation>
-    </message>
-    <message>
         <source>Whether concurrent messages share the bandwidth equally or are sent one after another.</source>
         <translation>Ob sich gleichzeitige Nachrichten die Bandbreite gleichmäßig teilen oder nacheinander gesendet werden.</translation>
     </message>
@@ -7340,10 +7360,6 @@
         <translation>Jede n-te Runde ist eine volle Runde, die auf alle Worker wartet; 0 = nie.</translation>
     </message>
     <message>
-        <source>Sends gradient buckets during the backward pass. The ring and peer-to-peer architectures can also keep sending during the next forward pass, where each layer waits only for its own allreduce.</source>
-        <translation>Sendet Gradienten-Buckets während des Backward-Pass. Ring und Peer-to-Peer können auch im nächsten Forward-Pass weitersenden; jede Schicht wartet dann nur auf ihr eigenes Allreduce.</translation>
-    </message>
-    <message>
         <source>Splits the gradient into buckets, either by layer or into equal parts. You can also list each bucket as [size, ready time]: [0.25, 0.5] holds 25 % of the gradient and is ready halfway through the computation.</source>
         <translation>Teilt den Gradienten in Buckets: nach Schichten, in gleiche Teile oder nach einer Liste von [Größe, fertig nach]. So ist [0.25, 0.5] ein Viertel des Gradienten, das nach der halben Rechenzeit fertig ist.</translation>
     </message>
@@ -7370,10 +7386,6 @@
     <message>
         <source>How a worker handles a gradient that misses its allreduce: add it to any earlier late gradients, keep only the newest, or drop it.</source>
         <translation>Was mit einem Gradienten geschieht, der sein Allreduce verpasst. Er wird zu den ungesendeten Gradienten des Workers addiert, ersetzt sie oder wird verworfen.</translation>
-    </message>
-    <message>
-        <source>Simulated time needed to notify the workers that an eager-SGD round has started. Their gradients are collected after this delay. Real runs ignore it.</source>
-        <translation>Zeit, um den Workern den Start einer Eager-SGD-Runde zu melden. Danach werden ihre Gradienten eingesammelt. Gilt nur für Simulationen.</translation>
     </message>
     <message>
         <source>catches up on rounds</source>
@@ -8034,6 +8046,34 @@
     <message>
         <source>0: nothing (split transformer)</source>
         <translation>0: nichts (geteilter Transformer)</translation>
+    </message>
+    <message>
+        <source>smallest layers first</source>
+        <translation>kleinste Schichten zuerst</translation>
+    </message>
+    <message>
+        <source>largest layers first</source>
+        <translation>größte Schichten zuerst</translation>
+    </message>
+    <message>
+        <source>Activation window</source>
+        <translation>Aktivierungsfenster</translation>
+    </message>
+    <message>
+        <source>Queued messages are sent in FIFO order, or by the priority of their layer: the first layers, which the next forward pass needs first, the smallest or the largest.</source>
+        <translation>Wartende Nachrichten werden in FIFO-Reihenfolge oder nach der Priorität ihrer Schicht gesendet: die ersten Schichten, die der nächste Forward-Pass zuerst braucht, die kleinsten oder die größten.</translation>
+    </message>
+    <message>
+        <source>Sends gradient buckets during the backward pass. The parameter server, peer to peer and the ring can also keep sending during the next forward pass, where each layer waits only for its own new weights.</source>
+        <translation>Sendet Gradienten-Buckets während des Backward-Pass. Parameterserver, Peer-to-Peer und Ring können auch im nächsten Forward-Pass weitersenden; jede Schicht wartet dann nur auf ihre eigenen neuen Gewichte.</translation>
+    </message>
+    <message>
+        <source>Simulated time needed to notify the workers that an eager-SGD round has started. Their gradients are collected after this delay. Only in simulation.</source>
+        <translation>Simulierte Zeit, um die Worker über den Beginn einer Eager-SGD-Runde zu benachrichtigen. Ihre Gradienten werden nach dieser Verzögerung eingesammelt. Nur in der Simulation.</translation>
+    </message>
+    <message>
+        <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round, so that only slower workers are late. The window&apos;s length follows from the links.</source>
+        <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten vor der nächsten Runde fertigstellen, sodass nur langsamere Worker zu spät sind. Die Länge des Fensters ergibt sich aus den Verbindungen.</translation>
     </message>
 </context>
 <context>
@@ -9249,14 +9289,6 @@
         <translation>Deadlock: %1.</translation>
     </message>
     <message>
-        <source>not slow: %1 behind</source>
-        <translation>nicht langsam: %1 später</translation>
-    </message>
-    <message>
-        <source>Not a straggler: this worker computes at least as fast as %2, but started %1 later because the previous result reached it later</source>
-        <translation>Kein Straggler: Dieser Worker rechnet mindestens so schnell wie %2, begann aber %1 später, weil ihn das vorige Ergebnis später erreichte</translation>
-    </message>
-    <message>
         <source>phase 1 of 3: reduce-scatter within each node</source>
         <translation>Phase 1 von 3: Reduce-Scatter in jedem Knoten</translation>
     </message>
@@ -9561,6 +9593,14 @@
     <message>
         <source>sending (server: also receiving)</source>
         <translation>sendet (Server: auch Empfang)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 layers</source>
+        <translation>%1 von %2 Schichten</translation>
+    </message>
+    <message>
+        <source>%1 through %2; push and pull: %3 complete</source>
+        <translation>%1 durch %2; Push und Pull: %3 fertig</translation>
     </message>
 </context>
 <context>
@@ -9935,6 +9975,10 @@
             <numerusform>%n weitere Konfigurationen übersprungen.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Every batch size has the same compute time per batch.</source>
+        <translation>Jede Batchgröße hat dieselbe Rechenzeit pro Batch.</translation>
+    </message>
 </context>
 <context>
     <name>SweepChart</name>
@@ -9980,6 +10024,18 @@
     <message>
         <source>This speed-up needs a sweep over workers.</source>
         <translation>Dieser Speed-up braucht einen Sweep über Worker.</translation>
+    </message>
+    <message>
+        <source>%1, ideal</source>
+        <translation>%1, ideal</translation>
+    </message>
+    <message>
+        <source>Rounds</source>
+        <translation>Runden</translation>
+    </message>
+    <message>
+        <source>Late streak of a worker and delay of a gradient vs. %1</source>
+        <translation>Späte Serie eines Workers und Verzögerung eines Gradienten über %1</translation>
     </message>
 </context>
 <context>
@@ -10064,6 +10120,18 @@
     <message>
         <source>Seeds per bar: %1.</source>
         <translation>Seeds pro Säule: %1.</translation>
+    </message>
+    <message>
+        <source>ideal</source>
+        <translation>ideal</translation>
+    </message>
+    <message>
+        <source>Dashed lines: %1.</source>
+        <translation>Gestrichelte Linien: %1.</translation>
+    </message>
+    <message>
+        <source>Solid lines: ideal scaling, without communication.</source>
+        <translation>Durchgezogene Linien: ideale Skalierung ohne Kommunikation.</translation>
     </message>
 </context>
 <context>
@@ -10248,6 +10316,66 @@
     <message>
         <source>Speed-up from more workers</source>
         <translation>Speed-up durch mehr Worker</translation>
+    </message>
+    <message>
+        <source>Longest late streak of a worker</source>
+        <translation>Längste späte Serie eines Workers</translation>
+    </message>
+    <message>
+        <source>Largest delay of one gradient</source>
+        <translation>Größte Verzögerung eines Gradienten</translation>
+    </message>
+    <message>
+        <source>Is overlap the ring&apos;s advantage? (arXiv 1909.02061)</source>
+        <translation>Ist Überlappung der Vorteil des Rings? (arXiv 1909.02061)</translation>
+    </message>
+    <message>
+        <source>Does it help to send layers by size?</source>
+        <translation>Hilft es, Schichten nach Größe zu senden?</translation>
+    </message>
+    <message>
+        <source>Does severe imbalance cost eager-SGD accuracy? (arXiv 1908.04207)</source>
+        <translation>Kostet starkes Ungleichgewicht Eager-SGD Genauigkeit? (arXiv 1908.04207)</translation>
+    </message>
+    <message>
+        <source>When does eager-SGD beat the asynchronous server? (arXiv 1908.04207)</source>
+        <translation>Wann schlägt Eager-SGD den asynchronen Server? (arXiv 1908.04207)</translation>
+    </message>
+    <message>
+        <source>How long can eager-SGD leave out a worker? (arXiv 1908.04207)</source>
+        <translation>Wie lange kann Eager-SGD einen Worker auslassen? (arXiv 1908.04207)</translation>
+    </message>
+    <message>
+        <source>compute times that vary like video lengths</source>
+        <translation>Rechenzeiten, die wie Videolängen streuen</translation>
+    </message>
+    <message>
+        <source>random slowdowns by a factor of %L1</source>
+        <translation>zufällige Verlangsamungen um den Faktor %L1</translation>
+    </message>
+    <message>
+        <source>equal samples</source>
+        <translation>gleich viele Samples</translation>
+    </message>
+    <message>
+        <source>equal steps</source>
+        <translation>gleich viele Schritte</translation>
+    </message>
+    <message>
+        <source>Training length</source>
+        <translation>Trainingsdauer</translation>
+    </message>
+    <message>
+        <source>no overlap</source>
+        <translation>keine Überlappung</translation>
+    </message>
+    <message>
+        <source>overlap %1</source>
+        <translation>Überlappung %1</translation>
+    </message>
+    <message>
+        <source>compute time %1 per sample</source>
+        <translation>Rechenzeit %1 pro Sample</translation>
     </message>
 </context>
 <context>
@@ -10819,10 +10947,6 @@
         <translation>Gl. 8 aus arXiv 1909.02061 gilt für einen Server. Bei S Servern nehmen wir die S-fache Bandbreite pro Worker an.</translation>
     </message>
     <message>
-        <source>Eqs. 16-18 of arXiv 1909.02061 may describe this architecture, but they appear to ignore how many messages are sent.</source>
-        <translation>Gl. 16-18 in arXiv 1909.02061 könnten diese Architektur meinen, lassen nach unserer Deutung aber die Zahl der Nachrichten aus.</translation>
-    </message>
-    <message>
         <source>Gradients are compressed but the pulled weights are not, so compression can at most halve the step time.</source>
         <translation>Gradienten werden komprimiert, die geholten Gewichte nicht; Kompression kann die Schrittzeit daher höchstens halbieren.</translation>
     </message>
@@ -10845,10 +10969,6 @@
     <message>
         <source>The step time T has no closed form, so Ringside computes it message by message for one link. T is exact if all workers and links are identical.</source>
         <translation>Die Schrittzeit T hat keine geschlossene Form und folgt aus dem Sendeplan eines Links. Sie ist bei gleichen Workern und Links exakt.</translation>
-    </message>
-    <message>
-        <source>We take Eqs. 16-18 of arXiv 1909.02061 to mean that a worker sends 1/w of its gradient per step, at bandwidth B/(2(w-1)). In practice, it sends the full gradient to all other workers.</source>
-        <translation>Wir deuten Gl. 16-18 in arXiv 1909.02061 als eine Nachricht pro Schritt mit 1/w des Gradienten bei Bandbreite B/(2(w-1)). Tatsächlich sendet jeder Worker den ganzen Gradienten an alle anderen.</translation>
     </message>
     <message>
         <source>With several stragglers the formula is an upper bound. Faster workers forward chunks early, which can hide the latency of up to w-2 hops.</source>
@@ -11161,6 +11281,26 @@
     <message>
         <source>waiting for the slowest worker of each period; h is its mean compute time over the H steps</source>
         <translation>Warten auf den langsamsten Worker jeder Periode; h ist seine mittlere Rechenzeit über die H Schritte</translation>
+    </message>
+    <message>
+        <source>Eqs. 16-18 of arXiv 1909.02061 describe an exchange of chunks (p2p-sharded). Here, each worker sends its full gradient to all others.</source>
+        <translation>Gl. 16-18 aus arXiv 1909.02061 beschreiben einen Austausch von Chunks (p2p-sharded). Hier sendet jeder Worker seinen ganzen Gradienten an alle anderen.</translation>
+    </message>
+    <message>
+        <source>Eqs. 16-18 of arXiv 1909.02061 describe this architecture. They omit only the latency.</source>
+        <translation>Gl. 16-18 aus arXiv 1909.02061 beschreiben diese Architektur. Ihnen fehlt nur die Latenz.</translation>
+    </message>
+    <message>
+        <source>The time h saved by overlap assumes that layers are sent in the order of the backward pass.</source>
+        <translation>Die durch Überlappung gesparte Zeit h setzt voraus, dass die Schichten in der Reihenfolge des Backward-Pass gesendet werden.</translation>
+    </message>
+    <message>
+        <source>activation window: workers that are still computing delay their contributions (upper bound)</source>
+        <translation>Aktivierungsfenster: Worker, die noch rechnen, verzögern ihren Beitrag (obere Schranke)</translation>
+    </message>
+    <message>
+        <source>overlapping communication with both passes saves time h per step</source>
+        <translation>die Überlappung der Kommunikation mit beiden Pässen spart pro Schritt die Zeit h</translation>
     </message>
 </context>
 <context>

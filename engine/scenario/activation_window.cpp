@@ -51,11 +51,11 @@ double activationWindowSeconds(const Scenario& scenario) {
     }
     const auto count = static_cast<unsigned>(workers);
     const double hop = links.latency + links.jitter + bytes / links.slowest - bytes / links.fastest;
-    // A message may queue behind that of the next exchange. Workers above the largest power of two
-    // send and receive one more.
-    const double transfer = bytes / links.slowest;
-    const double exchanges = static_cast<double>(std::bit_width(count) - 1) * hop + transfer;
-    return std::has_single_bit(count) ? exchanges : exchanges + 2 * hop + transfer;
+    // Workers drift apart by whole transfers, since a message may queue behind that of a later
+    // exchange. Workers above the largest power of two send and receive one more.
+    const int exchanges
+        = static_cast<int>(std::bit_width(count)) - 1 + (std::has_single_bit(count) ? 0 : 2);
+    return exchanges * (hop + 2 * bytes / links.slowest);
 }
 
 Time normalGradientTime(const Scenario& scenario, double measuredSeconds, Rank worker) {

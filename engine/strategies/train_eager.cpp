@@ -89,8 +89,10 @@ Task<> trainEager(Node& node, EagerWorker& worker, const ArchitectureSettings& s
             co_await worker.delivery().next();
             co_await applyResults(node, worker, settings.modelSync);
         }
-        if (waits)
+        if (waits) {
+            worker.window().expectGradient(round + 1);
             co_await node.sendsDone();
+        }
         worker.endStep();
         if (settings.barrierEachRound && !worker.over())
             co_await barrier(node, worker.openRound());

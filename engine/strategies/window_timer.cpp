@@ -28,9 +28,18 @@ void WindowTimer::setLinks(Time from, const Scenario& scenario) {
     m_lengths.emplace_back(from, Time::fromSeconds(activationWindowSeconds(scenario)));
 }
 
-void WindowTimer::beginGradient(Step round) {
+void WindowTimer::expectGradient(Step round) {
     if (m_isOn)
-        m_gradient = {.round = round, .normalEnd = m_node.now() + m_normal};
+        m_gradient = {.round = round};
+}
+
+void WindowTimer::beginGradient(Step round) {
+    if (!m_isOn)
+        return;
+    const bool isAwaited = m_gradient && m_gradient->round == round && m_gradient->isAwaited;
+    m_gradient = {.round = round, .normalEnd = m_node.now() + m_normal, .isAwaited = isAwaited};
+    if (isAwaited)
+        m_node.noteAt(windowClosed(round), m_gradient->normalEnd);
 }
 
 void WindowTimer::endGradient(Step round) {

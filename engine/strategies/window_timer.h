@@ -24,7 +24,8 @@ public:
     void setLinks(Time from, const Scenario& scenario);
     void forgetChanges() { m_lengths.resize(1); }
 
-    /// The worker begins its gradient for `round`, on receiving the result of the round before.
+    /// The worker has the result of the round before, and begins once its last message has left.
+    void expectGradient(Step round);
     void beginGradient(Step round);
     void endGradient(Step round);
     /// Returns when the worker contributes to `round`, which has been activated.
@@ -33,7 +34,7 @@ public:
 private:
     struct Gradient {
         Step round = 0;
-        Time normalEnd;
+        Time normalEnd = Time::max(); ///< known once it has begun
         bool isAwaited = false;
     };
 

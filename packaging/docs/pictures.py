@@ -254,14 +254,29 @@ def epoch_time(space: Workspace, path: Path) -> None:
     space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
 
 
+def built_in_sweep(space: Workspace, name: str, path: Path) -> None:
+    space.cli(f"sweep {name} --out sweep")
+    space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
+
+
 def paper_models(space: Workspace, path: Path) -> None:
-    space.cli("sweep paper-models --out sweep")
-    space.cli(f"export sweep --what chart:study --result samples_per_s {FIGURE} --to", path)
+    built_in_sweep(space, "paper-models", path)
+
+
+def paper_batch(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "mini-batch-falsifier", path)
+
+
+def paper_send_order(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "paper-send-order", path)
 
 
 def paper_eager(space: Workspace, path: Path) -> None:
-    space.cli("sweep paper-eager --out sweep")
-    space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
+    built_in_sweep(space, "paper-eager", path)
+
+
+def paper_baselines(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "paper-baselines", path)
 
 
 def record_tutorial(space: Workspace, arguments: str) -> None:
@@ -315,9 +330,9 @@ def tutorial_straggler(space: Workspace, path: Path) -> None:
 PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": ring_and_eager} | {
     make.__name__.replace("_", "-") + ".png": make
     for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
-                 layouts, python, table_preview, schedules, memory, epoch_time, paper_models, paper_eager,
-                 animation_ring, animation_families, playground, torchrun, tutorial_one_bucket, tutorial_overlap,
-                 tutorial_straggler)}
+                 layouts, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
+                 paper_send_order, paper_eager, paper_baselines, animation_ring, animation_families, playground,
+                 torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

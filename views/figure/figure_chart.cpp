@@ -217,8 +217,9 @@ QPointF FigureChart::toScene(const QPointF& value) const {
 
 QPointF FigureChart::placeOf(const FigureSeries& series, qsizetype point) const {
     const QPointF place = toScene(series.points[point]);
-    return m_figure.columns ? QPointF(columnRect(*this, series, point).center().x(), place.y())
-                            : place;
+    const bool sideBySide = m_figure.columns
+        || (m_figure.keyed && !m_figure.x.names.isEmpty() && series.line == Qt::NoPen);
+    return sideBySide ? QPointF(columnRect(*this, series, point).center().x(), place.y()) : place;
 }
 
 QColor FigureChart::axisColour() const {

@@ -36,8 +36,11 @@ double FigureChart::tickInterval(const FigureAxis& axis, bool upright, const QSi
 }
 
 void FigureChart::setTicks(QValueAxis* axis, const FigureAxis& figureAxis, const QSizeF& area) {
-    axis->setTickAnchor(figureAxis.low + figureAxis.room);
-    axis->setTickInterval(tickInterval(figureAxis, axis == m_y, area));
+    // Qt Charts spaces ticks evenly, so it marks only the borders of panels.
+    const bool hasPanels = !figureAxis.panels.isEmpty();
+    axis->setTickAnchor(figureAxis.low + (hasPanels ? 0 : figureAxis.room));
+    axis->setTickInterval(
+        hasPanels ? figureAxis.panelLength() : tickInterval(figureAxis, axis == m_y, area));
     axis->setTickType(QValueAxis::TicksDynamic);
 }
 
@@ -225,7 +228,8 @@ bool FigureChart::showsAxis(Qt::Orientation along) const {
 QList<double> FigureChart::ticks(Qt::Orientation along) const {
     const bool across = along == Qt::Horizontal;
     const FigureAxis& axis = across ? m_figure.x : m_figure.y;
-    const double interval = (across ? m_x : m_y)->tickInterval();
+    const double interval = axis.panels.isEmpty() ? (across ? m_x : m_y)->tickInterval()
+                                                  : tickInterval(axis, false, m_area.size());
     const double first = axis.low + axis.room;
     const double length = axis.panelLength();
     const double last = axis.low + (1 + 1e-9) * length - (axis.panels.isEmpty() ? 0 : axis.room);

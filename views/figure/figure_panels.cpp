@@ -38,10 +38,15 @@ double panelTitleHeight(const FigureChart& chart) {
 
 void paintPanels(QPainter& painter, const FigureChart& chart) {
     const FigureAxis& axis = chart.figure().x;
-    if (!chart.showsAxis(Qt::Horizontal))
+    if (axis.panels.isEmpty() || !chart.showsAxis(Qt::Horizontal))
         return;
     const QRectF area = chart.plotArea();
     const double pitch = panelTitlePitch * chart.textPixels();
+    painter.setPen(QPen(chart.axisColour(), 0.8));
+    for (const double tick : chart.ticks(Qt::Horizontal)) {
+        const QPointF top(chart.toScene({tick, 0}).x(), area.bottom());
+        painter.drawLine(top, top + QPointF(0, 0.3 * chart.textPixels()));
+    }
     painter.setFont(panelTitleFont(chart));
     const QFontMetricsF metrics(painter.font());
     for (qsizetype panel = 0; panel < axis.panels.size(); ++panel) {

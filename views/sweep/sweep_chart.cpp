@@ -423,6 +423,8 @@ bool isQuality(const std::string& column) {
 } // namespace
 
 std::string usualField(const SweepPlan& plan) {
+    if (plan.base.name == overlapPaperSweep && placeOf(plan, kindPath) < plan.axes.size())
+        return std::string(kindPath); // each pair of bars then differs only in overlap
     std::string field;
     for (const SweepAxis& axis : plan.axes)
         if (axis.path != kindPath && axis.path != runKindPath)
@@ -492,9 +494,9 @@ Figure sweepChart(
     // Bars start at zero, which would hide a difference of two points of accuracy.
     figure.columns = series.isCategorical()
         && !(isQuality(result) && results.plan.base.name == accuracyPaperSweep);
-    if ((against == kindPath || against == setupPath) && groupedBy(results.plan, against).empty())
-        for (FigureSeries& bars : figure.series)
-            bars.endLabel.clear(); // the axis names them
+    if (groupedBy(results.plan, against).empty())
+        for (FigureSeries& only : figure.series)
+            only.endLabel.clear(); // the axis or the caption names it
     figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result) || figure.columns);
     figure.x.title = sweepColumnTitle(against);
     figure.y.title = baseline ? what : sweepColumnTitle(result);

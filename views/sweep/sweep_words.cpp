@@ -85,8 +85,19 @@ const ResultColumn* resultColumn(const std::string& column) {
     QT_TRANSLATE_NOOP(
         "SweepText", "How long can eager-SGD leave out a worker? (arXiv 1908.04207)")};
 
+QString imbalanceText(const Scenario& scenario) {
+    const std::vector<Straggler>& stragglers = scenario.cluster.stragglers;
+    if (stragglers.size() == 1 && stragglers.front().kind == StragglerKind::VideoLike)
+        return SweepText::tr("compute times that vary like video lengths");
+    if (stragglers.size() == 1 && stragglers.front().kind == StragglerKind::Bursty)
+        return SweepText::tr("random slowdowns by a factor of %L1").arg(stragglers.front().factor);
+    return stragglerText(scenario);
+}
+
 QString withUnit(const QString& name, const QString& unit) {
-    return unit.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, unit);
+    return unit.isEmpty() || name.compare(unit, Qt::CaseInsensitive) == 0
+        ? name
+        : QStringLiteral("%1 (%2)").arg(name, unit);
 }
 
 const NumberField* numberField(const std::string& path) {
@@ -270,11 +281,15 @@ SweepAxis sweepAxisOf(const std::string& path, const QString& values) {
 }
 
 QString sweepColumnName(const std::string& column) {
+    if (column == epochByPath)
+        return SweepText::tr("Training length");
     const ResultColumn* result = resultColumn(column);
     return result ? SweepText::tr(result->name) : sweepFieldName(column);
 }
 
 QString sweepColumnTitle(const std::string& column) {
+    if (column == epochByPath)
+        return sweepColumnName(column);
     const ResultColumn* result = resultColumn(column);
     return result ? withUnit(
                SweepText::tr(result->name), *result->unit ? SweepText::tr(result->unit) : QString())
@@ -306,6 +321,9 @@ QString sweepValuePhrase(const std::string& path, const std::string& value) {
     const QString text = sweepValueText(path, value);
     if (path == workersPath)
         return SweepText::tr("%n worker(s)", nullptr, text.toInt());
+    if (path == "architecture.overlap")
+        return value == "none" ? SweepText::tr("no overlap")
+                               : SweepText::tr("overlap %1").arg(text);
     const bool speaks
         = path == kindPath || path == runKindPath || path == setupPath || path == epochByPath;
     return speaks ? text : QStringLiteral("%1 %2").arg(nameInSentence(sweepFieldName(path)), text);
@@ -356,10 +374,13 @@ QString commonSetup(const SweepPlan& plan) {
     if (!varied("cluster.bandwidth") && !varied("cluster.latency"))
         words << networkText(plan.base);
     if (!varied("cluster.stragglers") && !plan.base.cluster.stragglers.empty())
-        words << stragglerText(plan.base);
+        words << imbalanceText(plan.base);
     if (scriptOf(plan.base))
         return (varied("cluster.gpu") ? words : words << deviceFact(plan.base))
             .join(QStringLiteral(", "));
+    if (!varied("cluster.compute") && plan.base.cluster.compute.kind == ComputeKind::PerSample)
+        words << SweepText::tr("compute time %1 per sample")
+                     .arg(durationText(plan.base.cluster.compute.seconds));
     if (!varied("model"))
         words << (plan.base.cluster.gradientBytes
                 ? modelText(plan.base)
