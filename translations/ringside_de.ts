@@ -108,8 +108,8 @@
         <translation>Etwa doppelt so viele Mikro-Batches wie Stufen halten die Blase klein.</translation>
     </message>
     <message>
-        <source>Workers of normal speed then contribute on time, although they start at slightly different times.</source>
-        <translation>Normal schnelle Worker tragen dann rechtzeitig bei, obwohl sie zu leicht verschiedenen Zeiten beginnen.</translation>
+        <source>A worker then does not miss a round only because it received the last result slightly later.</source>
+        <translation>Ein Worker verpasst dann keine Runde, nur weil er das letzte Ergebnis etwas später erhalten hat.</translation>
     </message>
 </context>
 <context>
@@ -8072,8 +8072,8 @@
         <translation>Simulierte Zeit, um die Worker über den Beginn einer Eager-SGD-Runde zu benachrichtigen. Ihre Gradienten werden nach dieser Verzögerung eingesammelt. Nur in der Simulation.</translation>
     </message>
     <message>
-        <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round, so that only slower workers are late. The window&apos;s length follows from the links.</source>
-        <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten vor der nächsten Runde fertigstellen, sodass nur langsamere Worker zu spät sind. Die Länge des Fensters ergibt sich aus den Verbindungen.</translation>
+        <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round. The window&apos;s length follows from the links.</source>
+        <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten vor der nächsten Runde fertigstellen. Die Länge des Fensters ergibt sich aus den Verbindungen.</translation>
     </message>
 </context>
 <context>
@@ -10030,6 +10030,10 @@
         <translation>%1, ideal</translation>
     </message>
     <message>
+        <source>%1: up to %L2</source>
+        <translation>%1: bis zu %L2</translation>
+    </message>
+    <message>
         <source>Rounds</source>
         <translation>Runden</translation>
     </message>
@@ -10132,6 +10136,10 @@
     <message>
         <source>Solid lines: ideal scaling, without communication.</source>
         <translation>Durchgezogene Linien: ideale Skalierung ohne Kommunikation.</translation>
+    </message>
+    <message>
+        <source>The paper measured ResNet-50 on 64 workers, on one network.</source>
+        <translation>Das Paper hat ResNet-50 auf 64 Workern in einem einzigen Netzwerk gemessen.</translation>
     </message>
 </context>
 <context>

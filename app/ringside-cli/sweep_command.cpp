@@ -19,6 +19,7 @@
 #include "engine/scenario/data_path.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/scenario_request.h"
 #include "engine/simulated/simulate.h"
 #include "engine/sweep/sweep_data_check.h"
 #include "engine/sweep/sweep_figure.h"
@@ -29,7 +30,9 @@
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
+#include <ranges>
 #include <set>
+#include <utility>
 
 namespace ringside {
 
@@ -128,8 +131,12 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     PathSet kept; // --architecture of an earlier release did not choose the activation window
     if (resumes && !stored.base.architecture.activationWindow)
         kept.insert("architecture.activation_window");
-    plan.base
-        = arguments.architecture.appliedTo(arguments.presets.appliedTo(plan.base), settings, kept);
+    const Scenario original = std::exchange(plan.base,
+        arguments.architecture.appliedTo(arguments.presets.appliedTo(plan.base), settings, kept));
+    if (!resumes || plan.setups != stored.setups)
+        for (Scenario& setup : plan.setups | std::views::values)
+            for (const std::string& path : changedPaths(original, plan.base))
+                copySetting(path, plan.base, setup);
     std::set<std::string> given;
     for (const std::string& text : arguments.vary) {
         SweepAxis axis = sweepAxis(text);

@@ -26,8 +26,8 @@ const char* reasonText(AdaptationReason reason) {
         "gives a gradient the same weight in both.",
         "A quorum of all workers would wait for every straggler.",
         "A timing study needs this many steps to reach its steady state.",
-        "Workers of normal speed then contribute on time, although they start at slightly "
-        "different times.",
+        "A worker then does not miss a round only because it received the last result slightly "
+        "later.",
         "Without at least two racks of two workers, a hierarchical allreduce is a plain ring.",
         "These workers cannot split the model, so each holds all of it.",
         "The stages have different numbers of layers, so the longest one sets the pace.",

@@ -263,8 +263,8 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
         .with(when::eager),
     Field{"activation_window", &ArchitectureSettings::activationWindow, "Activation window",
         "Workers receive a round's result at slightly different times. With this setting, a worker "
-        "that started later may finish its gradient before it joins the next round, so that only "
-        "slower workers are late. The window's length follows from the links."}
+        "that started later may finish its gradient before it joins the next round. The "
+        "window's length follows from the links."}
         .with(when::eager),
     Field{"barrier_each_round", &ArchitectureSettings::barrierEachRound, "Barrier after each round",
         "All workers synchronize at a barrier after each round."}

@@ -182,6 +182,14 @@ class Sweeps(Case):
         self.assertNear(float(last["p2p-sharded"]["printed_epoch_s"]), float(last["p2p-sharded"]["epoch_s"]), 0.005)
         self.assertNear(float(last["p2p-sharded"]["epoch_s"]), float(last["ring"]["epoch_s"]), 0.02)
 
+    def test_settings_reach_every_setup_of_a_built_in_sweep(self):
+        command = "sweep paper-models --set cluster.bandwidth_bits_per_s=1e8 --vary cluster.workers=7 --out s"
+        self.cli(command)
+        server = next(row for row in self.rows("s/sweep.csv") if row["servers"] == "1")
+        seconds_per_step = 0.0698 + 2 * 7 * 218058 * 32 / 1e8  # seven pushes and pulls of 218,058 parameters
+        self.assertNear(float(server["step_s"]), seconds_per_step, 0.04)
+        self.cli(command + " --resume")
+
     def test_a_streak_grows_with_the_run_but_no_update_is_delayed_longer(self):
         self.cli("sweep paper-streaks --repeat 1 --vary architecture.kind=eager-solo --out s")
         rows = self.rows("s/sweep.csv")

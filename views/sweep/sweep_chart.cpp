@@ -14,6 +14,7 @@
 #include "views/sweep/sweep_words.h"
 
 #include <QCoreApplication>
+#include <QPolygonF>
 
 #include <algorithm>
 #include <array>
@@ -401,11 +402,16 @@ std::vector<Panel> streakPanels(const SweepResults& results, const std::string& 
     for (const std::string column : {lateStreakColumn, stalenessColumn}) {
         Panel& panel = panels.emplace_back(Panel{sweepColumnName(column),
             seriesOf(LineSeries(results, column, against), linesOf(results, against))});
+        double largest = 0;
         for (FigureSeries& one : panel.series) {
             one.name = QStringLiteral("%1, %2").arg(one.name, nameInSentence(panel.title));
+            largest = std::max(largest, QPolygonF(one.points).boundingRect().bottom());
             if (panels.size() > 1)
                 one.endLabel.clear();
         }
+        if (panels.size() > 1) // on the axis of the streaks, it looks like zero
+            panel.title
+                = SweepChartText::tr("%1: up to %L2").arg(panel.title).arg(largest, 0, 'f', 1);
     }
     return panels;
 }
@@ -505,8 +511,8 @@ Figure sweepChart(
         figure.title = SweepChartText::tr("Late streak of a worker and delay of a gradient vs. %1")
                            .arg(nameInSentence(sweepColumnName(against)));
     }
-    if (const SweepPlan& plan = results.plan; result == speedupColumn && !baseline
-        && !lacks(kindPath) && plan.base.name == baselinePaperSweep)
+    if (const SweepPlan& plan = results.plan;
+        result == speedupColumn && !baseline && !lacks(kindPath))
         figure.y.title = SweepChartText::tr("Speed-up over %1")
                              .arg(sweepValueText(std::string(kindPath),
                                  plan.axes[placeOf(plan, kindPath)].values.front()));

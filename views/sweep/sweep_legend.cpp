@@ -129,6 +129,9 @@ QString captionOf(const Figure& figure, const SweepResults& results) {
                          .arg(modelSourceText(results));
     if (const QString published = publishedText(figure, results); !published.isEmpty())
         sentences << SweepLegendText::tr("Dotted lines: %1.").arg(published);
+    if (results.plan.base.name == baselinePaperSweep && !publishedText(figure, results).isEmpty())
+        sentences << SweepLegendText::tr(
+            "The paper measured ResNet-50 on 64 workers, on one network.");
     if (hasIdeal(figure))
         sentences << SweepLegendText::tr("Solid lines: ideal scaling, without communication.");
     sentences << studyConditions(results);

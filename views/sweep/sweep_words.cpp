@@ -369,6 +369,9 @@ QString commonSetup(const SweepPlan& plan) {
     QStringList words;
     if (!varied("architecture") && !varied("python"))
         words << architectureName(plan.base);
+    if (!varied("architecture.overlap") && plan.base.architecture.overlap != Overlap::None)
+        words << sweepValuePhrase("architecture.overlap",
+            plan.base.architecture.overlap == Overlap::WithinStep ? "within_step" : "across_steps");
     if (!varied("cluster.workers"))
         words << workersText(plan.base.cluster.workers);
     if (!varied("cluster.bandwidth") && !varied("cluster.latency"))
