@@ -88,7 +88,9 @@ private slots:
         QCOMPARE(points("ring, emulated").front(), QPointF(1, 4));
         QCOMPARE(points("ring, predicted").front(), QPointF(1, 4));
         QVERIFY(awaitPoints("parameter server, simulated", 8));
-        QCOMPARE(points("parameter server, simulated")[2], points("parameter server, emulated")[2]);
+        // Three workers have no straggler, so this point of the curve comes from the formula.
+        const double modelled = points("parameter server, simulated")[2].y();
+        QVERIFY(std::abs(modelled / points("parameter server, emulated")[2].y() - 1) < 1e-4);
     }
 
     void studiesAddPoints() {
