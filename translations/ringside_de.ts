@@ -10030,8 +10030,8 @@
         <translation>%1, ideal</translation>
     </message>
     <message>
-        <source>%1: up to %L2</source>
-        <translation>%1: bis zu %L2</translation>
+        <source>%1: up to %2</source>
+        <translation>%1: bis zu %2</translation>
     </message>
     <message>
         <source>Rounds</source>

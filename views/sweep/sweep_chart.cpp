@@ -410,8 +410,8 @@ std::vector<Panel> streakPanels(const SweepResults& results, const std::string& 
                 one.endLabel.clear();
         }
         if (panels.size() > 1) // on the axis of the streaks, it looks like zero
-            panel.title
-                = SweepChartText::tr("%1: up to %L2").arg(panel.title).arg(largest, 0, 'f', 1);
+            panel.title = SweepChartText::tr("%1: up to %2")
+                              .arg(panel.title, QLocale().toString(largest, 'f', 1));
     }
     return panels;
 }
