@@ -10030,6 +10030,10 @@
         <translation>%1, ideal</translation>
     </message>
     <message>
+        <source>This chart needs a finished eager-SGD run.</source>
+        <translation>Dieses Diagramm braucht einen beendeten Eager-SGD-Lauf.</translation>
+    </message>
+    <message>
         <source>%1: up to %2</source>
         <translation>%1: bis zu %2</translation>
     </message>

@@ -478,6 +478,8 @@ Figure sweepChart(
             = SweepChartText::tr("A speed-up needs a sweep over architectures or workers.");
     if (result == workerSpeedupColumn && lacks("cluster.workers"))
         figure.emptyText = SweepChartText::tr("This speed-up needs a sweep over workers.");
+    if (result == lateStreakColumn || result == stalenessColumn)
+        figure.emptyText = SweepChartText::tr("This chart needs a finished eager-SGD run.");
     if (results.plan.axes.empty())
         return figure;
     const LineSeries series(results, result, against);

@@ -243,7 +243,9 @@ void ExplainViews::anyResultStandsAgainstAnyField() {
             {std::string("architecture.kind"), std::string("samples_per_s")}) {
             const Figure figure = sweepChart(results, result, against);
             const bool trained = result.find("loss") == result.npos && result != "test_accuracy";
-            QCOMPARE(!figure.isEmpty(), trained);
+            const bool needsEager = result == lateStreakColumn || result == stalenessColumn;
+            QCOMPARE(!figure.isEmpty(), trained && !needsEager);
+            QCOMPARE(figure.emptyText.contains("eager-SGD"), needsEager);
             QVERIFY(figure.isEmpty() || !figure.y.title.isEmpty());
         }
     // Nothing along x says how many workers a mark has: it is written beside it.

@@ -158,7 +158,9 @@ private slots:
 
     /// Without an activation window, worker 1 joins each allreduce one latency after its initiator.
     void healthyLateWorkerGetsItsReason() {
-        ShownRun run(cluster(ArchitectureKind::EagerSolo));
+        Scenario scenario = cluster(ArchitectureKind::EagerSolo);
+        scenario.architecture.activationWindow = false;
+        ShownRun run(scenario);
         run.stage.setMoment(run.store.rounds()[30].lastArrival + Time::fromSeconds(0.001), {});
         QCOMPARE(
             run.stage.frame().nodes[1].role, QString("started %1 later").arg(durationText(1e-4)));
