@@ -441,8 +441,8 @@
         <translation>Nichts zu exportieren: Für diese Schritte wurden keine Nachrichten aufgezeichnet.</translation>
     </message>
     <message>
-        <source>%1: the file name must end with .mp4, .gif or .png.</source>
-        <translation>%1: Der Dateiname muss auf .mp4, .gif oder .png enden.</translation>
+        <source>%1: the file name must end with .mp4, .gif, .png or .pdf.</source>
+        <translation>%1: Der Dateiname muss auf .mp4, .gif, .png oder .pdf enden.</translation>
     </message>
 </context>
 <context>
@@ -1705,10 +1705,6 @@
         <translation>Prüfsumme der Daten</translation>
     </message>
     <message>
-        <source>peak model state, largest node</source>
-        <translation>maximaler Modellzustand, größter Knoten</translation>
-    </message>
-    <message>
         <source>peak activations, largest node</source>
         <translation>maximale Aktivierungen, größter Knoten</translation>
     </message>
@@ -1787,10 +1783,6 @@
     <message>
         <source>Peak memory</source>
         <translation>Max. Speicher</translation>
-    </message>
-    <message>
-        <source>largest node</source>
-        <translation>größter Knoten</translation>
     </message>
     <message>
         <source>model state</source>
@@ -1945,16 +1937,32 @@
         <translation>Dieses Netzwerk und ein 10-mal schnelleres</translation>
     </message>
     <message>
-        <source>Appears when the runs have finished.</source>
-        <translation>Erscheint, wenn die Läufe abgeschlossen sind.</translation>
-    </message>
-    <message>
         <source>ZeRO stage 1 shards only the optimizer state, and plain SGD has none. Choose Adam under More.</source>
         <translation>ZeRO-Stufe 1 verteilt nur den Optimiererzustand, und einfaches SGD hat keinen. Adam steht unter „Mehr“.</translation>
     </message>
     <message>
         <source>ZeRO stages 1 and 3</source>
         <translation>ZeRO-Stufen 1 und 3</translation>
+    </message>
+    <message>
+        <source>Appears after the first step.</source>
+        <translation>Erscheint nach dem ersten Schritt.</translation>
+    </message>
+    <message>
+        <source>waiting so far</source>
+        <translation>bisher gewartet</translation>
+    </message>
+    <message>
+        <source>largest worker, without temporary buffers</source>
+        <translation>größter Worker, ohne temporäre Puffer</translation>
+    </message>
+    <message>
+        <source>peak model state and temporary buffers, largest node</source>
+        <translation>höchster Modellzustand mit temporären Puffern, größter Knoten</translation>
+    </message>
+    <message>
+        <source>Both variants compute the same updates, so their accuracies differ only by rounding.</source>
+        <translation>Beide Varianten berechnen dieselben Updates; ihre Genauigkeiten unterscheiden sich nur durch Rundung.</translation>
     </message>
 </context>
 <context>
@@ -2135,6 +2143,10 @@
     <message>
         <source>convergence bound: ‖∇f‖² ≤ max(%1 L, %2 L²)</source>
         <translation>Konvergenzschranke: ‖∇f‖² ≤ max(%1 L, %2 L²)</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <translation>veraltet</translation>
     </message>
 </context>
 <context>
@@ -2362,10 +2374,6 @@
         <translation>s/Epoche</translation>
     </message>
     <message>
-        <source>model</source>
-        <translation>Modell</translation>
-    </message>
-    <message>
         <source>eager-SGD epochs process fewer samples</source>
         <translation>Eager-SGD-Epochen verarbeiten weniger Samples</translation>
     </message>
@@ -2431,6 +2439,14 @@
     <message>
         <source>Epoch time (s)</source>
         <translation>Epochenzeit (s)</translation>
+    </message>
+    <message>
+        <source>predicted</source>
+        <translation>vorhergesagt</translation>
+    </message>
+    <message>
+        <source>straggler W%1 from here</source>
+        <translation>ab hier Straggler W%1</translation>
     </message>
 </context>
 <context>
@@ -2611,12 +2627,54 @@
         <source>the image is too large; reduce its size or resolution</source>
         <translation>das Bild ist zu groß; verringern Sie Größe oder Auflösung</translation>
     </message>
+    <message>
+        <source>A timeline or contribution matrix can only be exported again from its run file.</source>
+        <translation>Eine Zeitleiste oder Beitragsmatrix lässt sich nur aus ihrer Laufdatei erneut exportieren.</translation>
+    </message>
+</context>
+<context>
+    <name>FigureGroups</name>
+    <message>
+        <source>a cell is the mean over its rows of the sum over its columns</source>
+        <translation>eine Zelle ist der Mittelwert über ihre Zeilen der Summe über ihre Spalten</translation>
+    </message>
+    <message>
+        <source>a bar is the mean over its workers</source>
+        <translation>ein Balken ist der Mittelwert über seine Worker</translation>
+    </message>
 </context>
 <context>
     <name>FigureJson</name>
     <message>
         <source>The figure data in this file is invalid.</source>
         <translation>Die Abbildungsdaten in dieser Datei sind ungültig.</translation>
+    </message>
+</context>
+<context>
+    <name>FigureLegend</name>
+    <message>
+        <source>dotted: %1</source>
+        <translation>gepunktet: %1</translation>
+    </message>
+    <message>
+        <source>dashed: %1</source>
+        <translation>gestrichelt: %1</translation>
+    </message>
+    <message>
+        <source>points: %1</source>
+        <translation>Punkte: %1</translation>
+    </message>
+    <message>
+        <source>filled: %1</source>
+        <translation>gefüllt: %1</translation>
+    </message>
+    <message>
+        <source>hollow: %1</source>
+        <translation>hohl: %1</translation>
+    </message>
+    <message>
+        <source>half filled: %1</source>
+        <translation>halb gefüllt: %1</translation>
     </message>
 </context>
 <context>
@@ -4297,6 +4355,10 @@
         <source>Model FLOPs utilization</source>
         <translation>Model FLOPs Utilization</translation>
     </message>
+    <message>
+        <source>hollow: simulated</source>
+        <translation>hohl: simuliert</translation>
+    </message>
 </context>
 <context>
     <name>LessonPageText</name>
@@ -5265,10 +5327,6 @@
         <translation>gesendet (MB)</translation>
     </message>
     <message>
-        <source>Previous or next message</source>
-        <translation>Vorige oder nächste Nachricht</translation>
-    </message>
-    <message>
         <source>Previous or next step</source>
         <translation>Voriger oder nächster Schritt</translation>
     </message>
@@ -5345,14 +5403,6 @@
         <translation>Helle Farben</translation>
     </message>
     <message>
-        <source>Previous message</source>
-        <translation>Vorige Nachricht</translation>
-    </message>
-    <message>
-        <source>Next message</source>
-        <translation>Nächste Nachricht</translation>
-    </message>
-    <message>
         <source>Previous step</source>
         <translation>Voriger Schritt</translation>
     </message>
@@ -5415,6 +5465,53 @@
     <message>
         <source>cluster time, step %1</source>
         <translation>Clusterzeit, Schritt %1</translation>
+    </message>
+    <message>
+        <source>← → PgUp PgDown</source>
+        <translation>← → Bild↑ Bild↓</translation>
+    </message>
+    <message>
+        <source>Previous or next hop</source>
+        <translation>Voriger oder nächster Hop</translation>
+    </message>
+    <message>
+        <source>Previous hop</source>
+        <translation>Voriger Hop</translation>
+    </message>
+    <message>
+        <source>Next hop</source>
+        <translation>Nächster Hop</translation>
+    </message>
+</context>
+<context>
+    <name>PanelFigures</name>
+    <message>
+        <source>steps %L1 to %L2</source>
+        <translation>Schritte %L1 bis %L2</translation>
+    </message>
+    <message>
+        <source>These steps are not available.</source>
+        <translation>Diese Schritte sind nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Contributions</source>
+        <translation>Beiträge</translation>
+    </message>
+    <message>
+        <source>This chart needs an eager-SGD run.</source>
+        <translation>Dieses Diagramm braucht einen Eager-SGD-Lauf.</translation>
+    </message>
+    <message>
+        <source>the bars count the workers that were ready</source>
+        <translation>die Balken zählen die Worker, die bereit waren</translation>
+    </message>
+    <message>
+        <source>a blue band under a computation is sending, and lines between lanes are messages; where states change too fast to be drawn, a lane shows their shares</source>
+        <translation>ein blaues Band unter einer Berechnung bedeutet Senden, und Linien zwischen den Spuren sind Nachrichten; wo Zustände zu schnell wechseln, zeigt eine Spur ihre Anteile</translation>
+    </message>
+    <message>
+        <source>rounds %L1 to %L2</source>
+        <translation>Runden %L1 bis %L2</translation>
     </message>
 </context>
 <context>
@@ -9477,10 +9574,6 @@
         <translation>komprimierter Gradient</translation>
     </message>
     <message>
-        <source>Memory without activations</source>
-        <translation>Speicher ohne Aktivierungen</translation>
-    </message>
-    <message>
         <source>the allreduce %1</source>
         <comment>begins when ...</comment>
         <translation>das Allreduce %1</translation>
@@ -9601,6 +9694,18 @@
     <message>
         <source>%1 through %2; push and pull: %3 complete</source>
         <translation>%1 durch %2; Push und Pull: %3 fertig</translation>
+    </message>
+    <message>
+        <source>Replicas %1–%2</source>
+        <translation>Replikate %1–%2</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>Model state and buffers</source>
+        <translation>Modellzustand und Puffer</translation>
     </message>
 </context>
 <context>
@@ -9723,6 +9828,10 @@
     <message>
         <source>%1: %2, collectives %3</source>
         <translation>%1: %2, Kollektive %3</translation>
+    </message>
+    <message>
+        <source>the formula assumes equal stages and instant transfers</source>
+        <translation>die Formel setzt gleiche Stufen und sofortige Übertragungen voraus</translation>
     </message>
 </context>
 <context>
@@ -12107,36 +12216,12 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Samples/s</translation>
     </message>
     <message>
-        <source>curves ▾</source>
-        <translation>Kurven ▾</translation>
-    </message>
-    <message>
         <source>&amp;All architectures</source>
         <translation>&amp;Alle Architekturen</translation>
     </message>
     <message>
-        <source>Plot against cluster time</source>
-        <translation>Über der Clusterzeit auftragen</translation>
-    </message>
-    <message>
-        <source>Plot against epochs</source>
-        <translation>Über Epochen auftragen</translation>
-    </message>
-    <message>
-        <source>Show samples per second</source>
-        <translation>Samples pro Sekunde zeigen</translation>
-    </message>
-    <message>
         <source>steps/s</source>
         <translation>Schritte/s</translation>
-    </message>
-    <message>
-        <source>Show steps per second</source>
-        <translation>Schritte pro Sekunde zeigen</translation>
-    </message>
-    <message>
-        <source>Choose the architectures to plot</source>
-        <translation>Architekturen für das Diagramm wählen</translation>
     </message>
     <message>
         <source>Automatic &amp;choice</source>
@@ -12157,6 +12242,18 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>idle %1</source>
         <translation>frei %1</translation>
+    </message>
+    <message>
+        <source>Plot against</source>
+        <translation>Auftragen über</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>Einheit</translation>
+    </message>
+    <message>
+        <source>Curves</source>
+        <translation>Kurven</translation>
     </message>
 </context>
 <context>
@@ -12289,13 +12386,21 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Foot&amp;note</source>
         <translation>Fuß&amp;note</translation>
     </message>
+    <message>
+        <source>First step</source>
+        <translation>Erster Schritt</translation>
+    </message>
+    <message>
+        <source>Last step</source>
+        <translation>Letzter Schritt</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ChartPanel</name>
-    <message>
-        <source>Copy, export, show as a table or close this chart</source>
-        <translation>Dieses Diagramm kopieren, exportieren, als Tabelle zeigen oder schließen</translation>
-    </message>
     <message>
         <source>&amp;Copy</source>
         <translation>&amp;Kopieren</translation>
@@ -12328,16 +12433,20 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Compare this &amp;point</source>
         <translation>Diesen &amp;Punkt vergleichen</translation>
     </message>
+    <message>
+        <source>Options of this chart; copy, export or close it</source>
+        <translation>Optionen dieses Diagramms; kopieren, exportieren oder schließen</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ClusterMenu</name>
     <message>
-        <source>&amp;Add machines …</source>
-        <translation>Rechner &amp;hinzufügen …</translation>
-    </message>
-    <message>
         <source>Run on &amp;this computer again</source>
         <translation>Wieder auf diesem &amp;Rechner laufen</translation>
+    </message>
+    <message>
+        <source>Add &amp;machines …</source>
+        <translation>Rechner &amp;hinzufügen …</translation>
     </message>
 </context>
 <context>
@@ -12418,24 +12527,12 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Neu &amp;starten</translation>
     </message>
     <message>
-        <source>%1, %2: the bar above does not apply to these variants.</source>
-        <translation>%1, %2: Die Leiste oben gilt nicht für diese Varianten.</translation>
+        <source>Choose a straggler above to see what eager-SGD changes.</source>
+        <translation>Wählen Sie oben einen Straggler, um zu sehen, was Eager-SGD ändert.</translation>
     </message>
 </context>
 <context>
     <name>ringside::CompareTab</name>
-    <message>
-        <source>&amp;Side by side</source>
-        <translation>&amp;Nebeneinander</translation>
-    </message>
-    <message>
-        <source>&amp;Compare saved runs</source>
-        <translation>Gespeicherte Läufe ver&amp;gleichen</translation>
-    </message>
-    <message>
-        <source>S&amp;weep</source>
-        <translation>S&amp;weep</translation>
-    </message>
     <message>
         <source>Runs are in progress in the Compare tab.</source>
         <translation>Im Tab „Vergleich“ wird trainiert.</translation>
@@ -12443,6 +12540,18 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Sweep running: %1 of %2 runs finished.</source>
         <translation>Sweep läuft: %1 von %2 Läufen fertig.</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>Nebeneinander</translation>
+    </message>
+    <message>
+        <source>Compare saved runs</source>
+        <translation>Gespeicherte Läufe vergleichen</translation>
+    </message>
+    <message>
+        <source>Sweep</source>
+        <translation>Sweep</translation>
     </message>
 </context>
 <context>
@@ -12454,14 +12563,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>&amp;Table</source>
         <translation>&amp;Tabelle</translation>
-    </message>
-    <message>
-        <source>Stra&amp;ggler × %1</source>
-        <translation>Stra&amp;ggler × %1</translation>
-    </message>
-    <message>
-        <source>The scenario has no straggler. This slows the last worker in these runs only.</source>
-        <translation>Das Szenario hat keinen Straggler. Dies verlangsamt den letzten Worker nur in diesen Läufen.</translation>
     </message>
     <message>
         <source>Seeds</source>
@@ -13116,10 +13217,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Starten</translation>
     </message>
     <message>
-        <source>Use this scenario</source>
-        <translation>Szenario übernehmen</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>Vergleich</translation>
     </message>
@@ -13204,14 +13301,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
 <context>
     <name>ringside::Exports</name>
     <message>
-        <source>Export &amp;chart...</source>
-        <translation>&amp;Diagramm exportieren …</translation>
-    </message>
-    <message>
-        <source>Share as a &amp;web page...</source>
-        <translation>Als &amp;Webseite teilen...</translation>
-    </message>
-    <message>
         <source>No steps to export yet. Start or open a run first.</source>
         <translation>Noch keine Schritte zum Exportieren. Starten oder öffnen Sie einen Lauf.</translation>
     </message>
@@ -13224,20 +13313,20 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Diagramm, Daten, Video oder Webseite exportieren</translation>
     </message>
     <message>
-        <source>Export data or repor&amp;t...</source>
-        <translation>Daten oder Berich&amp;t exportieren …</translation>
-    </message>
-    <message>
-        <source>Export &amp;video...</source>
-        <translation>&amp;Video exportieren …</translation>
-    </message>
-    <message>
         <source>This tab shows no chart with data.</source>
         <translation>Dieser Tab zeigt kein Diagramm mit Daten.</translation>
     </message>
     <message>
         <source>This export needs a finished run. Finish or open one first.</source>
         <translation>Dieser Export braucht einen beendeten Lauf. Beenden oder öffnen Sie zuerst einen.</translation>
+    </message>
+    <message>
+        <source>E&amp;xport...</source>
+        <translation>E&amp;xportieren...</translation>
+    </message>
+    <message>
+        <source>Video export</source>
+        <translation>Videoexport</translation>
     </message>
 </context>
 <context>
@@ -15005,10 +15094,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Le&amp;ktionen</translation>
     </message>
     <message>
-        <source>&amp;Cluster</source>
-        <translation>&amp;Cluster</translation>
-    </message>
-    <message>
         <source>%1 The partial run is saved.</source>
         <translation>%1 Die bisherigen Daten sind gespeichert.</translation>
     </message>
@@ -15019,6 +15104,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>&amp;Inspector</source>
         <translation>&amp;Inspektor</translation>
+    </message>
+    <message>
+        <source>Go to</source>
+        <translation>Gehe zu</translation>
     </message>
 </context>
 <context>
@@ -15202,10 +15291,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Live</translation>
     </message>
     <message>
-        <source>by message</source>
-        <translation>pro Nachricht</translation>
-    </message>
-    <message>
         <source>by mini-batch</source>
         <translation>pro Batch</translation>
     </message>
@@ -15269,6 +15354,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>latest steps</source>
         <translation>letzte Schritte</translation>
     </message>
+    <message>
+        <source>by hop</source>
+        <translation>pro Hop</translation>
+    </message>
 </context>
 <context>
     <name>ringside::PlaybackKeys</name>
@@ -15295,10 +15384,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Pause or resume the replay</source>
         <translation>Zeitlupe anhalten oder fortsetzen</translation>
-    </message>
-    <message>
-        <source>Previous or next message</source>
-        <translation>Vorige oder nächste Nachricht</translation>
     </message>
     <message>
         <source>Previous or next mini-batch</source>
@@ -15331,6 +15416,18 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Replay speed</source>
         <translation>Tempo der Zeitlupe</translation>
+    </message>
+    <message>
+        <source>Previous or next hop</source>
+        <translation>Voriger oder nächster Hop</translation>
+    </message>
+    <message>
+        <source>PgUp PgDown</source>
+        <translation>Bild↑ Bild↓</translation>
+    </message>
+    <message>
+        <source>The same with an animation</source>
+        <translation>Dasselbe mit Animation</translation>
     </message>
 </context>
 <context>
@@ -15778,12 +15875,12 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
 <context>
     <name>ringside::RunExplanation</name>
     <message>
-        <source>Explain a &amp;run</source>
-        <translation>Lauf &amp;erklären</translation>
-    </message>
-    <message>
         <source>Why the run deviates from its prediction</source>
         <translation>Warum der Lauf von der Vorhersage abweicht</translation>
+    </message>
+    <message>
+        <source>Explain a run</source>
+        <translation>Einen Lauf erklären</translation>
     </message>
 </context>
 <context>
@@ -16048,20 +16145,16 @@ bei %2</translation>
         <translation>%1 gespeichert.</translation>
     </message>
     <message>
-        <source>Decrease the maximum worker count</source>
-        <translation>Maximale Worker-Zahl verringern</translation>
-    </message>
-    <message>
-        <source>Increase the maximum worker count</source>
-        <translation>Maximale Worker-Zahl erhöhen</translation>
-    </message>
-    <message>
         <source>Runs each architecture in the chart at each worker count. A run lasts at most %1 epochs</source>
         <translation>Trainiert jede gezeigte Architektur mit jeder Worker-Anzahl für jeweils bis zu %1 Epochen</translation>
     </message>
     <message>
         <source>A timing study cannot be trained. What if &gt; Scaling shows it with up to 1,024 workers.</source>
         <translation>Eine Zeitstudie lässt sich nicht trainieren. „Was wäre, wenn“ &gt; „Skalierung“ zeigt sie mit bis zu 1.024 Workern.</translation>
+    </message>
+    <message>
+        <source>Run up to</source>
+        <translation>Läufe bis</translation>
     </message>
 </context>
 <context>
@@ -16317,10 +16410,6 @@ bei %2</translation>
         <translation>Zurücksetzen</translation>
     </message>
     <message>
-        <source>no options</source>
-        <translation>keine Optionen</translation>
-    </message>
-    <message>
         <source>Option of the architecture</source>
         <translation>Option der Architektur</translation>
     </message>
@@ -16339,6 +16428,14 @@ bei %2</translation>
     <message>
         <source>does not fit into GPU memory</source>
         <translation>passt nicht in den GPU-Speicher</translation>
+    </message>
+    <message>
+        <source>All variants: %1</source>
+        <translation>Alle Varianten: %1</translation>
+    </message>
+    <message>
+        <source>no options</source>
+        <translation>keine Optionen</translation>
     </message>
 </context>
 <context>
@@ -17124,10 +17221,6 @@ bei %2</translation>
 <context>
     <name>ringside::TimelineView</name>
     <message>
-        <source>seconds</source>
-        <translation>Sekunden</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>Zeitleiste</translation>
     </message>
@@ -17140,20 +17233,16 @@ bei %2</translation>
         <translation>Starten Sie einen Lauf, um die Aktivität jedes Knotens zu sehen.</translation>
     </message>
     <message>
-        <source>steps</source>
-        <translation>Schritte</translation>
-    </message>
-    <message>
         <source>Draw all steps with equal width</source>
         <translation>Alle Schritte gleich breit darstellen</translation>
     </message>
     <message>
-        <source>Show the cluster&apos;s elapsed time on the horizontal axis</source>
-        <translation>Clusterzeit auf der Achse</translation>
-    </message>
-    <message>
         <source>Timeline of %1</source>
         <translation>Zeitleiste von %1</translation>
+    </message>
+    <message>
+        <source>by step</source>
+        <translation>nach Schritt</translation>
     </message>
 </context>
 <context>
@@ -17236,10 +17325,6 @@ bei %2</translation>
     <message>
         <source>Network</source>
         <translation>Netz</translation>
-    </message>
-    <message>
-        <source>Stragglers</source>
-        <translation>Straggler</translation>
     </message>
     <message>
         <source>Current scenario</source>
@@ -17373,12 +17458,20 @@ bei %2</translation>
         <translation>Bildfolge (*.png)</translation>
     </message>
     <message>
-        <source>ffmpeg is not installed, so only PNG frames can be saved, not MP4 or GIF.</source>
-        <translation>ffmpeg ist nicht installiert. Daher lassen sich nur PNG-Einzelbilder speichern, kein MP4 oder GIF.</translation>
-    </message>
-    <message>
         <source>Save animation</source>
         <translation>Animation speichern</translation>
+    </message>
+    <message>
+        <source>&amp;Include the timeline</source>
+        <translation>Zeitleiste e&amp;inblenden</translation>
+    </message>
+    <message>
+        <source>ffmpeg is not installed, so only PDF slides and PNG frames can be saved, not MP4 or GIF.</source>
+        <translation>ffmpeg ist nicht installiert, daher lassen sich nur PDF-Folien und PNG-Bilder speichern, nicht MP4 oder GIF.</translation>
+    </message>
+    <message>
+        <source>Slides, one per hop (*.pdf)</source>
+        <translation>Folien, eine pro Hop (*.pdf)</translation>
     </message>
 </context>
 <context>
@@ -17390,10 +17483,6 @@ bei %2</translation>
     <message>
         <source>What if</source>
         <translation>Was wäre, wenn</translation>
-    </message>
-    <message>
-        <source>What would &amp;help most</source>
-        <translation>Was am meisten &amp;hilft</translation>
     </message>
     <message>
         <source>Scenario from What if</source>

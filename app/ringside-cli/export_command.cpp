@@ -151,8 +151,9 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--throughput", chart.throughput,
         "Whether the throughput chart counts samples or rounds per second", "UNIT");
     add("--rounds", chart.rounds,
-        "Steps to show in an animation or page, such as 3 or 3..5, or the step of a schedule or "
-        "memory-over-time chart",
+        "Steps to show in an animation, page, timeline or contribution matrix, such as 3 or 3..5, "
+        "or the step of a "
+        "schedule or memory-over-time chart",
         "ROUNDS");
     add("--speed", chart.speed, "Playback speed of an animation; 2 is twice as fast (default: 1)",
         "X");
@@ -162,6 +163,8 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     command
         .add_flag("--equation", chart.equation,
             "For chart:epoch-time, also plot the published equation (arXiv 1909.02061)")
+        ->group("Charts and animations");
+    command.add_flag("--timeline", chart.timeline, "Draw the timeline below an animation")
         ->group("Charts and animations");
     command
         .add_flag("--plain", chart.plain,
@@ -199,7 +202,8 @@ void addExportCommand(CLI::App& program, Chosen& chosen) {
     addValue(command, "--what", arguments.what, whatHelp(), "NAME");
     addValue(command, "--to", arguments.to,
         "Output file. Its extension selects the format. Tables: .csv or .json. Lists of runs: .csv "
-        "or .jsonl. Charts: .svg, .png, .pdf or .csv. Animation: .mp4, .gif or .png. Web page: "
+        "or .jsonl. Charts: .svg, .png, .pdf or .csv. Animation: .mp4, .gif, .png, or .pdf for one "
+        "slide per hop. Web page: "
         ".html. Scenario: .json. Trace: .json (Chrome trace events, for Perfetto). Weights and "
         "test data: .safetensors",
         "PATH")

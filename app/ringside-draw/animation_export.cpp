@@ -80,11 +80,13 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
     const QString target = QString::fromStdString(path);
     const QString ending = QFileInfo(target).suffix().toLower();
     if (ending != QStringLiteral("mp4") && ending != QStringLiteral("gif")
-        && ending != QStringLiteral("png"))
+        && ending != QStringLiteral("png") && ending != QStringLiteral("pdf"))
         throw ScenarioError(
-            "--to", "must end with .mp4, .gif or .png for an animation, got " + path);
+            "--to", "must end with .mp4, .gif, .png or .pdf for an animation, got " + path);
     const RoundRange range = filmFrom(options.rounds.value_or("1"));
-    const AnimationStyle style = styleFrom(options);
+    AnimationStyle style = styleFrom(options);
+    style.stopsOnly = ending == QStringLiteral("pdf");
+    style.timeline = options.timeline;
     Interruption interruption; // before the first thread
     const Drawing drawing;
     RunReader reader(runFile, RowsRead::AllButMessages);

@@ -9,8 +9,10 @@
 #include "engine/export/figure_source.h"
 #include "views/charts/run_figures.h"
 #include "views/export/figure_recipe.h"
+#include "views/export/panel_figures.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
+#include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/run_store.h"
 #include "views/session/measurements.h"
 #include "views/sweep/sweep_results.h"
@@ -195,6 +197,17 @@ Step singleStep(const std::string& text, const RunStore& run) {
     return range.first;
 }
 
+StepRange stepsFrom(const std::optional<std::string>& text, Step usualCount, StepRange limits) {
+    if (!text) // the last step of a run may be incomplete
+        return stepsEndingAt(limits.last - 1, usualCount, limits);
+    const RoundRange range = roundsFrom(*text);
+    if (limits.first <= limits.last && (range.first < limits.first || range.last > limits.last))
+        throw ScenarioError("--rounds",
+            "must be within " + std::to_string(limits.first + 1) + ".."
+                + std::to_string(limits.last + 1) + " for this chart, got " + *text);
+    return {range.first, range.last};
+}
+
 bool statesHeight(const ChartOptions& options) {
     return options.size && options.size->find('x') != std::string::npos;
 }
@@ -209,6 +222,40 @@ FigureStyle saveWithCaption(
     if (!figure.isEmpty() && !path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive))
         std::cout << figureCaption(figure).toStdString() << '\n';
     return style;
+}
+
+void writePanelFigure(const std::string& chart, const std::vector<std::string>& runFiles,
+    const std::string& path, const ChartOptions& options) {
+    const QString target = QString::fromStdString(path);
+    requireKnownEnding(target);
+    if (runFiles.size() > 1)
+        throw ScenarioError("FILE", "must be a single run file for chart:" + chart);
+    if (options.keepRecipe)
+        throw ScenarioError("--keep-recipe", "is not available for chart:" + chart + '.');
+    FigureStyle style
+        = options.recipe.empty() ? FigureRecipe().style : recipeFrom(options.recipe).style;
+    applyStyle(style, options);
+    const Drawing drawing;
+    const bool isTimeline = chart == timelineChartId;
+    RunReader reader(runFiles.front(), isTimeline ? RowsRead::All : RowsRead::AllButMessages);
+    RunStore store;
+    store.begin(reader.scenario());
+    store.setHead(reader.scenario(), reader.host());
+    ContributionRows rows;
+    rows.begin(reader.scenario());
+    readBatches(reader, [&](const RunBatch& batch) {
+        store.append(batch);
+        rows.add(batch);
+    });
+    const Measurements noMeasurements;
+    const ChartData data{store.scenario(), store, noMeasurements};
+    const Figure figure = isTimeline
+        ? timelineFigure(data, stepsFrom(options.rounds, usualTimelineSteps, timelineSteps(store)))
+        : contributionFigure(
+            data, rows, stepsFrom(options.rounds, usualContributionRounds, {0, rows.rounds() - 1}));
+    if (figure.isEmpty())
+        throw ScenarioError("FILE", runFiles.front() + ": " + figure.emptyText.toStdString());
+    saveWithCaption(figure, style, target, !statesHeight(options));
 }
 
 void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
@@ -233,9 +280,13 @@ void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
         && (recipe.chart == ChartKind::Schedule || recipe.chart == ChartKind::MemoryOverTime))
         data.step = singleStep(*options.rounds, runs.store);
     const Figure figure = makeFigure(recipe.chart, data, recipe.choice);
-    if (figure.isEmpty())
-        say("warning: this run has no data for the chart " + std::string(chartInfo(recipe.chart).id)
-            + '.');
+    if (figure.isEmpty()) {
+        const std::string noData
+            = "this run has no data for the chart " + std::string(chartInfo(recipe.chart).id);
+        if (QFileInfo(target).isFile())
+            throw ScenarioError("--what", noData + ", so " + path + " was not replaced.");
+        say("warning: " + noData + '.');
+    }
     if (recipe.chart != ChartKind::Memory
         && figure.bars.headings.size() - figure.bars.headings.count(QString())
             < std::ssize(runFiles))
@@ -255,6 +306,7 @@ std::vector<std::string> chartNames() {
     std::vector<std::string> names{studyChartName};
     for (const ChartInfo& info : charts())
         names.emplace_back(info.id);
+    names.insert(names.end(), {timelineChartId, contributionChartId});
     return names;
 }
 
@@ -297,6 +349,8 @@ void exportFigureAgain(
 
 void exportChart(const std::string& chart, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options) {
+    if (chart == timelineChartId || chart == contributionChartId)
+        return writePanelFigure(chart, runFiles, path, options);
     FigureRecipe recipe;
     recipe.choice.equation = options.equation;
     if (!options.recipe.empty())

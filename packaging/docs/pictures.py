@@ -68,13 +68,13 @@ def grab(gui: Gui, path: Path, widget: str = "MainWindow") -> None:
             return
 
 
-def pause_at(gui: Gui, steps: int, messages: int, finished: str = "finished in") -> None:
-    """Rewinds the replay of a short run, and moves it forward by whole steps and then by messages."""
+def pause_at(gui: Gui, steps: int, hops: int, finished: str = "finished in") -> None:
+    """Rewinds the replay of a short run, and moves it forward by whole steps and then by hops."""
     gui.wait_for(finished)
     gui.do("click", "Step back (Left)")
     gui.ask("click", "Pause the replay (Space)")
     back, forward = "Step back (Left)", "Step forward (Right)"
-    for stride, button, count in (("epoch", back, 12), ("step", forward, steps), ("message", forward, messages)):
+    for stride, button, count in (("epoch", back, 12), ("step", forward, steps), ("hop", forward, hops)):
         gui.do("action", f"by {stride}")
         for _ in range(count):
             gui.ask("click", button)
@@ -114,13 +114,13 @@ def animation_families(space: Workspace, path: Path) -> None:
 
 def window(space: Workspace, path: Path) -> None:
     with space.gui(space.record(f"first-run --set training.epochs=3 {STRAGGLER}")) as gui:
-        pause_at(gui, 5, 12)
+        pause_at(gui, 5, 4)
         grab(gui, path)
 
 
 def eager_sgd(space: Workspace, path: Path) -> None:
     with space.gui(space.record(f"first-run --architecture eager-solo --set training.epochs=3 {STRAGGLER}")) as gui:
-        pause_at(gui, 8, 6)
+        pause_at(gui, 8, 3)
         grab(gui, path)
 
 
@@ -144,6 +144,7 @@ def side_by_side(space: Workspace, path: Path) -> None:
     with space.gui(scenario) as gui:
         gui.wait_for("Ready")
         gui.do("action", "Side by side")
+        gui.do("choose", "Stragglers", "one straggler × 4")
         gui.do("click", "Start")
         gui.wait_for("speedup")
         gui.ask("click", "Pause")
@@ -154,6 +155,7 @@ def side_by_side(space: Workspace, path: Path) -> None:
 def seeds(space: Workspace, path: Path) -> None:
     with space.gui() as gui:
         gui.do("action", "Side by side")
+        gui.do("choose", "Stragglers", "one straggler × 4")
         gui.do("action", "Simulated, with real gradients")
         gui.do("choose", "Seeds", "5")
         gui.do("click", "Start")
@@ -206,7 +208,7 @@ def python(space: Workspace, path: Path) -> None:
     shutil.copy(ROOT / "resources/python/ring_allreduce_solution.py", space.folder / "ring.py")
     space.cli("simulate first-run --python ring.py --set training.epochs=1 --record run.ringside")
     with space.gui(space.folder / "run.ringside") as gui:
-        pause_at(gui, 5, 3)
+        pause_at(gui, 5, 2)
         grab(gui, path)
 
 
@@ -246,6 +248,11 @@ def memory(space: Workspace, path: Path) -> None:
     for stage in (1, 2, 3):
         space.cli(f"simulate zero-adam --set architecture.zero_stage={stage} --set steps=2 --record {stage}.ringside")
     space.cli(f"export 1.ringside 2.ringside 3.ringside --what chart:memory {FIGURE} --to", path)
+
+
+def timeline(space: Workspace, path: Path) -> None:
+    space.cli(f"simulate first-run --set steps=8 {STRAGGLER} --record run.ringside")
+    space.cli("export run.ringside --what chart:timeline --rounds 2..4 --size 160mm --dpi 150 --to", path)
 
 
 def epoch_time(space: Workspace, path: Path) -> None:
@@ -307,7 +314,7 @@ def grab_page(space: Workspace, run: str, milliseconds: float, path: Path) -> No
 def torchrun(space: Workspace, path: Path) -> None:
     record_tutorial(space, "--bucket-mb 1")
     with space.gui(space.folder / "run.ringside") as gui:
-        pause_at(gui, 2, 30, "per step")
+        pause_at(gui, 2, 8, "per step")
         grab(gui, path)
 
 
@@ -332,7 +339,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
     for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
                  layouts, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
                  paper_send_order, paper_eager, paper_baselines, animation_ring, animation_families, playground,
-                 torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler)}
+                 timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

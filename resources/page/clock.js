@@ -66,7 +66,7 @@ function pace(stretches, { length, typical, updates, schedule }) {
 class Clock {
   /** @param {ClockRound} round */
   constructor(round) {
-    const { length, messages, updates, typical } = round, stretches = stretchesOf(round), speed = pace(stretches, round);
+    const { length, updates } = round, stretches = stretchesOf(round), speed = pace(stretches, round);
     /** @type {{from: number, to: number, screen: number, seconds: number, fold: boolean}[]} */
     this.pieces = [];
     this.duration = 0;
@@ -80,10 +80,6 @@ class Clock {
       if (to < length && updates.includes(to)) add(to, to, holdSeconds, false);
     }
     add(length, length, holdSeconds, false);
-    const ends = messages.flatMap(message => [clamp(message.start, 0, length), clamp(message.end, 0, length)]);
-    // What happens at nearly the same time is one stop when stepping by message.
-    this.instants = [...new Set([0, length, ...ends])].sort((a, b) => a - b)
-      .filter((t, i, all) => i === 0 || i + 1 === all.length || all[i + 1] - t > typical / 200);
   }
   /** @param {number} seconds on screen */
   pieceAt(seconds) { return this.pieces[Math.max(0, lastBefore(this.pieces, seconds, (/** @type {{screen: number}} */ piece) => piece.screen))]; }

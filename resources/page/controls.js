@@ -67,14 +67,16 @@ function repeat() { repeating = !repeating; $('repeat').setAttribute('aria-press
 function setSpeed(choice) { speed = speeds[choice][0]; $('speed').selectedIndex = choice; drawMoment(); }
 const keys = {
   ' ': () => play(!playing), k: () => play(!playing), r: repeat, m: nextMoment,
-  ArrowLeft: event => (event.shiftKey ? stepRound : event.ctrlKey ? stepEpoch : stepMessage)(-1),
-  ArrowRight: event => (event.shiftKey ? stepRound : event.ctrlKey ? stepEpoch : stepMessage)(1),
+  ArrowLeft: event => (event.shiftKey ? stepRound : event.ctrlKey ? stepEpoch : stepStop)(-1),
+  ArrowRight: event => (event.shiftKey ? stepRound : event.ctrlKey ? stepEpoch : stepStop)(1),
+  PageUp: () => glideToStop(-1), PageDown: () => glideToStop(1),
   Home: () => { play(false); show(0, 0); },
   End: () => { play(false); show(lead.rounds.length - 1, Infinity); },
 };
 function pressed(event) {
   const on = event.target, own = /^(INPUT|SELECT|TEXTAREA|PRE)$/.test(on.tagName) || (event.key === ' ' && /^(BUTTON|SUMMARY)$/.test(on.tagName));
-  if (own || event.altKey || event.metaKey) return;
+  const isRemote = event.key.startsWith('Page'); // it must not change the control that has the focus
+  if (event.altKey || event.metaKey || (isRemote ? page.lesson || event.ctrlKey || /^(TEXTAREA|PRE)$/.test(on.tagName) : own)) return;
   if (/^[1-4]$/.test(event.key)) setSpeed(+event.key);
   else if (keys[event.key]) { keys[event.key](event); event.preventDefault(); }
 }
@@ -83,7 +85,7 @@ function connectPlayback() {
   $('play').onclick = () => play(!playing);
   $('stages').onclick = event => { if (event.target.tagName === 'CANVAS') play(!playing); };
   $('repeat').onclick = repeat;
-  $('back').onclick = () => stepMessage(-1); $('on').onclick = () => stepMessage(1);
+  $('back').onclick = () => stepStop(-1); $('on').onclick = () => stepStop(1);
   $('round-back').onclick = () => stepRound(-1); $('round-on').onclick = () => stepRound(1);
   $('speed').onchange = event => setSpeed(event.target.selectedIndex);
   $('rounds').oninput = event => { play(false); show(lead.nearest(+event.target.value), 0); };
@@ -120,8 +122,7 @@ function openingMoment() {
   const wait = heads.findIndex((head, i) => head.since !== undefined && until(i) - head.at > 0.15 * length);
   if (wait >= 0) return (heads[wait].at + until(wait)) / 2;
   const round = lead.roundAt(0), crowd = t => round.messages.filter(message => message.start <= t && t < message.end).length;
-  const busy = clockOf(round).instants.slice(0, 200).reduce((best, t) => crowd(t) > crowd(best) ? t : best, 0);
-  return busy + round.typical * 0.45;
+  return round.stops.slice(0, 200).reduce((best, t) => crowd(t) > crowd(best) ? t : best);
 }
 
 /** `start` shows the page; an old browser keeps its texts and tables. */

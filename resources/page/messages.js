@@ -7,7 +7,7 @@
  * @typedef {{x: number, y: number, dx: number, dy: number, length: number}} Lane
  * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, width: number, count: number}} PlacedMark
  * @typedef {{paths: Map<number, Lane>, trunks: Lane[], cards: CardPlace[], markScale: number, dotRadius: number,
- *   k: number, twoWay: boolean, labels: boolean}} MessageLayout
+ *   k: number, twoWay: boolean, mesh: boolean, labels: boolean}} MessageLayout
  * @typedef {{messages: Message[], largest: number, stackHeight: number,
  *   run: {workers: number, gradientBytes: number, secondsPerByte: number}}} MessageRound
  */
@@ -54,6 +54,21 @@ function placeInStar(mark, { lane, position, moving }, { run }, layout) {
 }
 
 /**
+ * Links of a mesh cross and run in both directions, so their marks slide around each other.
+ * @param {PlacedMark[]} marks
+ */
+function separate(marks) {
+  for (let pass = 0; pass < 12; ++pass)
+    marks.forEach((a, i) => marks.slice(i + 1).forEach(b => {
+      const dy = b.y - a.y, dx = Math.abs(b.x - a.x) + Math.abs(dy) < 0.01 ? 0.01 : b.x - a.x;
+      const clearance = Math.max(Math.abs(dx) / (a.radius * a.width + b.radius * b.width + 2), Math.abs(dy) / (a.radius + b.radius + 2));
+      const push = Math.max(0, 1 / clearance - 1) / 2;
+      Object.assign(a, { x: a.x - push * dx, y: a.y - push * dy });
+      Object.assign(b, { x: b.x + push * dx, y: b.y + push * dy });
+    }));
+}
+
+/**
  * @param {MessageRound} round
  * @param {number} t
  * @param {MessageLayout} layout
@@ -78,6 +93,7 @@ function marksAt(round, t, layout) {
     sum.y = (sum.y * sum.count + mark.y) / ++sum.count;
     sum.radius = radius * (crowd ? Math.min(2, Math.sqrt(sum.count)) : 1);
   }
+  if (!crowd && layout.mesh) separate(marks);
   return { marks, crowd };
 }
 
@@ -98,6 +114,11 @@ function paintMessage(pen, { message, x, y, radius, width }, round, labelled) {
     pen.fill(tile(side, side), ink('sending'));
   } else if (message.slices) paintStack(pen, message.slices, round.stackHeight, [x, y, w - 0.24 * h, 0.76 * h]);
   else paintLabel(pen, labelled ? message.label : message.mark === SQUARE ? 'w' : '', [x, y, w, h], 'on-sending');
+  if (!message.slices || message.compressed || message.label[0] !== 'c') return;
+  const left = x - 0.9 * radius * width, top = y - 0.9 * radius, size = 1.25 * radius;
+  pen.fill(disc(left, top, 0.5 * size), ink('panel'));
+  pen.fill(disc(left, top, 0.44 * size), ink('text'));
+  paintLabel(pen, message.label.slice(1), [left, top, size, size], 'panel');
 }
 
 /**

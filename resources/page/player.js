@@ -3,7 +3,7 @@
 
 let index = 0, moment = 0, screen = 0; // round of the leading run, time in it, seconds on screen since its begin
 let playing = false, repeating = false, speed = 1, then = 0;
-let lanes = null, learning = null;
+let lanes = null, learning = null, glide = null;
 const speeds = [[0.25, '¼ ×'], [0.5, '½ ×'], [1, '1 ×'], [2, '2 ×'], [4, '4 ×']];
 const calm = matchMedia('(prefers-reduced-motion: reduce)'), night = matchMedia('(prefers-color-scheme: dark)');
 
@@ -53,6 +53,7 @@ function rest() {
 
 function show(newIndex, newMoment) {
   const other = newIndex !== index;
+  glide = null;
   index = clamp(newIndex, 0, lead.rounds.length - 1);
   const round = lead.roundAt(index);
   moment = clamp(newMoment, 0, round.length);
@@ -65,6 +66,7 @@ function play(on) {
   if (on === playing) return;
   if (on && index === lead.rounds.length - 1 && moment >= lead.rounds[index].length) show(0, 0);
   playing = on;
+  glide = null;
   $('play-sign').setAttribute('d', on ? 'M5 4h3.500v12H5zM11.500 4H15v12h-3.500z' : 'M6 3.500v13l11-6.500z');
   $('play').setAttribute('aria-label', on ? say.pause : say.play);
   then = performance.now();
@@ -80,19 +82,42 @@ function tick(now) {
     screen = 0;
     if (!repeating) { ++index; drawRound(); }
   }
-  const clock = clockOf(lead.roundAt(index)), t = clock.at(screen);
+  const round = lead.roundAt(index), t = clockOf(round).at(screen);
   // Who asked for less motion sees one picture after the other.
-  const stop = calm.matches ? clock.instants[Math.max(0, lastBefore(clock.instants, t, one => one))] : t;
+  const stop = calm.matches ? round.stops[Math.max(0, lastBefore(round.stops, t, one => one))] : t;
   if (stop !== moment || !calm.matches) { moment = stop; drawMoment(); }
   requestAnimationFrame(tick);
 }
-function stepMessage(direction) {
+/** The next or previous stop as [index of its round, time in it]; undefined at the ends of the run. */
+function stopBeside([round, time], direction) {
+  const { stops } = lead.roundAt(round), next = direction > 0 ? stops.find(t => t > time) : stops.filter(t => t < time).pop();
+  if (next !== undefined) return [round, next];
+  if (!lead.rounds[round + direction]) return undefined;
+  return [round + direction, lead.roundAt(round + direction).stops.at(direction > 0 ? 0 : -1)];
+}
+function stepStop(direction) {
   play(false);
-  const instants = clockOf(lead.roundAt(index)).instants;
-  const next = direction > 0 ? instants.find(t => t > moment) : instants.filter(t => t < moment).pop();
-  if (next !== undefined) show(index, next);
-  else if (direction > 0 && index + 1 < lead.rounds.length) show(index + 1, 0);
-  else if (direction < 0 && index > 0) show(index - 1, lead.rounds[index - 1].length);
+  const next = stopBeside(glide ? glide.to : [index, moment], direction);
+  if (next) show(...next);
+}
+/** The same with a short animation. */
+function glideToStop(direction) {
+  play(false);
+  const to = stopBeside(glide ? glide.to : [index, moment], direction), glideMilliseconds = 450;
+  if (!to) return;
+  if (calm.matches || to[0] < index) { show(...to); return; }
+  show(to[0], to[0] === index ? moment : 0);
+  const clock = clockOf(lead.roundAt(index)), own = glide = { to, from: screen, since: performance.now() };
+  const move = now => {
+    if (glide !== own || playing) return;
+    const share = clamp((now - own.since) / glideMilliseconds, 0, 1);
+    if (share === 1) { show(...to); return; }
+    screen = own.from + share * (clock.screenAt(to[1]) - own.from);
+    moment = clock.at(screen);
+    drawMoment();
+    requestAnimationFrame(move);
+  };
+  requestAnimationFrame(move);
 }
 function stepRound(direction) {
   play(false);

@@ -57,7 +57,7 @@ class Run {
     const times = running(gaps).map(time => time * this.unit), starts = running(m[6]);
     const round = { run: this, index, number, begin, length, phases, schedule: row[14], stackHeight: m[9], lastComputes: s[3],
       servers: this.names.map((_, node) => node >= this.workers),
-      updates: updates.map(i => times[i]),
+      updates: updates.map(i => times[i]), stops: running(row[15]).map(time => time * this.unit),
       messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, compressed: m[2][i] & COMPRESSED, label: this.words[m[3][i]],
         bytes: m[4][i], slices: m[5][i], start: times[starts[i]], end: times[starts[i] + m[7][i]], first: times[starts[i] + m[8][i]] })),
       states: this.names.map(() => []), looks: this.names.map(() => []),

@@ -7,6 +7,7 @@ function paintGrid(pen, { grid, links, k, frameScale }) {
     pen.fill(box(x, y, w, h, 7 * k), soft('track', 0.55));
     if (name) pen.text(name, x + indent + 2 * frameScale, y + 8.5 * frameScale, 10.5 * frameScale, colour.secondary, true);
   }
+  for (const [[x, y, w, h], text] of grid.labels) pen.text(text, x + w / 2, y + h / 2, 10.5 * frameScale, colour.secondary, true, 'center');
   if (grid.dense) return;
   const paths = far => links.filter(link => link.far === far).map(link => link.d).join('');
   pen.stroke(paths(0) + grid.connectors.map(ends => line(...ends)).join(''), colour.link, 2 * k);

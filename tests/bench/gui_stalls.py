@@ -43,6 +43,7 @@ def idle_steps() -> Iterator[Step]:
     yield "Idle: open all settings", ("action", "Find a setting")
     yield "Idle: choose an architecture, settings open", ("choose", "Architecture", "Parameter server")
     yield "Idle: change the theme", ("action", "Dark")
+    yield "Idle: full screen", ("action", "Present")
 
 
 def time_steps(gui: Gui, steps: Iterator[Step], figures: Figures) -> None:
@@ -74,6 +75,13 @@ def write_scenario(programs: Path, folder: Path, architecture: str) -> Path:
     return path
 
 
+def write_large_scenario(programs: Path, folder: Path) -> Path:
+    path = folder / "large.json"
+    path.write_bytes(subprocess.check_output([programs / "ringside-cli", "scenario", "show", "llama-3-70b", "--set",
+                                              "workers=1024"], env=program_environment(programs, folder)))
+    return path
+
+
 def measure(programs: Path, arguments: argparse.Namespace, display: str, folder: Path) -> Figures:
     figures: Figures = {}
     with open_gui(programs, arguments.build, display, write_scenario(programs, folder, "ring")) as gui:
@@ -82,6 +90,11 @@ def measure(programs: Path, arguments: argparse.Namespace, display: str, folder:
         found = watch(gui, 5)
         figures["Idle: the first seconds"] = found["stall_ms"], found["stall_cpu_ms"]
         time_steps(gui, idle_steps(), figures)
+    with open_gui(programs, arguments.build, display, write_large_scenario(programs, folder)) as gui:
+        time.sleep(5)
+        gui.do("click", "Run")
+        found = watch(gui, 6)
+        figures["1,024 GPUs: longest stall"] = found["stall_ms"], found["stall_cpu_ms"]
     for architecture in arguments.architectures:
         scenario = write_scenario(programs, folder, architecture)
         with open_gui(programs, arguments.build, display, scenario, "--run") as gui:

@@ -218,7 +218,7 @@ int main(int argc, char* argv[]) {
     Bench bench{app, window, *window.findChild<RunNavigator*>(), stalls};
     app.runFor(1.5);
     open(bench, words[1]);
-    step(bench, Stride::Message, "message");
+    step(bench, Stride::Stop, "message");
     step(bench, Stride::Round, "round");
     step(bench, Stride::WholeEpoch, "epoch");
     scrub(bench);

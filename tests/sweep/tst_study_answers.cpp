@@ -63,8 +63,16 @@ private slots:
         }
     }
 
-    void summaryAgreesWithEachVerdict() {
+    void identicalTrainingsGetNoVerdictOnAccuracy() {
         SweepResults results = studyOf("ring,ps");
+        setAccuracies(results.means[0], {0.8, 0.8, 0.8});
+        setAccuracies(results.means[3], {0.81, 0.82, 0.815});
+        QVERIFY(studyAnswers(results, {&results.means[0], &results.means[3]}).empty());
+        QVERIFY(!studySummary(results).contains("more accurate"));
+    }
+
+    void summaryAgreesWithEachVerdict() {
+        SweepResults results = studyOf("ring,gossip");
         setAccuracies(results.means[0], {0.8, 0.8, 0.8});
         std::set<bool> seen;
         for (int points = 0; points < 12; ++points) {

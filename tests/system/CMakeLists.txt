@@ -44,7 +44,7 @@ if(TARGET ringside)
 endif()
 ringside_test_without_avx512(cli_machines)
 
-foreach(name real_clusters transformers architectures import lms_grading output_paths)
+foreach(name real_clusters transformers architectures panel_exports import lms_grading output_paths)
   ringside_python_test(${name} TIMEOUT 600)
 endforeach()
 foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes)

@@ -76,11 +76,9 @@ private slots:
     void oneButtonFillsTheChart() {
         m_scenario.cluster.stragglers = {{.worker = 3, .factor = 2}};
         open();
-        for (QToolButton* button : m_window->findChildren<QToolButton*>())
-            for (int workers = 8;
-                 workers > 3 && button->accessibleName() == "Decrease the maximum worker count";
-                 --workers)
-                button->click();
+        for (QAction* action : m_window->findChildren<QAction*>())
+            if (action->text() == "3 workers")
+                action->trigger();
         m_window->findChild<QAction*>("scalingRuns")->trigger();
         for (const char* name : {"ring", "parameter server", "peer to peer"})
             QVERIFY2(awaitPoints(QString(name) + ", emulated", 3), name);

@@ -9,6 +9,7 @@
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/step_figures.h"
+#include "views/figure/figure_groups.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/split_text.h"
@@ -223,11 +224,11 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
     return stamps;
 }
 
-QMap<QString, QString> sourceOf(const ChartData& data, ChartKind kind) {
-    const bool run = kind != ChartKind::EpochTime && !data.store.empty();
+QMap<QString, QString> sourceOf(const ChartData& data, const char* id, bool ofRun) {
+    const bool run = ofRun && !data.store.empty();
     const Scenario& scenario = run ? data.store.scenario() : scenarioOfCurves(data);
     QMap<QString, QString> source;
-    source[QStringLiteral("chart")] = QLatin1String(chartInfo(kind).id);
+    source[QStringLiteral("chart")] = QLatin1String(id);
     if (!scriptOf(scenario)) // its trace may take megabytes
         source[QStringLiteral("scenario")] = QString::fromStdString(scenarioToText(scenario));
     source[QStringLiteral("seed")] = QString::number(scenario.seed);
@@ -291,11 +292,22 @@ Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choi
     Figure figure = drawnUp(kind, data, choice);
     if (kind == ChartKind::EpochTime && !data.onScreen)
         endAtLastRun(figure);
-    figure.stamps = linesOf(data, kind != ChartKind::EpochTime);
-    figure.source = sourceOf(data, kind);
-    if (kind != ChartKind::EpochTime && !data.store.empty())
-        figure.runs.insert(figure.runs.begin(), ownRun(data));
+    if (!data.store.empty())
+        groupManyRows(figure, data.store.scenario().cluster.workers);
+    if (kind != ChartKind::EpochTime) {
+        describeRun(figure, data, chartInfo(kind).id);
+        return figure;
+    }
+    figure.stamps = linesOf(data, false);
+    figure.source = sourceOf(data, chartInfo(kind).id, false);
     return figure;
+}
+
+void describeRun(Figure& figure, const ChartData& data, const char* chartId) {
+    figure.stamps = linesOf(data, true);
+    figure.source = sourceOf(data, chartId, true);
+    if (!data.store.empty())
+        figure.runs.insert(figure.runs.begin(), ownRun(data));
 }
 
 } // namespace ringside

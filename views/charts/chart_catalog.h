@@ -80,5 +80,7 @@ struct ChartChoice {
 
 /// Draws up a chart, with stamps and source for its export.
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice);
+/// Adds the stamps and the source of the run on screen to a figure that is not in the list.
+void describeRun(Figure&, const ChartData&, const char* chartId);
 
 } // namespace ringside

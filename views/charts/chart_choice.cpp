@@ -44,6 +44,27 @@ bool replaysScript(const Scenario& scenario) {
     return scriptOf(scenario) != nullptr;
 }
 
+bool appliesTo(ChartKind chart, const Scenario& scenario) {
+    const ArchitectureKind kind = executedKind(scenario);
+    switch (chart) {
+    case ChartKind::Streaks:
+    case ChartKind::LongestStreak:
+    case ChartKind::Quorums:
+    case ChartKind::Drift:
+        return isEager(kind);
+    case ChartKind::Schedule:
+    case ChartKind::MemoryOverTime:
+        return splitsModel(kind) || (chart == ChartKind::MemoryOverTime && shardsState(kind));
+    case ChartKind::Arrivals:
+        return !splitsModel(kind);
+    case ChartKind::Accuracy:
+    case ChartKind::Loss:
+        return !isTimingStudy(scenario);
+    default:
+        return true;
+    }
+}
+
 constexpr std::array<AutomaticChart, 7> automaticCharts{{
     {ChartKind::Schedule, ChartKind::Waiting,
         [](const Scenario& scenario) {
@@ -69,6 +90,12 @@ void ChartColumn::makeChooser() {
         action->setData(int(info.kind));
     }
     m_chooser->setToolTipsVisible(true);
+    connect(m_chooser, &QMenu::aboutToShow, this, [this] {
+        for (QAction* action : m_chooser->actions())
+            if (action->isCheckable())
+                action->setVisible(action->isChecked()
+                    || appliesTo(ChartKind(action->data().toInt()), m_session.scenario()));
+    });
 }
 
 void ChartColumn::choose(ChartKind kind, bool open) {
@@ -140,8 +167,6 @@ void ChartColumn::reopenReplacedCharts() {
 }
 
 void ChartColumn::closePanel(ChartPanel* panel) {
-    std::erase_if(
-        m_clockButtons, [panel](const auto& pair) { return panel->isAncestorOf(pair.first); });
     if (m_epochTimeControl && panel->isAncestorOf(m_epochTimeControl)) {
         m_epochTimeControl->setParent(this);
     }
@@ -180,8 +205,6 @@ void ChartColumn::fillColumn() {
         panel->setVisible(isShown(kind));
         m_due.insert(kind);
     }
-    if (m_epochTimeControl) // the larger font leaves no space for it
-        m_epochTimeControl->setVisible(panel(ChartKind::EpochTime) && !m_single);
     for (QAction* action : m_chooser->actions())
         if (action->isCheckable()) // the window adds others
             action->setChecked(isShown(ChartKind(action->data().toInt())));

@@ -66,7 +66,8 @@ void showServerLinks(FigureBars& bars, const PhaseSummary& phase) {
     for (const NodeAccount& account : phase.accounts) {
         if (account.receiveBusy <= Time{})
             continue;
-        const qsizetype row = account.node;
+        // Counted from the end, since many workers share rows.
+        const qsizetype row = bars.rows.size() - std::ssize(phase.accounts) + account.node;
         const double receiving = std::min(account.receiveBusy.seconds(), idle.values[row]);
         busy.shortLabels[row] = shareText((busy.values[row] += receiving) / bars.whole);
         idle.shortLabels[row] = shareText((idle.values[row] -= receiving) / bars.whole);
@@ -148,11 +149,14 @@ void ChartColumn::addControl(QWidget* control) {
     m_controls->insertWidget(0, control);
 }
 
-void ChartColumn::setEpochTimeControl(QWidget* control) {
+void ChartColumn::setEpochTimeControl(QWidget* control, QMenu* options) {
+    m_epochTimeOptions = options;
     m_epochTimeControl = control;
     control->setParent(this);
-    if (ChartPanel* chart = panel(ChartKind::EpochTime))
+    if (ChartPanel* chart = panel(ChartKind::EpochTime)) {
         chart->addHeaderWidget(control);
+        chart->addMenu(options);
+    }
     control->setVisible(control->parentWidget() != this);
 }
 
@@ -161,16 +165,9 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
 
     panel->setTheme(m_theme);
     panel->installEventFilter(this);
-    if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
-        panel->addHeaderWidget(makeClockSwitch());
-    if (kind == ChartKind::EpochTime)
-        panel->addHeaderWidget(makeArchitectureChoice());
+    addOptionMenus(kind, panel);
     if (kind == ChartKind::EpochTime && m_epochTimeControl)
         panel->addHeaderWidget(m_epochTimeControl);
-    if (kind == ChartKind::Throughput)
-        panel->addHeaderWidget(makeThroughputSwitch());
-
-    showClock();
     connect(panel, &ChartPanel::closeWanted, this, [this, kind] {
         setOpen(kind, false);
         reopenReplacedCharts();
@@ -223,13 +220,7 @@ void ChartColumn::exportCurrent() {
 
 void ChartColumn::setClock(LearningClock clock) {
     m_choice.clock = clock;
-    showClock();
     wanted({ChartKind::Accuracy, ChartKind::Loss});
-}
-
-void ChartColumn::showClock() {
-    for (const auto& [seconds, epochs] : m_clockButtons)
-        (m_choice.clock == LearningClock::Seconds ? seconds : epochs)->setChecked(true);
 }
 
 void ChartColumn::setCompared(const std::vector<RunToCompare>& runs) {
@@ -264,7 +255,15 @@ void ChartColumn::fitHeights() {
     const auto minimumOf = [scale](ChartKind kind) { return int(scale * minimumHeightOf(kind)); };
     int spare = m_scroll->viewport()->height() + chartGap;
     for (const auto& [kind, chart] : m_panels)
-        spare -= chart->isHidden() ? 0 : minimumOf(kind) + chartGap;
+        spare -= m_single.value_or(kind) == kind ? minimumOf(kind) + chartGap : 0;
+    // A projector drops the learning curve of the three usual charts.
+    if (ChartPanel* curve = panel(ChartKind::Accuracy);
+        curve && !m_single && !curve->isEnlarged()) {
+        curve->setVisible(spare >= 0 || m_panels.size() != 3 || !isVisible());
+        spare += curve->isHidden() ? minimumOf(ChartKind::Accuracy) + chartGap : 0;
+    }
+    if (m_epochTimeControl) // the larger font of a single chart leaves no space for it
+        m_epochTimeControl->setVisible(panel(ChartKind::EpochTime) && !m_single);
     const bool scrolls = spare < 0;
     for (const auto& [kind, chart] : m_panels) {
         if (chart->isHidden() || !isAncestorOf(chart))

@@ -15,7 +15,6 @@
 class QHBoxLayout;
 class QMenu;
 class QScrollArea;
-class QToolButton;
 class QVBoxLayout;
 
 namespace ringside {
@@ -58,7 +57,7 @@ public:
     /// Adds a control to the row below the charts.
     void addControl(QWidget* control);
     /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
-    void setEpochTimeControl(QWidget* control);
+    void setEpochTimeControl(QWidget* control, QMenu* options);
     /// Shows only the current chart; the chooser then switches between charts.
     void setSingleChart(bool single);
     const ChartChoice& choice() const { return m_choice; }
@@ -92,17 +91,11 @@ private:
     void learningChanged();
     /// The set-up or the measured points are others: everything is due.
     void setupChanged();
-    /// Two small buttons, one of them down.
-    QWidget* makeSwitch(QToolButton* first, QToolButton* second);
-    QWidget* makeClockSwitch();
-    QWidget* makeThroughputSwitch();
-    /// A button whose menu says which architectures the chart of epoch times has.
-    QWidget* makeArchitectureChoice();
+    void addOptionMenus(ChartKind kind, ChartPanel* chart);
     void fillArchitectures(QMenu* menu);
     void makeChooser();
     ChartPanel* makePanel(ChartKind kind);
     void fillColumn();
-    void showClock();
     void wanted(std::initializer_list<ChartKind> kinds);
     void drawNext();
     void draw(ChartKind kind);
@@ -120,7 +113,6 @@ private:
     QVBoxLayout* m_column;
     QHBoxLayout* m_controls = nullptr;
     std::map<ChartKind, ChartPanel*> m_panels;
-    std::vector<std::pair<QToolButton*, QToolButton*>> m_clockButtons; ///< seconds, epochs
     std::set<ChartKind> m_due;
     std::optional<Step> m_step;
     /// Open because of the run on screen, each with the chart that it replaces.
@@ -128,6 +120,7 @@ private:
     std::map<ChartKind, bool> m_replaced; ///< closed for an automatic chart; true = was a table
     std::optional<ChartKind> m_single;
     QWidget* m_epochTimeControl = nullptr;
+    QMenu* m_epochTimeOptions = nullptr;
     ChartKind m_lastDrawn = ChartKind::StepTimes;
     std::size_t m_epochsDrawn = 0;
     std::size_t m_phasesDrawn = 1;

@@ -1,72 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The small switches in the headers of charts: seconds or epochs, samples or rounds.
+// The options in the menus of charts: seconds or epochs, samples or steps, and the curves.
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
+#include "views/figure/chart_panel.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/scenario/architecture_box.h"
 #include "views/session/session.h"
-#include "views/widgets/choice_button.h"
 
 #include <QActionGroup>
-#include <QButtonGroup>
-#include <QHBoxLayout>
 #include <QMenu>
-#include <QToolButton>
 
 #include <algorithm>
 
 namespace ringside {
 
-QWidget* ChartColumn::makeSwitch(QToolButton* first, QToolButton* second) {
-    auto* box = new QWidget(this);
-    box->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    auto* row = new QHBoxLayout(box);
-    row->setContentsMargins({});
-    row->setSpacing(2);
-    auto* group = new QButtonGroup(box);
-    for (QToolButton* button : {first, second}) {
-        group->addButton(button);
-        row->addWidget(button);
-    }
-    first->setChecked(true);
-    return box;
-}
-
-QWidget* ChartColumn::makeClockSwitch() {
-    auto* seconds = new ChoiceButton(tr("seconds"), tr("Plot against cluster time"));
-    auto* epochs = new ChoiceButton(tr("epochs"), tr("Plot against epochs"));
-    connect(seconds, &QToolButton::clicked, this, [this] { setClock(LearningClock::Seconds); });
-    connect(epochs, &QToolButton::clicked, this, [this] { setClock(LearningClock::Epochs); });
-    QWidget* both = makeSwitch(seconds, epochs);
-    m_clockButtons.emplace_back(seconds, epochs);
-    return both;
-}
-
-QWidget* ChartColumn::makeThroughputSwitch() {
-    auto* samples = new ChoiceButton(tr("samples/s"), tr("Show samples per second"));
-    auto* rounds = new ChoiceButton(tr("steps/s"), tr("Show steps per second"));
-    const auto choose = [this](ThroughputUnit unit) {
-        m_choice.throughput = unit;
-        wanted({ChartKind::Throughput});
+void ChartColumn::addOptionMenus(ChartKind kind, ChartPanel* chart) {
+    const auto addChoice = [chart](const QString& title, const QStringList& texts, auto current,
+                               auto choose) {
+        auto* menu = new QMenu(title, chart);
+        auto* group = new QActionGroup(menu);
+        for (int index = 0; index < texts.size(); ++index)
+            group
+                ->addAction(menu->addAction(texts[index], menu, [choose, index] { choose(index); }))
+                ->setCheckable(true);
+        connect(menu, &QMenu::aboutToShow, menu,
+            [group, current] { group->actions().at(current())->setChecked(true); });
+        chart->addMenu(menu);
     };
-    connect(samples, &QToolButton::clicked, this, [choose] { choose(ThroughputUnit::Samples); });
-    connect(rounds, &QToolButton::clicked, this, [choose] { choose(ThroughputUnit::Rounds); });
-    QWidget* both = makeSwitch(samples, rounds);
-    (m_choice.throughput == ThroughputUnit::Samples ? samples : rounds)->setChecked(true);
-    return both;
-}
-
-QWidget* ChartColumn::makeArchitectureChoice() {
-    auto* button = new QToolButton(this);
-    button->setObjectName(QStringLiteral("choice"));
-    button->setText(tr("curves \u25be"));
-    button->setAccessibleName(tr("Choose the architectures to plot"));
-    button->setToolTip(tr("Choose the architectures to plot"));
-    button->setPopupMode(QToolButton::InstantPopup);
-    auto* menu = new QMenu(button);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillArchitectures(menu); });
-    button->setMenu(menu);
-    return button;
+    if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
+        addChoice(
+            tr("Plot against"), {tr("seconds"), tr("epochs")},
+            [this] { return m_choice.clock == LearningClock::Seconds ? 0 : 1; },
+            [this](int index) {
+                setClock(index == 0 ? LearningClock::Seconds : LearningClock::Epochs);
+            });
+    if (kind == ChartKind::Throughput)
+        addChoice(
+            tr("Unit"), {tr("samples/s"), tr("steps/s")},
+            [this] { return m_choice.throughput == ThroughputUnit::Samples ? 0 : 1; },
+            [this](int index) {
+                m_choice.throughput = index == 0 ? ThroughputUnit::Samples : ThroughputUnit::Rounds;
+                wanted({ChartKind::Throughput});
+            });
+    if (kind != ChartKind::EpochTime)
+        return;
+    if (m_epochTimeOptions)
+        chart->addMenu(m_epochTimeOptions);
+    auto* curves = new QMenu(tr("Curves"), chart);
+    connect(curves, &QMenu::aboutToShow, this, [this, curves] { fillArchitectures(curves); });
+    chart->addMenu(curves);
 }
 
 void ChartColumn::fillArchitectures(QMenu* menu) {

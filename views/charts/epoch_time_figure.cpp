@@ -79,7 +79,7 @@ QString modelLegend(const Modelled& model) {
                 rateText(model.room->linkBandwidthBitsPerS));
     return model.host
         ? EpochTimeFigureText::tr("predicted for this host, %n core(s)", nullptr, model.host->cores)
-        : EpochTimeFigureText::tr("model");
+        : EpochTimeFigureText::tr("predicted");
 }
 
 void addModelCurves(Figure& figure, const Modelled& model,
@@ -114,6 +114,17 @@ void addModelCurves(Figure& figure, const Modelled& model,
         figure.note = EpochTimeFigureText::tr("eager-SGD epochs process fewer samples");
         figure.legend.push_back({figure.note});
     }
+}
+
+/// A straggler exists only where its rank does, so the curves jump there.
+void markStraggler(Figure& figure, const Scenario& scenario) {
+    std::optional<Rank> first;
+    for (const Straggler& straggler : scenario.cluster.stragglers)
+        if (straggler.kind == StragglerKind::Fixed)
+            first = std::min(first.value_or(straggler.worker), straggler.worker);
+    if (first && *first > 1)
+        figure.marks.push_back(
+            {double(*first + 1), EpochTimeFigureText::tr("straggler W%1 from here").arg(*first)});
 }
 
 /// Simulated runs of studies, as hollow markers.
@@ -286,8 +297,10 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     figure.subtitle = EpochTimeFigureText::tr("s per epoch");
     const int workers = mostWorkers(scenario, measurements);
     const Modelled model = modelled(scenario, measurements);
-    if (model.computeSeconds)
+    if (model.computeSeconds) {
         addModelCurves(figure, model, kinds, workers, equation);
+        markStraggler(figure, scenario);
+    }
     const std::size_t curves = figure.series.size();
     addSimulatedPoints(figure, scenario, measurements, kinds);
     for (const ArchitectureKind kind : measuredArchitectures(scenario, measurements))

@@ -49,13 +49,33 @@ std::vector<FigureSeries> modelCurve(
         rough.endLabel = name;
         return {rough};
     }
-    return {model, rough};
+    // Neither line bridges points of the other.
+    std::vector<FigureSeries> pieces;
+    for (const FigureSeries* whole : {&model, &rough}) {
+        const QList<QPointF>& others = (whole == &model ? rough : model).points;
+        for (qsizetype first = 0, end = 1; end <= whole->points.size(); ++end) {
+            const auto isBetween = [&](const QPointF& other) {
+                return other.x() > whole->points[end - 1].x() && other.x() < whole->points[end].x();
+            };
+            if (end < whole->points.size() && std::ranges::none_of(others, isBetween))
+                continue;
+            FigureSeries& piece = pieces.emplace_back(*whole);
+            piece.points = whole->points.mid(first, end - first);
+            piece.notes = whole->notes.mid(first, end - first);
+            piece.bandLow = whole->bandLow.mid(first, end - first);
+            piece.bandHigh = whole->bandHigh.mid(first, end - first);
+            if (first > 0)
+                piece.endLabel.clear();
+            first = end;
+        }
+    }
+    return pieces;
 }
 
 void explainModelCurves(Figure& figure) {
     QStringList simulated;
     for (const FigureSeries& series : figure.series)
-        if (series.line == Qt::DashLine
+        if (series.line == Qt::DashLine && !series.endLabel.isEmpty()
             && series.name.endsWith(sourceText(EstimateSource::Simulation)))
             simulated << series.endLabel;
     if (!simulated.isEmpty())

@@ -40,7 +40,8 @@ Figure stepTimeFigure(const RunStore& store) {
     const QList<double> times = durations(store.rounds());
     const auto [least, most] = std::minmax_element(times.begin(), times.end());
     const double mean = std::accumulate(times.begin(), times.end(), 0.0) / double(times.size());
-    const FigureAxis classes = niceAxis(*least, std::max(*most, *least + 1e-6), mostRows - 1);
+    const FigureAxis classes
+        = niceAxis(*least, std::max(*most, *least + std::max(1e-6, 1e-3 * mean)), mostRows - 1);
     const auto rows = std::max(1, int(std::lround((classes.high - classes.low) / classes.step)));
     const int digits = std::max(0, int(std::ceil(-std::log10(classes.step) - 1e-9)));
     FigureBars& bars = figure.bars;

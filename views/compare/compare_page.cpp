@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/compare_page.h"
 
+#include "engine/base/error.h"
 #include "engine/scenario/cluster_links.h"
 #include "engine/scenario/python_code.h"
 #include "engine/scenario/script_trace.h"
+#include "engine/scenario/stragglers.h"
 #include "views/code/consent_dialog.h"
 #include "views/compare/compare_toolbar.h"
 #include "views/compare/comparison_words.h"
@@ -77,7 +79,7 @@ ComparePage::ComparePage(
     m_body->addWidget(new EnlargeArea(m_replay)); // the clock stays visible
     m_body->addWidget(framed(m_table));
     m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    m_body->setMinimumHeight(420);
+    m_body->setMinimumHeight(270);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(8, 2, 8, 4);
     column->setSpacing(4);
@@ -119,9 +121,6 @@ void ComparePage::connectToolbar() {
         const auto known
             = std::ranges::find(builtInSweeps(), name.toStdString(), &BuiltInSweep::name);
         showGrid(name.isEmpty() ? std::nullopt : std::optional(sweepFromText(known->text)));
-    });
-    connect(m_toolbar, &CompareToolbar::stragglerToggled, this, [this](bool added) {
-        change([added](Settings& settings) { settings.addStraggler = added; });
     });
     connect(m_toolbar, &CompareToolbar::sourceChosen, this, [this](RunSource source) {
         change([source](Settings& settings) { settings.source = source; });
@@ -187,6 +186,11 @@ void ComparePage::setTheme(const Theme& theme) {
         m_sweepView->setTheme(theme);
 }
 
+void ComparePage::setReducedMotion(bool reduced) {
+    m_autoplay = !reduced;
+    m_toolbar->clock()->setReducedMotion(reduced);
+}
+
 void ComparePage::showPair(const ReadyMadePair& pair) {
     change([&](Comparison::Settings& settings) {
         m_grid = false;
@@ -195,14 +199,15 @@ void ComparePage::showPair(const ReadyMadePair& pair) {
         m_toolbar->clock()->setPlaying(m_autoplay);
         m_replay->setCharts(pair.charts);
         settings.variants = pair.variants;
-        settings.addStraggler = pair.addStraggler;
     });
+    if (pair.needsStraggler && !m_sweep.running()
+        && m_current.scenario().cluster.stragglers.empty())
+        emit stragglerWanted();
 }
 
 void ComparePage::showVariants() {
     if (isSweep())
-        showPair({.variants = m_comparison.settings().variants,
-            .addStraggler = m_comparison.settings().addStraggler});
+        showPair({.variants = m_comparison.settings().variants});
 }
 
 void ComparePage::showSavedRuns(QStringList files) {
@@ -320,6 +325,11 @@ void ComparePage::start() {
     }
 }
 
+void ComparePage::present(int direction) {
+    if (!isSweep())
+        m_replay->present(direction);
+}
+
 void ComparePage::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Space && !isSweep())
         m_toolbar->clock()->toggle();
@@ -332,21 +342,44 @@ void ComparePage::refresh() {
         return;
     showControls();
     showBody();
+    emit refreshed();
+}
+
+bool ComparePage::followsCurrent() const {
+    const auto follows
+        = [](const Variant& variant) { return !variant.origin && variant.runFile.empty(); };
+    return !m_sweep.isOpen()
+        && (m_grid || std::ranges::any_of(m_comparison.settings().variants, follows));
+}
+
+std::vector<Scenario> ComparePage::shownScenarios() const {
+    if (!m_grid && !m_sweep.isOpen())
+        return m_comparison.scenarios();
+    const std::optional<SweepPlan> shown = m_sweep.isOpen() ? m_sweep.results().plan : plan();
+    if (!shown)
+        return {};
+    std::vector<Scenario> scenarios;
+    constexpr std::size_t maxPoints = 64;
+    const std::size_t points = placesOf(*shown), stride = points / maxPoints + 1;
+    for (std::size_t place = 0; place < points; ++place)
+        try {
+            if (place % stride == 0 || place + 1 == points)
+                scenarios.push_back(scenarioAt(*shown, valuesAt(*shown, place)));
+        } catch (const Error&) {
+            continue; // the sweep skips it
+        }
+    return scenarios;
 }
 
 void ComparePage::showControls() {
     const Comparison::Settings& settings = m_comparison.settings();
     const auto runs = [](const Variant& variant) { return variant.runFile.empty(); };
-    const auto follows = [&](const Variant& variant) { return runs(variant) && !variant.origin; };
     CompareToolbar::State state{.startText = m_comparison.running() ? tr("&Stop")
             : m_comparison.hasAllResults() && !isSweep()            ? tr("Re&start")
                                                                     : tr("&Start"),
         .canStart = std::ranges::any_of(settings.variants, runs),
         .locked = m_sweep.running(),
         .replays = !isSweep(),
-        .offersStraggler = !m_grid && std::ranges::any_of(settings.variants, follows)
-            && settings.current.scenario().cluster.stragglers.empty(),
-        .addsStraggler = settings.addStraggler,
         .source = settings.source,
         .status = m_sweep.stateText()};
     if (m_sweep.isOpen()) {
@@ -392,7 +425,6 @@ void ComparePage::showBody() {
 
 void ComparePage::showSummary(const RunSet& results) {
     QStringList parts{m_message}, warnings;
-    QString ownScenario;
     if (const SweepPlan& open = m_sweep.results().plan; m_sweep.isOpen())
         parts << sweepTitle(open) << gridPhrase(open) << howItRuns(open);
     if (!m_grid) {
@@ -405,12 +437,15 @@ void ComparePage::showSummary(const RunSet& results) {
             parts << tr(
                 "The variants train the same model on the same data with the same global batch.");
         const auto hasOrigin = [](const Variant& variant) { return variant.origin.has_value(); };
-        if (std::ranges::all_of(m_comparison.settings().variants, hasOrigin))
-            ownScenario
-                = tr("%1, %2: the bar above does not apply to these variants.")
-                      .arg(modelText(m_comparison.entries().front().scenario),
-                          workersText(m_comparison.entries().front().scenario.cluster.workers));
-        else if (m_comparison.settings().current != m_current)
+        const auto isEagerWithoutImbalance = [](const Scenario& scenario) {
+            return isEager(scenario.architecture.kind) && scenario.cluster.emulate
+                && scenario.cluster.stragglers.empty() && !computeTimesVary(scenario);
+        };
+        const bool followsBar = !std::ranges::all_of(m_comparison.settings().variants, hasOrigin);
+        if (followsBar && results.pairs.empty()
+            && std::ranges::any_of(m_comparison.scenarios(), isEagerWithoutImbalance))
+            parts << tr("Choose a straggler above to see what eager-SGD changes.");
+        if (followsBar && m_comparison.settings().current != m_current)
             parts << tr("The settings have changed since these runs.");
     }
     parts.removeAll(QString());
@@ -418,7 +453,7 @@ void ComparePage::showSummary(const RunSet& results) {
     for (QString& warning : warnings)
         warning.prepend(QStringLiteral("⚠ "));
     if (!m_grid)
-        warnings << m_comparison.notes() << ownScenario
+        warnings << m_comparison.notes()
                  << (results.pairs.size() == 1 ? chanceWords(results.pairs[0]) : QString());
     m_warnings->setText(warnings.join(u' ').simplified());
     m_warnings->setHidden(m_warnings->text().isEmpty());

@@ -36,7 +36,7 @@ public:
     void setCurrent(const ScenarioRequest& current);
     void setLibrary(const std::vector<LibraryEntry>& runs);
     void setTheme(const Theme& theme);
-    void setReducedMotion(bool reduced) { m_autoplay = !reduced; }
+    void setReducedMotion(bool reduced);
 
     void showPair(const ReadyMadePair& pair);
     /// Missing files are filled in with the newest saved runs.
@@ -50,12 +50,23 @@ public:
     void openSweep(const QString& folderOrFigure);
     /// What the main button does: start, resume, stop or pause.
     void toggleRunning();
+    /// Moves the replay to the next (+1) or previous (-1) stop.
+    void present(int direction);
 
     Comparison& comparison() { return m_comparison; }
     SweepRunner& sweep() { return m_sweep; }
     RunSet results() const { return runSetOf(m_comparison, m_target); }
     std::vector<ExportItem> exportItems() const;
     Figure timelineFigure() const;
+    /// The variants, or a sample of the sweep's configurations.
+    std::vector<Scenario> shownScenarios() const;
+    /// Whether a change of the current scenario changes any of them.
+    bool followsCurrent() const;
+
+signals:
+    void refreshed();
+    /// A ready-made pair needs a straggler in the current scenario.
+    void stragglerWanted();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -2,14 +2,12 @@
 #include "views/compare/compare_toolbar.h"
 
 #include "engine/base/file_text.h"
-#include "views/compare/comparison.h"
 #include "views/compare/race_clock.h"
 #include "views/sweep/sweep_view.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 
 #include <QActionGroup>
-#include <QCheckBox>
 #include <QComboBox>
 #include <QDateTime>
 #include <QFileDialog>
@@ -26,7 +24,6 @@ CompareToolbar::CompareToolbar(QString sweeps)
     , m_start(new QPushButton)
     , m_choose(new QPushButton(tr("Ready-made")))
     , m_table(new QPushButton(tr("&Table")))
-    , m_straggler(new QCheckBox(tr("Stra&ggler × %1").arg(Comparison::addedSlowdown)))
     , m_seeds(new QComboBox)
     , m_sources(new QActionGroup(this))
     , m_target(new QDoubleSpinBox)
@@ -37,8 +34,6 @@ CompareToolbar::CompareToolbar(QString sweeps)
     auto* menu = new QMenu(m_choose);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillChoices(menu); });
     m_choose->setMenu(menu);
-    m_straggler->setToolTip(
-        tr("The scenario has no straggler. This slows the last worker in these runs only."));
     m_seeds->setAccessibleName(tr("Seeds"));
     m_seeds->setToolTip(
         tr("Sets the number of runs per configuration. Each run uses a different seed for its "
@@ -53,13 +48,12 @@ CompareToolbar::CompareToolbar(QString sweeps)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     row->setSpacing(8);
-    for (QWidget* control : QWidgetList{m_start, m_choose, m_seeds, createOptions(), m_straggler})
+    for (QWidget* control : QWidgetList{m_start, m_choose, m_seeds, createOptions()})
         row->addWidget(control);
     row->addWidget(m_clock, 1);
     row->addWidget(m_status, 1);
     row->addWidget(m_table);
     connect(m_start, &QPushButton::clicked, this, &CompareToolbar::startClicked);
-    connect(m_straggler, &QCheckBox::clicked, this, &CompareToolbar::stragglerToggled);
     connect(m_seeds, &QComboBox::activated, this, &CompareToolbar::seedsChanged);
     connect(m_table, &QPushButton::toggled, this, &CompareToolbar::tableToggled);
 }
@@ -144,12 +138,10 @@ void CompareToolbar::fillEarlierSweeps(QMenu* menu) {
 void CompareToolbar::setState(const State& state) {
     m_start->setText(state.startText);
     m_start->setEnabled(state.canStart);
-    for (QWidget* control : QWidgetList{m_choose, m_seeds, m_straggler})
+    for (QWidget* control : QWidgetList{m_choose, m_seeds})
         control->setEnabled(!state.locked);
     m_sources->setEnabled(!state.locked);
     m_sources->actions().at(qsizetype(state.source))->setChecked(true);
-    m_straggler->setVisible(state.offersStraggler);
-    m_straggler->setChecked(state.addsStraggler);
     m_clock->setVisible(state.replays);
     m_table->setVisible(state.replays);
     m_status->setVisible(!state.replays);

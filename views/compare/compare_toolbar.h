@@ -7,7 +7,6 @@
 #include <QWidget>
 
 class QActionGroup;
-class QCheckBox;
 class QComboBox;
 class QDoubleSpinBox;
 class QLabel;
@@ -31,7 +30,6 @@ public:
         bool canStart = true;
         bool locked = false; ///< while a sweep is running
         bool replays = true; ///< rather than a sweep
-        bool offersStraggler = true, addsStraggler = false;
         RunSource source = RunSource::Processes;
         QString status; ///< shown in place of the clock
     };
@@ -51,7 +49,6 @@ signals:
     /// `name` is that of a built-in sweep, or empty.
     void gridWanted(const QString& name);
     void sweepChosen(const QString& folderOrFigure);
-    void stragglerToggled(bool added);
     void sourceChosen(ringside::RunSource source);
     void seedsChanged();
     void tableToggled();
@@ -69,7 +66,6 @@ private:
     Scenario m_scenario;
     bool m_loss = false;
     QPushButton *m_start, *m_choose, *m_table;
-    QCheckBox* m_straggler;
     QComboBox* m_seeds;
     QActionGroup* m_sources;
     QDoubleSpinBox* m_target;

@@ -71,13 +71,7 @@ void Comparison::onRowEnded(const RunSetRow& ended) {
 }
 
 void Comparison::adaptAll() {
-    ScenarioRequest base = m_settings.current;
-    if (Scenario slowed = base.scenario();
-        m_settings.addStraggler && slowed.cluster.stragglers.empty()) {
-        slowed.cluster.stragglers
-            = {{.worker = slowed.cluster.workers - 1, .factor = addedSlowdown}};
-        base = base.withEdit(base.scenario(), slowed);
-    }
+    const ScenarioRequest& base = m_settings.current;
     const AdaptedVariants adapted = adaptVariants(base, m_settings.variants);
     m_notes = adjustmentTexts(adapted.shared);
     m_entries.clear();
@@ -105,7 +99,7 @@ void Comparison::adaptAll() {
         m_entries[index++].name = name;
 }
 
-/// Neither the names nor the setup bar show what all variants change alike.
+/// The names do not show what all variants change alike.
 void Comparison::noteCommonChanges(const Scenario& current) {
     const Scenario& first = m_entries.front().scenario;
     QStringList changes;

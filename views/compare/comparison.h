@@ -15,13 +15,11 @@ class Comparison : public QObject {
     Q_OBJECT
 
 public:
-    static constexpr int addedSlowdown = 4;
     static constexpr std::size_t maxReplayed = 4;
 
     struct Settings {
         ScenarioRequest current;
         std::vector<Variant> variants;
-        bool addStraggler = false; ///< to a scenario that has none
         RunSource source = RunSource::Processes;
     };
     struct Entry {

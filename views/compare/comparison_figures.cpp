@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/comparison_figures.h"
 
+#include "engine/scenario/memory_footprint.h"
 #include "engine/scenario/scenario_json.h"
+#include "engine/scenario/script_trace.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"
@@ -188,9 +190,16 @@ void finishBars(Figure& figure, const QString& xLabel) {
     figure.x = niceAxis(0, std::max(longestBar(figure.bars), 1e-6), 6);
     figure.x.title = figure.x.label = xLabel;
     figure.bars.rowTitle = figure.y.title = ComparisonText::tr("variant");
-    figure.emptyText = ComparisonText::tr("Appears when the runs have finished.");
+    figure.emptyText = ComparisonText::tr("Appears after the first step.");
     if (figure.bars.parts.empty())
         figure.bars = {};
+}
+
+void appendStepRow(FigureBars& bars, const QString& name, const std::vector<double>& parts) {
+    bars.rows << name;
+    for (std::size_t index = 0; index < parts.size(); ++index)
+        bars.parts[index].values << parts[index];
+    bars.endTexts << durationText(std::reduce(parts.begin(), parts.end()) / 1e3);
 }
 
 /// The mean over workers `first` to `last` - 1, in milliseconds per step.
@@ -208,10 +217,22 @@ void addStepRow(FigureBars& bars, const QString& name, const RunResult& result, 
         for (std::size_t cause = 0; rank < waits.size() && cause < waitCauseCount; ++cause)
             parts[2 + cause] += scale * waits[rank][cause].seconds();
     }
-    bars.rows << name;
-    for (std::size_t index = 0; index < parts.size(); ++index)
-        bars.parts[index].values << parts[index];
-    bars.endTexts << durationText(std::reduce(parts.begin(), parts.end()) / 1e3);
+    appendStepRow(bars, name, parts);
+}
+
+/// Of a run in progress, whose waits have no causes yet.
+void addStepRowSoFar(
+    FigureBars& bars, const QString& name, const NamedRun& named, Rank first, Rank last) {
+    std::vector<double> parts(bars.parts.size());
+    const double scale = 1e3 / double(named.steps) / (last - first);
+    for (Rank rank = first; rank < last; ++rank) {
+        const StateSums sums = named.lanes->sums(rank, {}, named.stepsEnd);
+        const auto of = [&](NodeState state) { return scale * sums[std::size_t(state)].seconds(); };
+        parts[0] += of(NodeState::Compute) + of(NodeState::Update);
+        parts[1] += of(NodeState::Send);
+        parts.back() += of(NodeState::Wait);
+    }
+    appendStepRow(bars, name, parts);
 }
 
 Figure stepTimes(const NamedRuns& runs, bool perWorker) {
@@ -222,39 +243,52 @@ Figure stepTimes(const NamedRuns& runs, bool perWorker) {
     for (std::size_t cause = 0; cause < waitCauseCount; ++cause)
         bars.parts.push_back(
             {.name = causeWord(WaitCause(cause)), .fill = causeFill(WaitCause(cause))});
+    bars.parts.push_back({.name = ComparisonText::tr("waiting so far"), .fill = BarFill::Waiting});
     for (const NamedRun& named : runs) {
         const RunResult& result = named.run->result;
-        const std::size_t workers
-            = std::min(std::size_t(result.scenario.cluster.workers), result.accounts.size());
+        const bool isPartial = result.accounts.empty() && named.lanes && named.steps > 0;
+        const Rank workers = std::min(result.scenario.cluster.workers,
+            isPartial ? named.lanes->workers() : Rank(result.accounts.size()));
+        const auto add = [&](const QString& name, Rank first, Rank last) {
+            if (isPartial)
+                addStepRowSoFar(bars, name, named, first, last);
+            else
+                addStepRow(bars, name, result, std::size_t(first), std::size_t(last));
+        };
         if (workers > 0)
-            addStepRow(bars, named.name, result, 0, workers);
-        for (std::size_t rank = 0; perWorker && workers <= mostWorkersShown && rank < workers;
-             ++rank)
-            addStepRow(bars, QStringLiteral("W%1").arg(rank), result, rank, rank + 1);
+            add(named.name, 0, workers);
+        for (Rank rank = 0; perWorker && workers <= mostWorkersShown && rank < workers; ++rank)
+            add(QStringLiteral("W%1").arg(rank), rank, rank + 1);
     }
     finishBars(figure, ComparisonText::tr("Time per step (ms)"));
     addStamps(figure, runs, "compare-time");
     return figure;
 }
 
+/// The same quantity as in the chart Memory by purpose.
 Figure peakMemory(const NamedRuns& runs) {
-    Figure figure{
-        .title = ComparisonText::tr("Peak memory"), .subtitle = ComparisonText::tr("largest node")};
+    Figure figure{.title = ComparisonText::tr("Peak memory"),
+        .subtitle = ComparisonText::tr("largest worker, without temporary buffers")};
     FigureBars& bars = figure.bars;
     bars.parts = {{.name = ComparisonText::tr("model state"), .fill = BarFill::Solid},
         {.name = ComparisonText::tr("activations"), .fill = BarFill::Forward}};
     for (const NamedRun& named : runs) {
-        const std::vector<NodeAccount>& accounts = named.run->result.accounts;
-        const auto total = [](const NodeAccount& account) {
-            return account.memoryPeak.value + account.activationPeak.value;
-        };
-        if (const auto largest = std::ranges::max_element(accounts, {}, total);
-            largest != accounts.end()) {
-            bars.rows << named.name;
-            bars.parts[0].values << largest->memoryPeak.value / 1e6;
-            bars.parts[1].values << largest->activationPeak.value / 1e6;
-            bars.endTexts << bytesText(total(*largest));
+        const RunResult& result = named.run->result;
+        const bool isCounted = result.scenario.python.has_value(); // it has its own schedule
+        if (scriptOf(result.scenario) || (isCounted && result.accounts.empty()))
+            continue;
+        MemoryFootprint largest;
+        for (Rank rank = 0; rank < result.scenario.cluster.workers; ++rank) {
+            MemoryFootprint own = memoryFootprint(result.scenario, rank);
+            if (isCounted && std::size_t(rank) < result.accounts.size())
+                own.activations = result.accounts[std::size_t(rank)].activationPeak.value;
+            largest = std::ranges::max(largest, own, {}, &MemoryFootprint::total);
         }
+        bars.rows << named.name;
+        bars.parts[0].values << (largest.weights + largest.gradients + largest.optimizerState)
+                / 1e6;
+        bars.parts[1].values << (largest.activations + largest.buffers) / 1e6;
+        bars.endTexts << bytesText(largest.total());
     }
     finishBars(figure, ComparisonText::tr("Memory (MB)"));
     addStamps(figure, runs, "compare-memory");

@@ -16,6 +16,8 @@ struct NamedRun {
     std::shared_ptr<const ComparedRun> run;
     const Lanes* lanes = nullptr; ///< what its nodes did; needed for waiting and timelines
     double origin = 0; ///< its own time at which the shared clock is at 0
+    std::size_t steps = 0; ///< that `lanes` has so far, and their end
+    Time stepsEnd = {};
 };
 using NamedRuns = std::vector<NamedRun>;
 

@@ -8,6 +8,7 @@
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/scenario/same_updates.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -37,7 +38,8 @@ constexpr std::array<Named, 23> quantityNames{{
     {"bytes_per_round", QT_TRANSLATE_NOOP("Comparison", "payload per step, all nodes")},
     {"busiest_node_bytes_per_round",
         QT_TRANSLATE_NOOP("Comparison", "payload per step, busiest sender")},
-    {"memory_peak_bytes", QT_TRANSLATE_NOOP("Comparison", "peak model state, largest node")},
+    {"memory_peak_bytes",
+        QT_TRANSLATE_NOOP("Comparison", "peak model state and temporary buffers, largest node")},
     {"activation_peak_bytes", QT_TRANSLATE_NOOP("Comparison", "peak activations, largest node")},
     {"bytes_total", QT_TRANSLATE_NOOP("Comparison", "total payload")},
     {"train_loss", QT_TRANSLATE_NOOP("Comparison", "training loss, last epoch")},
@@ -240,6 +242,11 @@ QString chanceWords(const RunComparison& comparison) {
     const auto pictures = std::llround(difference * double(tests));
     if (pictures == 0)
         return {};
+    const RunResult &first = comparison.first.result, &second = comparison.second.result;
+    if (makeSameUpdates(first.scenario, second.scenario) && first.changes.empty()
+        && second.changes.empty() && comparison.cautions.empty())
+        return ComparisonText::tr(
+            "Both variants compute the same updates, so their accuracies differ only by rounding.");
     const Difference tested = accuracyDifference(*accuracy->first, *accuracy->second, tests);
     const QString size = ComparisonText::tr(
         "With one seed, accuracy differs by %1 percentage points (%2 of %3 test samples)")

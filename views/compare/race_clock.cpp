@@ -2,6 +2,7 @@
 #include "views/compare/race_clock.h"
 
 #include "views/compare/comparison_words.h"
+#include "views/playback/lens_player.h"
 #include "views/playback/playback_signs.h"
 
 #include <QBoxLayout>
@@ -43,6 +44,11 @@ RaceClock::RaceClock(QWidget* parent)
     });
     m_timer.setInterval(33);
     connect(&m_timer, &QTimer::timeout, this, &RaceClock::tick);
+    m_glide.setDuration(glideMilliseconds);
+    connect(&m_glide, &QVariantAnimation::valueChanged, this, [this](const QVariant& seconds) {
+        if (m_glide.state() == QAbstractAnimation::Running)
+            showSeconds(seconds.toDouble());
+    });
     setRange(0, 0, false);
     setPlaying(false);
 }
@@ -61,10 +67,29 @@ void RaceClock::setRange(double endSeconds, double stepSeconds, bool growing) {
         = clusterTimeText(std::max(m_end, 88.0)); // keeps the slider's length steady
     m_time->setMinimumWidth(
         m_time->fontMetrics().horizontalAdvance(tr("%1 of %2").arg(widest, widest)));
-    seek(m_seconds);
+    showSeconds(m_seconds);
 }
 
 void RaceClock::seek(double seconds) {
+    m_glide.stop();
+    showSeconds(seconds);
+}
+
+void RaceClock::glideTo(double seconds) {
+    seek(m_reducedMotion ? seconds : m_seconds);
+    if (m_reducedMotion)
+        return;
+    m_glide.setStartValue(m_seconds);
+    m_glide.setEndValue(std::clamp(seconds, 0.0, m_end));
+    m_glide.start();
+}
+
+double RaceClock::destination() const {
+    return m_glide.state() == QAbstractAnimation::Running ? m_glide.endValue().toDouble()
+                                                          : m_seconds;
+}
+
+void RaceClock::showSeconds(double seconds) {
     m_seconds = std::clamp(seconds, 0.0, m_end);
     const QSignalBlocker blocker(m_slider);
     m_slider->setValue(m_end > 0 ? qRound(m_seconds / m_end * m_slider->maximum()) : 0);

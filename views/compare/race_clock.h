@@ -5,6 +5,7 @@
 
 #include <QElapsedTimer>
 #include <QTimer>
+#include <QVariantAnimation>
 #include <QWidget>
 
 class QComboBox;
@@ -25,6 +26,11 @@ public:
     /// `stepSeconds` sets the default speed. While `growing`, playback waits at the end.
     void setRange(double endSeconds, double stepSeconds, bool growing);
     void seek(double seconds);
+    /// Seeks with a short animation, unless motion is reduced.
+    void glideTo(double seconds);
+    void setReducedMotion(bool reduced) { m_reducedMotion = reduced; }
+    /// Where that animation ends; otherwise seconds().
+    double destination() const;
     void setPlaying(bool playing);
     void toggle();
     double seconds() const { return m_seconds; }
@@ -40,6 +46,7 @@ protected:
 
 private:
     void tick();
+    void showSeconds(double seconds);
 
     QToolButton* m_play;
     QSlider* m_slider;
@@ -48,8 +55,9 @@ private:
     QColor m_ink = Theme::light().text;
     QTimer m_timer;
     QElapsedTimer m_sinceTick;
+    QVariantAnimation m_glide;
     double m_seconds = 0, m_end = 0, m_stepSeconds = 0;
-    bool m_playing = false, m_growing = false;
+    bool m_playing = false, m_growing = false, m_reducedMotion = false;
 };
 
 } // namespace ringside

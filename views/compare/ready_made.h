@@ -10,7 +10,7 @@ namespace ringside {
 struct ReadyMadePair {
     QString title;
     std::vector<Variant> variants;
-    bool addStraggler = false;
+    bool needsStraggler = false;
     /// Those that show its point.
     std::array<ComparisonChart, 2> charts{ComparisonChart::StepTime, ComparisonChart::Quality};
 };

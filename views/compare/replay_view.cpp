@@ -16,8 +16,10 @@ namespace ringside {
 ReplayView::ReplayView(const Comparison& comparison, RaceClock* clock)
     : m_comparison(comparison)
     , m_clock(clock)
-    , m_laneRow(new QHBoxLayout) {
-    auto* charts = new QHBoxLayout;
+    , m_laneRow(new QHBoxLayout)
+    , m_chartRow(new QWidget) {
+    auto* charts = new QHBoxLayout(m_chartRow);
+    charts->setContentsMargins({});
     for (std::size_t index = 0; index < m_charts.size(); ++index) {
         m_charts[index] = new ChartPanel;
         m_charts[index]->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -32,7 +34,7 @@ ReplayView::ReplayView(const Comparison& comparison, RaceClock* clock)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->addLayout(m_laneRow, 65);
-    column->addLayout(charts, 35);
+    column->addWidget(m_chartRow, 35);
 
     m_redraw.setSingleShot(true);
     m_redraw.setInterval(250);
@@ -41,6 +43,11 @@ ReplayView::ReplayView(const Comparison& comparison, RaceClock* clock)
         drawCharts();
     });
     connect(clock, &RaceClock::moved, this, &ReplayView::showTime);
+}
+
+/// On a low screen, the animations keep the room.
+void ReplayView::resizeEvent(QResizeEvent*) {
+    m_chartRow->setVisible(height() >= 420);
 }
 
 void ReplayView::addLane() {
@@ -108,6 +115,18 @@ void ReplayView::refresh() {
         setFirstStep(m_firstStep);
     else if (!m_redraw.isActive())
         m_redraw.start();
+}
+
+void ReplayView::present(int direction) {
+    const double from = m_clock->destination();
+    std::optional<double> nearest;
+    for (const VariantLane* lane : m_lanes)
+        if (const auto stop = lane->stopBeside(from, direction);
+            stop && (!nearest || std::abs(*stop - from) < std::abs(*nearest - from)))
+            nearest = stop;
+    m_clock->setPlaying(false);
+    if (nearest)
+        m_clock->glideTo(*nearest);
 }
 
 NamedRuns ReplayView::results() const {

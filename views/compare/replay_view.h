@@ -36,8 +36,13 @@ public:
     void setFirstStep(Step step);
     /// Reads the comparison's variants and runs again.
     void refresh();
+    /// Moves to the next (+1) or previous (-1) stop of any variant.
+    void present(int direction);
     /// The timelines as they are shown, for export.
     Figure timelineFigure() const;
+
+protected:
+    void resizeEvent(QResizeEvent*) override;
 
 private:
     void addLane();
@@ -52,6 +57,7 @@ private:
     Theme m_theme = Theme::light();
     std::vector<VariantLane*> m_lanes; ///< one per variant
     QBoxLayout* m_laneRow;
+    QWidget* m_chartRow;
     std::array<ChartPanel*, 2> m_charts{};
     std::array<QComboBox*, 2> m_choices{};
     QTimer m_redraw;

@@ -203,7 +203,6 @@ void VariantBar::addSettingMenus(QMenu* menu, std::size_t index) {
     if (!scriptOf(scenario))
         addList(tr("Workers"), workerChoices(scenario));
     addList(tr("Network"), networkChoices());
-    addList(tr("Stragglers"), stragglerChoices(scenario));
 }
 
 void VariantBar::addSourceMenus(QMenu* menu, std::size_t index) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/variant_lane.h"
 
+#include "engine/scenario/parallel_grid.h"
+#include "views/charts/step_figures.h"
+#include "views/figure/chart_panel.h"
 #include "views/playback/run_navigator.h"
 #include "views/session/session.h"
 #include "views/stage/stage_view.h"
@@ -19,13 +22,18 @@ struct VariantLane::Replay {
 
 VariantLane::VariantLane(QWidget* parent)
     : QWidget(parent)
-    , m_animation(new StageView) {
+    , m_animation(new StageView)
+    , m_schedule(new ChartPanel) {
     m_animation->setAsking(false);
     m_animation->setMinimumSize(200, 170);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(m_animation, 2);
+    column->addWidget(m_schedule, 2);
+    m_schedule->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_schedule->setMinimumHeight(100);
+    m_schedule->hide();
     createReplay();
 }
 
@@ -34,6 +42,7 @@ VariantLane::~VariantLane() = default;
 void VariantLane::createReplay() {
     m_replay = std::make_unique<Replay>();
     m_opened = false;
+    m_scheduledStep.reset();
     m_replay->player.setShown(false); // the shared clock moves it
     m_replay->navigator.follow(m_replay->session);
     m_animation->follow(&m_replay->navigator);
@@ -57,6 +66,7 @@ void VariantLane::createReplay() {
 void VariantLane::setTheme(const Theme& theme) {
     m_theme = theme;
     m_animation->setTheme(theme);
+    m_schedule->setTheme(theme);
     m_replay->timeline.setTheme(theme);
 }
 
@@ -69,6 +79,11 @@ void VariantLane::setRun(const QString& name, const Scenario& scenario, const Ru
     m_name = name;
     m_row = next;
     m_replay->timeline.setVariantName(name);
+    const bool isPipeline = splitsModel(executedKind(scenario)) && gridOf(scenario).stages > 1;
+    m_schedule->setVisible(isPipeline);
+    m_replay->timeline.setVisible(!isPipeline);
+    if (!m_scheduledStep)
+        showSchedule();
     if (m_row.progress > 0 && !std::exchange(m_opened, true))
         m_replay->session.open(m_row.file);
 }
@@ -80,8 +95,9 @@ bool VariantLane::isGrowing() const {
 }
 
 NamedRun VariantLane::results() const {
-    NamedRun named{m_name, m_row.run, &m_replay->timeline.lanes(), m_origin};
     const RunStore& store = m_replay->session.store();
+    NamedRun named{m_name, m_row.run, &m_replay->timeline.lanes(), m_origin, store.rounds().size(),
+        store.rounds().empty() ? Time{} : store.rounds().back().end};
     if (!named.run && store.run()) {
         ComparedRun partial{.path = m_row.file.toStdString(),
             .standing = m_row.isPending() ? RunStanding::Growing : RunStanding::Stopped};
@@ -115,6 +131,13 @@ double VariantLane::stepSeconds() const {
     return rounds.empty() ? 0 : rounds.back().end.seconds() / double(rounds.size());
 }
 
+std::optional<double> VariantLane::stopBeside(double seconds, int direction) const {
+    const double margin = direction * stepSeconds() / 2000;
+    const std::optional<Time> stop
+        = m_replay->navigator.stopBeside(Time::fromSeconds(m_origin + seconds + margin), direction);
+    return stop ? std::optional(stop->seconds() - m_origin) : std::nullopt;
+}
+
 void VariantLane::setTime(double seconds, AxisRange range) {
     m_seconds = seconds + m_origin;
     m_range = {range.from + m_origin, range.to + m_origin};
@@ -126,6 +149,20 @@ void VariantLane::onArrived() {
     m_animation->setMoment(
         std::min(Time::fromSeconds(m_seconds), m_replay->player.slice().round.end), {});
     m_replay->timeline.show(m_range, TimelineUnit::Seconds);
+    if (const Step step = m_replay->player.slice().round.step;
+        std::exchange(m_scheduledStep, step) != step)
+        showSchedule();
+}
+
+void VariantLane::showSchedule() {
+    if (m_schedule->isHidden())
+        return;
+    const RunStore* const runs[]{&m_replay->session.store()};
+    Figure figure = scheduleFigure(runs, m_scheduledStep);
+    m_schedule->setWhole(figure);
+    figure.note.clear(); // the lanes need the room
+    figure.x.title.clear();
+    m_schedule->setFigure(figure);
 }
 
 } // namespace ringside

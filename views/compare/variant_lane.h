@@ -10,6 +10,7 @@
 
 namespace ringside {
 
+class ChartPanel;
 class StageView;
 
 /// The animation and timeline of one variant. Its times are those of the shared clock.
@@ -34,6 +35,8 @@ public:
     /// Up to where it can be replayed, and the mean step time; 0 before the first step.
     double recordedSeconds() const;
     double stepSeconds() const;
+    /// The nearest stop after (+1) or before (-1) a time that is not practically the same picture.
+    std::optional<double> stopBeside(double seconds, int direction) const;
     void setTime(double seconds, AxisRange range);
 
 signals:
@@ -46,8 +49,11 @@ private:
     struct Replay;
     void createReplay();
     void onArrived();
+    void showSchedule();
 
     StageView* m_animation;
+    ChartPanel* m_schedule; ///< in place of the timeline of a pipeline
+    std::optional<Step> m_scheduledStep;
     Theme m_theme = Theme::light();
     QString m_name;
     RunSetRow m_row;

@@ -23,6 +23,23 @@ std::optional<Rank> ContributionLayout::rowAt(double y) const {
     return Rank((y - plot.top()) / pitch);
 }
 
+ContributionLayout layoutContributionFigure(const QRectF& area, int workers, int keyLines) {
+    constexpr double bars = 16, belowBars = 4;
+    ContributionLayout layout;
+    layout.area = area;
+    layout.header = {area.topLeft(), QSizeF(area.width(), 0)};
+    const double keyHeight = keyLines * ContributionLayout::keyLineHeight;
+    layout.key = {area.left(), area.bottom() - keyHeight, area.width(), keyHeight};
+    const double room = area.height() - keyHeight - axisHeight - bars - belowBars;
+    layout.pitch = std::min(room / std::max(workers, 1), highestRow);
+    layout.labelEvery = std::max(1, int(std::ceil(smallLabelHeight / layout.pitch)));
+    const double left = area.left() + namesWidth, width = area.right() - left;
+    layout.quorum = {left, area.top(), width, bars};
+    layout.plot = {left, area.top() + bars + belowBars, width, layout.pitch * workers};
+    layout.axis = {left, layout.plot.bottom(), width, axisHeight};
+    return layout;
+}
+
 ContributionLayout layoutContributions(const QRectF& area, int workers, bool limited) {
     ContributionLayout layout;
     layout.area = area;

@@ -40,6 +40,8 @@ struct ContributionLayout {
 
 /// `limited`: late streaks have a limit, which is shown.
 ContributionLayout layoutContributions(const QRectF& area, int workers, bool limited);
+/// The same for a figure: the matrix and its key, without title, streaks and counts.
+ContributionLayout layoutContributionFigure(const QRectF& area, int workers, int keyLines);
 
 /// Which rounds are on screen: a column is `width` pixels wide, the plot begins with `first`.
 struct ContributionWindow {

@@ -92,7 +92,12 @@ void ContributionPainter::paintHeader(QPainter& painter, const QString& facts, d
     const bool fits = facts.isEmpty() || metrics.horizontalAdvance(facts) <= row.width();
     painter.drawText(fits ? row : m_layout.key, Qt::AlignLeft | Qt::AlignVCenter,
         metrics.elidedText(facts, Qt::ElideRight, m_layout.key.width()));
-    if (fits && !m_layout.key.isEmpty())
+    if (fits)
+        paintKey(painter);
+}
+
+void ContributionPainter::paintKey(QPainter& painter) const {
+    if (!m_layout.key.isEmpty())
         paintLegend(&painter, !paintLegend(nullptr, false));
 }
 
@@ -121,9 +126,23 @@ bool ContributionPainter::paintLegend(QPainter* painter, bool brief) const {
     const auto addCell = [&](const ContributionCell& cell, const QString& text) {
         add(text, 14, [&](const QRectF& rect) { paintCircle(*painter, rect, cell); });
     };
-    addCell({.what = What::OnTime}, contributionWord(Contribution::Fresh));
-    addCell({.what = What::Late, .age = 1}, contributionWord(Contribution::Stale));
-    addCell({.what = What::Nothing}, contributionWord(Contribution::Skipped));
+    const auto addShare = [&](const QColor& colour, double height, Contribution contribution) {
+        add(contribution == Contribution::Stale ? ContributionText::tr("stale")
+                                                : contributionWord(contribution),
+            10, [&](const QRectF& rect) {
+                painter->fillRect(rect, m_theme.soft(m_theme.track, 0.6));
+                painter->fillRect(rect.adjusted(0, (1 - height) * rect.height(), 0, 0), colour);
+            });
+    };
+    if (showsCircles() || m_rows.rounds() == 0) {
+        addCell({.what = What::OnTime}, contributionWord(Contribution::Fresh));
+        addCell({.what = What::Late, .age = 1}, contributionWord(Contribution::Stale));
+        addCell({.what = What::Nothing}, contributionWord(Contribution::Skipped));
+    } else {
+        addShare(m_theme.text, 1, Contribution::Fresh);
+        addShare(m_late, 0.5, Contribution::Stale);
+        addShare(m_late, 0, Contribution::Skipped);
+    }
     if (m_rows.hasOverwritten())
         addCell({.overwritten = 1}, ContributionText::tr("overwritten"));
     if (m_rows.hasLost())

@@ -32,6 +32,7 @@ public:
     /// Title at the left; right of it the facts, which replace the key if they are long. `right` =
     /// where the header's room ends.
     void paintHeader(QPainter& painter, const QString& facts, double right) const;
+    void paintKey(QPainter& painter) const;
     void paintEmpty(QPainter& painter, const QString& sentence) const;
     /// `current` is the animation's round, whose number is highlighted.
     void paintMatrix(QPainter& painter, std::optional<Step> current) const;

@@ -2,6 +2,7 @@
 #include "views/explore/explore_footer.h"
 
 #include "views/widgets/plain_label.h"
+#include "views/widgets/screen_room.h"
 
 #include <QBoxLayout>
 #include <QPushButton>
@@ -24,19 +25,18 @@ ExploreFooter::ExploreFooter()
     row->addLayout(text, 1);
     auto* validation = new QPushButton(tr("How far off is this?"));
     validation->setObjectName(QStringLiteral("link"));
+    validation->setProperty(wideOnlyProperty, true);
     connect(validation, &QPushButton::clicked, this, &ExploreFooter::validationWanted);
     row->addWidget(validation);
     auto* compare = new QPushButton(tr("Compare"));
     compare->setToolTip(tr("Plays the selected row beside the scenario in the Compare tab"));
     connect(compare, &QPushButton::clicked, this, &ExploreFooter::compareWanted);
     row->addWidget(compare);
-    for (const bool run : {false, true}) {
-        auto* button = new QPushButton(run ? tr("Run it") : tr("Use this scenario"));
-        button->setObjectName(run ? "run" : "");
-        button->setProperty("primary", run);
-        row->addWidget(button);
-        connect(button, &QPushButton::clicked, this, [this, run] { emit adopted(run); });
-    }
+    auto* run = new QPushButton(tr("Run it"));
+    run->setObjectName(QStringLiteral("run"));
+    run->setProperty("primary", true);
+    row->addWidget(run);
+    connect(run, &QPushButton::clicked, this, &ExploreFooter::adopted);
 }
 
 void ExploreFooter::setTexts(const QString& source, const QString& result, const QString& state) {

@@ -16,7 +16,7 @@ public:
     void setTexts(const QString& source, const QString& result, const QString& state);
 
 signals:
-    void adopted(bool run);
+    void adopted();
     void compareWanted();
     void validationWanted();
 

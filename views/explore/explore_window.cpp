@@ -16,6 +16,7 @@
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/widgets/plain_label.h"
+#include "views/widgets/screen_room.h"
 
 #include <QLabel>
 #include <QStackedWidget>
@@ -63,6 +64,7 @@ ChartPanel* ExploreWindow::makeChart() {
     ChartPanel* chart = m_charts.emplace_back(new ChartPanel);
     chart->setTheme(m_theme);
     chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    chart->setMinimumHeight(110); // for a screen of 540 pixels
     connect(chart, &ChartPanel::dotActivated, this, [this](ArchitectureKind kind, double x) {
         emit explainWanted(kind, int(std::lround(std::exp2(x))));
     });
@@ -72,7 +74,10 @@ ChartPanel* ExploreWindow::makeChart() {
 
 QWidget* ExploreWindow::makeAnswers() {
     auto* page = new QWidget;
-    auto* right = new QVBoxLayout;
+    auto* side = new QWidget;
+    side->setProperty(wideOnlyProperty, true);
+    auto* right = new QVBoxLayout(side);
+    right->setContentsMargins({});
     right->setSpacing(10);
     right->addWidget(m_epochs, 1);
     right->addWidget(m_slowNodes);
@@ -80,8 +85,12 @@ QWidget* ExploreWindow::makeAnswers() {
     row->setContentsMargins({});
     row->setSpacing(10);
     row->addWidget(m_advice, 3);
-    row->addLayout(right, 2);
+    row->addWidget(side, 2);
     return page;
+}
+
+void ExploreWindow::resizeEvent(QResizeEvent*) {
+    fitPartsToWindow(*this);
 }
 
 ScalingPage& ExploreWindow::scalingPage() {
@@ -93,6 +102,7 @@ ScalingPage& ExploreWindow::scalingPage() {
     auto* holder = new QVBoxLayout(m_pages->widget(int(Page::Scaling)));
     holder->setContentsMargins({});
     holder->addWidget(m_scaling);
+    fitPartsToWindow(*this);
     connect(m_scaling, &ScalingPage::curvesChosen, this, &ExploreWindow::refresh);
     connect(m_scaling, &ScalingPage::selectionChanged, this, &ExploreWindow::showState);
     connect(m_scaling, &ScalingPage::workersChosen, m_controls, &ExploreControls::setWorkers);
@@ -134,9 +144,9 @@ Scenario ExploreWindow::chosen() {
     return !row || (own && row == &own->forecast) ? scenario() : row->input.scenario;
 }
 
-void ExploreWindow::adopt(bool run) {
+void ExploreWindow::adopt() {
     const Scenario selected = chosen();
-    run&& isTimingStudy(selected) ? animate(selected) : emit adopted(selected, run);
+    isTimingStudy(selected) ? animate(selected) : emit adopted(selected);
 }
 
 void ExploreWindow::compare(const Scenario& variant) {

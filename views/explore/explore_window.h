@@ -46,7 +46,7 @@ public:
 
 signals:
     /// The user wants the main window to have this set-up, and to run it at once or not.
-    void adopted(const ringside::Scenario& scenario, bool run);
+    void adopted(const ringside::Scenario& scenario);
     /// The user wants the gap between the model and a measured run split into its parts.
     void explainWanted(ringside::ArchitectureKind kind, int workers);
     /// The user wants this timing study simulated and shown in the Run tab.
@@ -64,6 +64,9 @@ protected:
     void showEvent(QShowEvent*) override { refresh(); }
     void hideEvent(QHideEvent*) override;
 
+protected:
+    void resizeEvent(QResizeEvent*) override;
+
 private:
     /// The set-up as it was when a knob was taken.
     struct Before {
@@ -79,7 +82,7 @@ private:
     /// Created on first use.
     ScalingPage& scalingPage();
     LayoutsPage& layoutsPage();
-    void adopt(bool run);
+    void adopt();
     /// The selected row, or else the scenario of the sliders.
     Scenario chosen();
     /// Beside the scenario of the sliders; if that is the variant, beside what it was changed from.

@@ -19,11 +19,13 @@
 #include "views/scenario/choice_list.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/plain_texts.h"
+#include "views/widgets/screen_room.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QMenu>
 #include <QPushButton>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <cmath>
@@ -108,6 +110,7 @@ ScalingPage::ScalingPage(
     addChoices(m_network, clusterNetworkChoices());
     auto* sources = new QPushButton(tr("Sources of the presets"));
     sources->setObjectName(QStringLiteral("link"));
+    sources->setProperty(wideOnlyProperty, true);
     m_animate->setToolTip(
         tr("Simulates a few steps of the selected row and shows them in the Run tab"));
     m_equationsButton->setObjectName(QStringLiteral("toggle"));
@@ -134,7 +137,11 @@ ScalingPage::ScalingPage(
     column->addWidget(panel);
     column->addWidget(createChartRow(createChart), 1);
     column->addWidget(m_equations, 1);
-    column->addWidget(m_crossover);
+    auto* below = new QVBoxLayout(new QWidget);
+    below->setContentsMargins({});
+    below->addWidget(m_crossover);
+    below->parentWidget()->setProperty(wideOnlyProperty, true);
+    column->addWidget(below->parentWidget());
 
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillArchitectureMenu(menu); });
     connect(m_network, &QComboBox::activated, this, &ScalingPage::curvesChosen);
@@ -280,7 +287,8 @@ void ScalingPage::showTable() {
         table.rows.push_back(scalingRow(name, point));
     }
     m_table->setTable(table);
-    m_table->setFixedHeight(m_table->heightForRows(std::min(maxVisibleRows, int(m_curves.size()))));
+    m_table->setFixedHeight(m_table->heightForRows(std::min(maxVisibleRows, int(m_curves.size())))
+        + m_table->horizontalScrollBar()->sizeHint().height());
     if (m_table->currentRow() < 0)
         m_table->setCurrentRow(0);
 }

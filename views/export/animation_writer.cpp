@@ -8,6 +8,8 @@
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
+#include <QPainter>
+#include <QPdfWriter>
 #include <QProcess>
 #include <QRandomGenerator>
 #include <QStandardPaths>
@@ -250,12 +252,41 @@ QString writePictures(
     return fault;
 }
 
+QString writeSlides(
+    const StageAnimation& animation, const QString& path, const AnimationProgress& progress) {
+    constexpr int pixelsPerInch = 96, dotsPerInch = 1200;
+    QByteArray bytes;
+    QBuffer buffer(&bytes);
+    buffer.open(QIODevice::WriteOnly);
+    {
+        QPdfWriter writer(&buffer);
+        writer.setTitle(animation.title());
+        writer.setCreator(animation.source());
+        writer.setPageSize(QPageSize(QSizeF(animation.style().pixels) / pixelsPerInch,
+            QPageSize::Inch, {}, QPageSize::ExactMatch));
+        writer.setPageMargins(QMarginsF());
+        writer.setResolution(dotsPerInch);
+        QPainter painter(&writer);
+        painter.scale(double(dotsPerInch) / pixelsPerInch, double(dotsPerInch) / pixelsPerInch);
+        for (qsizetype i = 0; i < animation.frames(); ++i) {
+            if (i > 0)
+                writer.newPage();
+            animation.paint(painter, i);
+            if (!progress(i + 1))
+                return {};
+        }
+    }
+    return QString::fromStdString(
+        failureToWrite(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())}));
+}
+
 } // namespace
 
 QStringList animationEndings() {
+    const QStringList builtIn{QStringLiteral("pdf"), QStringLiteral("png")};
     return encoder().isEmpty()
-        ? QStringList{QStringLiteral("png")}
-        : QStringList{QStringLiteral("mp4"), QStringLiteral("gif"), QStringLiteral("png")};
+        ? builtIn
+        : QStringList{QStringLiteral("mp4"), QStringLiteral("gif")} + builtIn;
 }
 
 QString writeAnimation(
@@ -266,9 +297,12 @@ QString writeAnimation(
     const QString ending = QFileInfo(path).suffix().toLower();
     if (ending == QStringLiteral("png"))
         return writePictures(animation, path, progress);
+    if (ending == QStringLiteral("pdf"))
+        return writeSlides(animation, path, progress);
     if (ending == QStringLiteral("gif") || ending == QStringLiteral("mp4"))
         return writeFilm(animation, path, ending, progress);
-    return AnimationWriterText::tr("%1: the file name must end with .mp4, .gif or .png.").arg(path);
+    return AnimationWriterText::tr("%1: the file name must end with .mp4, .gif, .png or .pdf.")
+        .arg(path);
 }
 
 } // namespace ringside

@@ -40,15 +40,68 @@ ChartExportForm::ChartExportForm(
         m_chart->addItem(entry.figure.title);
     QFormLayout* form = createLayout(m_preview);
     form->addRow(tr("Ch&art"), m_chart);
+    makeStepRows(form);
     makeSizeRows(form);
     makeTextRows(form);
     makeCopyRows(form);
+    connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::showSteps);
     connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::showChart);
     m_timer.setSingleShot(true);
     m_timer.setInterval(previewDelayMs);
     connect(&m_timer, &QTimer::timeout, this, &ChartExportForm::drawPreview);
     showStyle(initial);
+    showSteps();
     showChart();
+}
+
+void ChartExportForm::makeStepRows(QFormLayout* form) {
+    m_form = form;
+    m_firstStep = new QSpinBox(this);
+    m_lastStep = new QSpinBox(this);
+    m_firstStep->setAccessibleName(tr("First step"));
+    m_lastStep->setAccessibleName(tr("Last step"));
+    auto* both = new QWidget(this);
+    auto* row = new QHBoxLayout(both);
+    row->setContentsMargins({});
+    for (QSpinBox* end : {m_firstStep, m_lastStep}) {
+        end->setKeyboardTracking(false);
+        row->addWidget(end);
+        connect(end, &QSpinBox::valueChanged, this, &ChartExportForm::chooseSteps);
+    }
+    both->setFocusProxy(m_firstStep);
+    form->addRow(tr("Steps"), both);
+}
+
+void ChartExportForm::showSteps() {
+    const ExportableChart& shown = chart();
+    for (const auto& [box, step] :
+        {std::pair(m_firstStep, shown.steps.first), {m_lastStep, shown.steps.last}}) {
+        const QSignalBlocker quiet(box);
+        box->setRange(int(shown.limits.first) + 1, int(shown.limits.last) + 1);
+        box->setValue(int(step) + 1);
+    }
+    m_firstStep->parentWidget()->setVisible(bool(shown.forSteps));
+    m_form->labelForField(m_firstStep->parentWidget())->setVisible(bool(shown.forSteps));
+}
+
+/// The end that was not edited gives way, so that the range stays valid and quick to draw.
+void ChartExportForm::chooseSteps() {
+    constexpr Step maxSteps = 500; // the command line has no limit
+    ExportableChart& shown = m_charts[std::size_t(m_chart->currentIndex())];
+    StepRange steps{m_firstStep->value() - 1, m_lastStep->value() - 1};
+    if (steps.first != shown.steps.first)
+        steps.last = std::clamp(steps.last, steps.first, steps.first + maxSteps - 1);
+    else
+        steps.first = std::clamp(steps.first, steps.last - maxSteps + 1, steps.last);
+    const Figure figure = shown.forSteps(steps);
+    if (!figure.isEmpty()) {
+        shown.figure = figure;
+        shown.steps = steps;
+    }
+    showSteps();
+    showChart();
+    if (figure.isEmpty())
+        setStatus(figure.emptyText);
 }
 
 /// At the width of a preset, the height follows the chart.

@@ -2,10 +2,12 @@
 #pragma once
 
 #include "views/export/figure_recipe.h"
+#include "views/export/panel_figures.h"
 #include "views/widgets/export_form.h"
 
 #include <QTimer>
 
+#include <functional>
 #include <vector>
 
 class QCheckBox;
@@ -23,6 +25,9 @@ struct ExportableChart {
     Figure figure;
     FigureRecipe recipe = {};
     QString runFile; ///< the recipe is saved next to it; empty = no recipe
+    /// Draws up the figure for other steps within `limits`; null if it has no range.
+    std::function<Figure(StepRange)> forSteps = {};
+    StepRange steps = {}, limits = {};
 };
 
 /// Exports a chart as an image or vector graphic.
@@ -46,6 +51,9 @@ private:
     void makeSizeRows(QFormLayout* form);
     void makeTextRows(QFormLayout* form);
     void makeCopyRows(QFormLayout* form);
+    void makeStepRows(QFormLayout* form);
+    void showSteps();
+    void chooseSteps();
     void showChart();
     const ExportableChart& chart() const;
     FigureStyle figureStyle() const;
@@ -59,6 +67,8 @@ private:
     double m_shownUnit = 1; ///< mm of the unit that width and height show
     QLabel* m_preview;
     QComboBox* m_chart;
+    QFormLayout* m_form = nullptr;
+    QSpinBox *m_firstStep = nullptr, *m_lastStep = nullptr;
     QComboBox* m_preset = nullptr;
     QComboBox* m_unit = nullptr;
     QDoubleSpinBox* m_width = nullptr;

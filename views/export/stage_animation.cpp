@@ -4,9 +4,11 @@
 #include "engine/catalog/catalog.h"
 #include "views/playback/lens_player.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/stops.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/stage/stage_painter.h"
+#include "views/timeline/timeline_picture.h"
 
 #include <QGuiApplication>
 #include <QPainter>
@@ -29,23 +31,30 @@ StageAnimation::StageAnimation(const Scenario& scenario, std::vector<RoundSlice>
     , m_annotator(std::move(annotator))
     , m_style(style)
     , m_font(QGuiApplication::font()) {
+    std::erase_if(rounds, [](const RoundSlice& slice) { return slice.empty(); });
+    if (style.timeline && !rounds.empty())
+        m_timeline = std::make_shared<TimelinePicture>(scenario, rounds, m_annotator->changes());
     for (RoundSlice& slice : rounds)
-        if (!slice.empty())
-            addRound(std::move(slice));
+        addRound(std::move(slice));
 }
 
 void StageAnimation::addRound(RoundSlice slice) {
-    LensPlayer player; // the window's own: same clock, same words
-    player.setShown(false);
-    player.setScenario(m_scenario);
-    player.setSpeed(m_style.speed);
-    player.showRound(slice, slice.round.begin);
-    const double duration = player.clock().duration();
-    const auto frames = qsizetype(std::ceil(duration * m_style.framesPerSecond));
-    for (qsizetype i = 0; i < frames; ++i) {
-        const double screen = double(i) / m_style.framesPerSecond;
-        player.seek(duration > 0 ? screen / duration : 0);
-        m_moments.push_back({m_rounds.size(), player.moment(), player.badge()});
+    if (m_style.stopsOnly) {
+        for (const Time stop : stopsOf(slice))
+            m_moments.push_back({m_rounds.size(), stop, {}});
+    } else {
+        LensPlayer player; // the window's own: same clock, same words
+        player.setShown(false);
+        player.setScenario(m_scenario);
+        player.setSpeed(m_style.speed);
+        player.showRound(slice, slice.round.begin);
+        const double duration = player.clock().duration();
+        const auto frames = qsizetype(std::ceil(duration * m_style.framesPerSecond));
+        for (qsizetype i = 0; i < frames; ++i) {
+            const double screen = double(i) / m_style.framesPerSecond;
+            player.seek(duration > 0 ? screen / duration : 0);
+            m_moments.push_back({m_rounds.size(), player.moment(), player.badge()});
+        }
     }
     Round round{std::move(slice), {}};
     round.index = SliceIndex(round.slice, m_scenario);
@@ -57,16 +66,35 @@ void StageAnimation::addBeside(const Scenario& scenario, std::vector<RoundSlice>
     StageAnimation other(scenario, std::move(rounds), std::move(annotator), m_style);
     if (other.m_rounds.empty())
         return;
-    other.m_moments = m_moments;
-    for (Moment& moment : other.m_moments) {
-        const auto round = std::find_if(other.m_rounds.begin(), other.m_rounds.end() - 1,
-            [&](const Round& candidate) { return candidate.slice.round.end > moment.at; });
-        const RoundRow& row = round->slice.round;
-        // Without a badge: the speed of the shared clock is shown once.
-        moment = {
-            std::size_t(round - other.m_rounds.begin()), std::clamp(moment.at, row.begin, row.end)};
-    }
+    if (m_style.stopsOnly)
+        addStops(other.m_moments);
     m_beside.push_back(std::move(other));
+    for (StageAnimation& beside : m_beside) {
+        beside.m_moments.clear();
+        for (const Moment& moment : m_moments)
+            beside.m_moments.push_back(beside.momentAt(moment.at));
+    }
+}
+
+/// Without a badge: the speed of the shared clock is shown once.
+StageAnimation::Moment StageAnimation::momentAt(Time time) const {
+    const auto round
+        = std::find_if(m_rounds.begin(), m_rounds.end() - 1, [&](const Round& candidate) {
+              return candidate.slice.round.end > time
+                  || (m_style.stopsOnly && candidate.slice.round.end == time);
+          });
+    const RoundRow& row = round->slice.round;
+    return {std::size_t(round - m_rounds.begin()), std::clamp(time, row.begin, row.end), {}};
+}
+
+/// Adds those of another run that fall within this one's steps.
+void StageAnimation::addStops(const std::vector<Moment>& stops) {
+    for (const Moment& stop : stops)
+        if (const Moment own = momentAt(stop.at);
+            own.at == stop.at && std::ranges::count(m_moments, stop.at, &Moment::at) == 0)
+            m_moments.push_back(own);
+    std::ranges::stable_sort(
+        m_moments, {}, [](const Moment& moment) { return std::pair(moment.round, moment.at); });
 }
 
 QString StageAnimation::source() const {
@@ -97,28 +125,29 @@ StageFrame StageAnimation::content(qsizetype number) const {
 }
 
 QImage StageAnimation::frame(qsizetype number) const {
-    if (m_beside.empty())
-        return panel(number, m_style.pixels);
-    const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
-    const QSize size(m_style.pixels.width() / int(m_beside.size() + 1), m_style.pixels.height());
     QImage image(m_style.pixels, QImage::Format_RGB888);
-    image.fill(theme.panel);
     QPainter painter(&image);
-    painter.drawImage(0, 0, panel(number, size));
-    for (int left = size.width(); const StageAnimation& other : m_beside) {
-        painter.drawImage(left, 0, other.panel(number, size));
-        painter.fillRect(left, 0, 1, size.height(), theme.border);
-        left += size.width();
-    }
+    paint(painter, number);
     return image;
 }
 
-QImage StageAnimation::panel(qsizetype number, QSize pixels) const {
+void StageAnimation::paint(QPainter& painter, qsizetype number) const {
+    const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
+    const QSize size(m_style.pixels.width() / int(m_beside.size() + 1), m_style.pixels.height());
+    painter.fillRect(QRect({}, m_style.pixels), theme.panel);
+    for (std::size_t i = 0; i <= m_beside.size(); ++i) {
+        painter.save();
+        painter.translate(double(i) * size.width(), 0);
+        if (i > 0)
+            painter.fillRect(0, 0, 1, size.height(), theme.border);
+        (i == 0 ? *this : m_beside[i - 1]).paintPanel(painter, number, size);
+        painter.restore();
+    }
+}
+
+void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSize pixels) const {
     const Moment& moment = m_moments[std::size_t(number)];
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
-    QImage image(pixels, QImage::Format_RGB888);
-    image.fill(theme.panel);
-    QPainter painter(&image);
     // The stage's texts are made for some 750 pixels of width.
     const double scale = std::max(1.0, pixels.width() / 960.0);
     painter.scale(scale, scale);
@@ -131,12 +160,21 @@ QImage StageAnimation::panel(qsizetype number, QSize pixels) const {
     painter.setPen(theme.text);
     painter.drawText(
         QRectF(14, 0, area.width() - 14, titleHeight), Qt::AlignLeft | Qt::AlignBottom, title());
-    StagePainter stage(m_scenario, theme, m_font, area.adjusted(0, titleHeight, 0, 0));
+    const double timelineHeight
+        = m_timeline ? std::min(m_timeline->preferredHeight(), 0.3 * area.height()) : 0;
+    StagePainter stage(
+        m_scenario, theme, m_font, area.adjusted(1, titleHeight, 0, -timelineHeight));
     StageCaption caption;
     caption.badge = moment.badge;
+    caption.paused = m_style.stopsOnly;
     stage.paintGround(painter);
     stage.paintMoment(painter, content(number), caption);
-    return image;
+    if (!m_timeline)
+        return;
+    constexpr std::size_t stepsShown = 3;
+    const std::size_t first = moment.round / stepsShown * stepsShown;
+    m_timeline->paint(painter, area.adjusted(14, area.height() - timelineHeight, -14, 0), theme,
+        m_font, first, std::min(first + stepsShown, m_rounds.size()) - 1, moment.at);
 }
 
 } // namespace ringside

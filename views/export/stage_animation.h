@@ -15,13 +15,19 @@
 #include <memory>
 #include <vector>
 
+class QPainter;
+
 namespace ringside {
+
+class TimelinePicture;
 
 struct AnimationStyle {
     QSize pixels{1280, 720}; ///< even numbers; 160 to 3840 each way
     int framesPerSecond = 25; ///< GIF counts in 1/100 s: 25 and 50 come out exact
     double speed = 1; ///< of the lens' slow motion, as the slider of the window: 2 = twice as fast
     bool dark = false;
+    bool stopsOnly = false; ///< one frame per stop, for slides
+    bool timeline = false; ///< below the animation
 };
 
 /// Rounds of a run as a row of pictures of the stage, on the clock of the playback: the same slow
@@ -49,6 +55,8 @@ public:
     /// What a frame shows, with all its labels.
     StageFrame content(qsizetype frame) const;
     QImage frame(qsizetype frame) const;
+    /// The same on any device, in the coordinates of style().pixels.
+    void paint(QPainter& painter, qsizetype frame) const;
 
 private:
     struct Moment {
@@ -61,8 +69,10 @@ private:
         SliceIndex index;
     };
     void addRound(RoundSlice slice);
+    void addStops(const std::vector<Moment>& stops);
+    Moment momentAt(Time time) const;
     /// This run's part of a frame.
-    QImage panel(qsizetype frame, QSize pixels) const;
+    void paintPanel(QPainter& painter, qsizetype frame, QSize pixels) const;
 
     Scenario m_scenario;
     std::shared_ptr<const FrameAnnotator> m_annotator;
@@ -71,6 +81,7 @@ private:
     std::vector<Round> m_rounds;
     std::vector<Moment> m_moments;
     std::vector<StageAnimation> m_beside;
+    std::shared_ptr<const TimelinePicture> m_timeline; ///< null if it is not shown
 };
 
 /// Reads what labels the frames of a run. Throws FileError.
@@ -79,11 +90,12 @@ std::shared_ptr<const FrameAnnotator> readAnnotator(const std::string& runFile);
 /// Told how many frames are done; false = stop.
 using AnimationProgress = std::function<bool(qsizetype done)>;
 
-/// The endings that can be written here, without a dot: png always, gif and mp4 with ffmpeg.
+/// The endings that can be written here, without a dot: png and pdf always, gif and mp4 with
+/// ffmpeg.
 QStringList animationEndings();
-/// Writes by the ending: .mp4 and .gif through ffmpeg; .png as NAME-0001.png, ... one a frame. Any
-/// thread. Returns what went wrong, empty when all is well or it was stopped; then, and when it was
-/// stopped, no part of a film stays behind.
+/// Writes by the ending: .mp4 and .gif through ffmpeg; .png as NAME-0001.png, ... one a frame;
+/// .pdf with one vector page per frame. Any thread. Returns what went wrong, empty when all is well
+/// or it was stopped; then, and when it was stopped, no part of a film stays behind.
 QString writeAnimation(
     const StageAnimation& animation, const QString& path, const AnimationProgress& progress);
 

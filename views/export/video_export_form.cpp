@@ -6,8 +6,10 @@
 #include "views/portable/moment/run_store.h"
 #include "views/widgets/background.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDoubleSpinBox>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLocale>
@@ -38,9 +40,9 @@ QString readRounds(const QString& runFile, const Scenario& scenario, Step first,
 } // namespace
 
 QImage previewFrame(const Scenario& scenario, const RoundSlice& slice,
-    std::shared_ptr<const FrameAnnotator> annotator, bool dark) {
-    const StageAnimation video(
-        scenario, {slice}, std::move(annotator), {.framesPerSecond = 2, .dark = dark});
+    std::shared_ptr<const FrameAnnotator> annotator, bool dark, bool timeline) {
+    const StageAnimation video(scenario, {slice}, std::move(annotator),
+        {.framesPerSecond = 2, .dark = dark, .timeline = timeline});
     return video.frames() > 0 ? video.frame(video.frames() / 2) : QImage();
 }
 
@@ -89,6 +91,9 @@ void VideoExportForm::makeForm(Step round, double speed, bool dark) {
     form->addRow(tr("S&peed"), m_speed);
     form->addRow(tr("Si&ze"), m_size);
     form->addRow(tr("Sty&le"), m_look);
+    m_timeline = new QCheckBox(tr("&Include the timeline"), this);
+    form->addRow(m_timeline);
+    connect(m_timeline, &QCheckBox::toggled, this, &VideoExportForm::updatePreview);
     connect(m_look, &QComboBox::currentIndexChanged, this, &VideoExportForm::updatePreview);
 }
 
@@ -97,6 +102,7 @@ AnimationStyle VideoExportForm::videoStyle() const {
     style.pixels = m_size->currentData().toSize();
     style.speed = m_speed->value();
     style.dark = m_look->currentIndex() == 1;
+    style.timeline = m_timeline->isChecked();
     return style;
 }
 
@@ -146,8 +152,8 @@ void VideoExportForm::updatePreview() {
         return m_preview->clear();
     const auto render
         = [scenario = m_store.scenario(), slice = m_slices.front(), annotator = m_annotator,
-              dark = videoStyle().dark, ratio = devicePixelRatioF()] {
-              QImage image = previewFrame(scenario, slice, annotator, dark);
+              style = videoStyle(), ratio = devicePixelRatioF()] {
+              QImage image = previewFrame(scenario, slice, annotator, style.dark, style.timeline);
               if (!image.isNull())
                   image = image.scaled(
                       videoPreviewSize * ratio, Qt::KeepAspectRatio, Qt::SmoothTransformation);
@@ -181,9 +187,10 @@ void VideoExportForm::showLength() {
             m_error.isEmpty() ? tr("No messages are loaded for these steps.") : m_error, false);
     QString status = tr("Duration: %1 s, including fast-forwards and pauses")
                          .arg(QLocale().toString(seconds, 'f', 1));
-    if (animationEndings().size() == 1)
+    if (!animationEndings().contains(QStringLiteral("mp4")))
         status += u'\n'
-            + tr("ffmpeg is not installed, so only PNG frames can be saved, not MP4 or GIF.");
+            + tr("ffmpeg is not installed, so only PDF slides and PNG frames can be saved, not MP4 "
+                 "or GIF.");
     setStatus(status);
 }
 
@@ -193,13 +200,16 @@ void VideoExportForm::choosePath() {
     for (const QString& ending : endings)
         filters << (ending == QStringLiteral("mp4") ? tr("Video (*.mp4)")
                 : ending == QStringLiteral("gif")   ? tr("Animated GIF (*.gif)")
+                : ending == QStringLiteral("pdf")   ? tr("Slides, one per hop (*.pdf)")
                                                     : tr("Image sequence (*.png)"));
     askForPath(tr("Save animation"), filters, QStringLiteral("animation"));
 }
 
 void VideoExportForm::write(const QString& path) {
+    AnimationStyle style = videoStyle();
+    style.stopsOnly = QFileInfo(path).suffix().toLower() == QStringLiteral("pdf");
     const auto video
-        = std::make_shared<StageAnimation>(m_store.scenario(), m_slices, m_annotator, videoStyle());
+        = std::make_shared<StageAnimation>(m_store.scenario(), m_slices, m_annotator, style);
     box().write(path, [video, path](const WritingBox::GoesOn& goesOn) {
         return writeAnimation(*video, path, [&](qsizetype frames) {
             return goesOn(double(frames) / double(std::max<qsizetype>(1, video->frames())));

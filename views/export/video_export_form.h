@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+class QCheckBox;
 class QComboBox;
 class QDoubleSpinBox;
 class QLabel;
@@ -18,7 +19,7 @@ class RunStore;
 
 /// The middle frame of a step's animation, or a null image if it has none. Thread-safe.
 QImage previewFrame(const Scenario& scenario, const RoundSlice& slice,
-    std::shared_ptr<const FrameAnnotator> annotator, bool dark);
+    std::shared_ptr<const FrameAnnotator> annotator, bool dark, bool timeline = false);
 
 /// Exports steps of the displayed run as a video. Frames are rendered on a pool thread.
 class VideoExportForm : public ExportForm {
@@ -52,6 +53,7 @@ private:
     QString m_error; ///< of reading them
     std::shared_ptr<const FrameAnnotator> m_annotator;
     int m_previewRequest = 0; ///< only the latest preview is shown
+    QCheckBox* m_timeline = nullptr;
     QLabel* m_preview = nullptr;
     QSpinBox* m_from = nullptr;
     QSpinBox* m_to = nullptr;

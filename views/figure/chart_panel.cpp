@@ -72,7 +72,7 @@ void ChartPanel::makeHeader() {
     auto* button = new QToolButton(this);
     button->setObjectName(QStringLiteral("quiet"));
     button->setText(QString::fromUtf8("⋯"));
-    button->setToolTip(tr("Copy, export, show as a table or close this chart"));
+    button->setToolTip(tr("Options of this chart; copy, export or close it"));
     button->setAccessibleName(tr("Chart actions"));
     button->setPopupMode(QToolButton::InstantPopup);
     button->setMenu(m_menu);
@@ -100,6 +100,10 @@ QMenu* ChartPanel::makeMenu() {
         closed->setVisible(isSignalConnected(QMetaMethod::fromSignal(&ChartPanel::closeWanted)));
     });
     return menu;
+}
+
+void ChartPanel::addMenu(QMenu* menu) {
+    m_menu->insertMenu(m_menu->actions().front(), menu);
 }
 
 void ChartPanel::makeTable() {

@@ -53,6 +53,8 @@ public:
     void setTheme(const Theme& theme);
     /// Puts a control into the header, left of the menu button.
     void addHeaderWidget(QWidget* widget);
+    /// Puts a submenu at the top of the chart's menu.
+    void addMenu(QMenu* menu);
     /// Shows a control in place of the title.
     void replaceTitle(QWidget* control);
     bool isEnlarged() const;

@@ -12,6 +12,7 @@
 #include <QStringList>
 #include <QVariant>
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -165,6 +166,8 @@ struct FigureRun {
     bool operator==(const FigureRun&) const = default;
 };
 
+class FigurePicture;
+
 struct Figure {
     QString title;
     QString subtitle; ///< unit and how it was measured, at the right of the title
@@ -177,6 +180,7 @@ struct Figure {
     std::vector<FigureSeries> series;
     FigureBars bars;
     FigureMatrix matrix;
+    std::shared_ptr<const FigurePicture> picture; ///< in place of axes; not stored in files
     std::vector<FigureMark> marks; ///< faults and changes; only with series
     std::vector<FigureLegend> legend;
     bool marksApart = false; ///< coinciding markers are nested by size; see marker_layout.h
@@ -187,7 +191,9 @@ struct Figure {
     QMap<QString, QString> source;
     std::vector<FigureRun> runs; ///< all that are shown, for the same place
     /// Nothing to draw: the empty text stands alone.
-    bool isEmpty() const { return series.empty() && bars.rows.isEmpty() && matrix.rows.isEmpty(); }
+    bool isEmpty() const {
+        return series.empty() && bars.rows.isEmpty() && matrix.rows.isEmpty() && !picture;
+    }
     bool operator==(const Figure&) const = default;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/figure_chart.h"
 
+#include "engine/catalog/catalog.h"
 #include "views/figure/figure_columns.h"
 #include "views/figure/figure_overlay.h"
 
@@ -25,6 +26,28 @@ bool sameShape(const Figure& a, const Figure& b) {
             return one.line == other.line && one.architecture == other.architecture
                 && one.width == other.width && one.strength == other.strength;
         });
+}
+
+/// Architectures of one family share a hue. In a chart, all but the first get one that it lacks.
+std::map<ArchitectureKind, QColor> distinctHues(const Figure& figure, const Theme& theme) {
+    std::map<ArchitectureKind, QColor> hues;
+    for (const FigureSeries& series : figure.series)
+        if (series.architecture)
+            hues[*series.architecture] = theme.hue(*series.architecture);
+    const auto isUsed = [&](const QColor& colour) {
+        return std::ranges::any_of(hues, [&](const auto& other) { return other.second == colour; });
+    };
+    QList<QColor> earlier;
+    for (auto& [kind, hue] : hues) {
+        if (earlier.contains(hue))
+            for (const Architecture& row : catalog())
+                if (!isUsed(theme.hue(row.kind))) {
+                    hue = theme.hue(row.kind);
+                    break;
+                }
+        earlier << hue;
+    }
+    return hues;
 }
 
 } // namespace
@@ -79,6 +102,7 @@ void FigureChart::setFigure(const Figure& figure, const Theme& theme) {
     const bool reshaped = !sameShape(figure, m_figure);
     m_figure = figure;
     m_theme = theme;
+    m_hues = distinctHues(figure, theme);
     applyTheme();
     applyAxis(m_x, figure.x);
     applyAxis(m_y, figure.y);
@@ -107,7 +131,7 @@ void FigureChart::applyAxis(QValueAxis* axis, const FigureAxis& figureAxis) {
 }
 
 void FigureChart::showAxes() {
-    const bool shown = m_figure.matrix.rows.isEmpty() && !isSparkline();
+    const bool shown = m_figure.matrix.rows.isEmpty() && !m_figure.picture && !isSparkline();
     const bool bars = !m_figure.bars.rows.isEmpty();
     const auto isKnown = [this](const FigureAxis& axis) {
         return !m_figure.series.empty() || !axis.format.isEmpty();
@@ -227,7 +251,8 @@ QColor FigureChart::axisColour() const {
 }
 
 QColor FigureChart::colourOf(const FigureSeries& series) const {
-    const QColor full = series.architecture ? m_theme.hue(*series.architecture) : m_theme.secondary;
+    const auto hue = series.architecture ? m_hues.find(*series.architecture) : m_hues.end();
+    const QColor full = hue != m_hues.end() ? hue->second : QColor(m_theme.secondary);
     return series.strength < 1 ? m_theme.soft(full, series.strength) : full;
 }
 

@@ -9,6 +9,7 @@
 #include <QFont>
 #include <QPen>
 
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -107,6 +108,7 @@ private:
 
     Figure m_figure;
     Theme m_theme = Theme::light();
+    std::map<ArchitectureKind, QColor> m_hues; ///< of the series
     bool m_standalone = false;
     bool m_transparent = false;
     double m_textPixels = 11;

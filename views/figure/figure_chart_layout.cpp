@@ -108,6 +108,8 @@ double FigureChart::tickLabelHeight() const {
 
 double FigureChart::leftMargin() const {
     const double line = m_textPixels, edge = (m_standalone ? 0.3 : 1) * line;
+    if (m_figure.picture)
+        return edge;
     if (isSparkline())
         return QFontMetricsF(headlineFont()).horizontalAdvance(m_figure.headline)
             + (m_figure.isEmpty() ? 1 : 3) * line;
@@ -181,7 +183,8 @@ void FigureChart::placeLegend() {
     m_legend = legendItems(*this);
     m_legendHeight = 0;
     if (m_legend.empty()
-        || (m_figure.x.panels.isEmpty() && placeLegendInPlot(m_legend, *this, m_area)))
+        || (m_figure.x.panels.isEmpty() && !m_figure.picture
+            && placeLegendInPlot(m_legend, *this, m_area)))
         return;
     const double line = m_textPixels;
     double oneRow = 0;

@@ -7,6 +7,7 @@
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_json.h"
+#include "views/figure/figure_picture.h"
 #include "views/figure/figure_redaction.h"
 #include "views/figure/figure_style.h"
 
@@ -144,7 +145,8 @@ QByteArray sourceJson(const Figure& figure, const FigureStyle& style) {
     json[QStringLiteral("runs")] = runs;
     json[QStringLiteral("stamps")] = figure.stamps.join(QStringLiteral("; "));
     json[QStringLiteral("style")] = styleToJson(style);
-    json[QStringLiteral("figure")] = figureToJson(figure);
+    if (!figure.picture)
+        json[QStringLiteral("figure")] = figureToJson(figure);
     return QJsonDocument(json).toJson(QJsonDocument::Compact);
 }
 
@@ -261,8 +263,10 @@ FigureStyle withFittedHeight(const Figure& figure, FigureStyle style) {
     double missing = rows == 0 ? chart.legendHeight() - 2 * rowHeight : 0;
     if (rows > 0 && (rows <= maxNamedBars || !figure.bars.spans.empty()))
         missing = double(rows) * rowHeight - chart.plotArea().height();
-    const double added
-        = std::max(0.0, missing) * scaleOf(style) / unitsPerInch * millimetresPerInch;
+    if (figure.picture) // it may also need less
+        missing = figure.picture->preferredHeight() - chart.plotArea().height();
+    const double added = (figure.picture ? missing : std::max(0.0, missing)) * scaleOf(style)
+        / unitsPerInch * millimetresPerInch;
     style.millimetres.setHeight(
         std::min(style.millimetres.height() + std::ceil(added), maxMillimetres));
     return style;
@@ -332,6 +336,9 @@ Figure figureFromSource(const QByteArray& source, FigureStyle* style, QString* f
     const QJsonObject json = QJsonDocument::fromJson(source).object();
     *style = styleFromJson(json[QStringLiteral("style")].toObject(), fault);
     Figure figure = figureFromJson(json[QStringLiteral("figure")].toObject(), fault);
+    if (json.contains(QStringLiteral("steps")) && !json.contains(QStringLiteral("figure")))
+        *fault = QCoreApplication::translate("FigureExport",
+            "A timeline or contribution matrix can only be exported again from its run file.");
     for (const QString& fact : json.keys()) // what it knows of itself goes on into the next file
         if (json[fact].isString() && fact != QStringLiteral("stamps"))
             figure.source[fact] = json[fact].toString();

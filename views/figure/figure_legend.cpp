@@ -7,6 +7,7 @@
 #include "views/figure/figure_overlay.h"
 #include "views/figure/figure_points.h"
 
+#include <QCoreApplication>
 #include <QFontMetricsF>
 #include <QPainterPath>
 
@@ -15,6 +16,10 @@
 namespace ringside {
 
 namespace {
+
+struct FigureLegendText {
+    Q_DECLARE_TR_FUNCTIONS(FigureLegend)
+};
 
 constexpr double legendRowHeight = 1.3, symbolGap = 0.45; ///< in font sizes
 
@@ -42,6 +47,56 @@ LegendItem styleItem(const FigureChart& chart, const FigureLegend& entry) {
     return {.entry = entry,
         .colour = chart.theme().secondary,
         .pen = chart.linePen({.line = entry.line, .width = 1.6})};
+}
+
+/// The coloured series that an entry for a style of line or marker describes.
+std::vector<const FigureSeries*> seriesInStyle(const Figure& figure, const FigureLegend& entry) {
+    std::vector<const FigureSeries*> found;
+    for (const FigureSeries& series : figure.series) {
+        const bool isCurve = series.marker == Marker::None && series.line != Qt::NoPen;
+        const bool matches = entry.marker != Marker::None
+            ? series.marker != Marker::None && series.filling == entry.filling
+            : isCurve
+                && (series.line == entry.line
+                    || (figure.keyed && entry.line == Qt::DashLine && series.line != Qt::DotLine));
+        if (matches && series.architecture && !series.points.isEmpty()
+            && entry.line != Qt::SolidLine)
+            found.push_back(&series);
+    }
+    return found;
+}
+
+/// A grey symbol would look like one more series. A style that one series has is shown as that
+/// series draws it; one that several share is named in words.
+LegendItem drawnStyleItem(const FigureChart& chart, const FigureLegend& entry) {
+    const Figure& figure = chart.figure();
+    const std::vector<const FigureSeries*> series = seriesInStyle(figure, entry);
+    if (series.empty() || figure.columns)
+        return styleItem(chart, entry);
+    const bool isMarker = entry.marker != Marker::None;
+    if (series.size() == 1) {
+        LegendItem item{.entry = entry,
+            .colour = chart.colourOf(*series.front()),
+            .pen = isMarker ? QPen(Qt::NoPen) : chart.linePen(*series.front())};
+        item.entry.marker = series.front()->marker;
+        return item;
+    }
+    // Full markers are solid only beside hollow ones; see paintMarker().
+    const bool mixesFillings
+        = std::ranges::count(figure.series, MarkerFilling::None, &FigureSeries::filling) > 0
+        && std::ranges::count_if(figure.legend,
+               [](const FigureLegend& other) { return other.marker != Marker::None; })
+            > 1;
+    QString pattern = FigureLegendText::tr("points: %1");
+    if (!isMarker)
+        pattern = entry.line == Qt::DotLine ? FigureLegendText::tr("dotted: %1")
+                                            : FigureLegendText::tr("dashed: %1");
+    else if (entry.filling == MarkerFilling::Half)
+        pattern = FigureLegendText::tr("half filled: %1");
+    else if (mixesFillings)
+        pattern = entry.filling == MarkerFilling::Full ? FigureLegendText::tr("filled: %1")
+                                                       : FigureLegendText::tr("hollow: %1");
+    return styleItem(chart, {.word = pattern.arg(entry.word), .whisker = entry.whisker});
 }
 
 double symbolWidthOf(const LegendItem& item) {
@@ -88,9 +143,28 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
         if (!figure.series[i].endLabel.isEmpty() && !figure.series[i].points.isEmpty())
             items.push_back(seriesItem(chart, i));
     const bool hasOneColour = figure.bars.parts.size() == 1 && !(figure.bars.whole > 0);
+    // The styles of a single architecture name it themselves.
+    const auto isOfOneSeries
+        = [&](const FigureLegend& entry) { return seriesInStyle(figure, entry).size() == 1; };
+    const auto named = std::ranges::find_if(
+        items, [](const LegendItem& item) { return item.architecture.has_value(); });
+    QString name;
+    if (named != items.end() && !figure.columns && std::ranges::any_of(figure.legend, isOfOneSeries)
+        && std::ranges::count_if(
+               items, [](const LegendItem& item) { return item.architecture.has_value(); })
+            == 1
+        && std::ranges::all_of(figure.series, [&](const FigureSeries& one) {
+               return !one.architecture || one.architecture == named->architecture;
+           })) {
+        name = named->entry.word;
+        items.erase(named);
+    }
     for (const FigureLegend& entry : figure.legend)
-        if (!entry.isNote() && !(entry.fill && hasOneColour))
-            items.push_back(styleItem(chart, entry));
+        if (!entry.isNote() && !(entry.fill && hasOneColour)) {
+            LegendItem& item = items.emplace_back(drawnStyleItem(chart, entry));
+            if (!name.isEmpty() && isOfOneSeries(entry) && !item.entry.word.contains(name))
+                item.entry.word = QStringLiteral("%1, %2").arg(name, item.entry.word);
+        }
     if (chart.standalone() && !figure.matrix.rows.isEmpty() && figure.title.isEmpty())
         items.push_back(styleItem(chart, {FigureAxis{figure.matrix.unit}.displayTitle()}));
     const double line = chart.textPixels();
@@ -99,11 +173,11 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
     for (const LegendItem& item : items)
         symbol = std::max(symbol, symbolWidthOf(item) * line);
     for (LegendItem& item : items) {
-        item.symbolWidth = symbol;
+        item.symbolWidth = item.entry.isNote() && item.pen.style() == Qt::NoPen ? 0 : symbol;
         item.entry.word = metrics.elidedText(
             item.entry.word, Qt::ElideRight, chart.size().width() - symbol - 1.5 * line);
-        item.rect.setSize(
-            {symbol + metrics.horizontalAdvance(item.entry.word), legendRowHeight * line});
+        item.rect.setSize({item.symbolWidth + metrics.horizontalAdvance(item.entry.word),
+            legendRowHeight * line});
     }
     return items;
 }

@@ -7,6 +7,7 @@
 #include "views/figure/figure_legend.h"
 #include "views/figure/figure_marks.h"
 #include "views/figure/figure_panels.h"
+#include "views/figure/figure_picture.h"
 #include "views/figure/figure_point_labels.h"
 #include "views/figure/figure_points.h"
 #include "views/figure/figure_spans.h"
@@ -43,6 +44,11 @@ void FigureOverlay::refresh() {
 
 void FigureOverlay::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) {
     painter->setRenderHint(QPainter::Antialiasing);
+    if (const auto& picture = m_chart->figure().picture) {
+        painter->save();
+        picture->paint(*painter, m_chart->plotArea(), m_chart->theme(), m_chart->textFont());
+        painter->restore();
+    }
     paintPanels(*painter, *m_chart);
     paintMarkLines(*painter, *m_chart);
     paintPoints(*painter, *m_chart);

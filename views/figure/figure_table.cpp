@@ -2,6 +2,7 @@
 #include "engine/export/csv_cells.h"
 #include "views/figure/figure.h"
 
+#include "views/figure/figure_picture.h"
 #include "views/figure/figure_spans.h"
 
 #include <QCoreApplication>
@@ -108,6 +109,8 @@ QByteArray cellText(const QVariant& cell) {
 } // namespace
 
 FigureTable figureTable(const Figure& figure) {
+    if (figure.picture)
+        return figure.picture->table();
     if (!figure.matrix.rows.isEmpty())
         return matrixTable(figure.matrix);
     if (!figure.bars.spans.empty())

@@ -5,6 +5,7 @@
 #include "views/lesson/lesson_row.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
+#include "views/widgets/screen_room.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -82,7 +83,7 @@ QWidget* LessonList::makeActions() {
     panel->setObjectName(QStringLiteral("panel"));
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(24, 16, 24, 16);
-    column->setSpacing(8);
+    column->setSpacing(5);
     const auto add = [&](const QString& text, void (LessonList::*signal)()) {
         auto* button = new QPushButton(text);
         button->setAutoDefault(true); // Enter clicks it
@@ -91,6 +92,11 @@ QWidget* LessonList::makeActions() {
         return button;
     };
     column->addWidget(m_number);
+    const auto addTitle = [&](const QString& text) {
+        QLabel* heading = plainLabel(text, "heading", this);
+        heading->setProperty(wideOnlyProperty, true);
+        column->addWidget(heading);
+    };
     column->addWidget(m_title);
     column->addWidget(m_sentence);
     m_start = add({}, &LessonList::startRequested);
@@ -100,14 +106,18 @@ QWidget* LessonList::makeActions() {
     add(tr("&Present in class"), &LessonList::presentRequested);
     add(tr("Share as &web page..."), &LessonList::shareRequested);
     column->addStretch();
-    column->addWidget(plainLabel(tr("More lessons"), "heading", this));
+    addTitle(tr("More lessons"));
     add(tr("Present three lessons in 25 minutes"), &LessonList::demonstrationRequested);
     add(tr("Add a lesson file..."), &LessonList::fileRequested);
-    column->addWidget(plainLabel(tr("Homework"), "heading", this));
+    addTitle(tr("Homework"));
     column->addWidget(m_student);
     add(tr("Name and student ID..."), &LessonList::studentRequested);
     add(tr("Hand in..."), &LessonList::handInRequested);
     return panel;
+}
+
+void LessonList::resizeEvent(QResizeEvent*) {
+    fitPartsToWindow(*this);
 }
 
 void LessonList::setTheme(const Theme& theme) {

@@ -36,6 +36,9 @@ signals:
     void studentRequested();
     void handInRequested();
 
+protected:
+    void resizeEvent(QResizeEvent*) override;
+
 private:
     QWidget* makeActions();
     void addHeading(const QString& title);

@@ -120,7 +120,7 @@ void RunPanels::togglePlaying() {
 }
 
 void RunPanels::step(int direction) {
-    m_navigator->step(Stride::Message, direction);
+    m_navigator->step(Stride::Stop, direction);
 }
 
 void RunPanels::connectSession() {

@@ -210,7 +210,7 @@ std::string pageTables(const PageRun& run) {
 
 std::string pageKeys() {
     const std::pair<QString, QString> keys[]{{PageText::tr("Space"), PageText::tr("Play or pause")},
-        {QStringLiteral("← →"), PageText::tr("Previous or next message")},
+        {PageText::tr("← → PgUp PgDown"), PageText::tr("Previous or next hop")},
         {PageText::tr("Shift + ← →"), PageText::tr("Previous or next step")},
         {PageText::tr("Ctrl + ← →"), PageText::tr("Previous or next epoch")},
         {PageText::tr("Home, End"), PageText::tr("Go to the start or end of the run")},

@@ -7,6 +7,7 @@
 
 #include <QCryptographicHash>
 #include <QFile>
+#include <QRegularExpression>
 
 namespace ringside {
 
@@ -44,6 +45,15 @@ std::string styleOf(const PageForm& form) {
     return style;
 }
 
+/// Type annotations take several kilobytes and serve only the type checker.
+std::string withoutAnnotations(const std::string& script) {
+    static const QRegularExpression annotation(
+        QStringLiteral(R"(^ *(\* @.*|\*   .*|/\*\* @[^*\n]*\*/)\n)"),
+        QRegularExpression::MultilineOption);
+    static const QRegularExpression emptyComment(QStringLiteral(R"( */\*\*\n *\*/\n)"));
+    return QString::fromStdString(script).remove(annotation).remove(emptyComment).toStdString();
+}
+
 std::string scriptOf(const PageForm& form) {
     std::vector<std::string> parts{"inflate.js", "run.js", "clock.js", "pens.js", "symbols.js",
         "cards.js", "card_diagrams.js", "messages.js", "stage.js", "timeline.js", "charts.js",
@@ -51,7 +61,7 @@ std::string scriptOf(const PageForm& form) {
     parts.insert(parts.end(), form.scripts.begin(), form.scripts.end());
     std::string text = "'use strict';\n{\n";
     for (const std::string& part : parts)
-        text += resource(part);
+        text += withoutAnnotations(resource(part));
     return text + "}\n";
 }
 

@@ -3,6 +3,7 @@
 
 #include "views/portable/moment/stage_frame.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/stops.h"
 #include "views/portable/words/number_text.h"
 
 #include <algorithm>
@@ -26,6 +27,12 @@ LensPlayer::LensPlayer(QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, [this] {
         advance(std::min(static_cast<double>(m_since.restart()) / 1000.0, longestTick));
     });
+    m_glide.setDuration(glideMilliseconds);
+    connect(&m_glide, &QVariantAnimation::valueChanged, this, [this](const QVariant& screen) {
+        if (m_glide.state() == QAbstractAnimation::Running)
+            emit momentChanged(m_clock.at(screen.toDouble()), badge());
+    });
+    connect(&m_glide, &QVariantAnimation::finished, this, &LensPlayer::show);
 }
 
 void LensPlayer::setScenario(const Scenario& scenario) {
@@ -34,6 +41,8 @@ void LensPlayer::setScenario(const Scenario& scenario) {
         setMode(LensMode::Follow);
     m_slice = {};
     m_clock = {};
+    m_stops.clear();
+    m_glide.stop();
     m_next.reset();
     m_screen = 0;
     updateTimer();
@@ -78,7 +87,7 @@ void LensPlayer::showRound(const RoundSlice& slice, Time moment) {
 double LensPlayer::screenOf(Time moment) const {
     if (!m_reduced)
         return m_clock.screenAt(moment);
-    const std::vector<Time>& stills = m_clock.stills();
+    const std::vector<Time>& stills = stops();
     const auto after = std::upper_bound(stills.begin(), stills.end(), moment);
     return (std::max<double>(static_cast<double>(after - stills.begin()), 1.0) - 0.5)
         * stillSeconds;
@@ -88,6 +97,7 @@ void LensPlayer::take(const RoundSlice& slice, std::optional<Time> at) {
     m_slice = slice;
     m_index = SliceIndex(m_slice, m_scenario);
     m_clock = LensClock(m_slice, m_settings);
+    m_stops.clear();
     m_screen = at ? screenOf(*at) : 0;
     if (m_mode != LensMode::Live)
         emit sliceChanged(m_slice);
@@ -95,19 +105,23 @@ void LensPlayer::take(const RoundSlice& slice, std::optional<Time> at) {
     show();
 }
 
+const std::vector<Time>& LensPlayer::stops() const {
+    if (m_stops.empty())
+        m_stops = stopsOf(m_slice);
+    return m_stops;
+}
+
 double LensPlayer::loopSeconds() const {
-    return m_reduced ? stillSeconds * static_cast<double>(m_clock.stills().size())
-                     : m_clock.duration();
+    return m_reduced ? stillSeconds * static_cast<double>(stops().size()) : m_clock.duration();
 }
 
 std::size_t LensPlayer::still() const {
     const auto number = static_cast<std::size_t>(std::max(0.0, m_screen / stillSeconds));
-    return std::min(number, m_clock.stills().size() - 1);
+    return std::min(number, stops().size() - 1);
 }
 
 Time LensPlayer::moment() const {
-    return m_reduced && !m_clock.stills().empty() ? m_clock.stills()[still()]
-                                                  : m_clock.at(m_screen);
+    return m_reduced ? stops()[still()] : m_clock.at(m_screen);
 }
 
 double LensPlayer::progress() const {
@@ -119,7 +133,7 @@ QString LensPlayer::badge() const {
     if (m_slice.empty())
         return {};
     if (m_reduced)
-        return tr("frame %1 of %2").arg(still() + 1).arg(m_clock.stills().size());
+        return tr("frame %1 of %2").arg(still() + 1).arg(stops().size());
     if (const auto fold = m_clock.foldAt(m_screen))
         return tr("%1 of compute, sped up").arg(durationText((fold->end - fold->begin).seconds()));
     const double speed = m_clock.speedAt(m_screen);
@@ -160,6 +174,7 @@ void LensPlayer::advance(double seconds) {
 }
 
 void LensPlayer::show() {
+    m_glide.stop();
     if (!m_slice.empty() && m_mode != LensMode::Live)
         emit momentChanged(moment(), badge());
 }
@@ -247,21 +262,24 @@ void LensPlayer::step(int direction) {
     if (m_slice.empty() || direction == 0)
         return;
     setPlaying(false);
-    if (m_reduced) {
-        const auto last = static_cast<double>(m_clock.stills().size() - 1);
-        m_screen = (std::clamp(static_cast<double>(still()) + direction, 0.0, last) + 0.5)
-            * stillSeconds;
-    } else {
-        const std::vector<Time>& instants = m_clock.instants();
-        const Time now = moment();
-        const auto after = std::upper_bound(instants.begin(), instants.end(), now);
-        const auto before = std::lower_bound(instants.begin(), instants.end(), now);
-        if (direction > 0 && after != instants.end())
-            m_screen = m_clock.screenAt(*after);
-        else if (direction < 0 && before != instants.begin())
-            m_screen = m_clock.screenAt(*std::prev(before));
-    }
+    const Time now = moment();
+    const auto after = std::ranges::upper_bound(stops(), now);
+    const auto before = std::ranges::lower_bound(stops(), now);
+    if (direction > 0 && after != stops().end())
+        m_screen = screenOf(*after);
+    else if (direction < 0 && before != stops().begin())
+        m_screen = screenOf(*std::prev(before));
     show();
+}
+
+void LensPlayer::glideFrom(Time from) {
+    m_glide.stop();
+    if (m_reduced || m_playing || m_slice.empty() || from == moment())
+        return;
+    m_glide.setStartValue(m_clock.screenAt(from));
+    m_glide.setEndValue(m_screen);
+    m_glide.start();
+    emit momentChanged(from, badge());
 }
 
 void LensPlayer::setShown(bool shown) {

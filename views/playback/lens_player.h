@@ -7,6 +7,7 @@
 #include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
+#include <QVariantAnimation>
 
 #include <optional>
 
@@ -15,6 +16,9 @@ namespace ringside {
 /// Live: the lens is off. Follow: loops the newest complete round. Freeze: keeps looping this one.
 /// Replay: plays on from any moment of the past, round after round.
 enum class LensMode { Live, Follow, Replay, Freeze };
+
+/// How long the animation takes from one stop to the next.
+inline constexpr int glideMilliseconds = 450;
 
 /// Plays one recorded round in slow motion, again and again; never touches the run itself. A newer
 /// round takes over at the end of a loop only, so that nobody loses the thread.
@@ -44,6 +48,8 @@ public:
     bool hasSlice() const { return !m_slice.empty(); }
     const RoundSlice& slice() const { return m_slice; }
     const LensClock& clock() const { return m_clock; }
+    /// See stopsOf(). They are computed when first needed.
+    const std::vector<Time>& stops() const;
     Time moment() const;
     /// "1 s on screen = 400 us", "folded: 18 ms of compute", "round complete".
     QString badge() const;
@@ -64,8 +70,10 @@ public slots:
     void seek(double share);
     /// Goes to a moment of this round and stands still.
     void seekTo(ringside::Time moment);
-    /// To the next (+1) or previous (-1) start or arrival of a message, and stands still.
+    /// To the next (+1) or previous (-1) stop, and stands still.
     void step(int direction);
+    /// Animates the way from a moment of this round to moment(), which does not change.
+    void glideFrom(ringside::Time from);
     /// The stage is visible: without it no time passes.
     void setShown(bool);
     /// Limits of the chosen speed in cluster seconds for a second on screen.
@@ -95,6 +103,7 @@ private:
     RoundSlice m_slice;
     SliceIndex m_index;
     LensClock m_clock;
+    mutable std::vector<Time> m_stops;
     std::optional<RoundSlice> m_next;
     LensMode m_mode = LensMode::Follow;
     bool m_playing = true;
@@ -104,6 +113,7 @@ private:
     double m_screen = 0;
     QTimer m_timer;
     QElapsedTimer m_since;
+    QVariantAnimation m_glide; ///< of seconds on screen
 };
 
 } // namespace ringside

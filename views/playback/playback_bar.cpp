@@ -88,7 +88,7 @@ QToolButton* PlaybackBar::makeOptions() {
     addMode(tr("Show data rates instead of messages"), LensMode::Live, LensMode::Follow);
     QMenu* strides = menu->addMenu(tr("Back and forward buttons move"));
     auto* group = new QActionGroup(strides);
-    const std::pair<Stride, QString> choices[]{{Stride::Message, tr("by message")},
+    const std::pair<Stride, QString> choices[]{{Stride::Stop, tr("by hop")},
         {Stride::MiniBatch, tr("by mini-batch")}, {Stride::Round, tr("by step")},
         {Stride::WholeEpoch, tr("by epoch")}};
     for (const auto& [stride, text] : choices) {

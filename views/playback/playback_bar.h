@@ -34,7 +34,7 @@ private:
     RunNavigator* m_navigator;
     LensPlayer* m_player;
     Theme m_theme = Theme::light();
-    Stride m_stride = Stride::Message;
+    Stride m_stride = Stride::Stop;
     QToolButton* m_back;
     QToolButton* m_pause;
     QToolButton* m_forward;

@@ -65,7 +65,8 @@ QList<KeyLine> PlaybackKeys::lines() {
     for (int i = 0; i < int(std::size(speeds)); ++i)
         digits << QKeySequence(Qt::Key_1 + i);
     return {{one(Qt::Key_Space), tr("Space"), tr("Pause or resume the replay")},
-        {both(0), arrows, tr("Previous or next message")},
+        {both(0), arrows, tr("Previous or next hop")},
+        {{}, tr("PgUp PgDown"), tr("The same with an animation")}, // see PresenterRemote
         {both(Qt::AltModifier), tr("Alt+%1").arg(arrows), tr("Previous or next mini-batch")},
         {both(Qt::ShiftModifier), tr("Shift+%1").arg(arrows), tr("Previous or next step")},
         {both(Qt::ControlModifier), tr("Ctrl+%1").arg(arrows), tr("Previous or next epoch")},
@@ -81,7 +82,7 @@ std::function<void()> PlaybackKeys::actionOf(const QKeySequence& sequence) {
     const QKeyCombination key = sequence[0];
     LensPlayer* player = m_navigator->player();
     const auto step = [this, key]() -> std::function<void()> {
-        const std::pair<Qt::KeyboardModifiers, Stride> strides[]{{Qt::NoModifier, Stride::Message},
+        const std::pair<Qt::KeyboardModifiers, Stride> strides[]{{Qt::NoModifier, Stride::Stop},
             {Qt::AltModifier, Stride::MiniBatch}, {Qt::ShiftModifier, Stride::Round},
             {Qt::ControlModifier, Stride::WholeEpoch}};
         for (const auto& [modifier, stride] : strides)

@@ -5,6 +5,7 @@
 #include "views/playback/change_effect.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/epoch_starts.h"
+#include "views/portable/moment/stops.h"
 
 #include <algorithm>
 #include <cmath>
@@ -250,12 +251,12 @@ void RunNavigator::resumeFollowing() {
 
 void RunNavigator::step(Stride stride, int direction) {
     const auto round = shownRound();
-    if (!round && m_shown && stride == Stride::Message) // the step in which a run failed
+    if (!round && m_shown && stride == Stride::Stop) // the step in which a run failed
         return m_player->step(direction);
     if (!round || direction == 0 || m_wanted)
         return;
     switch (stride) {
-    case Stride::Message:
+    case Stride::Stop:
     case Stride::MiniBatch:
         return stepToStop(stride, direction, *round);
     case Stride::Round:
@@ -274,10 +275,38 @@ void RunNavigator::step(Stride stride, int direction) {
     stepByRounds(std::int64_t(to) - std::int64_t(*round), *round);
 }
 
+void RunNavigator::present(int direction) {
+    if (m_player->mode() == LensMode::Live)
+        m_player->setMode(LensMode::Follow);
+    if (!m_player->hasSlice())
+        return;
+    const Step before = m_player->slice().round.step;
+    const Time from = m_player->moment();
+    step(Stride::Stop, direction);
+    const RoundRow& round = m_player->slice().round;
+    if (round.step == before || direction > 0)
+        m_player->glideFrom(round.step == before ? from : round.begin);
+}
+
+std::optional<Time> RunNavigator::stopBeside(Time moment, int direction) const {
+    if (rounds() == 0)
+        return std::nullopt;
+    // Rounds overlap, so the round before may still have a later stop.
+    const std::size_t here = roundAt(moment);
+    std::optional<Time> nearest;
+    for (std::size_t round = here - std::min<std::size_t>(here, 1);
+         round < std::min(here + 2, rounds()); ++round)
+        if (const auto slice = sliceAtHand(m_store.rounds()[round].step))
+            for (const Time stop : stopsOf(*slice))
+                if (direction > 0 ? stop > moment && stop < nearest.value_or(Time::max())
+                                  : stop < moment && (!nearest || stop > *nearest))
+                    nearest = stop;
+    return nearest;
+}
+
 std::vector<Time> RunNavigator::stops(const RoundSlice& slice, Stride stride) const {
-    if (stride == Stride::Message)
-        return &slice == &m_player->slice() ? m_player->clock().instants()
-                                            : LensClock(slice).instants();
+    if (stride == Stride::Stop)
+        return &slice == &m_player->slice() ? m_player->stops() : stopsOf(slice);
     std::vector<Time> begins;
     const auto worker = static_cast<std::size_t>(m_worker);
     if (worker >= slice.states.size())

@@ -9,9 +9,9 @@
 
 namespace ringside {
 
-/// How far one step goes: to the next start or arrival of a message, to the next mini-batch of one
+/// How far one step goes: to the next stop (see stopsOf), to the next mini-batch of one
 /// worker, by one round, by as many rounds as an epoch has. The same at every speed.
-enum class Stride { Message, MiniBatch, Round, WholeEpoch };
+enum class Stride { Stop, MiniBatch, Round, WholeEpoch };
 
 /// Takes the lens to any recorded moment of the run on screen, growing, finished or simulated. A
 /// round whose messages the store has forgotten is asked for with roundWanted() and shown when
@@ -60,6 +60,10 @@ public:
     /// One step on (+1) or back (-1), standing still afterwards. n on and n back lead to the same
     /// picture when the first one begins where a step of its kind can end.
     void step(Stride, int direction);
+    /// Moves to the next (+1) or previous (-1) stop with a short animation.
+    void present(int direction);
+    /// The nearest stop after (+1) or before (-1) a time, if its round is at hand.
+    std::optional<Time> stopBeside(Time, int direction) const;
     void goToBegin();
     void goToEnd();
     /// Plays the latest complete step and follows the run from there.
@@ -99,7 +103,7 @@ private:
         Place place = Place::Moment;
         Time moment;
         double share = 0;
-        Stride stride = Stride::Message;
+        Stride stride = Stride::Stop;
         bool play = false;
         int tried = 0; ///< rounds without a stop before this one
     };

@@ -19,6 +19,7 @@
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QPushButton>
 #include <QStandardItemModel>
 
@@ -88,38 +89,107 @@ SetupBar::SetupBar(QWidget* parent)
     , m_network(new FixedWidthBox<>(tr("Network"), 17, this))
     , m_stragglers(new FixedWidthBox<>(tr("Stragglers"), 17, this))
     , m_summary(new ElidedLabel("secondary", this))
+    , m_more(new QPushButton(tr("More…"), this))
     , m_reset(new QPushButton(tr("Reset"), this))
-    , m_firstRow(new QHBoxLayout) {
-    auto* more = new QPushButton(tr("More…"), this);
-    more->setToolTip(tr("Show or search all scenario settings (Ctrl+F)"));
-    for (QWidget* control : QWidgetList{m_architecture, m_workers, m_network, m_stragglers, more})
+    , m_firstRow(new QHBoxLayout)
+    , m_secondRow(new QHBoxLayout) {
+    m_more->setToolTip(tr("Show or search all scenario settings (Ctrl+F)"));
+    for (QWidget* control : QWidgetList{m_architecture, m_workers, m_network, m_stragglers, m_more})
         m_firstRow->addWidget(control);
     m_firstRow->addStretch();
-    auto* secondRow = new QHBoxLayout;
     for (QComboBox*& option : m_options) {
         option
             = new FixedWidthBox<>({}, &option == m_options.data() ? architectureDigits : 16, this);
         option->setObjectName(QStringLiteral("compact"));
-        secondRow->addWidget(option);
+        m_secondRow->addWidget(option);
     }
     m_reset->setObjectName(QStringLiteral("compact"));
-    secondRow->addSpacing(controlGap);
-    secondRow->addWidget(m_summary, 1);
-    secondRow->addWidget(m_reset);
+    m_secondRow->addSpacing(controlGap);
+    m_secondRow->addWidget(m_summary, 1);
+    m_secondRow->addWidget(m_reset);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins({});
     rows->setSpacing(3);
-    for (QHBoxLayout* row : {m_firstRow, secondRow}) {
+    for (QHBoxLayout* row : {m_firstRow, m_secondRow}) {
         row->setSpacing(controlGap);
         rows->addLayout(row);
     }
-    connect(more, &QPushButton::clicked, this, &SetupBar::moreWanted);
+    connect(m_more, &QPushButton::clicked, this, &SetupBar::moreWanted);
     connect(m_reset, &QPushButton::clicked, this, &SetupBar::resetWanted);
     connectLists();
 }
 
 void SetupBar::addToFirstRow(QWidget* widget) {
-    m_firstRow->insertWidget(m_firstRow->count() - 1, widget, 1);
+    m_firstRow->insertWidget(m_firstRow->count() - 1, m_added = widget, 1);
+}
+
+bool SetupBar::event(QEvent* event) {
+    if (m_added && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest))
+        placeAdded();
+    return QWidget::event(event);
+}
+
+void SetupBar::placeAdded() {
+    int lists = 0;
+    for (const QWidget* list : QWidgetList{m_architecture, m_workers, m_network, m_stragglers})
+        lists += list->sizeHint().width();
+    constexpr double readableShare = 0.88; // of a list's width
+    const bool fits
+        = width() >= readableShare * lists + m_more->sizeHint().width() + m_added->minimumWidth();
+    if (fits == (m_firstRow->indexOf(m_added) >= 0))
+        return;
+    (fits ? m_secondRow : m_firstRow)->removeWidget(m_added);
+    if (fits)
+        addToFirstRow(m_added);
+    else
+        m_secondRow->addWidget(m_added, 3);
+}
+
+void SetupBar::setVariants(std::vector<Scenario> variants, bool follow) {
+    follow = follow || variants.empty();
+    if (variants == m_variants && follow == m_variantsFollow)
+        return;
+    m_variantsFollow = follow;
+    m_more->setVisible(follow);
+    m_reset->setVisible(follow);
+    m_variants = std::move(variants);
+    showOptions();
+    showSummary();
+    showShared();
+}
+
+/// A list stays if all variants follow it. What they share otherwise goes into the summary.
+void SetupBar::showShared() {
+    using Text = QString (*)(const Scenario&);
+    const std::pair<QComboBox*, Text> lists[]{
+        {m_architecture, [](const Scenario& one) { return architectureName(one); }},
+        {m_workers, [](const Scenario& one) { return workersText(one.cluster.workers); }},
+        {m_network, networkText}, {m_stragglers, stragglerText}};
+    const auto allHave = [this](Text text, const Scenario& other) {
+        return std::ranges::all_of(
+            m_variants, [&](const Scenario& one) { return text(one) == text(other); });
+    };
+    QStringList facts;
+    for (const auto& [list, text] : lists) {
+        list->setVisible(m_variantsFollow && allHave(text, m_scenario));
+        if (list->isHidden() && allHave(text, m_variants.front()))
+            facts << text(m_variants.front());
+    }
+    if (m_variants.empty())
+        return;
+    const std::vector<ArchitectureOption> options = mainOptions(m_scenario);
+    for (std::size_t i = 0; i < options.size() && i < m_options.size(); ++i)
+        m_options[i]->setVisible(!m_architecture->isHidden()
+            && std::ranges::all_of(m_variants, [&](const Scenario& one) {
+                   return matching(options[i].choices, one)
+                       == matching(options[i].choices, m_scenario);
+               }));
+    for (const QString& fact : setupFacts(m_variants.front()))
+        if (std::ranges::all_of(
+                m_variants, [&](const Scenario& one) { return setupFacts(one).contains(fact); }))
+            facts << fact;
+    m_summary->setText(facts.join(QStringLiteral(" · ")));
+    m_summary->setToolTip(tr("All variants: %1").arg(m_summary->text()));
 }
 
 void SetupBar::connectLists() {
@@ -173,6 +243,7 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
         m_workers->setToolTip(tr("To change the number of ranks, run the script again"));
     showOptions();
     showSummary();
+    showShared();
 }
 
 void SetupBar::showArchitectures() {
@@ -223,7 +294,7 @@ void SetupBar::showOptions() {
         list->setAccessibleName(field ? field->labelText() : tr("Option of the architecture"));
         list->setToolTip(field ? field->tipText() : QString());
         list->setEnabled(exists);
-        list->setVisible(exists || (i == 0 && !scriptOf(m_scenario)));
+        list->setVisible(exists || (i == 0 && !scriptOf(m_scenario) && m_variants.empty()));
     }
 }
 

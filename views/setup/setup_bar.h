@@ -27,7 +27,10 @@ public:
 
     /// `scenario` is the request as adapted, or a shortened simulation of it.
     void setScenario(const Scenario& scenario, const ScenarioRequest& request);
-    /// Puts a widget into the rest of the first row.
+    /// Shows only what these scenarios share; none: the whole scenario. Unless they
+    /// `follow` the bar, it has no lists.
+    void setVariants(std::vector<Scenario> variants, bool follow);
+    /// Puts a widget into the rest of the first row, or of the second where that is too narrow.
     void addToFirstRow(QWidget* widget);
     void setTheme(const Theme& theme);
 
@@ -38,13 +41,18 @@ signals:
     void resetWanted();
     void moreWanted();
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
+    void placeAdded();
     void connectLists();
     void submit(const Scenario& scenario);
     void showArchitectures();
     void showWorkers();
     void showOptions();
     void showSummary();
+    void showShared();
 
     Scenario m_scenario;
     ScenarioRequest m_request;
@@ -53,8 +61,11 @@ private:
     QComboBox *m_workers, *m_network, *m_stragglers;
     std::array<QComboBox*, 2> m_options{};
     QLabel* m_summary;
-    QPushButton* m_reset;
-    QHBoxLayout* m_firstRow;
+    QPushButton *m_more, *m_reset;
+    QHBoxLayout *m_firstRow, *m_secondRow;
+    QWidget* m_added = nullptr;
+    std::vector<Scenario> m_variants;
+    bool m_variantsFollow = true;
 };
 
 /// Lists `choices` and selects the one that `scenario` matches, or else an extra entry

@@ -37,6 +37,9 @@ void paintGridGround(QPainter& painter, const StageStyle& marks, const StageStyl
             painter.drawText(group.box.adjusted(group.indent + 2 * k, k, 0, 0),
                 Qt::AlignLeft | Qt::AlignTop, group.name);
     }
+    painter.setPen(frame.theme.secondary);
+    for (const GridPlaces::Label& label : layout.grid.labels)
+        painter.drawText(label.box, Qt::AlignCenter | Qt::TextDontClip, label.text);
     if (layout.grid.dense)
         return;
     painter.setPen(linkPen(marks, false));

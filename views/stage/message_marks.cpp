@@ -87,6 +87,35 @@ void paintCount(QPainter& painter, const StageStyle& style, const PlacedMark& ma
         Qt::AlignLeft | Qt::AlignVCenter, QStringLiteral("\u00d7%1").arg(mark.count));
 }
 
+/// A stack hides the label, so a chunk's index stands at its corner.
+void paintChunkIndex(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
+    const MessageFrame& message = *mark.message;
+    if (message.slices == 0 || message.compressed || !message.label.startsWith(u'c'))
+        return;
+    paintSymbol(painter, indexSymbol(message.label.mid(1)),
+        mark.centre - QPointF(mark.width, 1) * 0.9 * mark.radius, 1.25 * mark.radius, style.theme);
+}
+
+/// Links of a mesh cross and run in both directions, so their marks slide around each other.
+void separate(std::vector<PlacedMark>& marks) {
+    constexpr int passes = 12;
+    for (int pass = 0; pass < passes; ++pass)
+        for (auto a = marks.begin(); a != marks.end(); ++a)
+            for (auto b = std::next(a); b != marks.end(); ++b) {
+                QPointF apart = b->centre - a->centre;
+                if (apart.manhattanLength() < 0.01)
+                    apart = {0.01, 0};
+                const double clearance = std::max(
+                    std::abs(apart.x()) / (a->radius * a->width + b->radius * b->width + 2),
+                    std::abs(apart.y()) / (a->radius + b->radius + 2));
+                if (clearance >= 1)
+                    continue;
+                const QPointF push = apart * (1 / clearance - 1) / 2;
+                a->centre -= push;
+                b->centre += push;
+            }
+}
+
 Symbol symbolOf(const PlacedMark& mark, bool labelled) {
     const MessageFrame& message = *mark.message;
     if (message.mark == Mark::Triangle)
@@ -129,6 +158,8 @@ std::vector<PlacedMark> placeMarks(const StageFrame& frame, const StageLayout& l
     marks.reserve(frame.messages.size());
     for (const MessageFrame& message : frame.messages)
         marks.push_back(placed(message, frame, layout, crowd));
+    if (!crowd && layout.topology == Topology::Mesh)
+        separate(marks);
     return crowd || layout.workers > 12 ? bundled(marks, crowd) : marks;
 }
 
@@ -146,6 +177,7 @@ void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& fr
         } else {
             paintSymbol(painter, symbolOf(mark, layout.labelsMessages), mark.centre,
                 2 * mark.radius, style.theme);
+            paintChunkIndex(painter, style, mark);
         }
         if (mark.count > 1 && !crowd)
             paintCount(painter, style, mark);

@@ -5,6 +5,7 @@
 
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/scenario/same_updates.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 
@@ -182,6 +183,13 @@ int seedsMissing(const SweepPlan& plan, const StudyPair& pair, const char* colum
     return wanted ? std::max(more, 2) : more;
 }
 
+/// Identical updates leave only rounding, which deserves no verdict.
+bool mayDiffer(const SweepPlan& plan, const StudyPair& pair, std::string_view column) {
+    return column == timeColumn
+        || !makeSameUpdates(
+            scenarioAt(plan, pair.first->values), scenarioAt(plan, pair.second->values));
+}
+
 StudyAnswer answerOn(const SweepResults& results, const StudyPair& pair, const char* column) {
     StudyAnswer answer;
     answer.column = column;
@@ -243,7 +251,7 @@ std::vector<StudyAnswer> studyAnswers(const SweepResults& results, const StudyPa
         = [&](const char* column) { return has(*pair.first, column) && has(*pair.second, column); };
     if (both(timeColumn))
         answers.push_back(answerOn(results, pair, timeColumn));
-    if (both(accuracyColumn) || both(lossColumn))
+    if (mayDiffer(results.plan, pair, accuracyColumn) && (both(accuracyColumn) || both(lossColumn)))
         answers.push_back(
             answerOn(results, pair, both(accuracyColumn) ? accuracyColumn : lossColumn));
     if (const QString note = unequalSamplesNote({*pair.first, *pair.second});
@@ -259,7 +267,8 @@ int seedsForAll(const SweepResults& results) {
         for (const char* column : {timeColumn, accuracyColumn, lossColumn}) {
             const bool known = other && other != &mean && has(mean, column) && has(*other, column);
             // loss stands for accuracy where there is none
-            if (!known || (column == lossColumn && has(mean, accuracyColumn)))
+            if (!known || (column == lossColumn && has(mean, accuracyColumn))
+                || !mayDiffer(results.plan, {other, &mean}, column))
                 continue;
             most = std::max(most, seedsMissing(results.plan, {other, &mean}, column));
         }
@@ -293,7 +302,8 @@ QString studySummary(const SweepResults& results) {
                 const SweepMean* first = mean.values[field] != group || group == groups.front()
                     ? nullptr
                     : setupWith(results, counterpartOf(plan, mean.values));
-                if (!first || !has(mean, column) || !has(*first, column))
+                if (!first || !has(mean, column) || !has(*first, column)
+                    || !mayDiffer(plan, {first, &mean}, column))
                     continue;
                 const PairTest test = testPair(plan, {first, &mean}, column);
                 if (test.verdict() == MoreThanChance::Yes

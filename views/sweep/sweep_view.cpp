@@ -37,6 +37,12 @@ ResultCell estimateCell(const SweepMean* mean, const char* column) {
                    : sweepMeanText(column, {.mean = estimate.mean})};
 }
 
+/// Nothing is trained, and no time depends on the seed.
+bool isDeterministic(const SweepResults& results) {
+    return results.plan.simulate && !results.plan.train && !results.means.empty()
+        && std::ranges::all_of(results.means, &SweepMean::deterministicTiming);
+}
+
 } // namespace
 
 QString sweepTitle(const SweepPlan& plan) {
@@ -199,6 +205,7 @@ void SweepView::showState() {
     const bool idle = !m_runner.running() && !m_runner.isUnbuiltFigure();
     m_chance->setAnswers(results, {setupWith(results, m_first), setupWith(results, m_second)},
         [&](int more) { return idle ? m_runner.timeLeftText(more) : QString(); });
+    m_chance->setVisible(!isDeterministic(results));
     m_saveReport->setEnabled(idle && !m_runner.folder().isEmpty());
     m_moreSeeds->setVisible(idle && results.complete());
     if (m_moreSeeds->isHidden())

@@ -3,6 +3,7 @@
 #include "views/portable/moment/epoch_starts.h"
 #include "views/timeline/lane_boxes.h"
 #include "views/timeline/timeline_painter.h"
+#include "views/timeline/timeline_picture.h"
 #include "views/timeline/timeline_view.h"
 #include "views/timeline/timeline_words.h"
 #include "views/widgets/choice_button.h"
@@ -275,17 +276,7 @@ const std::vector<WaitInterval>& TimelineView::waitsOnScreen() const {
 }
 
 std::vector<TimelineChange> TimelineView::changesOnScreen() const {
-    std::vector<TimelineChange> changes;
-    for (const ChangeEvent& change : m_store.changes()) {
-        const QString words = changeWords(change, m_lanes.workers());
-        if (!words.isEmpty())
-            changes.push_back({change.at, words,
-                change.action == ChangeAction::Depart || change.action == ChangeAction::Restart
-                    ? changeSentence(change, m_lanes.workers())
-                    : QString()});
-    }
-    std::ranges::stable_sort(changes, {}, &TimelineChange::at);
-    return changes;
+    return timelineChanges(m_store.changes(), m_lanes.workers());
 }
 
 /// Of rounds that are wide enough to tell their messages apart.
@@ -310,7 +301,7 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
     painter.setBrush(m_theme.panel);
     painter.drawRoundedRect(layout.area, 6, 6);
     const double right
-        = screen && m_variantName.isEmpty() ? m_seconds->x() / m_scale - 4 : layout.header.right();
+        = screen && m_variantName.isEmpty() ? m_rounds->x() / m_scale - 4 : layout.header.right();
     const QString subtitle = shows() ? timelineSubtitle(m_axis, m_range) : QString();
     if (!shows()) {
         paints.paintHeader(painter, subtitle, right, m_variantName);

@@ -14,7 +14,7 @@ namespace ringside {
 
 namespace {
 
-constexpr double tickGap = 78;
+constexpr double tickGap = 78, paperTickGap = 48;
 constexpr double roundGap = 16; ///< pixels; of rounds that are closer, only epochs are marked
 constexpr double epochGap = 64;
 
@@ -219,7 +219,8 @@ void TimelinePainter::paintAxis(QPainter& painter, const TimelineScene& scene) c
     painter.setPen(QPen(m_theme.border, 1));
     const double line = std::round(m_layout.axis.top()) + 0.5;
     painter.drawLine(QPointF(m_layout.plot.left(), line), QPointF(m_layout.plot.right(), line));
-    for (const AxisTick& tick : scene.axis.ticks(scene.range, tickGap * perPixel)) {
+    for (const AxisTick& tick :
+        scene.axis.ticks(scene.range, (m_screen ? tickGap : paperTickGap) * perPixel)) {
         const double at = m_layout.plot.left() + (tick.at - scene.range.from) / perPixel;
         if (at < m_layout.plot.left() - 0.5 || at > m_layout.plot.right() + 0.5)
             continue;

@@ -29,16 +29,13 @@ TimelineView::TimelineView(RunNavigator* navigator, QWidget* parent)
     , m_navigator(navigator)
     , m_store(navigator->store())
     , m_player(navigator->player())
-    , m_seconds(new ChoiceButton(
-          tr("seconds"), tr("Show the cluster's elapsed time on the horizontal axis"), this))
-    , m_rounds(new ChoiceButton(tr("steps"), tr("Draw all steps with equal width"), this)) {
+    , m_rounds(new ChoiceButton(tr("by step"), tr("Draw all steps with equal width"), this)) {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAccessibleName(tr("Timeline"));
     setProperty("ownsArrows", true); // they pan; with Shift, Ctrl or Alt they move the lens
-    m_seconds->setChecked(true);
-    connect(m_seconds, &QToolButton::clicked, this, [this] { setUnit(TimelineUnit::Seconds); });
-    connect(m_rounds, &QToolButton::clicked, this, [this] { setUnit(TimelineUnit::Rounds); });
+    connect(m_rounds, &QToolButton::clicked, this,
+        [this](bool on) { setUnit(on ? TimelineUnit::Rounds : TimelineUnit::Seconds); });
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(refreshIntervalMs);
     m_liveStep.setSingleShot(true);
@@ -67,10 +64,8 @@ void TimelineView::updateLayout() {
     m_layout = layoutTimeline(area, m_lanes.nodes(), area.height() >= aloneHeight);
     const int right = width() - enlargeButtonWidth(*this);
     const int top = 3;
-    for (ChoiceButton* button : {m_seconds, m_rounds})
-        button->resize(button->sizeHint());
+    m_rounds->resize(m_rounds->sizeHint());
     m_rounds->move(right - m_rounds->width(), top);
-    m_seconds->move(m_rounds->x() - m_seconds->width() - 2, top);
 }
 
 void TimelineView::connectLens() {
@@ -277,14 +272,12 @@ void TimelineView::pan(double pixels) {
 void TimelineView::setVariantName(const QString& name) {
     if (std::exchange(m_variantName, name) == name)
         return;
-    m_seconds->hide();
     m_rounds->hide();
     setAccessibleName(tr("Timeline of %1").arg(name));
     changed();
 }
 
 void TimelineView::setUnit(TimelineUnit unit) {
-    m_seconds->setChecked(unit == TimelineUnit::Seconds);
     m_rounds->setChecked(unit == TimelineUnit::Rounds);
     if (unit == m_axis.unit())
         return;

@@ -151,7 +151,6 @@ private:
     QTimer m_fetch; ///< nobody moves the lanes any more: what is missing can be read
     QTimer m_liveStep; ///< lanes that follow a live run may move again
     QString m_variantName;
-    ChoiceButton* m_seconds;
     ChoiceButton* m_rounds;
 };
 

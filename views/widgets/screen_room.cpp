@@ -23,6 +23,14 @@ void fitToScreen(QWidget& window) {
         window.resize(fittedSize(window, window.size()));
 }
 
+void fitPartsToWindow(QWidget& page) {
+    constexpr int wideWindowInEm = 86;
+    for (QWidget* part : page.findChildren<QWidget*>())
+        if (part->property(wideOnlyProperty).toBool())
+            part->setVisible(
+                page.window()->width() >= wideWindowInEm * page.fontInfo().pixelSize());
+}
+
 QScreen* screenBeside(const QWidget& window) {
     for (QScreen* other : QGuiApplication::screens())
         if (other != window.screen())

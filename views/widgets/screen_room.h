@@ -14,6 +14,11 @@ QSize fittedSize(const QWidget& window, const QSize& wanted);
 /// No larger than that, unless it fills the screen: it may have been left on a larger one.
 void fitToScreen(QWidget& window);
 
+/// Set on the least important parts of a page, which a narrow window omits.
+inline constexpr const char* wideOnlyProperty = "wideOnly";
+/// Shows or hides those parts. A page may scroll, so the window's width decides.
+void fitPartsToWindow(QWidget& page);
+
 /// Another screen than the window's, for an audience; null = there is none.
 QScreen* screenBeside(const QWidget& window);
 

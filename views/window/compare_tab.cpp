@@ -3,6 +3,7 @@
 
 #include "views/compare/compare_page.h"
 #include "views/library/library_panel.h"
+#include "views/setup/setup_bar.h"
 #include "views/window/focus_order.h"
 #include "views/window/study_points.h"
 
@@ -11,29 +12,46 @@
 
 namespace ringside {
 
-CompareTab::CompareTab(Workbench& bench, LibraryPanel* library)
+CompareTab::CompareTab(Workbench& bench, LibraryPanel* library, SetupBar* bar)
     : QObject(bench.window)
     , m_bench(bench)
     , m_library(library)
+    , m_bar(bar)
     , m_studyPoints(new StudyPoints(bench.measurements, this))
     , m_page(new LazyPage<ComparePage>([this] { return createPage(); })) {
     bench.tabs->setPage(Tab::Compare, m_page);
     bench.preloader.addPage(m_page);
     m_studyPoints->scan(bench.dataFolder("sweeps"));
 
-    QMenu* view = bench.menus.view;
-    view->addAction(tr("&Side by side"), this, &CompareTab::showRace)
+    QMenu* menu = bench.menus.unlisted;
+    menu->addAction(tr("Side by side"), this, &CompareTab::showRace)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_G);
-    view->addAction(tr("&Compare saved runs"), this, [this] { compare(); })
+    menu->addAction(tr("Compare saved runs"), this, [this] { compare(); })
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_D);
-    view->addAction(tr("S&weep"), this, &CompareTab::showSweep)
+    menu->addAction(tr("Sweep"), this, &CompareTab::showSweep)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_W);
     connect(library, &LibraryPanel::compareRequested, this, &CompareTab::compare);
+    connect(bench.tabs, &MainTabs::currentChanged, this, &CompareTab::updateBar);
+}
+
+void CompareTab::updateBar() {
+    const ComparePage* shown
+        = m_bench.tabs->current() == Tab::Compare ? m_page->existing() : nullptr;
+    m_bar->setVariants(shown ? shown->shownScenarios() : std::vector<Scenario>(),
+        !shown || shown->followsCurrent());
+}
+
+void CompareTab::addStraggler() {
+    const Scenario shown = m_bench.setup.scenario();
+    Scenario slowed = shown;
+    slowed.cluster.stragglers = {{.worker = shown.cluster.workers - 1, .factor = 4}};
+    m_bench.setup.choose(shown, slowed);
 }
 
 ComparePage* CompareTab::createPage() {
     auto* page = new ComparePage(m_bench.measurements, m_bench.paths, m_bench.dataFolder("sweeps"));
     m_bench.appearance.dress(page);
+    page->setReducedMotion(m_bench.settings.reducedMotion());
     page->setCurrent(m_bench.setup.request());
     page->setLibrary(m_library->runs());
     connect(&m_bench.setup, &SetupEdits::changed, page,
@@ -41,6 +59,8 @@ ComparePage* CompareTab::createPage() {
     connect(&m_library->folder(), &LibraryFolder::scanned, page,
         [this, page] { page->setLibrary(m_library->runs()); });
     connect(&page->comparison().queue(), &RunQueue::runSaved, m_library, &LibraryPanel::refresh);
+    connect(page, &ComparePage::refreshed, this, &CompareTab::updateBar);
+    connect(page, &ComparePage::stragglerWanted, this, &CompareTab::addStraggler);
     connect(&page->comparison(), &Comparison::changed, this, &CompareTab::reportProgress);
     connect(&page->sweep(), &SweepRunner::stateChanged, this, &CompareTab::reportProgress);
     connect(&page->sweep(), &SweepRunner::rowsChanged, this,
@@ -62,6 +82,10 @@ void CompareTab::showSweep() {
     if (!page().sweep().isOpen())
         page().showGrid();
     focusFirstControl(&page());
+}
+
+void CompareTab::present(int direction) {
+    page().present(direction);
 }
 
 void CompareTab::runBuiltInSweep(std::string_view name) {

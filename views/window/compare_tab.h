@@ -8,6 +8,7 @@ namespace ringside {
 
 class ComparePage;
 class LibraryPanel;
+class SetupBar;
 class StudyPoints;
 
 /// Connects the Compare page to the main window.
@@ -15,12 +16,14 @@ class CompareTab : public QObject {
     Q_OBJECT
 
 public:
-    CompareTab(Workbench& bench, LibraryPanel* library);
+    CompareTab(Workbench& bench, LibraryPanel* library, SetupBar* bar);
 
     /// Selects the tab.
     ComparePage& page();
     void showRace();
     void showSweep();
+    /// Moves the replay to the next (+1) or previous (-1) stop.
+    void present(int direction);
     void runBuiltInSweep(std::string_view name);
     /// Compares two run files; by default the displayed run and the newest other one.
     void compare(const QString& first = {}, const QString& second = {});
@@ -33,9 +36,12 @@ signals:
 private:
     ComparePage* createPage();
     void reportProgress();
+    void updateBar();
+    void addStraggler();
 
     Workbench& m_bench;
     LibraryPanel* m_library;
+    SetupBar* m_bar;
     StudyPoints* m_studyPoints;
     LazyPage<ComparePage>* m_page;
 };

@@ -7,6 +7,7 @@
 #include "views/export/data_export_form.h"
 #include "views/export/video_export_form.h"
 #include "views/page/page_export_form.h"
+#include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/widgets/background.h"
@@ -20,21 +21,19 @@
 
 namespace ringside {
 
-Exports::Exports(Workbench& bench, ChartColumn* charts)
+Exports::Exports(Workbench& bench, ChartColumn* charts, const ContributionRows& contributions)
     : FigureExporter(bench.window)
     , m_bench(bench)
-    , m_charts(charts) {
-    const auto add = [this](const QString& text, ExportKind kind) {
-        return m_bench.menus.file->addAction(text, this, [this, kind] { open(kind); });
-    };
-    QAction* chart = add(tr("Export &chart..."), ExportKind::Chart);
+    , m_charts(charts)
+    , m_contributions(contributions) {
+    QAction* chart
+        = bench.menus.file->addAction(tr("E&xport..."), this, [this] { open(ExportKind::Chart); });
     chart->setShortcut(Qt::CTRL | Qt::Key_E);
     chart->setIconText(tr("Export"));
     chart->setToolTip(tr("Export a chart, data, a video or a web page"));
     bench.tabs->addRailButton(chart);
-    add(tr("Export data or repor&t..."), ExportKind::Data);
-    add(tr("Export &video..."), ExportKind::Video)->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_E);
-    add(tr("Share as a &web page..."), ExportKind::Page);
+    bench.menus.unlisted->addAction(tr("Video export"), this, [this] { open(ExportKind::Video); })
+        ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_E);
     connect(charts, &ChartColumn::exportWanted, this,
         [this](ChartKind kind, const Figure& figure) { exportChart(runChart(kind, figure)); });
 }
@@ -77,7 +76,7 @@ void Exports::collectCharts() {
         for (const ChartInfo& info : charts())
             if (const ChartPanel* panel = m_charts->panel(info.kind))
                 offer(*panel, runChart(info.kind, m_charts->upToDate(info.kind).whole()));
-        return;
+        return collectPanels();
     }
     for (const ChartPanel* panel : m_bench.window->findChildren<ChartPanel*>())
         if (panel->isVisible())
@@ -85,6 +84,30 @@ void Exports::collectCharts() {
     if (const auto* page = m_bench.window->findChild<ComparePage*>(); page && page->isVisible())
         if (const Figure timelines = page->timelineFigure(); !timelines.isEmpty())
             m_offered.push_back({timelines});
+}
+
+/// The timeline and the contributions, up to the step on screen.
+void Exports::collectPanels() {
+    const Session& session = m_bench.session;
+    if (m_bench.navigator->rounds() == 0)
+        return;
+    const auto add = [&](const std::function<Figure(const ChartData&, StepRange)>& make, Step count,
+                         StepRange limits) {
+        const auto forSteps = [this, make](StepRange steps) {
+            const RunStore& store = m_bench.session.store();
+            return make({store.scenario(), store, m_bench.measurements}, steps);
+        };
+        const StepRange steps = stepsEndingAt(m_bench.player->slice().round.step, count, limits);
+        if (Figure figure = forSteps(steps); !figure.isEmpty())
+            m_offered.push_back({.figure = std::move(figure),
+                .forSteps = forSteps,
+                .steps = steps,
+                .limits = limits});
+    };
+    add(timelineFigure, usualTimelineSteps, timelineSteps(session.store()));
+    add([this](const ChartData& run,
+            StepRange rounds) { return contributionFigure(run, m_contributions, rounds); },
+        usualContributionRounds, {0, m_contributions.rounds() - 1});
 }
 
 /// Non-modal, so that the playback position can be moved between bookmarks.

@@ -16,7 +16,7 @@ class ChartColumn;
 class Exports : public FigureExporter {
     Q_OBJECT
 public:
-    Exports(Workbench& bench, ChartColumn* charts);
+    Exports(Workbench& bench, ChartColumn* charts, const ContributionRows& contributions);
 
     void open(ExportKind kind);
     /// Opens the dialog with `figure` selected.
@@ -25,6 +25,7 @@ public:
 private:
     ExportableChart runChart(ChartKind kind, const Figure& figure) const;
     void collectCharts();
+    void collectPanels();
     void exportChart(const ExportableChart& chart);
     void showDialog(ExportKind kind);
     QString finishedRunFile() const;
@@ -35,6 +36,7 @@ private:
 
     Workbench& m_bench;
     ChartColumn* m_charts;
+    const ContributionRows& m_contributions;
     std::vector<ExportableChart> m_offered; ///< the first one is preselected
     QString m_dataRunFile; ///< the run that the data form was created for
     QPointer<ExportDialog> m_dialog;

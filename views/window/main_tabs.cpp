@@ -54,12 +54,12 @@ void MainTabs::addRailButton(QAction* action) {
     m_railColumn->addWidget(button);
 }
 
-void MainTabs::addCommands(QMenu* menu) {
+void MainTabs::addCommands(QMenu* menu, QMenu* tabMenu) {
     for (int index = 0; index < m_rail->count(); ++index)
-        menu->addAction(tr("%1 tab").arg(m_rail->tabText(index)), this,
+        tabMenu
+            ->addAction(tr("%1 tab").arg(m_rail->tabText(index)), this,
                 [this, index] { select(Tab(index)); })
             ->setShortcut(Qt::ALT | Qt::Key(Qt::Key_1 + index));
-    menu->addSeparator();
     menu->addAction(tr("Enlar&ge the focused panel"), this, &MainTabs::enlargeFocusedPanel)
         ->setShortcut(Qt::CTRL | Qt::Key_M);
 }

@@ -28,7 +28,7 @@ public:
     /// Adds a button at the bottom of the rail.
     void addRailButton(QAction* action);
     /// Adds the commands that switch tabs and enlarge panels.
-    void addCommands(QMenu* menu);
+    void addCommands(QMenu* menu, QMenu* tabMenu);
 
     void select(Tab tab);
     Tab current() const;

@@ -23,6 +23,7 @@
 #include "views/window/menus.h"
 #include "views/window/order_menus.h"
 #include "views/window/presentation.h"
+#include "views/window/presenter_remote.h"
 #include "views/window/python_runs.h"
 #include "views/window/run_bar.h"
 #include "views/window/run_controls.h"
@@ -96,7 +97,7 @@ void MainWindow::arrange() {
         if (tab == Tab::Lessons)
             m_bench.notice->dismissTransient();
     });
-    tabs().addCommands(m_bench.menus.view);
+    tabs().addCommands(m_bench.menus.view, m_bench.menus.unlisted);
     m_runPage->addCommands(m_bench.menus.view);
     tabs().drawer().addPage(m_setup, 448);
     addDrawerPage(m_library, tr("&Library"), Qt::Key_L, 448);
@@ -127,8 +128,9 @@ void MainWindow::addDrawerPage(QWidget* page, const QString& title, Qt::Key key,
 void MainWindow::makeMenus() {
     QMenuBar* bar = menuBar();
     m_bench.menus = {bar->addMenu(tr("&File")), bar->addMenu(tr("&Edit")),
-        bar->addMenu(tr("&Run", "menu")), bar->addMenu(tr("&Cluster")), bar->addMenu(tr("&View")),
-        bar->addMenu(tr("&Lessons")), bar->addMenu(tr("&Help"))};
+        bar->addMenu(tr("&Run", "menu")), bar->addMenu(tr("&View")), bar->addMenu(tr("&Lessons")),
+        bar->addMenu(tr("&Help")), bar->addMenu(tr("Go to"))};
+    m_bench.menus.unlisted->menuAction()->setVisible(false);
 }
 
 /// What the window can do. Each part adds its entries to the menus, which have them in this order.
@@ -139,14 +141,14 @@ void MainWindow::makeParts() {
     auto* python = new PythonRuns(m_bench, m_runPage);
     new FileMenu(m_bench, opener);
     new TableImport(m_bench);
-    new Exports(m_bench, charts);
+    new Exports(m_bench, charts, m_runPage->contributionRows());
     auto* live = new LiveChanges(m_bench);
     auto* edit = new EditMenu(m_bench, m_setup, m_setupBar);
     new RunControls(m_bench, m_runBar, m_setup);
     auto* calibration = new AutoCalibration(m_bench);
     auto* scaling = new ScalingRuns(m_bench, charts, calibration);
     new ClusterMenu(m_bench);
-    auto* compare = new CompareTab(m_bench, m_library);
+    auto* compare = new CompareTab(m_bench, m_library, m_setupBar);
     auto* whatIf = new WhatIfTab(m_bench);
     auto* explanation = new RunExplanation(m_bench);
     auto* runs = new KeptRuns(m_bench, m_library);
@@ -155,6 +157,7 @@ void MainWindow::makeParts() {
     m_bench.menus.view->addSeparator();
     m_bench.appearance.addMenu(m_bench.menus.view);
     new Presentation(m_bench, m_runPage);
+    new PresenterRemote(m_bench, compare);
     new RunPlace(m_bench, m_runPage->timeline());
     new Lessons(m_bench);
     new HelpMenu(m_bench, edit);

@@ -260,11 +260,13 @@ void EditMenu::takeSettings() {
 ClusterMenu::ClusterMenu(Workbench& bench)
     : QObject(bench.window)
     , m_bench(bench) {
-    QMenu* menu = bench.menus.cluster;
-    menu->addAction(tr("&Add machines …"), this, &ClusterMenu::showMachines)
+    QMenu* menu = bench.menus.run;
+    menu->addSeparator();
+    menu->addAction(tr("Add &machines …"), this, &ClusterMenu::showMachines)
         ->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_M));
     m_back = menu->addAction(
         tr("Run on &this computer again"), this, [&bench] { bench.session.machines().dismiss(); });
+    menu->addSeparator();
     connect(&bench.session.machines(), &JoinedMachines::changed, this, &ClusterMenu::refresh);
     refresh();
 }
@@ -272,7 +274,7 @@ ClusterMenu::ClusterMenu(Workbench& bench)
 /// However a run on them was started, it is the run that people want to see.
 void ClusterMenu::refresh() {
     const JoinedMachines& machines = m_bench.session.machines();
-    m_back->setEnabled(machines.isOpen());
+    m_back->setVisible(machines.isOpen());
     if (std::exchange(m_lent, machines.areLent()) || !m_lent || !m_window || !m_window->isVisible())
         return;
     m_window->close();

@@ -3,6 +3,7 @@
 
 #include "views/charts/chart_column.h"
 #include "views/hall/hall_view.h"
+#include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/stage/stage_view.h"
@@ -47,6 +48,7 @@ Presentation::Presentation(Workbench& bench, RunPage* page)
     connect(m_showBars, &QToolButton::toggled, this, &Presentation::showBars);
     connect(bench.tabs, &MainTabs::currentChanged, this, &Presentation::showBars);
     connect(&bench.session, &Session::runReplaced, this, &Presentation::showBars);
+    connect(&bench.session, &Session::scenarioChanged, this, &Presentation::showBars);
 }
 
 /// Until there is a run, the setup bar stays: it starts one.
@@ -58,6 +60,10 @@ void Presentation::showBars() {
     m_bench.tabs->rail()->parentWidget()->setVisible(shown);
     if (auto* bar = m_bench.tabs->findChild<QWidget*>(QStringLiteral("topBar")); bar && isRunTab)
         bar->setVisible(shown);
+    const Scenario& scenario = m_bench.session.scenario();
+    const QStringList setup{architectureName(scenario), workersText(scenario.cluster.workers),
+        networkText(scenario), stragglerText(scenario)};
+    m_page->setHeadline(shown ? QString() : setup.join(QStringLiteral(" · ")));
 }
 
 void Presentation::toggle(bool on) {

@@ -10,7 +10,7 @@ namespace ringside {
 RunExplanation::RunExplanation(Workbench& bench)
     : QObject(bench.window)
     , m_bench(bench) {
-    bench.menus.view->addAction(tr("Explain a &run"), this, &RunExplanation::explainRun)
+    bench.menus.unlisted->addAction(tr("Explain a run"), this, &RunExplanation::explainRun)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_R);
     connect(&bench.session, &Session::runFinished, this, &RunExplanation::followRun,
         Qt::QueuedConnection); // after the run has been added to the measurements

@@ -10,6 +10,7 @@
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
+#include "views/widgets/plain_label.h"
 #include "views/window/status_strip.h"
 
 #include <QBoxLayout>
@@ -26,6 +27,7 @@ constexpr int runPageGap = 6;
 
 RunPage::RunPage(Workbench& bench)
     : m_bench(bench)
+    , m_headline(new ElidedLabel("panelTitle", this))
     , m_animation(new StageView)
     , m_timeline(new TimelineView(bench.navigator))
     , m_contributions(new ContributionPanel(bench.navigator))
@@ -42,6 +44,15 @@ RunPage::RunPage(Workbench& bench)
     connectViews();
     setFocusProxy(m_animation);
     bench.notice->setAbove(m_playback);
+}
+
+const ContributionRows& RunPage::contributionRows() const {
+    return m_contributions->view()->rows();
+}
+
+void RunPage::setHeadline(const QString& text) {
+    m_headline->setText(text);
+    m_headline->setHidden(text.isEmpty());
 }
 
 void RunPage::arrange() {
@@ -62,7 +73,11 @@ void RunPage::arrange() {
     m_area->setContentsMargins(runPageGap, runPageGap, runPageGap, runPageGap);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
-    column->addWidget(m_area);
+    column->setSpacing(0);
+    column->addWidget(m_headline);
+    column->addWidget(m_area, 1);
+    m_headline->setContentsMargins(3 * runPageGap, runPageGap, runPageGap, 0);
+    m_headline->hide();
     auto* bars = new QVBoxLayout(m_footer);
     bars->setContentsMargins({});
     bars->setSpacing(0);
@@ -125,10 +140,15 @@ void RunPage::addCommands(QMenu* menu) {
 
 void RunPage::showPanels() {
     const QStringList hidden = m_bench.settings.hiddenPanels();
-    const bool timelineShown = !hidden.contains("timeline");
-    const bool contributionsShown = !hidden.contains("contributions")
-        && isEager(m_bench.session.scenario().architecture.kind);
-    if (!contributionsShown && m_area->currentWidget() == m_contributions->parentWidget())
+    // The animation and the charts matter most; for eager-SGD, the contributions come next.
+    const int em = fontInfo().pixelSize();
+    const bool isLow = isVisible() && height() < 34 * em,
+               isNarrow = isVisible() && width() < 78 * em;
+    const bool isEagerRun = isEager(m_bench.session.scenario().architecture.kind);
+    const bool contributionsShown = !hidden.contains("contributions") && isEagerRun && !isLow;
+    const bool timelineShown
+        = !hidden.contains("timeline") && !isLow && !(isNarrow && contributionsShown);
+    if (!isEagerRun && m_area->currentWidget() == m_contributions->parentWidget())
         m_area->restore();
     m_details->widget(0)->setVisible(timelineShown);
     m_details->widget(1)->setVisible(contributionsShown);
@@ -169,6 +189,7 @@ void RunPage::saveSplits() {
 
 void RunPage::showEvent(QShowEvent*) {
     m_bench.player->setShown(true);
+    showPanels();
 }
 
 void RunPage::hideEvent(QHideEvent*) {

@@ -3,12 +3,14 @@
 
 #include "views/window/workbench.h"
 
+class QLabel;
 class QSplitter;
 
 namespace ringside {
 
 class ChartColumn;
 class ContributionPanel;
+class ContributionRows;
 class EnlargeArea;
 class PlaybackBar;
 class SourcePanel;
@@ -25,6 +27,11 @@ public:
 
     StageView* animation() const { return m_animation; }
     TimelineView* timeline() const { return m_timeline; }
+    /// A small page drops panels instead of enlarging the window.
+    QSize minimumSizeHint() const override { return {660, 300}; }
+    /// A line above the panels, while the setup bar is hidden; empty for none.
+    void setHeadline(const QString& text);
+    const ContributionRows& contributionRows() const;
     ChartColumn* charts() const { return m_charts; }
     SourcePanel* source() const { return m_source; }
     StatusStrip* status() const { return m_status; }
@@ -34,6 +41,7 @@ public:
     void addCommands(QMenu* menu);
 
 protected:
+    void resizeEvent(QResizeEvent*) override { showPanels(); }
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
@@ -45,6 +53,7 @@ private:
     void saveSplits();
 
     Workbench& m_bench;
+    QLabel* m_headline;
     StageView* m_animation;
     TimelineView* m_timeline;
     ContributionPanel* m_contributions;

@@ -16,17 +16,16 @@
 #include "views/widgets/save_dialog.h"
 #include "views/window/auto_calibration.h"
 
-#include <QHBoxLayout>
+#include <QActionGroup>
 #include <QMainWindow>
 #include <QMenu>
 #include <QPushButton>
-#include <QToolButton>
 
 namespace ringside {
 
 namespace {
 
-constexpr int scalingEpochs = 3, maxScalingWorkers = 32;
+constexpr int scalingEpochs = 3;
 
 } // namespace
 
@@ -36,8 +35,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     , m_charts(charts)
     , m_action(bench.menus.run->addAction(
           {}, this, [this] { m_queue.running() ? m_queue.clear() : start(); }))
-    , m_fewer(makeStepButton(-1, tr("Decrease the maximum worker count")))
-    , m_more(makeStepButton(1, tr("Increase the maximum worker count")))
+    , m_range(makeRangeMenu())
     , m_queue(bench.paths.coordinator, bench.paths.runs) {
     m_action->setObjectName(QStringLiteral("scalingRuns"));
     m_action->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_F5));
@@ -51,14 +49,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     connect(button, &QPushButton::clicked, m_action, &QAction::trigger);
     connect(m_action, &QAction::changed, button,
         [this, button] { button->setText(m_action->iconText()); });
-    auto* control = new QWidget;
-    auto* row = new QHBoxLayout(control);
-    row->setContentsMargins({});
-    row->addWidget(button);
-    row->setSpacing(0);
-    row->addWidget(m_fewer);
-    row->addWidget(m_more);
-    charts->setEpochTimeControl(control);
+    charts->setEpochTimeControl(button, m_range);
     m_queue.setGate([&bench, calibration](const Scenario& next) {
         return kindOfProcesses(next) != RunKind::Measured // which needs the cores for itself
             || (bench.session.state() == SessionState::Idle && !calibration->ensure());
@@ -72,19 +63,19 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     showState();
 }
 
-QToolButton* ScalingRuns::makeStepButton(int step, const QString& name) {
-    auto* button = new QToolButton;
-    button->setObjectName(QStringLiteral("choice"));
-    button->setText(step < 0 ? QStringLiteral("−") : QStringLiteral("+"));
-    button->setToolTip(name);
-    button->setAccessibleName(name);
-    button->setAutoRepeat(true);
-    button->setStyleSheet(QStringLiteral("padding: 1px 0px;"));
-    connect(button, &QToolButton::clicked, this, [this, step] {
-        m_maxWorkers += step;
-        showState();
-    });
-    return button;
+QMenu* ScalingRuns::makeRangeMenu() {
+    auto* menu = new QMenu(tr("Run up to"), m_charts);
+    auto* group = new QActionGroup(menu);
+    for (const int workers : {2, 3, 4, 5, 6, 7, 8, 12, 16, 24, 32}) {
+        QAction* action
+            = group->addAction(menu->addAction(workersText(workers), this, [this, workers] {
+                  m_maxWorkers = workers;
+                  showState();
+              }));
+        action->setCheckable(true);
+        action->setChecked(workers == m_maxWorkers);
+    }
+    return menu;
 }
 
 void ScalingRuns::start() {
@@ -131,8 +122,7 @@ void ScalingRuns::showState() {
     const std::vector<RunSetRow>& rows = m_queue.rows();
     const auto next = std::ranges::find_if(rows, &RunSetRow::isPending);
     const bool idle = next == rows.end();
-    m_fewer->setEnabled(idle && m_maxWorkers > 2);
-    m_more->setEnabled(idle && m_maxWorkers < maxScalingWorkers);
+    m_range->setEnabled(idle);
     m_action->setText(idle ? tr("Run &1 to %1 workers").arg(m_maxWorkers)
                            : tr("Stop (%1 of %2 done)").arg(next - rows.begin()).arg(rows.size()));
     if (idle || next->state == RunState::Running)

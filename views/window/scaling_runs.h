@@ -5,7 +5,7 @@
 #include "views/window/workbench.h"
 
 class QAction;
-class QToolButton;
+class QMenu;
 
 namespace ringside {
 
@@ -25,7 +25,7 @@ signals:
     void runKept();
 
 private:
-    QToolButton* makeStepButton(int step, const QString& name);
+    QMenu* makeRangeMenu();
     void start();
     void onRunEnded(const RunSetRow& row);
     void showState();
@@ -35,8 +35,7 @@ private:
     ChartColumn* m_charts;
     QAction* m_action;
     int m_maxWorkers = 8;
-    QToolButton* m_fewer;
-    QToolButton* m_more;
+    QMenu* m_range;
     RunQueue m_queue;
     Scenario m_base;
     std::vector<ArchitectureKind> m_kinds;

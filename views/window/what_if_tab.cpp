@@ -50,7 +50,7 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     connect(&bench.session, &Session::scenarioChanged, this, &WhatIfTab::updatePage);
     connect(&bench.session, &Session::runFinished, this, &WhatIfTab::updatePage,
         Qt::QueuedConnection); // after the run has been added to the measurements
-    bench.menus.view->addAction(tr("What would &help most"), this, &WhatIfTab::showExplore)
+    bench.menus.unlisted->addAction(tr("What would help most"), this, &WhatIfTab::showExplore)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_X);
 }
 
@@ -58,10 +58,9 @@ ExploreWindow* WhatIfTab::createExplorer() {
     auto* page
         = new ExploreWindow(m_bench.measurements, m_bench.paths.coordinator, m_bench.paths.runs);
     m_bench.appearance.dress(page);
-    connect(page, &ExploreWindow::adopted, this, [this](const Scenario& explored, bool run) {
+    connect(page, &ExploreWindow::adopted, this, [this](const Scenario& explored) {
         m_bench.setup.replace(explored, tr("Scenario from What if"));
-        if (run)
-            m_bench.session.start();
+        m_bench.session.start();
         m_bench.tabs->select(Tab::Run);
     });
     connect(page, &ExploreWindow::animationWanted, this, &WhatIfTab::animate);

@@ -48,7 +48,8 @@ struct Workbench {
     RunNavigator* const navigator;
     WindowNotice* const notice;
     struct {
-        QMenu *file, *edit, *run, *cluster, *view, *lessons, *help;
+        QMenu *file, *edit, *run, *view, *lessons, *help;
+        QMenu* unlisted; ///< commands with a visible control: only their keys and the palette
     } menus;
 };
 

@@ -34,6 +34,10 @@ class VariantsTest : public QObject {
         scenario.training.epochs = 1;
         return withSettings(scenario, settings);
     }
+    void addStraggler() const {
+        m_page->setCurrent(ScenarioRequest(
+            shortScenario({R"(cluster.stragglers=[{"kind":"fixed","worker":3,"factor":4}])"})));
+    }
     QStringList names() const {
         QStringList all;
         for (const Comparison::Entry& entry : m_page->comparison().entries())
@@ -135,6 +139,7 @@ private slots:
     }
 
     void ringWaitsWhileEagerComputes() {
+        addStraggler();
         QVERIFY(runToEnd());
         QCOMPARE(QDir(m_folder->filePath("runs")).entryList({"*.ringside"}).size(), 2);
         auto* clock = m_page->findChild<RaceClock*>();
@@ -165,6 +170,7 @@ private slots:
     }
 
     void aThirdVariantRunsAlone() {
+        addStraggler();
         simulate();
         QVERIFY(runToEnd());
         std::vector<Variant> variants = m_page->comparison().settings().variants;

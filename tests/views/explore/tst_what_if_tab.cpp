@@ -237,8 +237,11 @@ private slots:
         const Layout best = *layouts->selected();
         QVERIFY(best.peakBytes() <= 150e3 && best.grid.replicas < 4);
         const Scenario before = m_window.session().scenario();
-        emit page()->findChild<ExploreFooter*>()->adopted(false);
+        emit page()->findChild<ExploreFooter*>()->adopted();
         QCOMPARE(gridOf(m_window.session().scenario()), best.grid);
+        m_window.session().stop();
+        QTRY_VERIFY_WITH_TIMEOUT(m_window.session().state() == SessionState::Idle, 60'000);
+        m_window.tabs().select(Tab::WhatIf);
         m_window.session().setScenario(before);
     }
 

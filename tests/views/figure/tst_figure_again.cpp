@@ -206,8 +206,8 @@ private slots:
         };
         const QRectF top = legendOf(falling), plot = chart.plotArea(), bottom = legendOf(rising);
         QVERIFY(plot.contains(top) && plot.contains(bottom));
-        QVERIFY(top.left() > plot.center().x() && top.bottom() < plot.center().y());
-        QVERIFY(bottom.left() > plot.center().x() && bottom.top() > plot.center().y());
+        QVERIFY(top.center().x() > plot.center().x() && top.bottom() < plot.center().y());
+        QVERIFY(bottom.center().x() > plot.center().x() && bottom.top() > plot.center().y());
         const QRectF outside = legendOf(full);
         QCOMPARE(chart.placedLegend().size(), std::size_t(4));
         QVERIFY(outside.bottom() < chart.plotArea().top());

@@ -190,8 +190,13 @@ private slots:
         QCOMPARE(now(), QStringLiteral("#round=1&t=0"));
         m_browser->press(QStringLiteral("ArrowRight"), 39);
         QVERIFY(now().startsWith(QStringLiteral("#round=1&t=")) && !now().endsWith("t=0"));
+        const QString firstStop = now();
+        m_browser->press(QStringLiteral("ArrowRight"), 39);
+        const QString secondStop = now();
         m_browser->press(QStringLiteral("ArrowLeft"), 37);
-        QCOMPARE(now(), QStringLiteral("#round=1&t=0"));
+        QCOMPARE(now(), firstStop);
+        m_browser->press(QStringLiteral("PageDown"), 34);
+        QTRY_COMPARE(now(), secondStop);
         constexpr int shift = 8;
         m_browser->press(QStringLiteral("ArrowRight"), 39, shift);
         QCOMPARE(now(), QStringLiteral("#round=2&t=0"));

@@ -61,7 +61,7 @@ private slots:
             if (!clock.holdAt(s))
                 QVERIFY(std::abs(clock.screenAt(before) - s) < 1e-6);
         }
-        for (const Time t : clock.instants())
+        for (const Time t : stopsOf(slice))
             QVERIFY(microseconds(clock.at(clock.screenAt(t)), t) < 1e-5);
     }
 
@@ -290,18 +290,17 @@ private slots:
         QVERIFY(player.clock().duration() > 5 * before);
     }
 
-    void stepsStopAtEveryMessage() {
+    void stepsReachEveryStop() {
         LensPlayer player;
         player.setShown(false);
         player.setScenario(syntheticScenario(ArchitectureKind::Ring, 4));
         player.setNewest(ringRound({0.020, 0.020, 0.020, 0.020}));
-        std::vector<Time> seen{player.moment()};
-        for (std::size_t i = 1; i < player.clock().instants().size(); ++i) {
+        std::vector<Time> seen;
+        for (std::size_t i = 0; i < player.stops().size(); ++i) {
             player.step(1);
-            QVERIFY(player.moment() > seen.back());
             seen.push_back(player.moment());
         }
-        QCOMPARE(seen, player.clock().instants());
+        QCOMPARE(seen, player.stops());
         player.step(1);
         QCOMPARE(player.moment(), seen.back());
         player.step(-1);
@@ -314,14 +313,14 @@ private slots:
         player.setScenario(syntheticScenario(ArchitectureKind::Ring, 4));
         player.setNewest(ringRound({0.020, 0.020, 0.020, 0.020}));
         player.setReducedMotion(true);
-        QCOMPARE(player.badge(), QStringLiteral("frame 1 of 7"));
+        QCOMPARE(player.badge(), QStringLiteral("frame 1 of 8"));
         const Time first = player.moment();
         player.advance(0.5);
         QCOMPARE(player.moment(), first);
         player.advance(1);
         QVERIFY(player.moment() > first);
-        QCOMPARE(player.badge(), QStringLiteral("frame 2 of 7"));
-        QCOMPARE(player.place(), QStringLiteral("ring hop 2 of 6 \u00b7 step 813"));
+        QCOMPARE(player.badge(), QStringLiteral("frame 2 of 8"));
+        QCOMPARE(player.place(), QStringLiteral("ring hop 1 of 6 \u00b7 step 813"));
     }
 
     void timerRunsOnlyWhenSomethingIsSeen() {
@@ -387,3 +386,4 @@ private slots:
 
 QTEST_MAIN(TestLens)
 #include "tst_lens.moc"
+#include "views/portable/moment/stops.h"

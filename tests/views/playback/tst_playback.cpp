@@ -89,12 +89,11 @@ private slots:
         QTest::addColumn<int>("kind");
         QTest::addColumn<int>("stride");
         QTest::addColumn<double>("speed");
-        QTest::newRow("ring, messages")
-            << int(ArchitectureKind::Ring) << int(Stride::Message) << 1.0;
+        QTest::newRow("ring, messages") << int(ArchitectureKind::Ring) << int(Stride::Stop) << 1.0;
         QTest::newRow("ring, messages, slow")
-            << int(ArchitectureKind::Ring) << int(Stride::Message) << 0.05;
-        QTest::newRow("ps, messages") << int(ArchitectureKind::Ps) << int(Stride::Message) << 1.0;
-        QTest::newRow("p2p, messages") << int(ArchitectureKind::P2p) << int(Stride::Message) << 1.0;
+            << int(ArchitectureKind::Ring) << int(Stride::Stop) << 0.05;
+        QTest::newRow("ps, messages") << int(ArchitectureKind::Ps) << int(Stride::Stop) << 1.0;
+        QTest::newRow("p2p, messages") << int(ArchitectureKind::P2p) << int(Stride::Stop) << 1.0;
         QTest::newRow("ring, mini-batches")
             << int(ArchitectureKind::Ring) << int(Stride::MiniBatch) << 1.0;
         QTest::newRow("ps, rounds") << int(ArchitectureKind::Ps) << int(Stride::Round) << 1.0;
@@ -171,7 +170,7 @@ private slots:
             bench.player.setSpeed(speed);
             bench.navigator.goToBegin();
             for (int i = 0; i < 30; ++i)
-                bench.navigator.step(Stride::Message, 1);
+                bench.navigator.step(Stride::Stop, 1);
             reached.push_back(bench.player.moment());
         }
         QCOMPARE(reached[0], reached[1]);
@@ -316,9 +315,10 @@ private slots:
         QTest::keyClick(&bench.stage, Qt::Key_Right, Qt::ShiftModifier);
         QCOMPARE(bench.player.slice().round.step, Step(6));
         QTest::keyClick(&bench.stage, Qt::Key_Right);
-        QCOMPARE(bench.player.moment(), bench.player.clock().instants().at(1));
+        QCOMPARE(bench.player.moment(), bench.player.stops().front());
+        QTest::keyClick(&bench.stage, Qt::Key_Right);
         QTest::keyClick(&bench.stage, Qt::Key_Left);
-        QCOMPARE(bench.player.moment(), bench.player.clock().begin());
+        QCOMPARE(bench.player.moment(), bench.player.stops().front());
         QTest::keyClick(&bench.stage, Qt::Key_F);
         QCOMPARE(bench.player.mode(), LensMode::Freeze);
         QTest::keyClick(&bench.stage, Qt::Key_1);

@@ -318,8 +318,8 @@ private slots:
         TimelineBench bench(scenario);
         bench.add(simulated(scenario));
         const auto buttons = bench.view.findChildren<QToolButton*>();
-        QCOMPARE(buttons.size(), 2);
-        buttons.at(1)->click();
+        QCOMPARE(buttons.size(), 1);
+        buttons.at(0)->click();
         QCOMPARE(bench.view.unit(), TimelineUnit::Rounds);
         QVERIFY(std::abs(bench.view.range().span() - 3) < 1e-6);
         const auto& rounds = bench.store.rounds();

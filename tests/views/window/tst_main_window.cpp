@@ -175,6 +175,7 @@ private slots:
         auto window = makeWindow();
         window->resize(1280, 720);
         window->show();
+        QVERIFY(QTest::qWaitForWindowActive(window.get()));
         const auto positions = [&] {
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
             QList<QPoint> points;

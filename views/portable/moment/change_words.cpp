@@ -218,7 +218,14 @@ QString changedText(std::span<const ChangeEvent> changes, int workers) {
     if (changes.empty())
         return {};
     const ChangeEvent& first = *std::ranges::min_element(changes, {}, &ChangeEvent::at);
-    return changedText(first.at, changeWords(first, workers), std::ssize(changes));
+    const auto isSequel = [&](const ChangeEvent& change) { // of a kill, which is counted already
+        return change.action == ChangeAction::Depart
+            && std::ranges::any_of(changes, [&](const ChangeEvent& kill) {
+                   return kill.action == ChangeAction::Kill && kill.node == change.node;
+               });
+    };
+    return changedText(first.at, changeWords(first, workers),
+        std::ssize(changes) - std::ranges::count_if(changes, isSequel));
 }
 
 } // namespace ringside

@@ -27,6 +27,7 @@ public:
     StageFrame annotatedLive(StageFrame frame) const;
 
     const std::vector<MachineRow>& machines() const { return m_machines; }
+    const std::vector<ChangeEvent>& changes() const { return m_changes; }
     const SendBuffers& buffers() const { return m_buffers; }
     const ComputeHistory& computes() const { return m_computes; }
 

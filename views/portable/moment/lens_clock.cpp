@@ -234,25 +234,6 @@ LensClock::LensClock(const RoundSlice& slice, const LensSettings& settings)
             append(stretch.to, stretch.to, settings.holdSeconds);
     }
     append(m_end, m_end, settings.holdSeconds);
-
-    for (const MessageEvent& message : slice.messages) {
-        m_instants.push_back(std::clamp(message.start, m_begin, m_end));
-        m_instants.push_back(std::clamp(message.delivered, m_begin, m_end));
-    }
-    m_instants.push_back(m_begin);
-    m_instants.push_back(m_end);
-    sortUnique(m_instants);
-
-    std::vector<Time> middles;
-    for (const MessageEvent& message : slice.messages)
-        middles.push_back({message.start.ps + (message.delivered.ps - message.start.ps) / 2});
-    sortUnique(middles);
-    for (const Time t : middles)
-        if (t >= m_begin && t < m_end
-            && (m_stills.empty()
-                || screenAt(t) - screenAt(m_stills.back()) > settings.messageSeconds))
-            m_stills.push_back(t);
-    m_stills.push_back(m_end);
 }
 
 void LensClock::append(Time from, Time to, double seconds) {

@@ -49,10 +49,6 @@ public:
     bool holdAt(double screenSeconds) const { return speedAt(screenSeconds) == 0; }
     std::optional<Fold> foldAt(double screenSeconds) const;
     const std::vector<Fold>& folds() const { return m_folds; }
-    /// Starts and deliveries of messages, sorted, each once: where a step by message stops.
-    const std::vector<Time>& instants() const { return m_instants; }
-    /// Instants at which a still picture says most (messages half way), for reduced motion.
-    const std::vector<Time>& stills() const { return m_stills; }
 
 private:
     struct Piece {
@@ -65,8 +61,6 @@ private:
     Time m_begin, m_end;
     std::vector<Piece> m_pieces;
     std::vector<Fold> m_folds;
-    std::vector<Time> m_instants;
-    std::vector<Time> m_stills;
 };
 
 /// Seconds on screen for a step of a split model, before short messages slow it down. Its passes

@@ -218,6 +218,10 @@ LaneDiagram scheduleDiagram(const Scenario& scenario, const RoundSlice& slice) {
         diagram.remark = grid.virtualStages == 2
             ? StepDiagramText::tr("underlined: second virtual stage")
             : StepDiagramText::tr("underlined: every second virtual stage");
+    else if (grid.stages > 1
+        && measuredBubble(grid, slice) > theory::idealBubbleFraction(grid) + 0.02)
+        diagram.remark
+            = StepDiagramText::tr("the formula assumes equal stages and instant transfers");
     return diagram;
 }
 

@@ -93,7 +93,10 @@ Json gridData(const StageLayout& layout, const QPointF& origin) {
             Json::array({boxOf(group.box, origin), group.name.toStdString(), tenth(group.indent)}));
     for (const QLineF& connector : layout.grid.connectors)
         connectors.push_back(lineData(connector, origin));
-    return {{"titles", titles}, {"groups", groups}, {"connectors", connectors},
+    Json labels = Json::array();
+    for (const GridPlaces::Label& label : layout.grid.labels)
+        labels.push_back(Json::array({boxOf(label.box, origin), label.text.toStdString()}));
+    return {{"titles", titles}, {"groups", groups}, {"labels", labels}, {"connectors", connectors},
         {"dense", layout.grid.dense}};
 }
 
@@ -155,6 +158,7 @@ Json layoutData(const PageRun& run, const QSizeF& size) {
         {"disc", tenth(layout.discRadius)}, {"phases", boxOf(layout.phases, origin)},
         {"grid", gridData(layout, origin)}, {"trunks", trunks},
         {"inset", insetData(layout, scenario, origin)}, {"labels", layout.labelsMessages},
+        {"mesh", layout.topology == Topology::Mesh},
         {"key", keyData(stageKey(scenario, layout.cards.front().style))}};
 }
 

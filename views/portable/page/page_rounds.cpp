@@ -5,6 +5,7 @@
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/stops.h"
 #include "views/portable/page/page_diagrams.h"
 #include "views/portable/stage/stage_captions.h"
 #include "views/portable/words/number_text.h"
@@ -185,8 +186,10 @@ std::string PageRounds::encode(std::size_t index) {
     row.insert(row.end(),
         {updates, m_words.of(contributions(round.slice.round.step)), phases(round),
             stragglers(round), pageDiagrams(m_run.scenario(), round.slice)});
-    if (const double seconds = scheduleSeconds(round.slice); seconds > 0)
-        row.push_back(seconds);
+    std::vector<std::int64_t> stops;
+    for (const Time stop : stopsOf(round.slice))
+        stops.push_back(units(stop - begin));
+    row.insert(row.end(), {scheduleSeconds(round.slice), gaps(stops)});
     return jsonText(row);
 }
 

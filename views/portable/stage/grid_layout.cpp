@@ -208,6 +208,58 @@ void placeGroups(StageLayout& layout, const Scenario& scenario, const Arrangemen
     }
 }
 
+constexpr double gridLabelHeight = 14, gridLabelDigit = 6.5, stageWordWidth = 44;
+
+/// Dots have no titles, so the columns get them: a line for replicas, and one for stages.
+void placeColumnLabels(StageLayout& layout, const ParallelGrid& grid, const Arrangement& cells) {
+    const double k = layout.frameScale, line = gridLabelHeight * k;
+    const double top = layout.cards.front().rect.top() - 4 * k - line;
+    double nextFree = -1e9;
+    const auto add = [&](const QRectF& box, const QString& text) {
+        const double half = gridLabelDigit * k * double(text.size()) / 2;
+        if (box.center().x() - half < nextFree)
+            return;
+        layout.grid.labels.push_back({box, text});
+        nextFree = box.center().x() + half + 4 * k;
+    };
+    struct Block {
+        QRectF box;
+        int first = 0, last = 0;
+    };
+    std::map<int, Block> blocks; // columns of replicas, by their leftmost cell
+    std::map<int, int> leftOfReplica;
+    std::map<int, Rank> topRow;
+    for (Rank rank = 0; rank < layout.workers; ++rank) {
+        int& left
+            = leftOfReplica.try_emplace(grid.positionOf(rank).replica, cells.columns).first->second;
+        left = std::min(left, cells.cell(rank).x());
+        if (cells.cell(rank).y() == 0)
+            topRow[cells.cell(rank).x()] = rank;
+    }
+    for (Rank rank = 0; rank < layout.workers; ++rank) {
+        const int replica = grid.positionOf(rank).replica;
+        Block& block
+            = blocks.try_emplace(leftOfReplica[replica], Block{{}, replica, replica}).first->second;
+        block = {block.box | layout.cards[std::size_t(rank)].rect, std::min(block.first, replica),
+            std::max(block.last, replica)};
+    }
+    for (const auto& [left, block] : blocks)
+        add({block.box.left(), grid.stages > 1 ? top - line : top, block.box.width(), line},
+            block.first == block.last
+                ? StageText::tr("Replica %1").arg(block.first)
+                : StageText::tr("Replicas %1–%2").arg(block.first).arg(block.last));
+    if (grid.stages == 1)
+        return;
+    nextFree = -1e9;
+    add({layout.cards.front().rect.left() - stageWordWidth * k, top, (stageWordWidth - 4) * k,
+            line},
+        StageText::tr("Stage"));
+    for (const auto& [column, rank] : topRow) {
+        const QRectF& card = layout.cards[std::size_t(rank)].rect;
+        add({card.left(), top, card.width(), line}, QString::number(grid.positionOf(rank).stage));
+    }
+}
+
 /// Gives each link a straight lane. A link that would cross other cards runs beside its column or
 /// row, on the side that makes the traffic circle clockwise.
 class LaneRouter {
@@ -275,6 +327,12 @@ bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale)
     const QRectF body = layout.body;
     const double badge = 8 * layout.frameScale; // a straggler's, and its outline
     layout.body.adjust(badge / 2, badge, -badge / 2, -badge / 2);
+    const ParallelGrid grid = gridOf(scenario);
+    const bool hasLabels
+        = std::size_t(layout.workers) > maxLinkedWorkers && grid.workers() > grid.replicas;
+    if (hasLabels)
+        layout.body.adjust(grid.stages > 1 ? stageWordWidth * layout.frameScale : 0,
+            (grid.stages > 1 ? 2 : 1) * gridLabelHeight * layout.frameScale, 0, 0);
     auto [cells, spacing] = bestFit(layout, arrangementsOf(scenario), maxScale);
     if (cells.extra == CardExtra::PipelineStage && spacing.style == CardStyle::Full)
         spacing.card.setHeight(spacing.card.height()
@@ -300,6 +358,8 @@ bool placeInGrid(StageLayout& layout, const Scenario& scenario, double maxScale)
     }
     layout.body = body;
     placeGroups(layout, scenario, cells, spacing);
+    if (hasLabels && layout.grid.dense)
+        placeColumnLabels(layout, grid, cells);
     const std::vector<Link> links = builtInLinksOf(scenario); // sorted
     LaneRouter router(layout, cells);
     for (const Link& link : links)

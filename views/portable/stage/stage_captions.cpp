@@ -74,7 +74,7 @@ QString trayHeading() {
 }
 
 QString memoryHeading() {
-    return StageText::tr("Memory without activations");
+    return StageText::tr("Model state and buffers");
 }
 
 QString waitedCaption() {

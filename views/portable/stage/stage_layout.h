@@ -51,7 +51,12 @@ struct GridPlaces {
         QString name; ///< "Replica 0" or "Rack 0"; empty where it has no room
         double indent = 0; ///< of the name, which keeps it clear of the lanes
     };
+    struct Label {
+        QRectF box; ///< the text is centred in it
+        QString text;
+    };
     std::vector<Group> groups;
+    std::vector<Label> labels; ///< above a dense grid: its replicas and stages
     std::map<Link, QLineF> lanes; ///< where the messages of each link travel
     std::vector<QLineF> connectors; ///< from the cards to the lanes that run past other cards
     bool dense = false; ///< so many workers that their links are not drawn

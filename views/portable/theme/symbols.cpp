@@ -221,6 +221,12 @@ Symbol messageSymbol(int count, int height, double width, const QString& label) 
     return tile;
 }
 
+Symbol indexSymbol(const QString& index) {
+    Symbol disc{{{Ink::Panel, {circlePolygon(0.5)}}, {Ink::Text, {circlePolygon(0.44)}}}, 1, index};
+    disc.labelInk = Ink::Panel;
+    return disc;
+}
+
 Symbol controlMessageSymbol() {
     return {{{Ink::Sending, {{{0, -0.5}, {0.55, 0.45}, {-0.55, 0.45}}}}}, 1.1};
 }

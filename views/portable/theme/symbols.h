@@ -86,6 +86,8 @@ Symbol contributionSymbol(Contribution, int staleness = 0);
 Symbol stackSymbol(int count, int height, double width = 1);
 /// A message. Where `count` is positive, it carries that stack.
 Symbol messageSymbol(int count, int height, double width = 1, const QString& label = {});
+/// A disc with the index of a chunk.
+Symbol indexSymbol(const QString& index);
 Symbol controlMessageSymbol();
 /// `share` of the full size, inside an outline of that size.
 Symbol compressedMessageSymbol(double share);

@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Slides, the timeline and the contribution matrix on the command line, and charts of very many workers."""
+
+import re
+import unittest
+
+from test_architectures import Case
+
+STRAGGLER = 'cluster.stragglers=[{"kind":"fixed","worker":3,"factor":2}]'
+
+
+class PanelExports(Case):
+    def test_slides_have_one_vector_page_per_stop(self):
+        self.cli("simulate first-run --set steps=4 --record ring.ringside")
+        self.cli("export ring.ringside --what animation --rounds 2..3 --timeline --to slides.pdf")
+        slides = (self.folder / "slides.pdf").read_bytes()
+        self.assertEqual(len(re.findall(rb"/Type /Page\b", slides)), 2 * 8)  # computing, six hops, the sum
+        self.assertNotIn(b"/Subtype /Image", slides)
+
+    def test_slides_of_two_runs_stop_for_both(self):
+        self.cli("simulate first-run --set steps=2 --record ring.ringside")
+        self.cli("simulate first-run --set steps=2 --set bandwidth=1Gbit/s --record fast.ringside")
+        self.cli("export ring.ringside fast.ringside --what animation --to slides.pdf")
+        pages = len(re.findall(rb"/Type /Page\b", (self.folder / "slides.pdf").read_bytes()))
+        self.assertEqual(pages, 1 + 2 * 7)  # both compute at the same time
+
+    def test_the_timeline_has_the_times_of_its_steps(self):
+        self.cli(f"simulate first-run --set steps=6 --set {STRAGGLER} --record ring.ringside")
+        caption = self.cli("export ring.ringside --what chart:timeline --rounds 2..3 --to t.svg").stdout
+        self.assertIn("steps 2 to 3", caption)
+        self.assertNotIn("<image", (self.folder / "t.svg").read_text())
+        self.cli("export ring.ringside --what chart:timeline --rounds 2..3 --to t.csv")
+        computing = [float(row["end_s"]) - float(row["start_s"]) for row in self.rows("t.csv")
+                     if row["node"] == "W3" and row["state"] == "compute" and row["step"] in ("2", "3")]
+        self.assertNear(sum(computing), 2 * 0.04, 1e-6)
+        self.assertIn("within 1..6", self.cli("export ring.ringside --what chart:timeline --rounds 5..7 --to t.svg",
+                                              2).stderr)
+        self.assertIn("from its run file", self.cli("export t.svg --to again.png", 3).stderr)
+
+    def test_the_matrix_has_the_contributions_of_its_rounds(self):
+        result = self.json(f"simulate first-run --architecture eager-solo --set steps=12 --set {STRAGGLER} "
+                           "--record solo.ringside")
+        self.cli("export solo.ringside --what chart:contributions --rounds 3..10 --to c.csv")
+        drawn = {(int(row["round"]) - 1, int(row["worker"][1:])): int(row["gradients"]) for row in self.rows("c.csv")}
+        self.assertEqual(len(drawn), 8 * 4)
+        recorded = {(one["round"], part["worker"]): len(part["ages"])
+                    for one in result["rounds"] for part in one["contributions"]}
+        self.assertEqual(drawn, {cell: recorded.get(cell, 0) for cell in drawn})
+
+    def test_a_chart_without_data_replaces_no_file(self):
+        self.cli("simulate first-run --set steps=2 --record ring.ringside")
+        (self.folder / "old.svg").write_text("earlier work")
+        for chart in ("quorums", "contributions"):
+            self.cli(f"export ring.ringside --what chart:{chart} --to old.svg", 2)
+            self.assertEqual((self.folder / "old.svg").read_text(), "earlier work")
+
+    def test_many_workers_are_grouped(self):
+        self.cli(f"simulate resnet-50 --architecture ps --set workers=320 --set steps=1 --set {STRAGGLER} "
+                 "--record big.ringside")
+        self.cli("export big.ringside --what chart:blame --to blame.csv")
+        self.assertEqual([next(iter(row.values())) for row in self.rows("blame.csv")][-2:], ["W310–W319", "S0"])
+        self.cli("export big.ringside --what chart:waiting --to waiting.csv")
+        self.assertEqual([next(iter(row.values())) for row in self.rows("waiting.csv")][:3], ["W0–W2", "W3", "W4–W9"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/figure/figure.h"
+
+class QFont;
+class QPainter;
+
+namespace ringside {
+
+struct Theme;
+
+/// The plot of a figure that a panel's own painter draws, such as the timeline. It owns its data.
+class FigurePicture {
+public:
+    virtual ~FigurePicture() = default;
+    virtual void paint(QPainter&, const QRectF& area, const Theme&, const QFont&) const = 0;
+    /// In pixels, for text that is 11 pixels high.
+    virtual double preferredHeight() const = 0;
+    virtual FigureTable table() const = 0;
+};
+
+} // namespace ringside

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/moment/round_slice.h"
+#include "views/timeline/timeline_painter.h"
+
+#include <span>
+
+namespace ringside {
+
+/// The timeline of consecutive steps, for figures and videos. It needs no widget.
+class TimelinePicture {
+public:
+    /// `slices` must not be empty.
+    TimelinePicture(const Scenario&, std::span<const RoundSlice> slices,
+        const std::vector<ChangeEvent>& changes);
+
+    const Lanes& lanes() const { return m_lanes; }
+    const TimelineAxis& axis() const { return m_axis; }
+    double preferredHeight() const;
+    /// Draws the steps with the indices `first` to `last`.
+    void paint(QPainter&, const QRectF& area, const Theme&, const QFont&, std::size_t first,
+        std::size_t last, std::optional<Time> playhead = {}) const;
+
+private:
+    Lanes m_lanes;
+    TimelineAxis m_axis;
+    std::vector<std::vector<MessageEvent>> m_messages; ///< by step, each once
+    std::vector<TimelineChange> m_changes;
+    std::vector<Absence> m_absences;
+};
+
+/// Faults and live changes in the timeline's words, by time.
+std::vector<TimelineChange> timelineChanges(const std::vector<ChangeEvent>&, int workers);
+
+} // namespace ringside
