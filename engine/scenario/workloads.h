@@ -23,6 +23,7 @@ struct Workload {
     std::string_view transformer; ///< id of the preset with the same model; empty if there is none
 };
 
+/// Those that also exist as a transformer come last.
 std::span<const Workload> workloads();
 /// Throws ScenarioError if there is none.
 const Workload& workloadNamed(std::string_view id);

@@ -106,7 +106,6 @@ ScalingPage& ExploreWindow::scalingPage() {
     connect(m_scaling, &ScalingPage::curvesChosen, this, &ExploreWindow::refresh);
     connect(m_scaling, &ScalingPage::selectionChanged, this, &ExploreWindow::showState);
     connect(m_scaling, &ScalingPage::workersChosen, m_controls, &ExploreControls::setWorkers);
-    connect(m_scaling, &ScalingPage::animationWanted, this, &ExploreWindow::animate);
     connect(m_scaling, &ScalingPage::sourcesWanted, this,
         [this] { emit manualWanted(QStringLiteral("guide/real-clusters.md")); });
     return *m_scaling;
@@ -130,8 +129,7 @@ LayoutsPage& ExploreWindow::layoutsPage() {
     connect(m_layouts, &LayoutsPage::changed, this, &ExploreWindow::showState);
     connect(
         m_layouts, &LayoutsPage::transformerWanted, m_controls, &ExploreControls::setTransformer);
-    connect(m_layouts, &LayoutsPage::animationWanted, this,
-        [this](const Setup& setup) { emit animationWanted(animatedScenario(setup)); });
+    connect(m_layouts, &LayoutsPage::runWanted, this, &ExploreWindow::adopt);
     return *m_layouts;
 }
 
@@ -144,13 +142,20 @@ Scenario ExploreWindow::chosen() {
     return !row || (own && row == &own->forecast) ? scenario() : row->input.scenario;
 }
 
+static bool isOnlySimulated(const Scenario& scenario) {
+    constexpr int maxTrainedWorkers = 32;
+    return isTimingStudy(scenario) || scenario.cluster.workers > maxTrainedWorkers;
+}
+
 void ExploreWindow::adopt() {
     const Scenario selected = chosen();
-    isTimingStudy(selected) ? animate(selected) : emit adopted(selected);
+    if (!isOnlySimulated(selected))
+        return emit adopted(selected);
+    const Layout* layout = shows(Page::Layouts) ? layoutsPage().selected() : nullptr;
+    layout ? emit animationWanted(animatedScenario(layout->setup)) : animate(selected);
 }
 
 void ExploreWindow::compare(const Scenario& variant) {
-    constexpr int maxTrainedWorkers = 32;
     std::vector<Scenario> pair{variant == scenario() ? m_initial : scenario(), variant};
     const Layout* rival = shows(Page::Layouts) ? layoutsPage().rival() : nullptr;
     if (rival && variant.model.transformer) { // the scenario may have another global batch
@@ -163,10 +168,7 @@ void ExploreWindow::compare(const Scenario& variant) {
     } else if (pair[0] == pair[1] && !m_advice->advice().rows.empty()) {
         pair[1] = m_advice->advice().rows.front().setup.scenario;
     }
-    const auto onlyTiming = [](const Scenario& one) {
-        return isTimingStudy(one) || one.cluster.workers > maxTrainedWorkers;
-    };
-    if (std::ranges::any_of(pair, onlyTiming))
+    if (std::ranges::any_of(pair, isOnlySimulated))
         for (Scenario& one : pair)
             one = animatedScenario({one, m_controls->setup().measuredSeconds});
     emit compareWanted(pair);

@@ -51,9 +51,7 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     , m_controls(new LayoutsControls)
     , m_table(new LayoutsTable)
     , m_offer(new QPushButton)
-    , m_export(new QPushButton(tr("Export")))
-    , m_animate(new QPushButton(tr("Animate"))) {
-    m_animate->setToolTip(tr("Simulates a few steps and shows them in the Run tab"));
+    , m_export(new QPushButton(tr("Export"))) {
     auto* figures = new QMenu(m_export);
     figures->addAction(tr("Memory figure …"), this, [this] { exportFigure(layoutMemoryFigure); });
     figures->addAction(tr("Step time figure …"), this, [this] { exportFigure(layoutTimeFigure); });
@@ -63,7 +61,6 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     auto* controls = new QHBoxLayout;
     controls->addWidget(m_controls, 1);
     controls->addWidget(m_export);
-    controls->addWidget(m_animate);
     auto* panel = new QFrame;
     panel->setObjectName(QStringLiteral("panel"));
     auto* inside = new QVBoxLayout(panel);
@@ -93,11 +90,7 @@ void LayoutsPage::connectParts() {
     });
     connect(&m_search, &LatestJob::changed, this, &LayoutsPage::showResult);
     connect(m_table, &LayoutsTable::selectionChanged, this, &LayoutsPage::showSelection);
-    connect(m_table, &LayoutsTable::activated, m_animate, &QPushButton::click);
-    connect(m_animate, &QPushButton::clicked, this, [this] {
-        if (const Layout* layout = selected())
-            emit animationWanted(layout->setup);
-    });
+    connect(m_table, &LayoutsTable::activated, this, &LayoutsPage::runWanted);
     connect(m_offer, &QPushButton::clicked, this, [this] {
         if (const TransformerPreset* preset = matchingTransformer(m_ranking.setup.scenario))
             emit transformerWanted(*preset);
@@ -188,7 +181,7 @@ void LayoutsPage::showResult() {
     m_offer->setText(
         preset ? tr("Use the transformer %1").arg(QString::fromUtf8(preset->name)) : QString());
     m_offer->setVisible(preset != nullptr);
-    for (QWidget* part : QWidgetList{m_controls, m_export, m_animate})
+    for (QWidget* part : QWidgetList{m_controls, m_export})
         part->setHidden(scenario.cluster.gradientBytes.has_value());
     m_table->setVisible(hasRows);
     m_table->setLayouts(m_ranking.report, m_rows, m_theme);
@@ -202,7 +195,6 @@ void LayoutsPage::showResult() {
 }
 
 void LayoutsPage::showSelection() {
-    m_animate->setEnabled(selected() != nullptr);
     m_export->setEnabled(selected() != nullptr);
     emit changed();
 }

@@ -47,7 +47,8 @@ public:
 signals:
     /// The selection or pending() has changed.
     void changed();
-    void animationWanted(const ringside::Setup& setup);
+    /// The selected row was activated.
+    void runWanted();
     void transformerWanted(const ringside::TransformerPreset& preset);
 
 protected:
@@ -72,7 +73,7 @@ private:
     QLabel* m_remark;
     LayoutsControls* m_controls;
     LayoutsTable* m_table;
-    QPushButton *m_offer, *m_export, *m_animate;
+    QPushButton *m_offer, *m_export;
 };
 
 } // namespace ringside

@@ -98,7 +98,6 @@ ScalingPage::ScalingPage(
     , m_answer(wrappedLabel({}, "value", this))
     , m_crossover(wrappedLabel({}, "secondary", this))
     , m_network(new QComboBox)
-    , m_animate(new QPushButton(tr("Animate")))
     , m_equationsButton(new QPushButton(tr("Equations")))
     , m_table(new ResultTableView(tr("Predictions at the selected worker count")))
     , m_equations(new MarkupView) {
@@ -111,8 +110,6 @@ ScalingPage::ScalingPage(
     auto* sources = new QPushButton(tr("Sources of the presets"));
     sources->setObjectName(QStringLiteral("link"));
     sources->setProperty(wideOnlyProperty, true);
-    m_animate->setToolTip(
-        tr("Simulates a few steps of the selected row and shows them in the Run tab"));
     m_equationsButton->setObjectName(QStringLiteral("toggle"));
     m_equationsButton->setCheckable(true);
     m_equations->setAccessibleName(tr("Equations"));
@@ -121,8 +118,7 @@ ScalingPage::ScalingPage(
     m_equations->hide();
 
     auto* controls = new QHBoxLayout;
-    for (QWidget* control :
-        QWidgetList{architectures, m_network, sources, m_animate, m_equationsButton})
+    for (QWidget* control : QWidgetList{architectures, m_network, sources, m_equationsButton})
         controls->addWidget(control);
     controls->insertStretch(3);
     auto* panel = new QFrame;
@@ -149,8 +145,6 @@ ScalingPage::ScalingPage(
     connect(m_equationsButton, &QPushButton::toggled, this, &ScalingPage::showBody);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &ScalingPage::showBody);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &ScalingPage::selectionChanged);
-    connect(m_animate, &QPushButton::clicked, this,
-        [this] { emit animationWanted(selected()->input.scenario); });
 }
 
 QWidget* ScalingPage::createChartRow(const std::function<ChartPanel*()>& createChart) {
@@ -304,7 +298,6 @@ void ScalingPage::showBody() {
     if (m_curves.empty())
         return;
     const bool equations = m_equationsButton->isChecked();
-    m_animate->setEnabled(selected() != nullptr);
     if (!m_charts[0]->isEnlarged() && !m_charts[1]->isEnlarged())
         m_charts[0]->parentWidget()->setHidden(equations);
     m_equations->setVisible(equations);

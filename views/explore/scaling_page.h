@@ -50,7 +50,6 @@ signals:
     void curvesChosen();
     void selectionChanged();
     void workersChosen(int workers);
-    void animationWanted(const ringside::Scenario& scenario);
     void sourcesWanted();
 
 private:
@@ -69,7 +68,7 @@ private:
     std::optional<ArchitectureKind> m_hovered, m_pinned;
     QLabel *m_answer, *m_crossover;
     QComboBox* m_network;
-    QPushButton *m_animate, *m_equationsButton;
+    QPushButton* m_equationsButton;
     ResultTableView* m_table;
     MarkupView* m_equations;
     std::array<ChartPanel*, 2> m_charts{};

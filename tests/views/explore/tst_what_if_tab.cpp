@@ -206,8 +206,8 @@ private slots:
         type("Workers", "16");
         const double step = row(scaling().curves().size() - 1).stepSeconds;
         scaling().findChild<ResultTableView*>()->setCurrentRow(int(scaling().curves().size()) - 1);
-        for (QPushButton* button : scaling().findChildren<QPushButton*>())
-            if (button->text() == "Animate")
+        for (QPushButton* button : page()->findChildren<QPushButton*>())
+            if (button->text() == "Run it")
                 button->click();
         const Session& session = m_window.session();
         QCOMPARE(m_window.tabs().current(), Tab::Run);

@@ -89,6 +89,13 @@ std::vector<Choice> presetChoices(
     return choices;
 }
 
+/// Those that are not listed as a transformer.
+std::span<const Workload> listedWorkloads() {
+    const auto all = workloads();
+    const auto isTransformer = [](const Workload& one) { return !one.transformer.empty(); };
+    return {all.begin(), std::ranges::find_if(all, isTransformer)};
+}
+
 /// The workloads, and a way back to a model that can be trained.
 std::vector<Choice> timingStudyModels() {
     std::vector<Choice> choices = workloadChoices();
@@ -113,7 +120,7 @@ std::vector<Choice> interconnectChoices() {
 }
 
 std::vector<Choice> workloadChoices() {
-    std::vector<Choice> choices = presetChoices(workloads(), withWorkload);
+    std::vector<Choice> choices = presetChoices(listedWorkloads(), withWorkload);
     for (const TransformerPreset& preset : transformerPresets())
         choices.push_back({QCoreApplication::translate("Choices", "Transformer: %1")
                                .arg(QString::fromUtf8(preset.name)),
@@ -125,10 +132,11 @@ std::vector<Choice> workloadChoices() {
 int workloadIndex(const Scenario& scenario) {
     if (const std::optional<TransformerSettings>& model = scenario.model.transformer) {
         const TransformerPreset* preset = transformerPresetOf(*model);
-        return preset ? int(std::ssize(workloads()) + (preset - transformerPresets().data())) : -1;
+        return preset ? int(std::ssize(listedWorkloads()) + (preset - transformerPresets().data()))
+                      : -1;
     }
     const Workload* workload = workloadOf(scenario);
-    return workload ? int(workload - workloads().data()) : -1;
+    return workload && workload->transformer.empty() ? int(workload - workloads().data()) : -1;
 }
 
 std::vector<Choice> gpuChoices() {
