@@ -2,7 +2,7 @@
 #include "app/ringside-cli/advice_notes.h"
 
 #include "engine/advice/planned_epoch.h"
-#include "engine/scenario/random_timing.h"
+#include "engine/scenario/cluster/random_timing.h"
 
 namespace ringside {
 

@@ -8,14 +8,14 @@
 #include "engine/advice/conclusion.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/random_timing.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/stragglers.h"
-#include "engine/scenario/transformer_memory.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 
 #include <algorithm>
 #include <cmath>

@@ -6,12 +6,12 @@
 #include "app/ringside-cli/transformer_output.h"
 #include "engine/catalog/architecture_words.h"
 #include "engine/compare/scenario_differences.h"
-#include "engine/scenario/adaptation_draft.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/nearest_name.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/typed_values.h"
+#include "engine/scenario/adaptation/adaptation_draft.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/typed_values.h"
+#include "engine/scenario/validation/split_validation.h"
 
 namespace ringside {
 

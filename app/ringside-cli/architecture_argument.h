@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 
 #include <optional>
 #include <string>

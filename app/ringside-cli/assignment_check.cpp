@@ -7,8 +7,8 @@
 #include "engine/assignment/torch_grader.h"
 #include "engine/base/shown_text.h"
 #include "engine/python/check_report.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/submissions/notebook.h"
 #include "engine/submissions/program_files.h"
 

@@ -10,7 +10,7 @@
 #include "engine/export/export_table.h"
 #include "engine/node/node.h"
 #include "engine/python/python_launcher.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 #include "engine/submissions/file_backup.h"
 #include "engine/submissions/notebook.h"
 #include "engine/submissions/program_choice.h"

@@ -2,14 +2,14 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/gpus.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/gpus.h"
+#include "engine/scenario/presets/transformer_presets.h"
+#include "engine/scenario/presets/workloads.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/transformer_memory.h"
-#include "engine/scenario/transformer_presets.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 
 #include <iostream>
 

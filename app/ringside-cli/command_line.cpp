@@ -7,7 +7,7 @@
 #include "engine/base/input_guard.h"
 #include "engine/base/temporary_path.h"
 #include "engine/import/import_files.h"
-#include "engine/scenario/nearest_name.h"
+#include "engine/scenario/schema/nearest_name.h"
 
 #include <algorithm>
 #include <array>

@@ -5,9 +5,9 @@
 #include "engine/catalog/catalog.h"
 #include "engine/compare/run_comparison.h"
 #include "engine/results/result.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/run_name.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <cmath>
 #include <iostream>

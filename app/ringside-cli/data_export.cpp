@@ -10,8 +10,8 @@
 #include "engine/fork/final_weights.h"
 #include "engine/record/record.h"
 #include "engine/results/data_check.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/sweep/sweep_table.h"
 
 #include <algorithm>

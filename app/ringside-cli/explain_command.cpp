@@ -6,10 +6,10 @@
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/catalog/catalog.h"
 #include "engine/explain/residuals.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/run_name.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <iostream>
 

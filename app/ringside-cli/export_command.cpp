@@ -11,8 +11,8 @@
 #include "engine/export/folder_redactor.h"
 #include "engine/record/record.h"
 #include "engine/record/run_file.h"
-#include "engine/scenario/data_path.h"
-#include "engine/scenario/nearest_name.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/nearest_name.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -3,14 +3,14 @@
 
 #include "engine/node/node.h"
 #include "engine/results/result.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include "app/ringside-cli/host_probes.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/export_file.h"
 #include "engine/explain/calibration.h"
 #include "engine/prediction/calibration_cache.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -8,10 +8,10 @@
 #include "engine/base/input_guard.h"
 #include "engine/import/import.h"
 #include "engine/import/import_files.h"
-#include "engine/scenario/allreduce_table.h"
-#include "engine/scenario/data_path.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <algorithm>
 #include <filesystem>

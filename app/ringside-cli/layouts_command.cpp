@@ -5,10 +5,10 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/advice/layouts.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/quantity_parser.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer.h"
 
 #include <cmath>
 #include <iostream>

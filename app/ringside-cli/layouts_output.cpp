@@ -3,11 +3,11 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/transformer_output.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer.h"
 
 #include <algorithm>
 #include <cmath>

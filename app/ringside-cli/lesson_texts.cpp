@@ -4,9 +4,9 @@
 #include "app/ringside-cli/messages.h"
 #include "engine/base/text_encoding.h"
 #include "engine/lesson/lesson_files.h"
-#include "engine/scenario/nearest_name.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 
 #include <array>
 #include <cmath>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/missing_stragglers.h"
 
-#include "engine/scenario/stragglers.h"
+#include "engine/scenario/cluster/stragglers.h"
 
 #include <algorithm>
 

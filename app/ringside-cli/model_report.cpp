@@ -5,8 +5,8 @@
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/run_estimate.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/trace/phases.h"
 
 #include <cmath>

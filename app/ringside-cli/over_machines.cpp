@@ -6,8 +6,8 @@
 #include "engine/hosts/join_code.h"
 #include "engine/hosts/machines.h"
 #include "engine/hosts/maths_build.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/simulated/played_speed.h"
 
 #include <algorithm>

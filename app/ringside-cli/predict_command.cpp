@@ -12,11 +12,11 @@
 #include "engine/data/dataset.h"
 #include "engine/explain/calibration.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/presets/workloads.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/transformer_validation.h"
+#include "engine/scenario/transformer/transformer_validation.h"
 #include "engine/scenario/whole_epoch.h"
-#include "engine/scenario/workloads.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/transformer_output.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 namespace ringside {
 

@@ -4,8 +4,8 @@
 #include "app/ringside-cli/messages.h"
 #include "engine/data/dataset.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/parallel_grid.h"
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 
 #include <algorithm>
 

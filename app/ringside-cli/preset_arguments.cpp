@@ -3,11 +3,11 @@
 
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/gpus.h"
-#include "engine/scenario/preset_lookup.h"
-#include "engine/scenario/transformer_presets.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/gpus.h"
+#include "engine/scenario/presets/preset_lookup.h"
+#include "engine/scenario/presets/transformer_presets.h"
+#include "engine/scenario/presets/workloads.h"
 
 #include <vector>
 

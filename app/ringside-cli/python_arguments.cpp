@@ -4,8 +4,8 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/results/code_hash.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
 
 namespace ringside {
 

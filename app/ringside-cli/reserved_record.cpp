@@ -3,7 +3,7 @@
 
 #include "engine/record/new_run_file.h"
 #include "engine/scenario/run_name.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <cctype>
 #include <ctime>

@@ -12,8 +12,8 @@
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/remark_text.h"
 

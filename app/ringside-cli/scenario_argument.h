@@ -6,7 +6,7 @@
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/record/run_file.h"
 #include "engine/scenario/scenario.h"
-#include "engine/scenario/unused_settings.h"
+#include "engine/scenario/validation/unused_settings.h"
 
 #include <optional>
 #include <string>

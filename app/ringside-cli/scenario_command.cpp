@@ -4,11 +4,11 @@
 #include "app/ringside-cli/scenario_argument.h"
 #include "engine/base/shown_text.h"
 #include "engine/results/code_hash.h"
-#include "engine/scenario/field_lookup.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/schema/field_lookup.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
 
 #include <unistd.h>
 

@@ -2,9 +2,9 @@
 #include "app/ringside-cli/script_summary.h"
 
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/script_trace.h"
 
 namespace ringside {
 

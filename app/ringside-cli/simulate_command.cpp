@@ -9,7 +9,7 @@
 #include "engine/base/shown_text.h"
 #include "engine/python/python_program.h"
 #include "engine/record/new_run_file.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 
 #include <iostream>
 #include <sstream>

@@ -3,8 +3,8 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/missing_stragglers.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/script_trace.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_model.h"
 

@@ -6,8 +6,8 @@
 #include "engine/data/majority_class.h"
 #include "engine/data/table_file.h"
 #include "engine/results/result.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <filesystem>
 #include <set>

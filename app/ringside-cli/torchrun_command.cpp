@@ -6,9 +6,9 @@
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/summary.h"
 #include "engine/record/new_run_file.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/quantity_parser.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/script/script_run.h"
 
 #include <iostream>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/transformer_output.h"
 
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/gpus.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/gpus.h"
+#include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/transformer_presets.h"
+#include "engine/scenario/transformer/transformer.h"
 
 #include <nlohmann/json.hpp>
 

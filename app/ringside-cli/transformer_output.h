@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/theory/transformer_step.h"
 
 #include <nlohmann/json_fwd.hpp>

@@ -7,11 +7,11 @@
 #include "engine/advice/normal_nodes.h"
 #include "engine/advice/planned_epoch.h"
 #include "engine/advice/what_if.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/nearest_name.h"
+#include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/random_timing.h"
-#include "engine/scenario/stragglers.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/nearest_name.h"
 
 #include <algorithm>
 #include <cmath>

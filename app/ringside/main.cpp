@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside/options.h"
 #include "engine/base/input_guard.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/stall_meter.h"
 #include "views/window/file_opener.h"

@@ -5,8 +5,8 @@
 #include "engine/advice/normal_nodes.h"
 #include "engine/advice/planned_epoch.h"
 #include "engine/base/side_by_side.h"
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/planned_changes.h"
-#include "engine/scenario/stragglers.h"
 #include "engine/simulated/epoch_time.h"
 
 #include <algorithm>

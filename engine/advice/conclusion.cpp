@@ -2,7 +2,7 @@
 #include "engine/advice/conclusion.h"
 
 #include "engine/base/side_by_side.h"
-#include "engine/scenario/random_timing.h"
+#include "engine/scenario/cluster/random_timing.h"
 
 #include <algorithm>
 #include <set>

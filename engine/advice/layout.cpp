@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/layout.h"
 
-#include "engine/scenario/settings.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/transformer/transformer.h"
 
 #include <algorithm>
 

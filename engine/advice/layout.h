@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/advice/remedies.h"
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/theory/transformer_step.h"
 
 namespace ringside {

@@ -2,9 +2,9 @@
 #include "engine/advice/normal_nodes.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/planned_changes.h"
-#include "engine/scenario/stragglers.h"
 
 #include <algorithm>
 #include <functional>

@@ -3,7 +3,7 @@
 
 #include "engine/advice/what_if.h"
 #include "engine/prediction/epoch_estimate.h"
-#include "engine/scenario/equal_work.h"
+#include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/trace/setting_changes.h"

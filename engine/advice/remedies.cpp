@@ -3,16 +3,16 @@
 
 #include "engine/advice/normal_nodes.h"
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/adaptation.h"
-#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/planned_changes.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/stragglers.h"
-#include "engine/scenario/transformer_memory.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/theory/order_statistics.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #include "engine/advice/transformer_layouts.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/validation/split_validation.h"
 
 #include <algorithm>
 #include <functional>

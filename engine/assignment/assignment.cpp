@@ -4,7 +4,7 @@
 #include "engine/assignment/assignment_folder.h"
 #include "engine/assignment/comm_limits.h"
 #include "engine/python/check_report.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <algorithm>
 #include <cctype>

@@ -7,8 +7,8 @@
 #include "engine/base/text_encoding.h"
 #include "engine/python/allreduce_check.h"
 #include "engine/python/step_check.h"
-#include "engine/scenario/nearest_name.h"
-#include "engine/scenario/object_reader.h"
+#include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/schema/object_reader.h"
 
 #include <algorithm>
 #include <filesystem>

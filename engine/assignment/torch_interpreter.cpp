@@ -5,7 +5,7 @@
 #include "engine/node/node.h"
 #include "engine/python/interpreters.h"
 #include "engine/python/rank_process.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/script/script_package.h"
 
 #include <fcntl.h>

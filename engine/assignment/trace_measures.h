@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 
 namespace ringside::python {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/architecture_words.h"
 
-#include "engine/scenario/field_lookup.h"
+#include "engine/scenario/schema/field_lookup.h"
 
 namespace ringside {
 

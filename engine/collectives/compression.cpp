@@ -2,7 +2,7 @@
 #include "engine/collectives/compression.h"
 
 #include "engine/collectives/vector.h"
-#include "engine/scenario/compressed_size.h"
+#include "engine/scenario/cluster/compressed_size.h"
 
 #include <algorithm>
 #include <array>

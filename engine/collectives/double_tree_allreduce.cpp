@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/allreduce.h"
-#include "engine/scenario/double_tree.h"
+#include "engine/scenario/cluster/double_tree.h"
 
 namespace ringside {
 

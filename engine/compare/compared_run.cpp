@@ -3,7 +3,7 @@
 
 #include "engine/record/round_reader.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/parallel_grid.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 
 #include "engine/results/data_check.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/equal_work.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/adaptation/equal_work.h"
+#include "engine/scenario/code/script_trace.h"
 
 #include <algorithm>
 #include <array>

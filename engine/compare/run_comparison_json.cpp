@@ -2,7 +2,7 @@
 // A comparison as JSON, and its words.
 #include "engine/compare/run_comparison.h"
 #include "engine/record/deprecated_names.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <array>
 

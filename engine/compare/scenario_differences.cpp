@@ -3,13 +3,13 @@
 
 #include "engine/base/shown_text.h"
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/fields.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/presets/workloads.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/settings.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/schema/fields.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/settings.h"
 
 #include <algorithm>
 #include <cctype>

@@ -3,9 +3,9 @@
 
 #include "engine/base/text_encoding.h"
 #include "engine/data/table_file.h"
-#include "engine/scenario/field_lookup.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/field_lookup.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/table/arff_converter.h"
 #include "engine/table/table_format.h"
 

@@ -5,10 +5,10 @@
 #include "engine/base/usable_cores.h"
 #include "engine/record/overview_reader.h"
 #include "engine/record/run_file.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/network_as_measured.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/cluster/network_as_measured.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
 
 #include <cstdio>
 #include <filesystem>

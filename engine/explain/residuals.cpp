@@ -5,7 +5,7 @@
 #include "engine/prediction/run_estimate.h"
 #include "engine/record/throughput.h"
 #include "engine/results/phase_analysis.h"
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
 #include "engine/sim/simulation.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/explain/residuals.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/words.h"
 
 namespace ringside {
 

@@ -4,8 +4,8 @@
 #include "engine/data/table_file.h"
 #include "engine/export/safetensors.h"
 #include "engine/results/data_check.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <cmath>
 #include <numeric>

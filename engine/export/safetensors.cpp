@@ -2,7 +2,7 @@
 #include "engine/export/safetensors.h"
 
 #include "engine/base/export_file.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <bit>
 

@@ -6,7 +6,7 @@
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
 #include "engine/scenario/planned_changes.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/strategies/optimizer.h"
 #include "engine/trace/setting_changes.h"
 

@@ -4,7 +4,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/record/sql.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 #include "engine/strategies/training_start.h"
 
 #include <sqlite3.h>

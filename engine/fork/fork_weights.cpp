@@ -7,7 +7,7 @@
 #include "engine/results/run_journal.h"
 #include "engine/results/snapshot_book.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/model_partition.h"
+#include "engine/scenario/partition/model_partition.h"
 #include "engine/sim/simulation.h"
 
 #include <limits>

@@ -16,7 +16,7 @@
 #include "engine/run/supervisor.h"
 
 #include "engine/hosts/addresses.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include <poll.h>
 
 #include <algorithm>

@@ -8,7 +8,7 @@
 #include "engine/results/host.h"
 
 #include "engine/base/usable_cores.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include <gnu/libc-version.h>
 #include <unistd.h>
 

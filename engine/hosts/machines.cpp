@@ -10,7 +10,7 @@
 #include "engine/process/run_directory.h"
 #include "engine/process/socket.h"
 #include "engine/run/supervisor.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <chrono>
 #include <iterator>

@@ -2,7 +2,7 @@
 #include "engine/hosts/node_exit.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 
 #include "engine/base/error.h"
 #include "engine/process/network_address.h"
-#include "engine/scenario/json_text.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 

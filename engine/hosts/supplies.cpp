@@ -6,7 +6,7 @@
 #include "engine/process/run_directory.h"
 
 #include "engine/base/text_encoding.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include <QCryptographicHash>
 #include <QDir>
 #include <QStandardPaths>

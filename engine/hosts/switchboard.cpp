@@ -5,8 +5,8 @@
 #include "engine/hosts/node_exit.h"
 #include "engine/process/process_clock.h"
 #include "engine/process/socket.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/placement.h"
+#include "engine/scenario/cluster/placement.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <utility>
 

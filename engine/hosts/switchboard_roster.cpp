@@ -5,7 +5,7 @@
 
 #include "engine/process/control_message.h"
 #include "engine/process/process_clock.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 

@@ -10,10 +10,10 @@
 #include "engine/import/job_model.h"
 #include "engine/import/link_fit.h"
 #include "engine/node/node.h"
+#include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/transformer_presets.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>

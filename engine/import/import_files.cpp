@@ -6,9 +6,9 @@
 #include "engine/import/benchmark_json.h"
 #include "engine/import/benchmark_reader.h"
 #include "engine/import/chunk_reader.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/model_config.h"
-#include "engine/scenario/relaxed_json.h"
+#include "engine/scenario/presets/model_config.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 #include <cstring>

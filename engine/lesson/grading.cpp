@@ -7,8 +7,8 @@
 #include "engine/base/side_by_side.h"
 #include "engine/base/text_encoding.h"
 #include "engine/lesson/typed_answer.h"
-#include "engine/scenario/object_reader.h"
-#include "engine/scenario/synonyms.h"
+#include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/schema/synonyms.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,8 +4,8 @@
 #include "engine/base/error.h"
 #include "engine/base/text_encoding.h"
 #include "engine/lesson/lesson_blocks.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/relaxed_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/side_by_side.h"
 #include "engine/lesson/answers.h"
-#include "engine/scenario/object_reader.h"
+#include "engine/scenario/schema/object_reader.h"
 
 #include <algorithm>
 #include <array>

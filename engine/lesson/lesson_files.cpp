@@ -4,10 +4,10 @@
 #include "engine/base/error.h"
 #include "engine/base/file_text.h"
 #include "engine/base/text_encoding.h"
-#include "engine/scenario/data_path.h"
-#include "engine/scenario/field_lookup.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/typed_values.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/field_lookup.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/typed_values.h"
 
 #include <algorithm>
 #include <filesystem>

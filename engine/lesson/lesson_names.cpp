@@ -2,9 +2,9 @@
 #include "engine/lesson/lesson_runs.h"
 #include "engine/lesson/question_reader.h"
 #include "engine/lesson/run_facts.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/nearest_name.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <algorithm>
 #include <charconv>

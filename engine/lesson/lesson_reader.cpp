@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/lesson_runs.h"
 #include "engine/lesson/question_reader.h"
-#include "engine/scenario/quantity_parser.h"
-#include "engine/scenario/synonyms.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/synonyms.h"
 
 #include <QCryptographicHash>
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/lesson_runs.h"
 
-#include "engine/scenario/field_lookup.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/nearest_name.h"
-#include "engine/scenario/object_reader.h"
-#include "engine/scenario/quantity_parser.h"
-#include "engine/scenario/relaxed_json.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/field_lookup.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/relaxed_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QCryptographicHash>
 

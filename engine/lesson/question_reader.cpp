@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/question_reader.h"
-#include "engine/scenario/quantity_parser.h"
+#include "engine/scenario/schema/quantity_parser.h"
 
 #include <algorithm>
 #include <cctype>

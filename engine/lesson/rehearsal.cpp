@@ -2,7 +2,7 @@
 #include "engine/lesson/rehearsal.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/nearest_name.h"
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/theory/model.h"
 #include "engine/theory/scaling_baseline.h"
 #include "engine/theory/transformer_step.h"

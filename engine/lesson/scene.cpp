@@ -3,8 +3,8 @@
 
 #include "engine/lesson/lesson_blocks.h"
 #include "engine/lesson/lesson_runs.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/typed_answer.h"
 
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/quantity_parser.h"
-#include "engine/scenario/relaxed_json.h"
-#include "engine/scenario/synonyms.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/relaxed_json.h"
+#include "engine/scenario/schema/synonyms.h"
 
 namespace ringside {
 

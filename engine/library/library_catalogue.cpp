@@ -6,9 +6,9 @@
 #include "engine/base/file_text.h"
 #include "engine/library/library_marks.h"
 #include "engine/record/row_values.h"
-#include "engine/scenario/cluster_fields.h"
+#include "engine/scenario/schema/cluster_fields.h"
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include <QDir>
 #include <QFileInfo>
 

@@ -8,9 +8,9 @@
 #include "engine/record/run_file.h"
 #include "engine/record/schema.h"
 #include "engine/record/throughput.h"
-#include "engine/scenario/recorded_scenario.h"
 #include "engine/scenario/run_name.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/recorded_scenario.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <QDateTime>

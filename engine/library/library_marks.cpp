@@ -7,7 +7,7 @@
 #include "engine/record/database.h"
 #include "engine/record/schema.h"
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include <sqlite3.h>
 
 #include <algorithm>

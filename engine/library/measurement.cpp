@@ -2,9 +2,9 @@
 #include "engine/library/measurement.h"
 
 #include "engine/record/throughput.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 
 #include "engine/base/file_text.h"
 #include "engine/results/host.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QCryptographicHash>
 #include <QStandardPaths>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/prediction/host_profile.h"
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/theory/model.h"
 
 #include <functional>

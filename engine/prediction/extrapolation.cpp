@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/prediction/extrapolation.h"
 
+#include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/topology.h"
-#include "engine/scenario/worker_count.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/theory/order_statistics.h"
 
 #include <algorithm>

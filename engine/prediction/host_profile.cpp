@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/prediction/host_profile.h"
 
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/network_as_measured.h"
+#include "engine/scenario/cluster/network_as_measured.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>

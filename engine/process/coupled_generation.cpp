@@ -2,7 +2,7 @@
 #include "engine/process/coupled_generation.h"
 
 #include "engine/process/process_clock.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
 
 #include <algorithm>
 #include <utility>

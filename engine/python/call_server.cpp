@@ -6,7 +6,7 @@
 #include "engine/python/model_calls.h"
 #include "engine/python/ring_collective.h"
 #include "engine/python/typed_reduction.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <algorithm>
 #include <cstdint>

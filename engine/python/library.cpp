@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/python/library.h"
 
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 
 #include "engine/node/node.h"
 #include "engine/python/python_files.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <fcntl.h>
 #include <poll.h>

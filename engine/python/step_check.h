@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/python/checker.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 namespace ringside::python {
 

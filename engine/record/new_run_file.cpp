@@ -5,7 +5,7 @@
 #include "engine/record/log_ownership.h"
 #include "engine/record/row_writer.h"
 #include "engine/record/schema.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <sqlite3.h>
 

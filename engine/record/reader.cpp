@@ -5,8 +5,8 @@
 #include "engine/record/row_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/record/schema.h"
-#include "engine/scenario/data_path.h"
-#include "engine/scenario/recorded_scenario.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/recorded_scenario.h"
 
 #include <sqlite3.h>
 

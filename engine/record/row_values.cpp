@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/row_values.h"
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 namespace ringside {
 

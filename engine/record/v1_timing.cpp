@@ -4,7 +4,7 @@
 #include "engine/record/checked_row.h"
 #include "engine/record/run_file.h"
 #include "engine/record/schema.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 #include <cmath>

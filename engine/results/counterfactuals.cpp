@@ -3,8 +3,8 @@
 
 #include "engine/results/simulation_cost.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/stragglers.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/sim/simulation.h"
 
 #include <algorithm>

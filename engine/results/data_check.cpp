@@ -3,7 +3,7 @@
 
 #include "engine/data/data_summary.h"
 #include "engine/record/schema.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <nlohmann/json.hpp>
 

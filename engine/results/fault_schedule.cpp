@@ -2,7 +2,7 @@
 #include "engine/results/fault_schedule.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/strategies/planned_stops.h"
 
 #include <algorithm>

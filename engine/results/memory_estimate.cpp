@@ -2,8 +2,8 @@
 #include "engine/results/memory_estimate.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/quantity_text.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #include "engine/results/phase_analysis.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/stragglers.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/trace/eager_accounts.h"
 
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "engine/results/data_check.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/strategies/replica.h"
 #include "engine/trace/drift.h"
 

@@ -7,9 +7,9 @@
 #include "engine/results/host.h"
 #include "engine/results/memory_estimate.h"
 #include "engine/run/descriptor_limit.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <algorithm>
 #include <numeric>

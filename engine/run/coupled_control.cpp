@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/coupled_control.h"
 
-#include "engine/scenario/field_lookup.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
-#include "engine/scenario/typed_values.h"
+#include "engine/scenario/schema/field_lookup.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/schema/typed_values.h"
 #include "engine/strategies/live_change.h"
 #include "engine/strategies/planned_stops.h"
 #include "engine/trace/change_text.h"

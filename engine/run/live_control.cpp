@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/live_control.h"
 
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/strategies/live_change.h"
 
 #include <algorithm>

@@ -1,4 +1,5 @@
 ringside_depends(engine/base)
-ringside_room(LINK nlohmann_json::nlohmann_json)
+file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS *.cpp)
+ringside_room(SOURCES ${all_sources} LINK nlohmann_json::nlohmann_json)
 include(built_in.cmake)
 target_sources(engine-scenario PRIVATE ${RINGSIDE_BUILT_IN_SOURCE})

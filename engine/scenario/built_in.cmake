@@ -49,7 +49,7 @@ foreach(entry
 endforeach()
 file(CONFIGURE OUTPUT ${RINGSIDE_BUILT_IN_SOURCE} @ONLY CONTENT [[
 // Generated from resources/scenarios; do not edit.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 namespace ringside {
 

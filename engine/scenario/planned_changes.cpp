@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/planned_changes.h"
 
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Planned faults and changes: their order, and what they must not contradict.
-#include "engine/scenario/fault_list.h"
-#include "engine/scenario/object_reader.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/topology.h"
-#include "engine/scenario/validate.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/schema/fault_list.h"
+#include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/validation/validate.h"
 
 #include <algorithm>
 #include <numeric>

@@ -2,8 +2,8 @@
 #include "engine/scenario/run_name.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <algorithm>
 

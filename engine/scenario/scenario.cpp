@@ -2,9 +2,9 @@
 #include "engine/scenario/scenario.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compressed_size.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/cluster/compressed_size.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/transformer/transformer.h"
 
 #include <algorithm>
 #include <charconv>

@@ -2,7 +2,7 @@
 #include "engine/script/exchange.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/script_trace_json.h"
+#include "engine/scenario/code/script_trace_json.h"
 #include "engine/script/diagnosis.h"
 
 #include <algorithm>

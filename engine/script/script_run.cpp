@@ -2,7 +2,7 @@
 #include "engine/script/script_run.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/script/diagnosis.h"
 #include "engine/script/frame_socket.h"

@@ -5,7 +5,7 @@
 #include "engine/collectives/vector.h"
 #include "engine/node/node.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/partition/memory_footprint.h"
 #include "engine/strategies/programs.h"
 
 #include <algorithm>

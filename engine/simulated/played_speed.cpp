@@ -3,7 +3,7 @@
 
 #include "engine/base/usable_cores.h"
 #include "engine/data/dataset.h"
-#include "engine/scenario/placement.h"
+#include "engine/scenario/cluster/placement.h"
 #include "engine/sim/simulation.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #include "engine/strategies/compressor.h"
 
 #include "engine/collectives/compression.h"
-#include "engine/scenario/compressed_size.h"
+#include "engine/scenario/cluster/compressed_size.h"
 
 #include <algorithm>
 #include <cmath>

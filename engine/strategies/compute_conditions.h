@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
 #include "engine/trace/events.h"
 
 #include <string>

@@ -2,9 +2,9 @@
 #include "engine/strategies/live_change.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/parallel_grid.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/strategies/allreduce_strategies.h"
 #include "engine/strategies/run_plan.h"
 #include "engine/trace/setting_changes.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/collectives/group.h"
-#include "engine/scenario/transformer_blocks.h"
+#include "engine/scenario/transformer/transformer_blocks.h"
 #include "engine/strategies/progress.h"
 
 #include <deque>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/programs.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/partition/memory_footprint.h"
 #include "engine/strategies/allreduce_strategies.h"
 #include "engine/strategies/stage_worker.h"
 #include "engine/strategies/user_code.h"

@@ -4,7 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/collectives/compression.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/partition/memory_footprint.h"
 #include "engine/strategies/snapshot_layout.h"
 
 namespace ringside {

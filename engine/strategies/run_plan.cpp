@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/run_plan.h"
 
-#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/uplink_sharers.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/uplink_sharers.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/strategies/live_change.h"
 #include "engine/strategies/script_uplinks.h"
 #include "engine/strategies/transformer_nic.h"

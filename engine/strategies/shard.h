@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/shard_map.h"
+#include "engine/scenario/partition/shard_map.h"
 #include "engine/strategies/replica.h"
 
 #include <deque>

@@ -2,7 +2,7 @@
 #include "engine/strategies/sharded_model.h"
 
 #include "engine/collectives/allreduce.h"
-#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/partition/memory_footprint.h"
 
 #include <limits>
 

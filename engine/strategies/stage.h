@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/node/node.h"
-#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/partition/memory_footprint.h"
 #include "engine/strategies/compute_conditions.h"
 #include "engine/strategies/stage_model.h"
 

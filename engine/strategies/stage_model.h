@@ -3,7 +3,7 @@
 
 #include "engine/data/dataset.h"
 #include "engine/nn/layer.h"
-#include "engine/scenario/model_partition.h"
+#include "engine/scenario/partition/model_partition.h"
 #include "engine/strategies/optimizer.h"
 #include "engine/strategies/run_plan.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/transformer_nic.h"
 
-#include "engine/scenario/transformer_blocks.h"
-#include "engine/scenario/transformer_links.h"
+#include "engine/scenario/transformer/transformer_blocks.h"
+#include "engine/scenario/transformer/transformer_links.h"
 #include "engine/trace/message_kinds.h"
 
 #include <algorithm>

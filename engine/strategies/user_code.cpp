@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/user_code.h"
 
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
 
 namespace ringside {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/window_timer.h"
 
-#include "engine/scenario/activation_window.h"
+#include "engine/scenario/adaptation/activation_window.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/text_encoding.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <yaml-cpp/binary.h>
 #include <yaml-cpp/eventhandler.h>

@@ -3,8 +3,8 @@
 
 #include "engine/base/error.h"
 #include "engine/base/text_encoding.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/submissions/names.h"
 #include "engine/submissions/python_lines.h"
 #include "engine/submissions/required_code.h"

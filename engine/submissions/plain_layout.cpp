@@ -2,7 +2,7 @@
 #include "engine/submissions/plain_layout.h"
 
 #include "engine/base/text_encoding.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/submissions/file_contents.h"
 #include "engine/submissions/program_choice.h"
 #include "engine/submissions/python_lines.h"

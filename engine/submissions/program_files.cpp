@@ -3,7 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/file_text.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 #include "engine/submissions/names.h"
 #include "engine/submissions/notebook.h"
 #include "engine/submissions/python_lines.h"

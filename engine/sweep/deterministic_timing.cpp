@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/sweep/deterministic_timing.h"
 
-#include "engine/scenario/random_timing.h"
+#include "engine/scenario/cluster/random_timing.h"
 
 namespace ringside {
 

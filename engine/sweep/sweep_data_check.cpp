@@ -4,7 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
 #include "engine/results/data_check.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <filesystem>
 

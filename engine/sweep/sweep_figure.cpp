@@ -2,7 +2,7 @@
 #include "engine/sweep/sweep_figure.h"
 
 #include "engine/export/csv_cells.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 

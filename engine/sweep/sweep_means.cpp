@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/csv_cells.h"
 #include "engine/export/export_table.h"
-#include "engine/scenario/equal_work.h"
+#include "engine/scenario/adaptation/equal_work.h"
 #include "engine/sweep/deterministic_timing.h"
 #include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"

@@ -3,9 +3,9 @@
 
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/topology.h"
 #include "engine/sweep/paper_sweeps.h"
 
 #include <algorithm>

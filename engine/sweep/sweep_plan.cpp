@@ -2,12 +2,12 @@
 #include "engine/sweep/sweep_plan.h"
 
 #include "engine/base/whole_range.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/adaptation/steady_state.h"
+#include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/run_kind.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/steady_state.h"
-#include "engine/scenario/worker_count.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/sweep/sweep_input.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "engine/base/file_text.h"
 #include "engine/base/input_guard.h"
 #include "engine/export/folder_redactor.h"
-#include "engine/scenario/data_path.h"
+#include "engine/scenario/schema/data_path.h"
 #include "engine/sweep/sweep_migration.h"
 #include "engine/sweep/sweep_table.h"
 

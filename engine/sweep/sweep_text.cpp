@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A sweep as JSON: written and read.
 #include "engine/base/text_encoding.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/quantity_parser.h"
-#include "engine/scenario/recorded_scenario.h"
-#include "engine/scenario/relaxed_json.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/typed_values.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/recorded_scenario.h"
+#include "engine/scenario/schema/relaxed_json.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/typed_values.h"
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_plan.h"
 

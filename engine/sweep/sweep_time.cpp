@@ -3,8 +3,8 @@
 
 #include "engine/base/usable_cores.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/topology.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>

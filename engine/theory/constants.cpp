@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/equations.h"
 
-#include "engine/scenario/activation_window.h"
-#include "engine/scenario/allreduce_table.h"
+#include "engine/scenario/adaptation/activation_window.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compressed_size.h"
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/model_partition.h"
-#include "engine/scenario/shard_map.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/compressed_size.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/partition/model_partition.h"
+#include "engine/scenario/partition/shard_map.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/theory/partial_waiting.h"
 #include "engine/theory/transformer_step.h"
 

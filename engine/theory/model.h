@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/buckets.h"
+#include "engine/scenario/partition/buckets.h"
 #include "engine/theory/order_statistics.h"
 
 #include <memory>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/order_statistics.h"
 
+#include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/worker_count.h"
+#include "engine/scenario/cluster/compute_times.h"
 
 #include <algorithm>
 #include <cmath>

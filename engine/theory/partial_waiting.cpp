@@ -2,7 +2,7 @@
 #include "engine/theory/partial_waiting.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
 #include "engine/theory/order_statistics.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/model_partition.h"
+#include "engine/scenario/partition/model_partition.h"
 #include "engine/theory/formula_table.h"
 #include "engine/theory/transformer_step.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exchanges over links that are not equally fast, and in pieces up and down trees.
-#include "engine/scenario/allreduce_table.h"
-#include "engine/scenario/double_tree.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/double_tree.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
 

@@ -2,11 +2,11 @@
 #include "engine/theory/scaling_baseline.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/model_partition.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/transformer_costs.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/partition/model_partition.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/transformer/transformer_costs.h"
+#include "engine/scenario/validation/split_validation.h"
 
 #include <algorithm>
 #include <numeric>

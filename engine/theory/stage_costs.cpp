@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/stage_costs.h"
 
-#include "engine/scenario/uplink_sharers.h"
+#include "engine/scenario/cluster/uplink_sharers.h"
 
 #include <algorithm>
 #include <cmath>

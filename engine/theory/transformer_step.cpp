@@ -2,9 +2,9 @@
 #include "engine/theory/transformer_step.h"
 
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/transformer_blocks.h"
-#include "engine/scenario/transformer_links.h"
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/transformer/transformer_blocks.h"
+#include "engine/scenario/transformer/transformer_links.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/formula_table.h"
 #include "engine/theory/sum.h"

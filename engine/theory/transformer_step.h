@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/transformer_costs.h"
+#include "engine/scenario/transformer/transformer_costs.h"
 #include "engine/theory/model.h"
 
 namespace ringside::theory {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/block.h"
+#include "engine/scenario/partition/block.h"
 
 namespace ringside {
 

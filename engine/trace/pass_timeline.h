@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/pipeline_schedule.h"
+#include "engine/scenario/partition/pipeline_schedule.h"
 #include "engine/trace/events.h"
 
 #include <optional>

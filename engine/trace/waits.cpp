@@ -2,7 +2,7 @@
 #include "engine/trace/waits.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/stragglers.h"
+#include "engine/scenario/cluster/stragglers.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "engine/advice/advice.h"
 #include "engine/advice/conclusion.h"
 
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/settings.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The ranking of a transformer's layouts, and the simulation of its rows.
 #include "engine/advice/transformer_layouts.h"
-#include "engine/scenario/gpus.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/transformer_presets.h"
+#include "engine/scenario/presets/gpus.h"
+#include "engine/scenario/presets/transformer_presets.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/simulated/simulate.h"
 
 #include <QTest>

@@ -3,7 +3,7 @@
 #include "engine/advice/normal_nodes.h"
 #include "engine/advice/what_if.h"
 
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
 
 #include <QtTest>
 

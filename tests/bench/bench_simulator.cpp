@@ -5,7 +5,7 @@
 // (disturbed-ring: a ring that has to expect a fault, which comes long after its end)
 // prints one line of JSON: kind, workers, steps, messages, wall seconds, messages/s, simulated
 // seconds.
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/sim/simulation.h"
 
 #include <chrono>

@@ -2,7 +2,7 @@
 // Runs whose gap to the model is known, because the simulator made them, written as if measured.
 #include "engine/explain/residuals.h"
 #include "engine/record/recorder.h"
-#include "engine/scenario/network_as_measured.h"
+#include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/sim/simulation.h"
 
 #include <QTemporaryDir>

@@ -3,7 +3,7 @@
 #include "engine/fork/fork.h"
 #include "engine/record/database.h"
 #include "engine/results/result.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 
 #include <QFile>

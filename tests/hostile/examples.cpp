@@ -8,7 +8,7 @@
 #include "engine/process/control_message.h"
 #include "engine/process/telemetry_format.h"
 #include "engine/process/wire_format.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/lesson/small_lesson.h"
 #include "tests/record/sample_rows.h"
 

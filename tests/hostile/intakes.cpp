@@ -16,7 +16,7 @@
 #include "engine/process/telemetry_format.h"
 #include "engine/process/wire_format.h"
 #include "engine/record/record.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <unistd.h>
 

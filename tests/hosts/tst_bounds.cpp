@@ -6,7 +6,7 @@
 #include "engine/hosts/leash_mirror.h"
 #include "engine/process/run_directory.h"
 #include "engine/run/leash.h"
-#include "engine/scenario/placement.h"
+#include "engine/scenario/cluster/placement.h"
 
 #include <QTest>
 

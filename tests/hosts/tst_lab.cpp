@@ -5,8 +5,8 @@
 #include "tests/system/row_difference.h"
 
 #include "engine/record/record.h"
-#include "engine/scenario/placement.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/cluster/placement.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/played_speed.h"
 
 #include <QElapsedTimer>

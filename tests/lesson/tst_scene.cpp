@@ -4,7 +4,7 @@
 #include "engine/lesson/lesson_check.h"
 #include "engine/lesson/lesson_files.h"
 #include "engine/lesson/scene.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QTest>
 

@@ -4,8 +4,8 @@
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/theory/coverage.h"
 

@@ -4,7 +4,7 @@
 #include "engine/record/database.h"
 #include "engine/record/record.h"
 #include "engine/record/recorder.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/record/open_record.h"
 #include "tests/support/timing_report.h"
 

@@ -3,9 +3,9 @@
 // cause.
 #include "engine/prediction/run_estimate.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 
 #include <QTemporaryDir>

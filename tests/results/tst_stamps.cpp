@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a chart says of where its numbers come from; and the presets of networks.
 #include "engine/results/result.h"
-#include "engine/scenario/presets.h"
+#include "engine/scenario/presets/presets.h"
 
 #include <QtTest>
 

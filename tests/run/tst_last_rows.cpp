@@ -2,8 +2,8 @@
 // Real runs whose telemetry arrives long after their control messages, as on a busy machine.
 #include "engine/results/run_metrics.h"
 #include "engine/run/coordinator.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/adapted.h"
 #include "tests/support/paths.h"

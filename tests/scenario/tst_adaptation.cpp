@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Adapting a scenario to an architecture, and the requests of a GUI that build on it.
+#include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/model_units.h"
-#include "engine/scenario/parallel_grid.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/scenario_request.h"
-#include "engine/scenario/transformer_validation.h"
+#include "engine/scenario/partition/model_units.h"
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_validation.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/run_name.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <QTest>

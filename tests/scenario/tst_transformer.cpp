@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A transformer's parameters and memory against published figures, and how its scenario is read.
-#include "engine/scenario/adaptation.h"
-#include "engine/scenario/allreduce_table.h"
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/gpus.h"
-#include "engine/scenario/nccl_model.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/scenario_request.h"
-#include "engine/scenario/transformer.h"
-#include "engine/scenario/transformer_memory.h"
-#include "engine/scenario/transformer_presets.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/nccl_model.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/gpus.h"
+#include "engine/scenario/presets/transformer_presets.h"
+#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 
 #include <QTest>
 

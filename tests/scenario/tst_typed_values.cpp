@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/random.h"
-#include "engine/scenario/data_path.h"
-#include "engine/scenario/field_lookup.h"
-#include "engine/scenario/quantity_parser.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/relaxed_json.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/synonyms.h"
-#include "engine/scenario/unused_settings.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/field_lookup.h"
+#include "engine/scenario/schema/quantity_parser.h"
+#include "engine/scenario/schema/relaxed_json.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/synonyms.h"
+#include "engine/scenario/validation/unused_settings.h"
 #include "engine/sweep/sweep_input.h"
 
 #include <QTemporaryDir>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recording and replaying scripts, with lists of frames in place of interpreters.
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace_json.h"
+#include "engine/scenario/code/script_trace_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/script/exchange.h"
 #include "engine/simulated/simulate.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Solo eager-SGD with one straggler: who is late, and what the activation window costs.
-#include "engine/scenario/activation_window.h"
+#include "engine/scenario/adaptation/activation_window.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
 

@@ -4,7 +4,7 @@
 // round, and what can agree agrees. RINGSIDE_NUMBERS="FIRST COUNT": other scenarios than the few of
 // the fast test.
 #include "engine/base/random.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/sim/simulation.h"
 #include "tests/sim/departure_faults.h"
 #include "tests/support/numbers.h"

@@ -3,7 +3,7 @@
 // every gradient is accounted for, and what the kind promises about quorums and streaks holds.
 // RINGSIDE_NUMBERS="FIRST COUNT": other scenarios than the few of the fast test.
 #include "engine/base/random.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/eager_accounts.h"
 #include "tests/support/numbers.h"

@@ -2,9 +2,9 @@
 // Pipeline and tensor parallelism: times against an independent reference, weights against one
 // process.
 #include "engine/results/snapshot_book.h"
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/pass_timeline.h"
 #include "tests/strategies/golden_problem.h"

@@ -2,8 +2,8 @@
 // Adam, AdamW, the cosine schedule and gradient accumulation. The reference weights come from
 // PyTorch; see tests/golden/make_optimizers.py.
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/model_partition.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/partition/model_partition.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/drift.h"
 #include "tests/strategies/golden_problem.h"

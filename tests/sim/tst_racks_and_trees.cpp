@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Links that are not equally fast, and pieces on their way through trees: the simulator against the
 // closed forms.
-#include "engine/scenario/double_tree.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/double_tree.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/sim/simulation.h"
 #include "engine/theory/model.h"
 #include "tests/support/trace_list.h"

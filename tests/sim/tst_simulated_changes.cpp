@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Settings that change while a simulated run goes on: from when they act, what they cost, and that
 // the record says enough to repeat the run.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "engine/trace/setting_changes.h"
 

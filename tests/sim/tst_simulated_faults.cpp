@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Planned faults in virtual time: what they cost, what they end, and what the record says of them.
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/simulated/simulate.h"
 #include "engine/strategies/live_change.h"
 #include "tests/support/adapted.h"

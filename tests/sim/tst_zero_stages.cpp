@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The memory and the messages of ZeRO stages 1, 2 and 3.
-#include "engine/scenario/memory_footprint.h"
+#include "engine/scenario/partition/memory_footprint.h"
 #include "engine/sim/simulation.h"
 #include "tests/support/paths.h"
 #include "tests/support/trace_list.h"

@@ -4,7 +4,7 @@
 // Run, Stop, Pause, the rest at full speed, another architecture, 20 times a second, whether they
 // are to be had or not. Then the window must become idle. Prints by how much it has grown since its
 // second run, as JSON; exit code 1 when it does not become idle. Needs no display.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/soak/window_watch.h"
 #include "views/window/main_window.h"
 #include "views/window/run_bar.h"

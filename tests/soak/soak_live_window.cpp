@@ -3,7 +3,7 @@
 //   soak_live_window SCENARIO COORDINATOR [SECONDS] [WIDTHxHEIGHT]
 // prints frame times and stalls, once with the lens that follows and once live. Needs a display
 // (Xvfb will do). Exit code 1 when a figure is worse than its target.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/soak/window_watch.h"
 #include "views/charts/chart_column.h"
 #include "views/playback/lens_player.h"

@@ -3,7 +3,7 @@
 //   soak_pace SCENARIO COORDINATOR
 // prints the time from Run to the first moving message, and how long after its time on the wall the
 // last round is shown. Needs a display (Xvfb will do).
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/soak/window_watch.h"
 #include "views/stage/stage_view.h"
 #include "views/window/main_window.h"

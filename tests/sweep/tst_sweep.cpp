@@ -3,7 +3,7 @@
 #include "engine/catalog/architecture_words.h"
 #include "engine/catalog/catalog.h"
 #include "engine/export/csv_cells.h"
-#include "engine/scenario/random_timing.h"
+#include "engine/scenario/cluster/random_timing.h"
 #include "engine/simulated/simulate.h"
 #include "engine/sweep/deterministic_timing.h"
 #include "engine/sweep/sweep_model.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The controls describe the run on screen, whenever and however the user changes them.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "views/playback/playback_bar.h"
 #include "views/setup/setup_bar.h"

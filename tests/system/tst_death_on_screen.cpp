@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The animation jumps to the death of a worker, however far behind the run it is.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/playback/run_navigator.h"

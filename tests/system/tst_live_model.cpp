@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real runs drawn against the model in the main window.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/system/command_line.h"
 #include "views/charts/chart_column.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The same variants give the same numbers in Compare, What if, `sweep`, `predict` and the
 // playground.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/system/command_line.h"
 #include "views/compare/compare_page.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What cannot act on a run under way acts on one that goes on from it.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "views/window/main_window.h"
 

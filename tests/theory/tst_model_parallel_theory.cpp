@@ -3,8 +3,8 @@
 // simulator.
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/pipeline_bubble.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Traffic, memory and the parts of an epoch, for settings that change them.
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/uplink_sharers.h"
+#include "engine/scenario/cluster/uplink_sharers.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/error.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/theory/model.h"
 #include "engine/theory/units.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/shard_map.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/partition/shard_map.h"
 #include "engine/theory/model.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"

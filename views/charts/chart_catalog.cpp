@@ -2,9 +2,9 @@
 #include "views/charts/chart_catalog.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"

@@ -3,7 +3,7 @@
 #include "views/charts/chart_column.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/figure/chart_panel.h"
 #include "views/session/session.h"
 #include "views/widgets/enlarge_area.h"

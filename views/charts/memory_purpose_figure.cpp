@@ -2,8 +2,8 @@
 #include "views/charts/memory_purpose_figure.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_tally.h"
 
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
 
 #include <algorithm>
 

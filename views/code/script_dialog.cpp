@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/code/script_dialog.h"
 
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -2,7 +2,7 @@
 #include "views/code/source_view.h"
 
 #include "engine/base/shown_text.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <QFontDatabase>
 #include <QPainter>

@@ -2,9 +2,9 @@
 #include "views/compare/comparison.h"
 
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/worker_count.h"
 #include "views/compare/comparison_words.h"
 #include "views/compare/variant_names.h"
 #include "views/portable/scenario/setup_summary.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/variant.h"
+#include "engine/scenario/adaptation/variant.h"
 #include "engine/sweep/sweep_plan.h"
 #include "views/runs/run_queue.h"
 

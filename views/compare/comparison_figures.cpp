@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/comparison_figures.h"
 
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"

@@ -2,9 +2,9 @@
 #include "views/compare/comparison_table.h"
 
 #include "engine/base/export_file.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/words/catalog_words.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/scenario/fields.h"
+#include "engine/scenario/schema/fields.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"

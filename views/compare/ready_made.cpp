@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/ready_made.h"
 
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/compare/comparison_words.h"
 
 namespace ringside {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/variant.h"
+#include "engine/scenario/adaptation/variant.h"
 #include "views/compare/comparison_figures.h"
 #include <array>
 

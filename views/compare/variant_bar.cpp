@@ -2,9 +2,9 @@
 #include "views/compare/variant_bar.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/compare/comparison_words.h"
 #include "views/library/library_words.h"
 #include "views/portable/scenario/architecture_options.h"

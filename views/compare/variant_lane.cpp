@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/variant_lane.h"
 
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "views/charts/step_figures.h"
 #include "views/figure/chart_panel.h"
 #include "views/playback/run_navigator.h"

@@ -3,7 +3,7 @@
 
 #include "engine/compare/scenario_differences.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"

@@ -2,7 +2,7 @@
 #include "views/explain/residuals_window.h"
 
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/explain/calibration_list.h"
 #include "views/explain/residual_figure.h"
 #include "views/figure/chart_panel.h"

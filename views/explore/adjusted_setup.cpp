@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/adjusted_setup.h"
 
-#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/transformer_validation.h"
+#include "engine/scenario/transformer/transformer_validation.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/setup_summary.h"
 #include "views/portable/words/fault_text.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/advice/remedies.h"
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 
 #include <QStringList>
 

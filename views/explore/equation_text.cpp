@@ -3,8 +3,8 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/parallel_grid.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/units.h"

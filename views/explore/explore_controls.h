@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/portable/scenario/choices.h"
 #include "views/scenario/architecture_box.h"

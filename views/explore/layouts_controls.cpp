@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/layouts_controls.h"
 
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "views/explore/quantity_slider.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"

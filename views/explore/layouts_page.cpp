@@ -2,8 +2,8 @@
 #include "views/explore/layouts_page.h"
 
 #include "engine/advice/layouts.h"
-#include "engine/scenario/transformer_presets.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/presets/transformer_presets.h"
+#include "engine/scenario/presets/workloads.h"
 #include "views/explore/layout_figures.h"
 #include "views/explore/layouts_controls.h"
 #include "views/explore/layouts_table.h"

@@ -3,7 +3,7 @@
 
 #include "engine/advice/advice.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/transformer_memory.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/portable/scenario/choices.h"

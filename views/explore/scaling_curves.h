@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/cluster_links.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "views/scenario/forecast.h"
 
 #include <vector>

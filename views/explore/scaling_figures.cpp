@@ -3,7 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/charts/model_curve.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/scenario/choices.h"

@@ -2,10 +2,10 @@
 #include "views/explore/scaling_page.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/presets/workloads.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/transformer_memory.h"
-#include "engine/scenario/transformer_validation.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/transformer/transformer_validation.h"
 #include "views/charts/run_figures.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/fastest_architecture.h"

@@ -2,7 +2,7 @@
 // Each value is described once, by a function that writer and reader both go through.
 #include "views/figure/figure_json.h"
 
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/words.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

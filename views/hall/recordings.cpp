@@ -2,7 +2,7 @@
 #include "views/hall/recordings.h"
 
 #include "engine/record/new_run_file.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QCryptographicHash>
 #include <QDir>

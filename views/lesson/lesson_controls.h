@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/scenario.h"
-#include "engine/scenario/scenario_request.h"
 
 #include <QWidget>
 

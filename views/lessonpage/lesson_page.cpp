@@ -2,7 +2,7 @@
 #include "views/lessonpage/lesson_page.h"
 
 #include "engine/base/export_file.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/page/page_facts.h"
 #include "views/page/page_form.h"
 #include "views/page/page_still.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/machines/machine_table.h"
 
-#include "engine/scenario/placement.h"
+#include "engine/scenario/cluster/placement.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"
 

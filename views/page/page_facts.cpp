@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_facts.h"
 
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/trace/setting_changes.h"
 #include "views/charts/run_tally.h"
 #include "views/portable/moment/change_words.h"

@@ -2,7 +2,7 @@
 #include "views/page/page_still.h"
 
 #include "engine/record/round_reader.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_text.h"

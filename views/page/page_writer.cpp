@@ -2,8 +2,8 @@
 #include "views/page/page_writer.h"
 
 #include "engine/base/export_file.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/page/page_facts.h"
 #include "views/page/page_form.h"
 #include "views/page/page_still.h"

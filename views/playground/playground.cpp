@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground.h"
 
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_layouts.h"
 #include "views/playground/playground_phrases.h"

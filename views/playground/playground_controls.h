@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_request.h"
+#include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <string>
 

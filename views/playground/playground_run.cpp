@@ -5,7 +5,7 @@
 #include "engine/export/export_table.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
 #include "views/playground/playground_phrases.h"

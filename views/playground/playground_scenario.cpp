@@ -3,8 +3,8 @@
 
 #include "engine/base/error.h"
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/playground/playground_phrases.h"
 #include "views/portable/words/number_text.h"

@@ -4,7 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/compare/run_comparison.h"
 #include "engine/export/export_data.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_figures.h"
 #include "views/explain/residual_figure.h"

@@ -6,7 +6,7 @@
 #include "engine/base/input_guard.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/run_name.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"

@@ -2,8 +2,8 @@
 #include "views/scenario/forecast.h"
 
 #include "engine/prediction/extrapolation.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/network_as_measured.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/sample_count.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"

@@ -5,7 +5,7 @@
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/scenario.h"
 
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 #include "views/portable/scenario/source_text.h"
 #include <optional>
 #include <vector>

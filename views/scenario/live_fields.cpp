@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/live_fields.h"
 
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include <QJsonArray>
 #include <QJsonDocument>
 

@@ -2,7 +2,7 @@
 #include "views/scenario/same_updates.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/parallel_grid.h"
 
 namespace ringside {
 

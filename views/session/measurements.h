@@ -4,7 +4,7 @@
 #include "engine/base/chance.h"
 #include "engine/library/library_entry.h"
 #include "engine/prediction/host_profile.h"
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 
 #include <QObject>
 

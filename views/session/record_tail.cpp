@@ -4,7 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/data/table_scenario.h"
 #include "engine/library/library_entry.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/moment/round_slice.h"
 
 #include <QFile>

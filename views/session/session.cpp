@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/session.h"
 
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/session/run_settings.h"

@@ -2,7 +2,7 @@
 #include "views/session/session_files.h"
 
 #include "engine/scenario/run_name.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

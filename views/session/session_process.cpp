@@ -4,8 +4,8 @@
 
 #include "engine/base/export_file.h"
 #include "engine/results/code_hash.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/session/session_files.h"
 #include "views/session/short_simulation.h"
 #include "views/widgets/background.h"

@@ -2,11 +2,11 @@
 #include "views/session/short_simulation.h"
 
 #include "engine/prediction/epoch_estimate.h"
-#include "engine/scenario/buckets.h"
+#include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/partition/buckets.h"
+#include "engine/scenario/presets/workloads.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/worker_count.h"
-#include "engine/scenario/workloads.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/portable/words/number_text.h"
 

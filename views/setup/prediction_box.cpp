@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/prediction_box.h"
 
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/script_trace.h"
 #include "engine/scenario/whole_epoch.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/setup_bar.h"
 
-#include "engine/scenario/allreduce_table.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/scenario_field.h"

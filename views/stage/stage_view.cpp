@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_view.h"
 
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/catalog_words.h"

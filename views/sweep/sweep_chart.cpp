@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A result of a sweep against one of its fields, or against another result.
 #include "engine/catalog/architecture_words.h"
-#include "engine/scenario/compute_times.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/script_trace.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_speedup.h"
 #include "views/figure/figure_markers.h"

@@ -2,7 +2,7 @@
 #include "views/sweep/sweep_runner.h"
 
 #include "engine/base/export_file.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/background.h"
 

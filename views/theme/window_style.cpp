@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/theme/window_style.h"
 
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
 
 #include <QPainter>
 #include <QPainterPath>

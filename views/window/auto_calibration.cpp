@@ -2,7 +2,7 @@
 #include "views/window/auto_calibration.h"
 
 #include "engine/prediction/calibration_cache.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QMainWindow>
 

@@ -2,7 +2,7 @@
 #include "views/window/file_opener.h"
 
 #include "engine/import/import_files.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/widgets/background.h"
 #include "views/window/import_page.h"
 

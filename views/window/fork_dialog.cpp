@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/fork_dialog.h"
 
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/words/catalog_words.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/forks.h"
 
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/scenario/live_fields.h"
 #include "views/session/run_settings.h"
@@ -13,7 +13,7 @@
 #include <QMenu>
 
 #include "engine/record/epoch_index.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "views/help/glossary_window.h"
 #include "views/help/help_dialogs.h"

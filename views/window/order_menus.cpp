@@ -2,8 +2,8 @@
 #include "views/window/order_menus.h"
 
 #include "engine/advice/what_if.h"
-#include "engine/scenario/random_timing.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/inspector/inspector_view.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stage_words.h"

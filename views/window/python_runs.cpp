@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/python_runs.h"
 
-#include "engine/scenario/python_code.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/code/consent_dialog.h"
 #include "views/code/source_panel.h"
 #include "views/stage/stage_view.h"

@@ -3,7 +3,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"

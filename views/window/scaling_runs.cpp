@@ -4,7 +4,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/library/run_series.h"
 #include "engine/prediction/epoch_estimate.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 #include "engine/scenario/sample_count.h"
 #include "views/advice/remedy_row.h"
 #include "views/charts/chart_column.h"

@@ -2,7 +2,7 @@
 #include "views/window/script_runs.h"
 
 #include "engine/record/record.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/code/script_output.h"
 #include "views/code/source_panel.h"
 #include "views/widgets/background.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/setup_edits.h"
 
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario_request.h"
+#include "engine/scenario/adaptation/scenario_request.h"
 
 #include <QTimer>
 #include <QUndoStack>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/what_if_tab.h"
 
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/explore/explore_window.h"
 #include "views/help/manual_window.h"
 

@@ -2,7 +2,7 @@
 #include "views/window/workbench.h"
 
 #include "engine/advice/what_if.h"
-#include "engine/scenario/python_code.h"
+#include "engine/scenario/code/python_code.h"
 
 #include <QDir>
 #include <QMainWindow>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_catalog.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // After any changes, the charts and the verdict are those of a fresh run of the final settings.
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/numbers.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_catalog.h"

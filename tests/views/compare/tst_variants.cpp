@@ -2,8 +2,8 @@
 // The Compare page with variants that it runs itself.
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
 #include "tests/support/paths.h"
 #include "views/compare/compare_page.h"
 #include "views/compare/compare_toolbar.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/adaptation.h"
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
 #include "tests/support/timing_report.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/explore_window.h"

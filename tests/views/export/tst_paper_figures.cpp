@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Charts at the width of a column. RINGSIDE_LOOK=folder saves them as SVG files.
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_catalog.h"

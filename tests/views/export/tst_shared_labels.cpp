@@ -2,7 +2,7 @@
 // The animation, the timeline, the matrix, videos and web pages describe a run alike.
 #include "engine/catalog/catalog.h"
 #include "engine/results/result.h"
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/settings.h"
 #include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/run_figures.h"

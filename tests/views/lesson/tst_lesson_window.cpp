@@ -3,7 +3,7 @@
 #include "engine/base/export_file.h"
 #include "engine/lesson/grading.h"
 #include "engine/lesson/scene.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/views/lesson/answer_by_keys.h"
 #include "views/charts/chart_catalog.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is said of machines before a run: who has which nodes, how fast it will be, who was refused.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/played_speed.h"
 #include "views/machines/machine_table.h"
 #include "views/machines/speed_panel.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a page holds, without a browser.
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_export_form.h"

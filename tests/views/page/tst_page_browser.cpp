@@ -2,7 +2,7 @@
 // A page as its readers see it: the same picture as in the window, and nothing that a browser
 // minds.
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/browser.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_writer.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/transformer_validation.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_validation.h"
 #include "views/playground/playground.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_scenario.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The fields of a scenario in words and as orders, without the panel that shows them.
+#include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster_links.h"
-#include "engine/scenario/presets.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/presets.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/scenario_request.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/example_topics.h"

@@ -5,7 +5,7 @@
 // "worker stopped" (a warning, both ways, and no round for 1.5 s), "record stopped" (a warning),
 // "silent" (no line and no row for 6 s).
 #include "engine/record/recorder.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <nlohmann/json.hpp>
 

@@ -2,7 +2,7 @@
 #include "tests/views/session/recorded_run.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/simulated/simulate.h"
 
 namespace ringside {

@@ -4,7 +4,7 @@
 #include "engine/record/database.h"
 #include "engine/record/record.h"
 #include "engine/record/recorder.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/session/session.h"

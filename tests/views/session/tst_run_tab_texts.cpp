@@ -2,7 +2,7 @@
 // Every sentence and number of the Run tab, for every architecture with and without a straggler.
 #include "engine/catalog/catalog.h"
 #include "engine/results/result.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"

@@ -3,7 +3,7 @@
 #include "engine/base/export_file.h"
 #include "engine/library/library_catalogue.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The one sentence of the status bar, before a run and of one.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/run_tally.h"
 #include "views/session/status_sentence.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The animation of pipeline and tensor parallelism, and the presenters' common contract.
-#include "engine/scenario/memory_footprint.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/partition/memory_footprint.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "tests/views/stage/simulated_stage.h"
 #include "views/portable/moment/compute_history.h"
 #include "views/portable/moment/lens_clock.h"

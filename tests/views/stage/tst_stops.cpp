@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where a presentation stops, and what it shows there.
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/adaptation.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/portable/moment/stops.h"
 #include "views/stage/message_marks.h"

@@ -2,7 +2,7 @@
 // Run files of strangers: every text of theirs is shown, none is read as markup.
 #include "engine/base/export_file.h"
 #include "engine/record/recorder.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/views/widgets/bait.h"
 #include "views/compare/compare_page.h"
 #include "views/window/compare_tab.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Run tab on a 1280x720 screen: layout, enlarged panels, presentation mode and saved settings.
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_column.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture with a presenter remote, on the smallest projectors.
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/adaptation.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/window_tour.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/compare/compare_page.h"

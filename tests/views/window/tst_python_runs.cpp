@@ -3,7 +3,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
 #include "engine/record/recorder.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "views/code/consent_dialog.h"
 #include "views/code/source_panel.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A PyTorch script in the window.
 #include "engine/base/export_file.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "views/charts/chart_column.h"
 #include "views/code/script_dialog.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/portable/lesson/answer_data.h"
 #include "views/portable/lesson/played_runs.h"
 #include "views/portable/lesson/prepared_lesson.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "engine/base/error.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/lesson/compared_runs.h"
 #include "views/portable/lesson/lesson_parts.h"
 #include "views/portable/scenario/choices.h"

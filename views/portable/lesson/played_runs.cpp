@@ -2,7 +2,7 @@
 #include "views/portable/lesson/played_runs.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #include "views/portable/lesson/prepared_lesson.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/words/number_text.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/presenters.h"
 
-#include "engine/scenario/double_tree.h"
+#include "engine/scenario/cluster/double_tree.h"
 #include "views/portable/moment/message_progress.h"
 #include "views/portable/moment/stage_words.h"
 

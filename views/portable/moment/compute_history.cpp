@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/compute_history.h"
 
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/stragglers.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/code/script_trace.h"
 #include "views/portable/moment/stage_words.h"
 
 #include <QLocale>

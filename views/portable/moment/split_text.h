@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/model_partition.h"
+#include "engine/scenario/partition/model_partition.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/stage_frame.h"
 
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
 #include "views/portable/moment/message_progress.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/catalog_words.h"

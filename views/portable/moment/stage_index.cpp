@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/stage_index.h"
 
-#include "engine/scenario/buckets.h"
-#include "engine/scenario/model_units.h"
+#include "engine/scenario/partition/buckets.h"
+#include "engine/scenario/partition/model_units.h"
 #include "engine/trace/pass_timeline.h"
 #include "views/portable/moment/presenter.h"
 

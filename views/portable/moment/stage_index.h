@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/model_partition.h"
+#include "engine/scenario/partition/model_partition.h"
 #include "views/portable/moment/round_slice.h"
 
 #include <algorithm>

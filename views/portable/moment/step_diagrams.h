@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/parallel_grid.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "views/portable/moment/round_slice.h"
 
 #include <QString>

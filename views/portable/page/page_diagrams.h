@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/portable/moment/round_slice.h"
 
 namespace ringside {

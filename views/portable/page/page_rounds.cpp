@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/page/page_rounds.h"
 
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/stage_words.h"

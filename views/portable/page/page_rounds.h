@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/round_reader.h"
-#include "engine/scenario/json_text.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/portable/moment/stage_frame.h"
 #include "views/portable/page/page_run.h"
 

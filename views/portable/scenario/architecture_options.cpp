@@ -2,8 +2,8 @@
 #include "views/portable/scenario/architecture_options.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/words.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "views/portable/scenario/editor_words.h"
 
 #include <QCoreApplication>

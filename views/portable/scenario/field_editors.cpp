@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The kind of editor that each setting of the engine gets.
-#include "engine/scenario/data_path.h"
-#include "engine/scenario/json_text.h"
-#include "engine/scenario/scenario_json.h"
-#include "engine/scenario/settings.h"
-#include "engine/scenario/typed_values.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/schema/typed_values.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/editor_words.h"
 #include "views/portable/scenario/scenario_field.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/layout_table.h"
 
-#include "engine/scenario/gpus.h"
-#include "engine/scenario/settings.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/presets/gpus.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"

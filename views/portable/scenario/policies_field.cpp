@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/scenario/presets.h"
+#include "engine/scenario/presets/presets.h"
 #include "views/portable/scenario/scenario_field.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/scenario_field.h"
-#include "engine/scenario/workloads.h"
+#include "engine/scenario/presets/workloads.h"
 #include "views/portable/scenario/choices.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/settings.h"
 #include "views/portable/words/number_text.h"
 
 #include <QString>

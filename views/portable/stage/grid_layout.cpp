@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/stage/grid_layout.h"
 
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/stage/stage_captions.h"

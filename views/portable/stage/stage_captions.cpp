@@ -2,8 +2,8 @@
 #include "views/portable/stage/stage_captions.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/compute_times.h"
-#include "engine/scenario/uplink_sharers.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/cluster/uplink_sharers.h"
 #include "engine/theory/model.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"

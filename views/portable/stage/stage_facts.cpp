@@ -2,7 +2,7 @@
 #include "views/portable/stage/stage_facts.h"
 
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/split_validation.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "engine/theory/model.h"
 #include "views/portable/moment/holdings.h"
 #include "views/portable/moment/left_overs.h"

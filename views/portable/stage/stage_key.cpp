@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/stage/stage_key.h"
 
-#include "engine/scenario/script_trace.h"
-#include "engine/scenario/split_validation.h"
-#include "engine/scenario/transformer.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/validation/split_validation.h"
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/script_presenter.h"
 #include "views/portable/moment/stage_words.h"

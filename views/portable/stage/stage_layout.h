@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/topology.h"
+#include "engine/scenario/cluster/topology.h"
 #include "views/portable/moment/stage_frame.h"
 
 #include <QLineF>

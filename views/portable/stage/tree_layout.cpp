@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/scenario/double_tree.h"
+#include "engine/scenario/cluster/double_tree.h"
 #include "views/portable/stage/stage_layout.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #include "views/portable/words/catalog_words.h"
 
 #include "engine/catalog/catalog.h"
-#include "engine/scenario/script_trace.h"
+#include "engine/scenario/code/script_trace.h"
 
 #include <QCoreApplication>
 

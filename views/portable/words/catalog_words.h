@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/run_kind.h"
-#include "engine/scenario/scenario_json.h"
+#include "engine/scenario/schema/scenario_json.h"
 
 #include <QString>
 

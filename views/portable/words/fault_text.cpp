@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/words/fault_text.h"
 
-#include "engine/scenario/settings.h"
+#include "engine/scenario/schema/settings.h"
 
 #include <QCoreApplication>
 

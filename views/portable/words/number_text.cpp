@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/words/number_text.h"
 
-#include "engine/scenario/quantity_parser.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/quantity_parser.h"
 
 #include <QCoreApplication>
 #include <QLocale>

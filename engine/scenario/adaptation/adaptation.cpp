@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/adaptation/adaptation.h"
+
+#include "engine/scenario/adaptation/adaptation_draft.h"
+#include "engine/scenario/adaptation/model_adaptation.h"
+#include "engine/scenario/adaptation/steady_state.h"
+#include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/validation/validate.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+void flattenNetwork(AdaptationDraft& draft) {
+    ClusterSettings& cluster = draft.scenario().cluster;
+    if (!draft.set("cluster.gpus_per_node", cluster.gpusPerNode, std::nullopt,
+            AdaptationReason::FlatNetwork)
+        || !draft.set("cluster.racks", cluster.racks, 1, AdaptationReason::FlatNetwork))
+        return;
+    draft.set("cluster.bandwidth_bits_per_s", cluster.bandwidthBitsPerS,
+        cluster.betweenRacks.bandwidthBitsPerS, AdaptationReason::FlatNetwork);
+    draft.set("cluster.latency_s", cluster.latencyS, cluster.betweenRacks.latencyS,
+        AdaptationReason::FlatNetwork);
+}
+
+/// Changes the racks if it may, and otherwise the workers.
+void fillRacksEvenly(AdaptationDraft& draft) {
+    ClusterSettings& cluster = draft.scenario().cluster;
+    const int workers = cluster.workers;
+    if (const std::optional<int> perNode = cluster.gpusPerNode) {
+        if (workers > *perNode)
+            draft.set("cluster.workers", cluster.workers, workers - workers % *perNode,
+                AdaptationReason::WorkerCount);
+        return;
+    }
+    int racks = cluster.racks;
+    while (workers % racks != 0)
+        --racks;
+    if (!draft.set("cluster.racks", cluster.racks, racks, AdaptationReason::WorkerCount))
+        draft.set("cluster.workers", cluster.workers,
+            std::max(1, workers / cluster.racks) * cluster.racks, AdaptationReason::WorkerCount);
+}
+
+bool hasTwoLevels(const Scenario& scenario) {
+    return rackSize(scenario) > 1 && rackSize(scenario) < scenario.cluster.workers;
+}
+
+/// The fewest racks of at least two workers each; 1 if there is no such number.
+int fewestRacks(int workers) {
+    for (int racks = 2; 2 * racks <= workers; ++racks)
+        if (workers % racks == 0)
+            return racks;
+    return 1;
+}
+
+void addRacks(AdaptationDraft& draft) {
+    ClusterSettings& cluster = draft.scenario().cluster;
+    if (hasTwoLevels(draft.scenario()) || cluster.gpusPerNode || draft.isFixed("cluster.racks"))
+        return;
+    if (fewestRacks(cluster.workers) == 1
+        && !draft.set("cluster.workers", cluster.workers, std::max(4, cluster.workers + 1),
+            AdaptationReason::Racks))
+        return;
+    draft.set(
+        "cluster.racks", cluster.racks, fewestRacks(cluster.workers), AdaptationReason::Racks);
+}
+
+/// Racks that the scenario did not have get an uplink that is slower than the links within them.
+void addUplink(AdaptationDraft& draft) {
+    constexpr double slowdown = 10, minBandwidth = 1e3;
+    ClusterSettings& cluster = draft.scenario().cluster;
+    const bool isNew = draft.original().cluster.racks == 1
+        || (draft.isFixed("cluster.racks")
+            && cluster.betweenRacks.bandwidthBitsPerS >= cluster.bandwidthBitsPerS);
+    if (cluster.racks == 1 || !isNew)
+        return;
+    draft.set("cluster.between_racks.bandwidth_bits_per_s", cluster.betweenRacks.bandwidthBitsPerS,
+        std::max(minBandwidth, cluster.bandwidthBitsPerS / slowdown), AdaptationReason::Racks);
+    draft.set("cluster.between_racks.latency_s", cluster.betweenRacks.latencyS, cluster.latencyS,
+        AdaptationReason::Racks);
+}
+
+void adaptCluster(AdaptationDraft& draft, AdaptationScope scope, bool showsPurpose) {
+    const ClusterSettings& cluster = draft.scenario().cluster;
+    const bool isFull = scope == AdaptationScope::Full;
+    if (!spansRacks(draft.kind())) {
+        if (rackCount(cluster) > 1 && (isFull || cluster.gpusPerNode == 1))
+            flattenNetwork(draft);
+        return;
+    }
+    if (isFull)
+        fillRacksEvenly(draft);
+    if (!showsPurpose || topologyOf(draft.kind()) != Topology::Racks)
+        return;
+    addRacks(draft);
+    addUplink(draft);
+    draft.noteIf(!hasTwoLevels(draft.scenario()), AdaptationReason::OneLevel);
+}
+
+void fitToWorkers(AdaptationDraft& draft) {
+    Scenario& scenario = draft.scenario();
+    ClusterSettings& cluster = scenario.cluster;
+    const int workers = cluster.workers, nodes = workers + serverCount(scenario);
+    // A user who edits the worker count keeps the chosen straggler, and is told where it moved.
+    // Worker counts of a curve or sweep have been through withWorkerCount(), which drops it.
+    std::vector<Straggler> stragglers = cluster.stragglers;
+    if (workers > 1)
+        for (Straggler& straggler : stragglers)
+            straggler.worker = std::min<Rank>(straggler.worker, workers - 1);
+    else if (draft.isFixed("cluster.workers"))
+        stragglers.clear();
+    draft.set("cluster.stragglers", cluster.stragglers, stragglersWithin(stragglers, workers),
+        AdaptationReason::WorkerCount);
+    draft.set("cluster.compute", cluster.compute, computeTimesFor(cluster.compute, workers),
+        AdaptationReason::WorkerCount);
+    std::vector<NodeOverride> links = cluster.nodes;
+    std::erase_if(links, [&](const NodeOverride& link) {
+        const Rank rank = rankOf(link.node, workers);
+        return rank == noRank || rank >= nodes || nodeName(rank, workers) != link.node;
+    });
+    draft.set("cluster.nodes", cluster.nodes, links, AdaptationReason::Unsupported);
+    if (int& quorum = scenario.architecture.quorum; triggerOf(draft.kind()) == Trigger::Quorum)
+        draft.set("architecture.quorum", quorum, std::min(quorum, workers),
+            AdaptationReason::WorkerCount);
+}
+
+Overlap supportedOverlap(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    if (scenario.model.transformer)
+        return std::min(settings.overlap, Overlap::WithinStep);
+    const ArchitectureKind kind = settings.kind;
+    const bool overlaps = hasFeature(kind, OverlapsBuckets | OverlapsOtherwise)
+        && !(shardsState(kind) && settings.zeroStage < 3)
+        && !(familyOf(kind) == Family::Gossip && settings.mix == Mix::AdaptThenCombine);
+    if (!overlaps || settings.compression != Compression::None)
+        return Overlap::None;
+    return settings.overlap == Overlap::AcrossSteps && !hasFeature(kind, OverlapsSteps)
+        ? Overlap::WithinStep
+        : settings.overlap;
+}
+
+void resetUnsupportedOptions(AdaptationDraft& draft) {
+    ArchitectureSettings& a = draft.scenario().architecture;
+    const bool overlapWins = a.overlap != Overlap::None && draft.isFixed("architecture.overlap");
+    if (!hasFeature(a.kind, Compresses) || overlapWins)
+        draft.set("architecture.compression", a.compression, Compression::None,
+            AdaptationReason::Unsupported);
+    draft.set("architecture.overlap", a.overlap, supportedOverlap(draft.scenario()),
+        AdaptationReason::Unsupported);
+    if (familyOf(a.kind) != Family::ParameterServer)
+        draft.set(
+            "architecture.placement", a.placement, Placement::Even, AdaptationReason::Unsupported);
+    const bool defersWeights
+        = hasFeature(a.kind, HasStages) && a.schedule == PipelineSchedule::ZeroBubbleH1;
+    if (!draft.scenario().model.transformer && (!splitsModel(a.kind) || defersWeights))
+        draft.set("training.recompute", draft.scenario().training.recompute, Recompute::None,
+            AdaptationReason::Unsupported);
+    if (!outlivesWorkers(a.kind)
+        || (isEager(a.kind) && (a.barrierEachRound || a.modelSyncEveryEpochs > 0)))
+        draft.set("architecture.on_death", a.onDeath, OnDeath::Stop, AdaptationReason::Unsupported);
+}
+
+/// Removes the planned faults that name a missing node or link, or restart a worker in vain.
+void dropImpossibleFaults(AdaptationDraft& draft) {
+    Scenario& scenario = draft.scenario();
+    if (scenario.faults.empty())
+        return;
+    const std::vector<Fault> errors = faultContradictions(scenario);
+    std::vector<PlannedFault> possible;
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        const std::string path = "faults[" + std::to_string(i) + ']';
+        if (std::ranges::none_of(
+                errors, [&](const Fault& error) { return error.path.starts_with(path); }))
+            possible.push_back(scenario.faults[i]);
+    }
+    draft.set("faults", scenario.faults, possible, AdaptationReason::Unsupported);
+}
+
+void countEpochsInSamples(AdaptationDraft& draft) {
+    Scenario& scenario = draft.scenario();
+    if (isEager(draft.kind()))
+        draft.noteIf(!draft.set("training.epoch_by", scenario.training.epochBy, EpochBy::Samples,
+                         AdaptationReason::EqualSamples),
+            AdaptationReason::EpochInRounds);
+    if (updatesOnArrival(draft.kind()))
+        draft.noteIf(!draft.set("architecture.quota", scenario.architecture.quota, Quota::Shared,
+                         AdaptationReason::SampleBudget),
+            AdaptationReason::StepsPerWorker);
+}
+
+/// With random or measured compute times no two workers are equally fast, so the window is no help.
+void openActivationWindow(AdaptationDraft& draft) {
+    Scenario& scenario = draft.scenario();
+    Scenario base = scenario;
+    base.cluster.stragglers.clear();
+    if (isEager(draft.kind()) && scenario.cluster.emulate && !scenario.architecture.activationS
+        && scenario.cluster.compute.kind != ComputeKind::Measured && !computeTimesVary(base))
+        draft.set("architecture.activation_window", scenario.architecture.activationWindow, true,
+            AdaptationReason::OnlyStragglersLate);
+}
+
+/// Linear scaling divides an asynchronous server's learning rate by the workers, which matches the
+/// unscaled rate of a mean gradient.
+void keepUpdateSize(AdaptationDraft& draft) {
+    const bool isAsynchronous = updatesOnArrival(draft.kind());
+    if (isAsynchronous == updatesOnArrival(draft.original().architecture.kind)
+        || isTimingStudy(draft.scenario()))
+        return;
+    draft.set("training.learning_rate_scaling", draft.scenario().training.learningRateScaling,
+        isAsynchronous ? LearningRateScaling::Linear : LearningRateScaling::None,
+        AdaptationReason::UpdateSize);
+}
+
+void reachSteadyState(AdaptationDraft& draft) {
+    Scenario& scenario = draft.scenario();
+    draft.noteIf(!draft.set("training.steps", scenario.training.steps,
+                     withSteadyState(scenario).training.steps, AdaptationReason::SteadyState),
+        AdaptationReason::TooFewSteps);
+}
+
+/// A model without layers cannot be split in any way, so errors about a particular split mislead.
+std::vector<Fault> errorsOf(const Scenario& scenario) {
+    const std::vector<Fault> errors = validate(scenario);
+    const auto cause = std::ranges::find(errors, "cluster.gradient_bytes", &Fault::path);
+    return splitsModel(scenario.architecture.kind) && cause != errors.end() ? std::vector{*cause}
+                                                                            : errors;
+}
+
+Adaptation adaptWith(const Scenario& requested, ArchitectureKind kind,
+    const AdaptationOptions& options, bool showsPurpose, const PathSet& fixed) {
+    const AdaptationScope scope = options.scope;
+    Scenario original = requested;
+    if (options.base && kind != requested.architecture.kind) {
+        original.training.batch = options.base->training.batch;
+        original.cluster.compute = options.base->cluster.compute;
+    }
+    AdaptationDraft draft(original, kind, fixed);
+    Scenario& scenario = draft.scenario();
+    scenario.training.batch = requested.training.batch;
+    scenario.cluster.compute = requested.cluster.compute;
+    const ArchitectureKind own = original.architecture.kind;
+    if (kind != own)
+        draft.set("python", scenario.python, std::nullopt, AdaptationReason::Unsupported);
+    adaptCluster(draft, scope, showsPurpose);
+    fitToWorkers(draft);
+    resetUnsupportedOptions(draft);
+    adaptModelAndBatch(draft, scope, showsPurpose);
+    dropImpossibleFaults(draft);
+    if (int& quorum = scenario.architecture.quorum;
+        showsPurpose && triggerOf(kind) == Trigger::Quorum)
+        draft.set("architecture.quorum", quorum,
+            std::clamp(scenario.cluster.workers - 1, 1, quorum), AdaptationReason::Quorum);
+    if (scope == AdaptationScope::Full
+        || (scope == AdaptationScope::Comparison && familyOf(kind) != familyOf(own))) {
+        countEpochsInSamples(draft);
+        openActivationWindow(draft);
+    }
+    if (scope != AdaptationScope::Options)
+        keepUpdateSize(draft);
+    if (scope == AdaptationScope::Full)
+        reachSteadyState(draft);
+    Adaptation result = draft.take();
+    result.batchFactor
+        = static_cast<double>(result.scenario.training.batch) / original.training.batch;
+    result.errors = errorsOf(result.scenario);
+    return result;
+}
+
+} // namespace
+
+Adaptation adapt(
+    const Scenario& scenario, ArchitectureKind kind, const AdaptationOptions& options) {
+    if (std::vector<Fault> errors
+        = options.scope == AdaptationScope::Full ? outOfRange(scenario) : std::vector<Fault>();
+        !errors.empty()) {
+        Adaptation unchanged{.scenario = scenario, .errors = std::move(errors)};
+        unchanged.scenario.architecture.kind = kind;
+        return unchanged;
+    }
+    PathSet fixed = options.required;
+    fixed.insert(options.preferred.begin(), options.preferred.end());
+    const bool showsPurpose = options.scope == AdaptationScope::Full
+        && (kind != scenario.architecture.kind || fixed.contains("cluster.workers")
+            || !validate(scenario).empty());
+    const auto attempt = [&](const PathSet& paths) {
+        return adaptWith(scenario, kind, options, showsPurpose, paths);
+    };
+    Adaptation wanted = attempt(fixed);
+    if (wanted.errors.empty() || fixed == options.required)
+        return wanted;
+    fixed = options.required;
+    Adaptation best = attempt(fixed);
+    if (best.errors.size() >= wanted.errors.size())
+        return wanted;
+    for (const std::string& path : options.preferred) {
+        PathSet more = fixed;
+        more.insert(path);
+        if (Adaptation next = attempt(more); next.errors.size() <= best.errors.size()) {
+            best = std::move(next);
+            fixed = std::move(more);
+        }
+    }
+    return best;
+}
+
+} // namespace ringside

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/adaptation/adaptation_draft.h"
+
+namespace ringside {
+
+/// Layer widths between the scenario's inputs and outputs, such that no layer dominates.
+std::vector<int> deepLayers(const Scenario& scenario, int layers = 8);
+
+/// The rules of adapt() for the layers, their split among the workers, and the batch.
+void adaptModelAndBatch(AdaptationDraft& draft, AdaptationScope scope, bool showsPurpose);
+
+} // namespace ringside

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/adaptation/variant.h"
+
+#include "engine/scenario/adaptation/equal_work.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+ScenarioRequest variantRequest(const ScenarioRequest& base, const Variant& variant) {
+    ScenarioRequest request = variant.origin ? ScenarioRequest::exactly(*variant.origin) : base;
+    if (variant.architecture)
+        request = request.withArchitecture(*variant.architecture);
+    const Scenario shown = request.adapted().scenario;
+    Scenario edited = shown;
+    for (const std::string& path : variant.paths)
+        copySetting(path, variant.values, edited);
+    return request.withEdit(shown, edited);
+}
+
+bool affectsAllVariants(AdaptationReason reason, const Scenario& base) {
+    using enum AdaptationReason;
+    return reason == Racks || reason == EqualStages || reason == LayerPairs || reason == EqualUnits
+        || reason == DeepModel || (reason == FlatNetwork && base.cluster.gpusPerNode);
+}
+
+/// Copies the model and cluster that an architecture was given into `base`.
+std::vector<Adjustment> shareAdjustments(ScenarioRequest& base, const Adaptation& adaptation) {
+    std::vector<Adjustment> shared;
+    Scenario common = base.scenario();
+    for (const Adjustment& adjustment : adaptation.adjustments)
+        if (affectsAllVariants(adjustment.reason, base.scenario())) {
+            copySetting(adjustment.path, adaptation.scenario, common);
+            shared.push_back(adjustment);
+        }
+    base = base.withEdit(base.scenario(), common);
+    return shared;
+}
+
+} // namespace
+
+Variant Variant::withEdit(const Scenario& shown, const Scenario& edited) const {
+    Variant variant = *this;
+    variant.runFile.clear();
+    PathSet changed = changedPaths(shown, edited);
+    if (changed.erase("architecture.kind") > 0) {
+        variant.architecture = edited.architecture.kind;
+        std::erase_if(variant.paths, [](const std::string& path) {
+            return path.starts_with("architecture.") || path == "python";
+        });
+    }
+    for (const std::string& path : changed)
+        copySetting(path, edited, variant.values);
+    variant.paths.merge(changed);
+    return variant;
+}
+
+AdaptedVariants adaptVariants(
+    const ScenarioRequest& current, const std::vector<Variant>& variants) {
+    Scenario plain = withoutPython(current.scenario());
+    clearPlans(plain);
+    ScenarioRequest base = current.withEdit(current.scenario(), plain);
+    shareAdjustments(base, base.adapted()); // the setup bar shows these already
+
+    AdaptedVariants result;
+    for (const Variant& variant : variants)
+        if (!variant.origin && variant.runFile.empty()
+            && !variant.paths.contains("cluster.workers"))
+            for (const Adjustment& adjustment :
+                shareAdjustments(base, variantRequest(base, variant).adapted()))
+                if (std::ranges::count(
+                        result.shared.adjustments, adjustment.path, &Adjustment::path)
+                    == 0)
+                    result.shared.adjustments.push_back(adjustment);
+    result.shared.scenario = base.scenario();
+
+    for (const Variant& variant : variants) {
+        const bool replays = scriptOf(current.scenario()) && !variant.architecture
+            && std::ranges::all_of(variant.paths, appliesToScripts);
+        Adaptation& adapted = result.variants.emplace_back(
+            variantRequest(replays ? current : base, variant).adapted());
+        if (!variant.origin && !variant.paths.contains("training.epoch_by"))
+            adapted.scenario = withEqualSamples(adapted.scenario);
+    }
+    return result;
+}
+
+} // namespace ringside

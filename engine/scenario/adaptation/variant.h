@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/adaptation/scenario_request.h"
+
+namespace ringside {
+
+/// One side of a comparison, stated as changes, so that it follows the current scenario.
+struct Variant {
+    std::optional<ArchitectureKind> architecture; ///< none: that of its base
+    std::optional<Scenario> origin; ///< its base in place of the current scenario
+    PathSet paths; ///< the settings that it takes from `values`
+    Scenario values;
+    std::string runFile; ///< a saved run, whose scenario is `origin` once it is known
+
+    /// Takes over what differs between `shown`, its adapted scenario, and `edited`. A saved run
+    /// thereby becomes a scenario to run.
+    Variant withEdit(const Scenario& shown, const Scenario& edited) const;
+    bool operator==(const Variant&) const = default;
+};
+
+struct AdaptedVariants {
+    std::vector<Adaptation> variants;
+    /// Changes of the model or cluster that one architecture needs, and that all variants get.
+    Adaptation shared;
+};
+
+/// The variants' scenarios, with the same model, cluster, global batch and samples per epoch unless
+/// they change these themselves. The current scenario's faults and Python code are left out.
+AdaptedVariants adaptVariants(const ScenarioRequest& current, const std::vector<Variant>& variants);
+
+} // namespace ringside

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/code/script_trace.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/fault_list.h"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+
+namespace ringside {
+
+std::vector<int> ScriptTrace::bodiesOf(Rank rank) const {
+    std::vector<int> indices;
+    for (const StepRun& run : ranks[static_cast<std::size_t>(rank)])
+        indices.insert(indices.end(), static_cast<std::size_t>(run.count), run.body);
+    return indices;
+}
+
+Step ScriptTrace::steps() const {
+    Step most = failure ? failure->step + 1 : 1;
+    for (const std::vector<StepRun>& runs : ranks) {
+        Step count = -1;
+        for (const StepRun& run : runs)
+            count += run.count;
+        most = std::max(most, count);
+    }
+    return most;
+}
+
+double ScriptTrace::largestTensorBytes() const {
+    double largest = 4;
+    for (const std::vector<ScriptCall>& body : bodies)
+        for (const ScriptCall& call : body)
+            largest = std::max(largest, call.bytes());
+    return largest;
+}
+
+const ScriptTrace* scriptOf(const Scenario& scenario) {
+    return scenario.python ? scenario.python->trace.get() : nullptr;
+}
+
+bool executesCode(const Scenario& scenario) {
+    return scenario.python && !scenario.python->trace;
+}
+
+double computeSeconds(const ScriptCall& call, const GpuSettings& device) {
+    return (call.flops / device.flops + call.memoryBytes / device.memoryBytesPerS) * device.slowdown
+        + call.sleepSeconds;
+}
+
+double scriptStepCompute(const ScriptTrace& trace, const GpuSettings& device) {
+    std::vector<double> ofBody;
+    for (const std::vector<ScriptCall>& body : trace.bodies) {
+        ofBody.push_back(0);
+        for (const ScriptCall& call : body)
+            ofBody.back() += computeSeconds(call, device);
+    }
+    double slowest = 0;
+    for (Rank rank = 0; rank < trace.workers(); ++rank) {
+        const std::vector<int> bodies = trace.bodiesOf(rank);
+        const auto steps = std::span(bodies).subspan(
+            bodies.size() > 2 ? 1 : 0, std::max<std::size_t>(bodies.size(), 3) - 2);
+        double sum = 0;
+        for (const int body : steps)
+            sum += ofBody[static_cast<std::size_t>(body)];
+        slowest = std::max(slowest, sum / static_cast<double>(steps.size()));
+    }
+    return slowest;
+}
+
+Scenario scriptScenario(const PythonCode& code) {
+    Scenario scenario = withNetwork({}, networkNamed("ethernet-10"));
+    scenario.name = code.fileName;
+    scenario.python = code;
+    scenario.architecture.kind = ArchitectureKind::Ring;
+    scenario.cluster.workers = code.trace->workers();
+    scenario.cluster.compute.kind = ComputeKind::Fixed;
+    scenario.cluster.compute.seconds
+        = std::clamp(scriptStepCompute(*code.trace, scenario.cluster.gpu.emplace()), 1e-9, 3600.0);
+    return scenario;
+}
+
+Scenario withMeasuredScriptStep(Scenario scenario, double seconds) {
+    GpuSettings device = scenario.cluster.gpu.value_or(GpuSettings());
+    const auto stepWith = [&](double slowdown) {
+        device.slowdown = slowdown;
+        return scriptStepCompute(*scriptOf(scenario), device);
+    };
+    double low = 1e-6, high = 1e6;
+    if (stepWith(low) > seconds || stepWith(high) < seconds)
+        throw ScenarioError("--measured-step",
+            "no device speed gives this step time. The script computes nothing, or sleeps longer");
+    for (int i = 0; i < 60;
+         ++i) { // ranks that sleep and ranks that compute may take turns as the slowest
+        const double middle = std::sqrt(low * high);
+        (stepWith(middle) < seconds ? low : high) = middle;
+    }
+    scenario.cluster.gpu = device;
+    return scenario;
+}
+
+bool appliesToScripts(std::string_view path) {
+    if (path.starts_with("cluster."))
+        return !path.starts_with("cluster.compute") && !path.starts_with("cluster.gradient_")
+            && !path.starts_with("cluster.allreduce_table") && path != "cluster.emulate";
+    return path == "name" || path == "notes" || path == "seed" || path == "faults";
+}
+
+std::string deviceText(const GpuSettings& device) {
+    const auto scaled = [&](double perSecond, const char* unit) {
+        perSecond /= device.slowdown;
+        const bool isTera = perSecond >= 1e12;
+        const double value = perSecond / (isTera ? 1e12 : 1e9);
+        return fixedText(value,
+                   value < 10        ? 2
+                       : value < 100 ? 1
+                                     : 0)
+            + (isTera ? " T" : " G") + unit;
+    };
+    return scaled(device.flops, "FLOP/s") + " and " + scaled(device.memoryBytesPerS, "B/s");
+}
+
+std::vector<Fault> scriptContradictions(const Scenario& scenario) {
+    FaultList faults;
+    const ScriptTrace* const trace = scriptOf(scenario);
+    const ClusterSettings& cluster = scenario.cluster;
+    if (!scenario.python || !trace)
+        return {};
+    const std::string& file = scenario.python->fileName;
+    if (cluster.workers != trace->workers())
+        faults.add("cluster.workers",
+            "must be " + std::to_string(trace->workers()) + ", as when " + file
+                + " ran. For another number, run the script again");
+    const auto require = [&](bool holds, const char* path, const std::string& value) {
+        if (!holds)
+            faults.add(path, "must be " + value + " for the script " + file);
+    };
+    const ArchitectureSettings& settings = scenario.architecture;
+    require(settings.kind == ArchitectureKind::Ring, "architecture.kind", "ring");
+    require(settings.overlap == Overlap::None, "architecture.overlap", "none");
+    require(settings.compression == Compression::None, "architecture.compression", "none");
+    require(cluster.emulate, "cluster.emulate", "true");
+    require(!cluster.gradientBytes, "cluster.gradient_bytes", "null");
+    require(!cluster.allreduceTable, "cluster.allreduce_table", "null");
+    require(std::ranges::all_of(scenario.faults,
+                [](const PlannedFault& fault) { return fault.action == FaultAction::Slow; }),
+        "faults", "limited to the action slow");
+    require(scenario.changes.empty(), "changes", "empty");
+    return faults.take();
+}
+
+} // namespace ringside

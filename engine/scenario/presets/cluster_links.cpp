@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/presets/cluster_links.h"
+
+#include "engine/scenario/presets/preset_lookup.h"
+
+#include <algorithm>
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+constexpr std::string_view ncclModelSource
+    = "Bandwidth (12 GB/s) and latency are the values of NCCL's cost model, not measurements "
+      "(github.com/NVIDIA/nccl, src/graph).";
+
+} // namespace
+
+std::span<const LinkPreset> clusterNetworks() {
+    constexpr std::string_view ethernet
+        = "Bandwidth: 94.1 % of the line rate, as TCP carries 1448 of a frame's 1538 bytes "
+          "(wiki.td-er.nl, Ethernet payload datarates). Above 10 Gbit/s, TCP often achieves less. "
+          "Latency: inferred from allreduce times at 40 Gbit/s (github.com/pytorch/gloo), assumed "
+          "for other rates.";
+    constexpr std::string_view hdr
+        = "Bandwidth: NCCL reached 96 GB/s with four adapters per node, or 24 GB/s each "
+          "(github.com/NVIDIA/nccl-tests/issues/119). Latency: assumed from NCCL's cost model.";
+    static constexpr std::array all{
+        LinkPreset{"ethernet-1", "Ethernet 1 Gbit/s", {0.941e9, 44e-6}, 1e9, ethernet},
+        LinkPreset{"ethernet-10", "Ethernet 10 Gbit/s", {9.41e9, 44e-6}, 10e9, ethernet},
+        LinkPreset{"ethernet-25", "Ethernet 25 Gbit/s", {23.5e9, 44e-6}, 25e9, ethernet},
+        LinkPreset{"ethernet-40", "Ethernet 40 Gbit/s", {37.7e9, 44e-6}, 40e9, ethernet},
+        LinkPreset{"ethernet-100", "Ethernet 100 Gbit/s", {94.1e9, 44e-6}, 100e9, ethernet},
+        LinkPreset{"ethernet-100-nccl", "Ethernet 100 Gbit/s, NCCL", {41.7e9, 44e-6}, 100e9,
+            "Bandwidth: NCCL reached 5.21 GB/s over TCP with 16 MiB buffers "
+            "(github.com/NVIDIA/nccl/issues/450). Latency: assumed to be that of 40 Gbit/s "
+            "Ethernet."},
+        LinkPreset{"infiniband-100", "InfiniBand 100 Gbit/s", {96e9, 4e-6}, 100e9, ncclModelSource},
+        LinkPreset{"infiniband-200", "InfiniBand 200 Gbit/s", {192e9, 4e-6}, 200e9, hdr},
+        LinkPreset{"infiniband-4x200", "InfiniBand 4 x 200 Gbit/s", {768e9, 4e-6}, 800e9, hdr},
+        LinkPreset{"infiniband-8x400", "InfiniBand 8 x 400 Gbit/s", {3072e9, 4e-6}, 3200e9,
+            "Eight adapters per node, as is usual with H100 (github.com/stas00/ml-engineering). "
+            "The payload fraction and the latency are assumed to be those of the slower InfiniBand "
+            "presets."},
+    };
+    return all;
+}
+
+std::span<const LinkPreset> interconnects() {
+    static constexpr std::array all{
+        LinkPreset{"pcie-3", "PCIe 3.0 x16", {96e9, 2.5e-6}, 126e9, ncclModelSource},
+        LinkPreset{"pcie-4", "PCIe 4.0 x16", {192e9, 2.5e-6}, 252e9,
+            "Bandwidth: twice that of PCIe 3.0. Latency: assumed to be the same."},
+        LinkPreset{"nvlink-a100", "NVLink, A100", {1840e9, 1.9e-6}, 2400e9,
+            "Bandwidth: NCCL reaches 230 GB/s (github.com/NVIDIA/nccl-tests/issues/149). Latency: "
+            "assumed from NCCL's cost model."},
+        LinkPreset{"nvlink-h100", "NVLink, H100", {2960e9, 1.9e-6}, 3600e9,
+            "Bandwidth: NCCL's ring reaches 370 GB/s (github.com/NVIDIA/nccl-tests/issues/212). "
+            "Latency: assumed from NCCL's cost model."},
+    };
+    return all;
+}
+
+const LinkPreset& networkNamed(std::string_view id) {
+    return presetNamed(clusterNetworks(), id, "network");
+}
+
+const LinkPreset& interconnectNamed(std::string_view id) {
+    return presetNamed(interconnects(), id, "interconnect");
+}
+
+const LinkPreset* linkPresetOf(std::span<const LinkPreset> presets, const LinkSpeed& speed) {
+    const auto found = std::ranges::find(presets, speed, &LinkPreset::speed);
+    return found == presets.end() ? nullptr : &*found;
+}
+
+double nominalBandwidth(std::span<const LinkPreset> presets, const LinkSpeed& speed) {
+    for (const LinkPreset& preset : presets)
+        if (preset.speed.bandwidthBitsPerS == speed.bandwidthBitsPerS)
+            return preset.nominalBitsPerS;
+    return speed.bandwidthBitsPerS;
+}
+
+bool hasOneGpuPerNode(const ClusterSettings& cluster) {
+    return !hasTwoLinkLevels(cluster) && !linkPresetOf(interconnects(), networkSpeed(cluster));
+}
+
+bool hasTwoLinkLevels(const ClusterSettings& cluster) {
+    return cluster.gpusPerNode || cluster.racks > 1;
+}
+
+LinkSpeed networkSpeed(const ClusterSettings& cluster) {
+    if (hasTwoLinkLevels(cluster))
+        return {cluster.betweenRacks.bandwidthBitsPerS, cluster.betweenRacks.latencyS};
+    return {cluster.bandwidthBitsPerS, cluster.latencyS};
+}
+
+LinkSpeed headlineSpeed(const ClusterSettings& cluster) {
+    return cluster.gpusPerNode && rackCount(cluster) > 1
+        ? networkSpeed(cluster)
+        : LinkSpeed{cluster.bandwidthBitsPerS, cluster.latencyS};
+}
+
+void setNetworkSpeed(ClusterSettings& cluster, const LinkSpeed& speed) {
+    const bool uplink = hasTwoLinkLevels(cluster);
+    (uplink ? cluster.betweenRacks.bandwidthBitsPerS : cluster.bandwidthBitsPerS)
+        = speed.bandwidthBitsPerS;
+    (uplink ? cluster.betweenRacks.latencyS : cluster.latencyS) = speed.latencyS;
+}
+
+Scenario withNetwork(Scenario scenario, const LinkPreset& network) {
+    ClusterSettings& cluster = scenario.cluster;
+    cluster.emulate = true;
+    cluster.nodes.clear();
+    cluster.jitterS = cluster.loss = 0;
+    setNetworkSpeed(cluster, network.speed);
+    return scenario;
+}
+
+Scenario withInterconnect(Scenario scenario, const LinkPreset& interconnect) {
+    scenario.cluster.emulate = true;
+    scenario.cluster.bandwidthBitsPerS = interconnect.speed.bandwidthBitsPerS;
+    scenario.cluster.latencyS = interconnect.speed.latencyS;
+    return scenario;
+}
+
+Scenario withGpusPerNode(Scenario scenario, int gpus) {
+    const LinkSpeed network = networkSpeed(scenario.cluster);
+    if (!hasTwoLinkLevels(scenario.cluster))
+        scenario = withInterconnect(scenario, interconnectNamed("nvlink-a100"));
+    ClusterSettings& cluster = scenario.cluster;
+    cluster.racks = 1;
+    cluster.gpusPerNode = gpus == 1 ? std::nullopt : std::optional(gpus);
+    if (gpus == 1)
+        cluster.betweenRacks = {};
+    setNetworkSpeed(cluster, network);
+    return scenario;
+}
+
+} // namespace ringside

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/presets/gpus.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/preset_lookup.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+constexpr GpuSettings gpuWith(double teraflops, double gigabytesPerS, double gib) {
+    return {.flops = teraflops * 1e12,
+        .memoryBytesPerS = gigabytesPerS * 1e9,
+        .memoryBytes = gib * gibibyte};
+}
+
+constexpr GpuSettings a100With(double gigabytesPerS, double gib) {
+    GpuSettings gpu = gpuWith(312, gigabytesPerS, gib);
+    gpu.matmulEfficiency = 0.87;
+    gpu.attentionEfficiency = 0.30;
+    return gpu;
+}
+
+} // namespace
+
+std::span<const GpuPreset> gpuPresets() {
+    constexpr std::string_view fitted
+        = "Dense 16-bit FLOP/s, memory and bandwidth: nominal values of the SXM module "
+          "(github.com/stas00/ml-engineering, glennklockwood.com). The "
+          "efficiencies were fitted to published training runs.";
+    constexpr std::string_view assumed
+        = "Dense 16-bit FLOP/s, memory and bandwidth: nominal values "
+          "(github.com/stas00/ml-engineering, resellers). The efficiencies are "
+          "assumed to be those of the H100.";
+    static constexpr std::array all{
+        GpuPreset{"a100-40", "A100 40 GB", a100With(1555, 40), "nvlink-a100", fitted},
+        GpuPreset{"a100-80", "A100 80 GB", a100With(2039, 80), "nvlink-a100", fitted},
+        GpuPreset{"h100-80", "H100 80 GB", gpuWith(989, 3350, 80), "nvlink-h100", fitted},
+        GpuPreset{"h200-141", "H200 141 GB", gpuWith(989, 4800, 141), "nvlink-h100", assumed},
+        GpuPreset{"l40s-48", "L40S 48 GB", gpuWith(362, 864, 48), "pcie-4", assumed},
+    };
+    return all;
+}
+
+const GpuPreset& gpuNamed(std::string_view id) {
+    return presetNamed(gpuPresets(), id, "GPU");
+}
+
+const GpuPreset* gpuPresetOf(const ClusterSettings& cluster) {
+    GpuSettings device = cluster.gpu.value_or(GpuSettings());
+    device.slowdown = 1;
+    for (const GpuPreset& preset : gpuPresets())
+        if (preset.device == device)
+            return &preset;
+    return nullptr;
+}
+
+std::string gpuName(const ClusterSettings& cluster) {
+    const GpuPreset* preset = gpuPresetOf(cluster);
+    return preset ? std::string(preset->name) : std::string();
+}
+
+Scenario withGpu(Scenario scenario, const GpuPreset& gpu) {
+    scenario.cluster.gpu = gpu.device;
+    if (!hasTwoLinkLevels(scenario.cluster)) {
+        if (!spansRacks(scenario.architecture.kind) && scenario.cluster.workers > usualGpusPerNode)
+            return scenario; // each GPU keeps its own network link
+        scenario = withGpusPerNode(scenario, usualGpusPerNode);
+    }
+    return withInterconnect(scenario, interconnectNamed(gpu.interconnect));
+}
+
+} // namespace ringside

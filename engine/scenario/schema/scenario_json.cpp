@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/schema/scenario_json.h"
+
+#include "engine/base/file_text.h"
+#include "engine/base/input_guard.h"
+#include "engine/base/text_encoding.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace_json.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/model_config.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/field_values.h"
+#include "engine/scenario/schema/gpu_json.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/recorded_scenario.h"
+#include "engine/scenario/schema/relaxed_json.h"
+#include "engine/scenario/schema/table_like_text.h"
+#include "engine/scenario/schema/typed_values.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/validation/validate.h"
+
+#include <algorithm>
+#include <span>
+
+namespace ringside {
+
+using nlohmann::json;
+
+namespace {
+
+/// Fields of former versions, and what they usually say.
+const std::vector<std::pair<json::json_pointer, json>>& formerFields() {
+    static const std::vector<std::pair<json::json_pointer, json>> fields{
+        {json::json_pointer("/cluster/time_dilation"), "auto"}};
+    return fields;
+}
+
+/// Takes out such fields; gives the paths of those that said something else than usual.
+FieldPaths leaveOutFormer(json& scenario) {
+    FieldPaths paths;
+    for (const auto& [field, usual] : formerFields()) {
+        if (!scenario.contains(field))
+            continue;
+        const std::string name = field.back(), part = field.parent_pointer().back();
+        if (scenario[field] != usual)
+            paths.push_back(part + '.' + name);
+        scenario[part].erase(name);
+    }
+    return paths;
+}
+
+json::json_pointer pointerTo(std::string_view path) {
+    std::string text = '/' + std::string(path);
+    std::ranges::replace(text, '.', '/');
+    return json::json_pointer(text);
+}
+
+/// Runs were recorded in which a heal or a resume was planned for a step.
+bool wasAllowed(const Fault& fault) {
+    return fault.path.starts_with("faults[") && fault.path.ends_with("].at");
+}
+
+/// Removes "python" from the object. It is not a setting, so it is not in the field tables.
+std::optional<PythonCode> takePythonCode(json& scenario, std::vector<Fault>& faults) {
+    if (!scenario.contains("python"))
+        return std::nullopt;
+    const json value = std::move(scenario["python"]);
+    scenario.erase("python");
+    if (value.is_null())
+        return std::nullopt;
+    PythonCode code;
+    ObjectReader reader(value, "python", faults);
+    reader.read("file_name", code.fileName);
+    reader.read("source", code.source);
+    if (const json* trace = reader.take("trace")) {
+        try {
+            code.trace = std::make_shared<ScriptTrace>(scriptTraceFromJson(*trace));
+        } catch (const Error& error) {
+            reader.fault("trace", std::string("is damaged: ") + error.what());
+        }
+    }
+    reader.finish();
+    FaultList limits;
+    limits.text("python.file_name", code.fileName, line(255));
+    if (code.fileName.empty() || code.fileName.find('/') != std::string::npos)
+        limits.add("python.file_name", "must be a name without a folder, such as ring.py");
+    if (code.source.size() > maxPythonSourceBytes)
+        limits.add("python.source", "must not exceed 1 MiB");
+    for (Fault& fault : limits.take())
+        faults.push_back(std::move(fault));
+    return code;
+}
+
+/// Nodes of one GPU are a flat network, which every architecture supports.
+Scenario withoutSingleGpuNodes(const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    return cluster.gpusPerNode == 1 && cluster.racks == 1 && !spansRacks(scenario.architecture.kind)
+        ? withGpusPerNode(scenario, 1)
+        : scenario;
+}
+
+Scenario readScenario(
+    std::string_view text, bool recorded, FieldPaths* leftOut, bool checked = true) {
+    std::vector<Fault> faults;
+    json value = parseStrictly(toStandardJson(text), faults);
+    if (isModelConfig(value))
+        return scenarioOfModelConfig(value);
+    Scenario scenario;
+    scenario.python = takePythonCode(value, faults);
+    normalizeValue(value, "", faults);
+    expandGpuPreset(value, faults);
+    const auto explained = std::ssize(faults);
+    const FieldPaths former = leaveOutFormer(value);
+    if (leftOut)
+        leftOut->insert(leftOut->end(), former.begin(), former.end());
+    ObjectReader reader(value, "", faults);
+    reader.only("ringside", 1);
+    readFields(reader, scenario);
+    reader.finish();
+    // A value with a wrong unit is still a string, which needs no second error.
+    const std::span first(faults.begin(), faults.begin() + explained);
+    faults.erase(std::remove_if(faults.begin() + explained, faults.end(),
+                     [&](const Fault& fault) {
+                         return std::ranges::count(first, fault.path, &Fault::path) > 0;
+                     }),
+        faults.end());
+    if (recorded && scenario.data.source == DataSource::Csv
+        && !value.contains(pointerTo("data.reader")))
+        scenario.data.reader = 1;
+    if (scenario.model.transformer && splitsModel(scenario.architecture.kind)
+        && !value.contains(pointerTo("architecture.zero_stage")))
+        scenario.architecture.zeroStage = 0;
+    scenario = withTransformerDefaults(std::move(scenario));
+    // A field that could not be read holds its default now; comparing fields with it would mislead.
+    if (checked && !recorded)
+        scenario = withoutSingleGpuNodes(scenario);
+    std::vector<Fault> found
+        = checked && faults.empty() ? validate(scenario) : outOfRange(scenario);
+    if (recorded)
+        std::erase_if(found, wasAllowed);
+    for (const Fault& fault : found)
+        if (std::ranges::find(faults, fault.path, &Fault::path) == faults.end())
+            faults.push_back(fault);
+    if (!faults.empty())
+        throw ScenarioError(faults);
+    return scenario;
+}
+
+/// The text itself, or the scenario that a run as a web page carries (views/page/page_writer.h).
+std::string_view scenarioIn(std::string_view text) {
+    constexpr std::string_view opening = "class=\"ringside-scenario\">";
+    if (!text.starts_with("<!DOCTYPE html>"))
+        return text;
+    const std::size_t begin = text.find(opening);
+    if (begin == text.npos)
+        throw FileError("This web page does not contain a Ringside run.");
+    text.remove_prefix(begin + opening.size());
+    return text.substr(0, text.find("</script>"));
+}
+
+Scenario readScenarioFile(const std::string& path, FieldPaths* formerFields, bool checked) {
+    const std::string text = decodeText(givenText(path, largestScenarioText)).text;
+    protectInput(path);
+    const std::string_view embedded = scenarioIn(text);
+    const bool isPage = embedded.size() < text.size(); // a page repeats a recorded run
+    try {
+        Scenario scenario = readScenario(embedded, isPage, formerFields, checked);
+        locateData(scenario.data, path);
+        return scenario;
+    } catch (const ScenarioError&) {
+        if (const std::string_view content = tableLikeContent(embedded); !content.empty())
+            throw ScenarioError("",
+                path + " is not a scenario; it holds " + std::string(content)
+                    + ". To train on a table, save it as CSV with the extension .csv.");
+        throw;
+    }
+}
+
+} // namespace
+
+Scenario scenarioFromJson(std::string_view text, FieldPaths* formerFields) {
+    return readScenario(text, false, formerFields);
+}
+
+Scenario scenarioOfRecord(std::string_view text) {
+    return readScenario(text, true, nullptr);
+}
+
+Scenario scenarioFromFile(const std::string& path, FieldPaths* formerFields) {
+    return readScenarioFile(path, formerFields, true);
+}
+
+Scenario uncheckedScenario(std::string_view text, FieldPaths* formerFields) {
+    return readScenario(text, false, formerFields, false);
+}
+
+Scenario uncheckedScenarioFile(const std::string& path, FieldPaths* formerFields) {
+    return readScenarioFile(path, formerFields, false);
+}
+
+Scenario checkedScenario(Scenario scenario) {
+    scenario = withoutSingleGpuNodes(scenario);
+    if (std::vector<Fault> errors = validate(scenario); !errors.empty())
+        throw ScenarioError(std::move(errors));
+    return scenario;
+}
+
+Json scenarioToJson(const Scenario& scenario) {
+    Json out{{"ringside", 1}};
+    out.update(jsonOf(scenario));
+    if (const auto& code = scenario.python)
+        out["python"] = {{"file_name", code->fileName}, {"source", code->source}};
+    if (const ScriptTrace* trace = scriptOf(scenario))
+        out["python"]["trace"] = scriptTraceToJson(*trace);
+    return out;
+}
+
+std::string scenarioToText(const Scenario& scenario, int indent) {
+    // A text from the window may hold half a character; replacing it beats failing to save.
+    return jsonText(scenarioToJson(scenario), indent);
+}
+
+} // namespace ringside

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/transformer/transformer_costs.h"
+
+#include "engine/scenario/partition/model_partition.h"
+#include "engine/scenario/transformer/transformer.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+constexpr double trafficPerSavedByte = 10.5; ///< bytes moved in all three passes together
+constexpr double launchSeconds = 1.15e-3; ///< the host's time per layer and pass
+
+} // namespace
+
+TransformerCosts::TransformerCosts(const Scenario& scenario)
+    : grid(gridOf(scenario))
+    , zeroStage(zeroStageOf(scenario))
+    , layers(layerCount(scenario))
+    , m_firstLayers(firstLayersOf(scenario, grid)) {
+    const TransformerSettings model = scenario.model.transformer.value_or(TransformerSettings());
+    const TransformerShape shape(model);
+    const double tokenTable = shape.hidden * model.vocabulary;
+    layerParameters = shape.layerWeights() / grid.tensorRanks;
+    m_embeddingParameters = (tokenTable + shape.hidden * model.positions) / grid.tensorRanks;
+    // A pipeline needs a copy of tied weights on its last stage.
+    m_headParameters = model.tied && grid.stages == 1 ? 0 : tokenTable / grid.tensorRanks;
+    stepFlops = 6.0 * static_cast<double>(globalBatch(scenario)) * model.sequence
+        * (layers * (shape.layerWeights() + 2 * shape.query * model.sequence) + tokenTable);
+    addMemory(scenario, model);
+    addTimes(scenario, model);
+}
+
+void TransformerCosts::addMemory(const Scenario& scenario, const TransformerSettings& model) {
+    const TransformerShape shape(model);
+    const double tokens = 1.0 * microbatchSizeOf(scenario) * model.sequence,
+                 ranks = grid.tensorRanks;
+    const double unsplit
+        = tokens * shape.hidden / (scenario.architecture.sequenceParallel ? ranks : 1);
+    messageBytes = 2 * tokens * shape.hidden;
+    logitBytes = 6 * tokens * model.vocabulary / ranks; // 16-bit logits and their 32-bit softmax
+    m_savedBytes = (model.gated ? 8 : 10) * unsplit + 2 * tokens * shape.splitWidth() / ranks;
+    m_scoreBytes = model.flashAttention ? 0 : 5 * tokens * model.sequence * model.heads / ranks;
+    keptBytes = m_savedBytes + m_scoreBytes;
+    if (scenario.training.recompute == Recompute::Selective) {
+        keptBytes = m_savedBytes;
+        recomputedBytes = m_scoreBytes;
+    } else if (scenario.training.recompute == Recompute::Full) {
+        keptBytes = 2 * unsplit;
+        recomputedBytes = m_savedBytes + m_scoreBytes;
+        recomputedAllreduces = 2;
+    }
+}
+
+void TransformerCosts::addTimes(const Scenario& scenario, const TransformerSettings& model) {
+    const TransformerShape shape(model);
+    const GpuSettings gpu = scenario.cluster.gpu.value_or(GpuSettings());
+    const double tokens = 1.0 * microbatchSizeOf(scenario) * model.sequence / grid.tensorRanks;
+    const double perFlop = gpu.slowdown / gpu.flops, matmul = perFlop / gpu.matmulEfficiency;
+    m_secondsPerByte = gpu.slowdown / gpu.memoryBytesPerS;
+    const double traffic = trafficPerSavedByte * m_secondsPerByte;
+
+    const double dense = 2 * tokens * shape.layerWeights() * matmul + m_savedBytes * traffic / 3;
+    const double scoreFlops = 4 * tokens * model.sequence * shape.query;
+    const double attention = model.flashAttention // computes only the causal half
+        ? scoreFlops / 2 * perFlop / gpu.attentionEfficiency
+        : scoreFlops * matmul + m_scoreBytes * traffic / 3;
+    const double launch = launchSeconds * gpu.slowdown;
+    const double backward = 2 * dense + (model.flashAttention ? 2.5 : 2) * attention;
+    layer.forward = std::max(dense + attention, launch);
+    layer.weightGradient = dense / backward * std::max(backward, launch);
+    layer.inputGradient = std::max(backward, launch) - layer.weightGradient;
+    if (scenario.training.recompute != Recompute::None)
+        layer.recompute
+            = scenario.training.recompute == Recompute::Full ? layer.forward : attention;
+
+    const double headPass
+        = tokens * model.vocabulary * (6 * shape.hidden * matmul + 4 * traffic) / 3;
+    head = {headPass, headPass, headPass};
+}
+
+StageContent TransformerCosts::contentOf(int stage) const {
+    StageContent content{0, stage == 0, stage == grid.stages - 1};
+    for (auto chunk = static_cast<std::size_t>(stage); chunk + 1 < m_firstLayers.size();
+         chunk += static_cast<std::size_t>(grid.stages))
+        content.layers += m_firstLayers[chunk + 1] - m_firstLayers[chunk];
+    return content;
+}
+
+double TransformerCosts::parameters(const StageContent& content) const {
+    return content.layers * layerParameters + (content.hasEmbedding ? m_embeddingParameters : 0)
+        + (content.hasHead ? m_headParameters : 0);
+}
+
+double TransformerCosts::computeSeconds(const StageContent& content) const {
+    return content.layers * (layer.forward + layer.backward())
+        + (content.hasHead ? head.forward + head.backward() : 0) + accumulationSeconds(content);
+}
+
+double TransformerCosts::accumulationSeconds(const StageContent& content) const {
+    return 10 * parameters(content) / (zeroStage >= 2 ? grid.replicas : 1) * m_secondsPerByte;
+}
+
+double TransformerCosts::updateSeconds(const StageContent& content) const {
+    return 30 * parameters(content) / (zeroStage >= 1 ? grid.replicas : 1) * m_secondsPerByte;
+}
+
+double transformerBatchSeconds(const Scenario& scenario) {
+    const TransformerCosts costs(scenario);
+    return costs.computeSeconds({costs.layers, true, true}) * costs.grid.tensorRanks
+        * scenario.training.batch / microbatchSizeOf(scenario);
+}
+
+} // namespace ringside

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/transformer/transformer_links.h"
+
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/presets/cluster_links.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+constexpr double interconnectEfficiency = 0.69, networkEfficiency = 0.40;
+constexpr double networkHopSeconds = 40e-6;
+
+EffectiveLink effectiveLink(const LinkSpeed& speed, bool isNetwork, double slowdown) {
+    if (isNetwork)
+        return {networkEfficiency * nominalBandwidth(clusterNetworks(), speed) / 8 / slowdown,
+            std::max(speed.latencyS, networkHopSeconds) * slowdown};
+    return {interconnectEfficiency * nominalBandwidth(interconnects(), speed) / 8 / slowdown,
+        speed.latencyS * slowdown};
+}
+
+} // namespace
+
+TransformerLinks::TransformerLinks(const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    const double slowdown = cluster.gpu.value_or(GpuSettings()).slowdown;
+    inside = effectiveLink(
+        {cluster.bandwidthBitsPerS, cluster.latencyS}, hasOneGpuPerNode(cluster), slowdown);
+    between = effectiveLink(networkSpeed(cluster), true, slowdown);
+    tensor = replicas = stages = inside;
+    if (rackSize(scenario) == cluster.workers)
+        return;
+
+    const ParallelGrid grid = gridOf(scenario);
+    const double perNode = rackSize(scenario);
+    const auto shareOf = [&](double gpus) { // the part of the network link that belongs to them
+        return between.bytesPerS * (cluster.betweenRacks.shared ? gpus / perNode : 1);
+    };
+    const auto ring = [&](int size, int stride) -> EffectiveLink {
+        if (size * stride <= perNode)
+            return inside;
+        const double local = std::clamp<double>(perNode / stride, 1, size);
+        return {std::min(inside.bytesPerS, shareOf(local)), between.latencyS};
+    };
+    tensor = ring(grid.tensorRanks, 1);
+    replicas = ring(grid.replicas, grid.tensorRanks);
+    stages = {shareOf(1), between.latencyS};
+}
+
+} // namespace ringside

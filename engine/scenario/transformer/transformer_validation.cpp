@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/transformer/transformer_validation.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/schema/fault_list.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer.h"
+
+namespace ringside {
+
+namespace {
+
+void checkShape(FaultList& faults, const TransformerSettings& model) {
+    const std::string heads = std::to_string(model.heads);
+    if (!model.headWidth && model.hidden % model.heads != 0)
+        faults.add("model.transformer.heads",
+            "must divide the hidden size " + std::to_string(model.hidden)
+                + " unless head_dim is set, got " + heads);
+    if (const int shared = TransformerShape(model).keyValueHeads; model.heads % shared != 0)
+        faults.add("model.transformer.kv_heads",
+            "must divide the " + heads + " attention heads, got " + std::to_string(shared));
+}
+
+void checkTransformerCluster(FaultList& faults, const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    const ArchitectureSettings& settings = scenario.architecture;
+    if (!cluster.gpu || !cluster.gpu->memoryBytes)
+        faults.add("cluster.gpu",
+            "is required for a transformer. Use a preset such as h100-80, or an object with flops, "
+            "memory_bytes and memory_bytes_per_s");
+    if (!supportsTransformers(settings.kind))
+        faults.add("architecture.kind",
+            "must be ring, sharded, pipeline or tensor for a transformer, got "
+                + std::string(textOf(settings.kind)));
+    const auto require = [&](bool holds, const char* path, const char* value) {
+        if (!holds)
+            faults.add(path, std::string("must be ") + value + " for a transformer");
+    };
+    require(
+        settings.overlap != Overlap::AcrossSteps, "architecture.overlap", "none or within_step");
+    require(settings.compression == Compression::None, "architecture.compression", "none");
+    require(!cluster.gradientBytes, "cluster.gradient_bytes", "null");
+    require(!cluster.allreduceTable, "cluster.allreduce_table", "null");
+    require(!scenario.python, "python", "null");
+}
+
+void checkMlpRecomputation(FaultList& faults, const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    const char* const path = "training.recompute";
+    if (scenario.training.recompute == Recompute::Selective)
+        faults.add(path,
+            R"("selective" recomputes attention scores, which an MLP does not have; use "full")");
+    else if (scenario.python)
+        faults.add(path, "is not supported with Python code");
+    else if (!splitsModel(settings.kind))
+        faults.add(path,
+            "needs the architecture pipeline or tensor. For data parallelism, use pipeline with "
+            "architecture.data_parallel equal to the number of workers");
+    else if (hasFeature(settings.kind, HasStages)
+        && settings.schedule == PipelineSchedule::ZeroBubbleH1)
+        faults.add(path,
+            "cannot be combined with the schedule zb-h1, whose deferred weight gradients need the "
+            "activations that recomputation frees");
+}
+
+} // namespace
+
+bool supportsTransformers(ArchitectureKind kind) {
+    return kind == ArchitectureKind::Ring || shardsState(kind) || splitsModel(kind);
+}
+
+std::vector<Fault> transformerContradictions(const Scenario& scenario) {
+    FaultList faults;
+    if (const std::optional<TransformerSettings>& model = scenario.model.transformer) {
+        checkShape(faults, *model);
+        checkTransformerCluster(faults, scenario);
+    } else if (scenario.training.recompute != Recompute::None) {
+        checkMlpRecomputation(faults, scenario);
+    }
+    return faults.take();
+}
+
+} // namespace ringside

@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/partition/shard_map.h"
+#include "engine/scenario/schema/fault_list.h"
+#include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/transformer/transformer_validation.h"
+#include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/validation/validate.h"
+#include "engine/scenario/validation/zero_validation.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+void compareLists(FaultList& faults, const ComputeSettings& compute, int workers) {
+    const bool perWorker = compute.kind == ComputeKind::PerWorker;
+    const std::size_t given = perWorker ? compute.perWorker.size() : compute.table.size();
+    if ((perWorker || compute.kind == ComputeKind::Table)
+        && (compute.repeatWorkers ? given == 0 : given != static_cast<std::size_t>(workers)))
+        faults.add("cluster.compute.seconds",
+            std::string("must have one ") + (perWorker ? "time" : "row") + " for each of the "
+                + std::to_string(workers) + " workers, but has " + std::to_string(given)
+                + (given > 0 ? "; or set cluster.compute.repeat_workers to true" : ""));
+    if (compute.kind == ComputeKind::Uniform && !(compute.highS >= compute.lowS))
+        faults.add("cluster.compute.high_s",
+            "must not be below low_s (" + numberText(compute.lowS) + " s)");
+    if (compute.kind == ComputeKind::Lognormal && !(compute.clip.highS >= compute.clip.lowS))
+        faults.add("cluster.compute.clip", "must list the lower limit before the upper limit");
+}
+
+void compareStraggler(
+    FaultList& faults, const Straggler& straggler, int workers, const std::string& path) {
+    const std::string many = std::to_string(workers);
+    if (straggler.kind == StragglerKind::Fixed && straggler.worker >= workers)
+        faults.add(path + ".worker",
+            "must name one of the workers 0 to " + std::to_string(workers - 1) + ", got "
+                + std::to_string(straggler.worker));
+    if (straggler.kind == StragglerKind::Random && straggler.count > workers)
+        faults.add(path + ".count",
+            "must be at most the number of workers, " + many + ", got "
+                + std::to_string(straggler.count));
+    if (straggler.kind == StragglerKind::RotatingSkew && !(straggler.maxS >= straggler.minS))
+        faults.add(
+            path + ".max_s", "must not be below min_s (" + numberText(straggler.minS) + " s)");
+}
+
+void compareNodes(FaultList& faults, const Scenario& scenario) {
+    if (scenario.cluster.nodes.empty())
+        return;
+    const int workers = scenario.cluster.workers;
+    const Rank nodes = workers + serverCount(scenario);
+    std::vector<std::string> names;
+    for (Rank rank = 0; rank < nodes; ++rank)
+        names.push_back(nodeName(rank, workers));
+    std::vector<std::string> seen;
+    for (std::size_t i = 0; i < scenario.cluster.nodes.size(); ++i) {
+        const std::string& name = scenario.cluster.nodes[i].node;
+        const std::string path = indexed("cluster.nodes", i) + ".node";
+        if (std::ranges::find(names, name) == names.end())
+            faults.add(path,
+                shortText(name) + " is not a node of this scenario; the nodes are " + names.front()
+                    + " to " + names.back());
+        else if (std::ranges::find(seen, name) != seen.end())
+            faults.add(path, shortText(name) + " is listed twice; keep one entry");
+        seen.push_back(name);
+    }
+}
+
+void compareRacks(FaultList& faults, const Scenario& scenario) {
+    const int racks = rackCount(scenario.cluster), workers = scenario.cluster.workers;
+    const std::optional<int> perNode = scenario.cluster.gpusPerNode;
+    if (perNode && scenario.cluster.racks > 1)
+        return faults.add(
+            "cluster.racks", "cannot be combined with cluster.gpus_per_node; choose one");
+    if (racks == 1)
+        return;
+    if (!spansRacks(scenario.architecture.kind))
+        faults.add(perNode ? "cluster.gpus_per_node" : "cluster.racks",
+            std::string(perNode ? "multi-GPU nodes" : "multiple racks")
+                + " are supported only with " + idsWithFeature(SpansRacks) + ", not with "
+                + std::string(textOf(scenario.architecture.kind)));
+    else if (perNode && workers % *perNode != 0)
+        faults.add("cluster.workers",
+            "must fill whole nodes of " + std::to_string(*perNode)
+                + " GPUs (cluster.gpus_per_node); use " + std::to_string((racks - 1) * *perNode)
+                + " or " + std::to_string(racks * *perNode) + ", or fewer GPUs per node");
+    else if (workers % racks != 0)
+        faults.add("cluster.racks",
+            "must divide the number of workers: " + std::to_string(workers)
+                + " workers cannot be split evenly into " + std::to_string(racks) + " racks");
+}
+
+void comparePlacement(FaultList& faults, const Scenario& scenario) {
+    const ArchitectureSettings& architecture = scenario.architecture;
+    if (architecture.placement == Placement::Even)
+        return;
+    if (familyOf(architecture.kind) != Family::ParameterServer)
+        faults.add("architecture.placement",
+            "can be \"whole_variables\" only with the architecture ps, but the architecture is "
+                + std::string(textOf(architecture.kind)));
+    else if (architecture.servers > variableCount(scenario))
+        faults.add("architecture.servers",
+            "must not exceed the model's " + std::to_string(variableCount(scenario))
+                + " tensors, because each server holds whole tensors; got "
+                + std::to_string(architecture.servers));
+}
+
+/// A stated gradient is never cut into real frames, so it may be shared out in smaller
+/// segments.
+void compareSegments(FaultList& faults, const ClusterSettings& cluster) {
+    if (!cluster.gradientBytes && cluster.segmentBytes)
+        faults.number("cluster.segment_bytes", *cluster.segmentBytes, {1024, 1e9, Unit::Bytes});
+}
+
+/// What the eager kinds cannot do together.
+void compareEager(FaultList& faults, const Scenario& scenario) {
+    const ArchitectureSettings& a = scenario.architecture;
+    if (triggerOf(a.kind) == Trigger::Quorum && a.quorum > scenario.cluster.workers)
+        faults.add("architecture.quorum",
+            "must be at most the number of workers, " + std::to_string(scenario.cluster.workers)
+                + ", got " + std::to_string(a.quorum));
+    const bool changed = std::ranges::any_of(scenario.changes,
+        [](const PlannedChange& change) { return change.path == "architecture.quorum"; });
+    if (triggerOf(a.kind) == Trigger::Quorum && a.adaptEvery > 0 && changed)
+        faults.add("architecture.adapt_every",
+            "an adaptive quorum cannot be combined with planned changes to the quorum; choose one");
+    if (isEager(a.kind) && a.barrierEachRound && a.lateWorker == LateWorker::Join)
+        faults.add("architecture.late_worker",
+            "cannot be \"join\" while barrier_each_round is on: with a barrier, no worker can join "
+            "a round late. Change one of the two settings");
+}
+
+/// Who can go on without a worker, and what nobody can do without all of them.
+void compareOnDeath(FaultList& faults, const ArchitectureSettings& a) {
+    if (a.onDeath == OnDeath::Stop)
+        return;
+    const std::string kind(textOf(a.kind));
+    if (!outlivesWorkers(a.kind))
+        faults.add("architecture.on_death",
+            "can be \"continue\" only with eager-solo, eager-majority, eager-quorum, ps-async, "
+            "gossip and local-sgd; a step of "
+                + kind + " needs every worker, so use \"stop\"");
+    if (isEager(a.kind) && (a.modelSyncEveryEpochs > 0 || a.barrierEachRound))
+        faults.add("architecture.on_death",
+            std::string("a run cannot \"continue\" after a worker dies if it uses ")
+                + (a.barrierEachRound ? "barrier_each_round" : "model_sync_every_epochs")
+                + ", which waits for all workers; use \"stop\" or turn that setting off");
+}
+
+void compareImages(FaultList& faults, const Scenario& scenario) {
+    const std::vector<int>& layers = scenario.model.layers;
+    const int inputs = scenario.data.source == DataSource::FashionMini ? 196 : 784;
+    const std::string name(textOf(scenario.data.source));
+    if (layers.front() != inputs)
+        faults.add("model.layers[0]",
+            "must be " + std::to_string(inputs) + ", one input for each pixel of " + name + ", got "
+                + std::to_string(layers.front()));
+    if (layers.back() != 10)
+        faults.add(indexed("model.layers", layers.size() - 1),
+            "must be 10, one output for each class of " + name + ", got "
+                + std::to_string(layers.back()));
+}
+
+void compareHyperplane(FaultList& faults, const Scenario& scenario) {
+    constexpr int mostDimensions = 1024; // 128 MiB of samples in every process
+    const std::vector<int>& layers = scenario.model.layers;
+    if (layers.front() > mostDimensions)
+        faults.add("model.layers[0]",
+            "must be at most 1024, the input limit of the hyperplane dataset, got "
+                + std::to_string(layers.front()));
+    if (layers.back() != 1)
+        faults.add(indexed("model.layers", layers.size() - 1),
+            "must be 1 because the hyperplane dataset has one target value per sample, got "
+                + std::to_string(layers.back()));
+    if (scenario.model.loss != Loss::MeanSquaredError)
+        faults.add(
+            "model.loss", "must be \"mean_squared_error\": hyperplane is a regression dataset");
+}
+
+void compareSpiral(FaultList& faults, const Scenario& scenario) {
+    const std::vector<int>& layers = scenario.model.layers;
+    if (layers.front() != 2)
+        faults.add("model.layers[0]",
+            "must be 2 because the spiral dataset consists of 2D points, got "
+                + std::to_string(layers.front()));
+    if (layers.back() < 2 || layers.back() > 10)
+        faults.add(indexed("model.layers", layers.size() - 1),
+            "must be from 2 to 10, one output per class of the spiral dataset, got "
+                + std::to_string(layers.back()));
+}
+
+void compareLayersWithSource(FaultList& faults, const Scenario& scenario) {
+    switch (scenario.data.source) {
+    case DataSource::FashionMini:
+    case DataSource::FashionMnist:
+        return compareImages(faults, scenario);
+    case DataSource::Hyperplane:
+        return compareHyperplane(faults, scenario);
+    case DataSource::Spiral:
+        return compareSpiral(faults, scenario);
+    case DataSource::Csv:
+        if (scenario.model.loss == Loss::Softmax && scenario.model.layers.back() == 1)
+            faults.add("model.loss",
+                "must be \"mean_squared_error\" when the model has one output: softmax needs one "
+                "output per class");
+        return;
+    case DataSource::Idx:
+        return;
+    }
+}
+
+void compareModel(FaultList& faults, const Scenario& scenario) {
+    const std::vector<int>& layers = scenario.model.layers;
+    compareLayersWithSource(faults, scenario);
+    const std::int64_t parameters = parameterCount(layers);
+    if (!scenario.cluster.gradientBytes
+        && parameters < std::max(scenario.cluster.workers, serverCount(scenario)))
+        faults.add("model.layers",
+            "the model has too few parameters to split: every worker and every server needs at "
+            "least one, but the model has only "
+                + std::to_string(parameters));
+}
+
+void compareData(FaultList& faults, const Scenario& scenario) {
+    if (scenario.data.source == DataSource::Idx && scenario.data.path.empty())
+        faults.add("data.path", "must name the folder that holds the four IDX files");
+    if (scenario.data.source == DataSource::Csv && scenario.data.path.empty())
+        faults.add("data.path", "must name the CSV file");
+    if (!scenario.data.separator.empty() && separatorCharacter(scenario.data.separator) == 0)
+        faults.add("data.separator", "must be one character, \"tab\" or \"space\"");
+    if (const char mark = separatorCharacter(scenario.data.decimal);
+        !scenario.data.decimal.empty() && mark != '.' && mark != ',')
+        faults.add("data.decimal", "must be \".\" or \",\"");
+    if (scenario.data.deal == Deal::ByClass && isRegression(scenario))
+        faults.add("data.deal",
+            "must be \"shuffled\": a regression dataset has no classes to partition by");
+    const std::optional<std::int64_t> samples = knownSampleCount(scenario);
+    const std::int64_t perStep = globalBatch(scenario);
+    const int accumulated = scenario.training.accumulationSteps;
+    if (samples && perStep > *samples)
+        faults.add("training.batch",
+            "this batch size needs " + std::to_string(perStep) + " samples per step with "
+                + std::to_string(replicaCount(scenario))
+                + (splitsModel(scenario.architecture.kind) ? " replicas" : " workers")
+                + (accumulated > 1 ? " and " + std::to_string(accumulated) + " accumulated batches"
+                                   : "")
+                + ", but "
+                + (isTimingStudy(scenario)
+                        ? "data.samples is only "
+                        : std::string(textOf(scenario.data.source)) + " has only ")
+                + std::to_string(*samples) + "; the batch size can be at most "
+                + std::to_string(*samples / replicaCount(scenario) / accumulated)
+                + (isTimingStudy(scenario) ? "" : ". To study timing only, set data.samples"));
+}
+
+} // namespace
+
+std::vector<Fault> contradictions(const Scenario& scenario) {
+    if (std::vector<Fault> errors = transformerContradictions(scenario); !errors.empty())
+        return errors; // what else is wrong would follow from them
+    FaultList faults;
+    compareLists(faults, scenario.cluster.compute, scenario.cluster.workers);
+    for (std::size_t i = 0; i < scenario.cluster.stragglers.size(); ++i)
+        compareStraggler(faults, scenario.cluster.stragglers[i], scenario.cluster.workers,
+            indexed("cluster.stragglers", i));
+    compareNodes(faults, scenario);
+    compareSegments(faults, scenario.cluster);
+    compareRacks(faults, scenario);
+    for (const Fault& fault : sendingContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    for (const Fault& fault : splitContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    for (const Fault& fault : zeroContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    for (const Fault& fault : pythonContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    comparePlacement(faults, scenario);
+    compareEager(faults, scenario);
+    compareOnDeath(faults, scenario.architecture);
+    compareModel(faults, scenario);
+    compareData(faults, scenario);
+    for (const Fault& fault : faultContradictions(scenario))
+        faults.add(fault.path, fault.sentence);
+    std::vector<Fault> found = faults.take();
+    // A timing study may be predicted for any length; the simulator checks it again.
+    return found.empty() && !isTimingStudy(scenario) ? durationFaults(scenario) : found;
+}
+
+} // namespace ringside
