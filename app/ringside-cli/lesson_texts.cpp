@@ -16,18 +16,12 @@ namespace ringside {
 
 namespace {
 
-std::string shortNumber(double value) {
-    std::array<char, 40> text{};
-    std::snprintf(text.data(), text.size(), "%.3g", value);
-    return text.data();
-}
-
 std::string countText(int count, const std::string& what) {
     return std::to_string(count) + ' ' + what + (count == 1 ? "" : "s");
 }
 
 std::string rangeText(double lowest, double highest) {
-    const std::string low = shortNumber(lowest), high = shortNumber(highest);
+    const std::string low = significantText(lowest), high = significantText(highest);
     return low == high ? low : low + " to " + high;
 }
 
@@ -45,7 +39,7 @@ std::string quantityText(const Quantity& quantity) {
     if (quantity.sameUnit({0, 0, 0, 1}))
         return percentText(quantity.value);
     return std::abs(quantity.value) >= 999.5 ? fixedText(quantity.value, 0)
-                                             : shortNumber(quantity.value);
+                                             : significantText(quantity.value);
 }
 
 std::string reportText(const Lesson& lesson, const LessonReport& report, bool details) {
@@ -70,7 +64,7 @@ std::string reportText(const Lesson& lesson, const LessonReport& report, bool de
     for (const PromiseRange& range : report.promises)
         table.add({range.holds ? "  holds" : "  FAILS", range.promise.formula.text(),
             rangeText(range.lowest, range.highest),
-            shortNumber(range.promise.low) + " .. " + shortNumber(range.promise.high)});
+            significantText(range.promise.low) + " .. " + significantText(range.promise.high)});
     return text + table.text();
 }
 

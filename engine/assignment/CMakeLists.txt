@@ -21,17 +21,13 @@ foreach(name ring-allreduce megatron-mlp pipeline-1f1b ddp-overlap sharded-optim
   embed_files(folder assignments/${name}/*)
   string(APPEND folders "${folder},\n")
 endforeach()
-embed_files(package python/ringside_grading/*.py)
 file(CONFIGURE OUTPUT embedded_files.cpp @ONLY CONTENT [[
-// Generated from resources/assignments and resources/python/ringside_grading; do not edit.
+// Generated from resources/assignments; do not edit.
 #include "engine/assignment/embedded_files.h"
 
 namespace ringside::python {
 std::vector<FolderFiles> builtInAssignmentFolders() {
     return {@folders@};
-}
-FolderFiles gradingPackage() {
-    return @package@;
 }
 } // namespace ringside::python
 ]])

@@ -12,7 +12,5 @@ using FolderFiles = std::map<std::string, std::string>;
 
 /// The folders of resources/assignments, embedded by CMakeLists.txt.
 std::vector<FolderFiles> builtInAssignmentFolders();
-/// The same of resources/python/ringside_grading.
-FolderFiles gradingPackage();
 
 } // namespace ringside::python

@@ -1,27 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/assignment/torch_interpreter.h"
 
-#include "engine/assignment/embedded_files.h"
+#include "engine/base/subprocess.h"
 #include "engine/node/node.h"
+#include "engine/python/embedded_program.h"
 #include "engine/python/interpreters.h"
 #include "engine/python/rank_process.h"
 #include "engine/scenario/schema/json_text.h"
-#include "engine/script/script_package.h"
 
 #include <fcntl.h>
 #include <poll.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <csignal>
-#include <cstring>
-#include <ctime>
 
 namespace ringside::python {
 
@@ -32,11 +25,6 @@ constexpr std::chrono::seconds maxTransferTime(120), maxImportTime(600);
 constexpr rlim_t maxDataBytes = 4ULL << 30, maxFileBytes = 64 << 20;
 constexpr std::size_t shownOutputBytes = 1000;
 
-/// Descriptor 3 has the code. From 4, each interpreter has a socket and a file for its output.
-constexpr const char* bootstrapCode
-    = "import os, sys; sys.path[:] = filter(None, sys.path); code = os.pread(3, 1 << 22, 0); "
-      "os.close(3); exec(compile(code, '<ringside_script>', 'exec'), {})";
-
 constexpr const char* installationProbe = R"(
 import importlib.util, os, socket, sys
 from ringside_script.channel import Channel
@@ -46,67 +34,17 @@ channel.send({"op": "ready", "executable": sys.executable, "folder": folder, "pr
 channel.flush()
 )";
 
+/// main() enables the garbage collector. Without it, PyTorch is imported faster.
 std::string gradingCode(int count) {
-    return "\nSOURCES = " + jsonText(nlohmann::json(gradingPackage())) + R"(
-import gc, sys, types
-gc.disable()  # until main(), which makes importing PyTorch faster
-for name in ("case", "judge", "rank", "main"):
-    module = sys.modules["ringside_grading." + name] = types.ModuleType("ringside_grading." + name)
-    module.__package__ = "ringside_grading"
-    sys.modules.setdefault("ringside_grading", types.ModuleType("ringside_grading"))
-    exec(compile(SOURCES[name + ".py"], f"<ringside_script.grading.{name}>", "exec"), vars(module))
-module.main()"
-        + std::to_string(count) + ")\n";
+    return "import gc; gc.disable(); from ringside_grading.main import main; main("
+        + std::to_string(count) + ')';
 }
 
-void requireStarted(bool succeeded) {
-    if (!succeeded)
-        throw Error(std::string("cannot start Python: ") + std::strerror(errno));
-}
-
-std::vector<char*> argumentPointers(std::vector<std::string>& texts) {
-    std::vector<char*> pointers(texts.size() + 1);
-    std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
-    return pointers;
-}
-
-/// In the child, after fork: `descriptors` become 0, 1 and so on.
-[[noreturn]] void becomeTorchInterpreter(pid_t parent, const char* folder,
-    std::vector<int>& descriptors, char* const* arguments, char* const* environment) {
-    sigset_t none;
-    sigemptyset(&none);
-    sigprocmask(SIG_SETMASK, &none, nullptr);
+void limitResources() {
     const rlimit data{maxDataBytes, maxDataBytes}, file{maxFileBytes, maxFileBytes}, noCore{0, 0};
     setrlimit(RLIMIT_DATA, &data);
     setrlimit(RLIMIT_FSIZE, &file);
     setrlimit(RLIMIT_CORE, &noCore);
-    if (setsid() < 0 || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent
-        || chdir(folder) != 0)
-        _exit(127);
-    const auto count = static_cast<int>(descriptors.size());
-    for (int& descriptor : descriptors)
-        descriptor = fcntl(descriptor, F_DUPFD_CLOEXEC, count);
-    for (int target = 0; target < count; ++target)
-        dup2(descriptors[static_cast<std::size_t>(target)], target);
-    execve(arguments[0], arguments, environment);
-    _exit(127);
-}
-
-/// The process that wrote the next data of a socket with SO_PASSCRED; -1 if there is none.
-pid_t writerOf(int socket) {
-    char first = 0;
-    iovec data{&first, 1};
-    alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(ucred))> control{};
-    msghdr message{};
-    message.msg_iov = &data;
-    message.msg_iovlen = 1;
-    message.msg_control = control.data();
-    message.msg_controllen = control.size();
-    ucred sender{-1, 0, 0};
-    if (recvmsg(socket, &message, MSG_PEEK | MSG_DONTWAIT) > 0)
-        if (const cmsghdr* header = CMSG_FIRSTHDR(&message))
-            std::memcpy(&sender, CMSG_DATA(header), sizeof sender);
-    return sender.pid;
 }
 
 std::string textAt(int file, off_t offset) {
@@ -120,66 +58,41 @@ std::string textAt(int file, off_t offset) {
 
 class TorchInterpreter::ProcessGroup {
 public:
-    ProcessGroup() = default;
-    ~ProcessGroup() {
-        if (m_leader <= 0)
-            return;
-        kill(m_leader, SIGKILL); // it may not have its group yet
-        kill(-m_leader, SIGKILL);
-        waitpid(m_leader, nullptr, 0);
-    }
-    ProcessGroup(const ProcessGroup&) = delete;
-    ProcessGroup& operator=(const ProcessGroup&) = delete;
-
-    bool start(InterpreterCommand command, std::vector<int> descriptors) {
-        command.arguments.insert(command.arguments.end(), {"-c", bootstrapCode});
-        // PyTorch asks for the user's name, and a sandbox has no /etc/passwd.
-        command.environment.insert(
-            command.environment.begin(), {"CUDA_VISIBLE_DEVICES=", "LOGNAME=student"});
-        const std::vector<char*> arguments = argumentPointers(command.arguments),
-                                 environment = argumentPointers(command.environment);
-        const pid_t parent = getpid();
-        m_leader = fork();
-        if (m_leader == 0)
-            becomeTorchInterpreter(
-                parent, m_folder.path().c_str(), descriptors, arguments.data(), environment.data());
-        return m_leader > 0;
-    }
-
-private:
-    ScratchFolder m_folder{std::filesystem::temp_directory_path()};
-    pid_t m_leader = -1;
+    ScratchFolder folder{std::filesystem::temp_directory_path()};
+    std::optional<Subprocess> leader;
 };
 
 namespace {
 
-/// Starts one process with the sockets of `count` interpreters.
-TorchInterpreters startProcessGroup(const InterpreterCommand& command, const std::string& code,
-    int count, const std::function<bool()>& keepGoing) {
+/// Starts one process. Its descriptor 3 has the code; from 4, each of `count` interpreters has a
+/// socket and a file for its output.
+TorchInterpreters startProcessGroup(InterpreterCommand command, const std::string& code, int count,
+    const std::function<bool()>& keepGoing) {
     const auto group = std::make_shared<TorchInterpreter::ProcessGroup>();
-    const std::string text = script::scriptPackageLoader() + code;
-    const int input = open("/dev/null", O_RDONLY | O_CLOEXEC), on = 1;
-    const int file = memfd_create("ringside-grading", MFD_CLOEXEC);
-    bool isOpen = input >= 0 && pwrite(file, text.data(), text.size(), 0) == std::ssize(text);
-    std::vector<int> inherited{input, -1, -1, file}, temporary{input, file};
+    const UniqueFd input = nullDevice(),
+                   program = embeddedProgram({"ringside_script", "ringside_grading"}, code);
+    std::vector<int> inherited{input.get(), -1, -1, program.get()};
+    std::vector<UniqueFd> childEnds;
     TorchInterpreters interpreters;
-    for (int i = 0; i < count && isOpen; ++i) {
-        std::array<int, 2> ends{-1, -1};
-        const int output = memfd_create("output", MFD_CLOEXEC);
-        isOpen = output >= 0 && fcntl(output, F_SETFL, O_APPEND) == 0
-            && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) == 0
-            && setsockopt(ends[0], SOL_SOCKET, SO_PASSCRED, &on, sizeof on) == 0;
-        interpreters.push_back(
-            std::make_unique<TorchInterpreter>(group, ends[0], output, keepGoing));
-        inherited.insert(inherited.end(), {ends[1], output});
-        temporary.push_back(ends[1]);
+    for (int i = 0; i < count; ++i) {
+        DescriptorPair ends = socketPair(SOCK_STREAM, true);
+        UniqueFd output = memoryFile();
+        fcntl(output.get(), F_SETFL, O_APPEND);
+        inherited.insert(inherited.end(), {ends.child.get(), output.get()});
+        childEnds.push_back(std::move(ends.child));
+        interpreters.push_back(std::make_unique<TorchInterpreter>(
+            group, ends.own.release(), output.release(), keepGoing));
     }
-    inherited[STDOUT_FILENO] = inherited[STDERR_FILENO] = isOpen ? inherited[5] : -1;
-    const bool hasStarted = isOpen && group->start(command, inherited);
-    const int error = errno;
-    std::ranges::for_each(temporary, close);
-    errno = error;
-    requireStarted(hasStarted);
+    inherited[STDOUT_FILENO] = inherited[STDERR_FILENO] = inherited[5];
+    command.arguments.insert(command.arguments.end(), {"-c", bootstrapCode(3)});
+    // PyTorch asks for the user's name, and a sandbox has no /etc/passwd.
+    command.environment.insert(
+        command.environment.begin(), {"CUDA_VISIBLE_DEVICES=", "LOGNAME=student"});
+    group->leader.emplace(SubprocessSetup{.arguments = command.arguments,
+        .environment = command.environment,
+        .descriptors = inherited,
+        .folder = group->folder.path(),
+        .prepare = limitResources});
     return interpreters;
 }
 
@@ -205,7 +118,7 @@ std::optional<script::ScriptFrame> TorchInterpreter::awaitReady() {
         if (std::chrono::steady_clock::now() > deadline)
             return std::nullopt;
     }
-    m_pid = writerOf(descriptor());
+    m_pid = senderOf(descriptor());
     return read();
 }
 
@@ -227,11 +140,7 @@ void TorchInterpreter::command(const nlohmann::json& fields, std::string_view da
 }
 
 double TorchInterpreter::processorSeconds() const {
-    clockid_t clock = 0;
-    timespec time{};
-    if (m_pid <= 0 || clock_getcpuclockid(m_pid, &clock) != 0 || clock_gettime(clock, &time) != 0)
-        return 0;
-    return static_cast<double>(time.tv_sec) + 1e-9 * static_cast<double>(time.tv_nsec);
+    return processorSecondsOf(m_pid);
 }
 
 std::string TorchInterpreter::takeOutput() {

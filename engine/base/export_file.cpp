@@ -7,6 +7,7 @@
 
 #include <fcntl.h>
 #include <filesystem>
+#include <fstream>
 #include <string>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -39,8 +40,7 @@ void syncFolder(const std::string& folder) {
     close(descriptor);
 }
 
-} // namespace
-
+/// Renaming a file to `place` would destroy a device or a pipe that is there.
 std::string fileTypeConflict(const std::string& place, const std::string& name) {
     struct stat there { };
     if (stat(place.c_str(), &there) == 0 && !S_ISREG(there.st_mode))
@@ -48,6 +48,8 @@ std::string fileTypeConflict(const std::string& place, const std::string& name) 
             + "not a regular file.";
     return {};
 }
+
+} // namespace
 
 ExportFile::ExportFile(const std::string& path, Links links)
     : m_path(path)
@@ -89,6 +91,15 @@ void ExportFile::write(std::string_view text) {
     m_pending += text;
     if (m_pending.size() >= bufferBytes)
         flush();
+}
+
+void ExportFile::copyFrom(const std::string& path) {
+    std::ifstream source(path, std::ios::binary);
+    std::string buffer(bufferBytes, '\0');
+    while (source.read(buffer.data(), std::ssize(buffer)).gcount() > 0)
+        write({buffer.data(), static_cast<std::size_t>(source.gcount())});
+    if (!source.eof())
+        fail(errno);
 }
 
 void ExportFile::flush() {

@@ -30,6 +30,8 @@ public:
 
     /// Throws FileError, for example when the disk is full.
     void write(std::string_view text);
+    /// Appends another file, such as one that a program has written. Throws FileError.
+    void copyFrom(const std::string& path);
     /// Waits until the disk has it, then moves it to its place. Throws FileError.
     void commit();
 
@@ -47,10 +49,6 @@ private:
     bool m_needsRunFileHeader = false;
     bool m_committed = false;
 };
-
-/// Renaming a file to `place` would destroy a device or a pipe that is there. Returns that error,
-/// which calls the place `name`, or nothing if it is free or a regular file.
-std::string fileTypeConflict(const std::string& place, const std::string& name);
 
 /// Throws the FileError that writing `path` would, and leaves nothing behind. Commands call it
 /// before long work.

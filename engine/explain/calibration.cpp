@@ -6,6 +6,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/scenario/cluster/network_as_measured.h"
+#include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/words.h"
@@ -46,12 +47,6 @@ std::vector<Fault> differences(const Scenario& here, const Scenario& there) {
 /// What a host can have: a day for a batch, a nanosecond at least.
 constexpr double mostSeconds = 86400, leastBatchSeconds = 1e-9;
 
-std::string shortNumber(double value) {
-    char text[32];
-    std::snprintf(text, sizeof text, "%.4g", value);
-    return text;
-}
-
 RunRow runRowOf(RunReader& reader) {
     RunRow run;
     readBatches(reader, [&run](const RunBatch& batch) { run = batch.run.value_or(run); });
@@ -89,8 +84,8 @@ Calibration fromHostFile(const std::string& path, const Scenario& scenario) {
         if (!is || !(value >= least && value <= most))
             throw FileError(path + " is damaged: \"" + name + "\" "
                 + (field == json.end() ? "is missing" : "is " + field->dump().substr(0, 40))
-                + "; it must be a number from " + shortNumber(least) + " to " + shortNumber(most)
-                + '.');
+                + "; it must be a number from " + significantText(least) + " to "
+                + significantText(most) + '.');
         return value;
     };
     if (!json.is_object() || !json.contains("ringside_calibration") || !json.contains("model"))

@@ -2,7 +2,7 @@ ringside_depends(engine/base engine/collectives engine/node engine/scenario engi
 ringside_room(LINK nlohmann_json::nlohmann_json)
 
 set(definitions "")
-foreach(entry "workerScript|worker.py" "typeStubs|ringside.pyi")
+foreach(entry "embeddedImporter|embedded_import.py" "typeStubs|ringside.pyi")
   string(REPLACE "|" ";" parts "${entry}")
   list(GET parts 0 name)
   list(GET parts 1 file)
@@ -11,13 +11,13 @@ foreach(entry "workerScript|worker.py" "typeStubs|ringside.pyi")
   file(READ ${file} text)
   string(APPEND definitions "const char* const ${name} = R\"python(${text})python\";\n")
 endforeach()
-file(GLOB modules CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/python/ringside_worker/*.py)
+file(GLOB modules CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/python/ringside_*/*.py)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${modules})
 set(entries "")
 foreach(file IN LISTS modules)
-  get_filename_component(name ${file} NAME_WE)
+  string(REGEX REPLACE ".*/([^/]+)/([^/]+)\\.py$" "\\1.\\2" name ${file})
   file(READ ${file} text)
-  string(APPEND entries "        \"${name}\", R\"python(${text})python\",\n")
+  string(APPEND entries "        {\"${name}\", R\"python(${text})python\"},\n")
 endforeach()
 file(CONFIGURE OUTPUT python_files.cpp @ONLY CONTENT [[
 // Generated from resources/python; do not edit.
@@ -25,7 +25,7 @@ file(CONFIGURE OUTPUT python_files.cpp @ONLY CONTENT [[
 
 namespace ringside::python {
 @definitions@
-std::vector<std::string> workerModules() {
+std::vector<std::pair<std::string_view, std::string_view>> embeddedModules() {
     return {
 @entries@    };
 }

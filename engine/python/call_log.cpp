@@ -155,15 +155,6 @@ std::optional<Finding> earlyRelease(const Logs& logs, const std::string& file) {
 
 } // namespace
 
-const Request* matchingRequest(const Logs& logs, Rank rank, const Request& request) {
-    const CallLog& peer = logs[static_cast<std::size_t>(request.peer)];
-    for (const Request& other : peer.requests)
-        if (peer.step == logs[static_cast<std::size_t>(rank)].step
-            && keyOf(request.peer, other) == keyOfMatch(rank, request))
-            return &other;
-    return nullptr;
-}
-
 Finding explainDeadlock(const Logs& logs, const std::string& file) {
     Positions positions;
     for (const CallLog& log : logs)

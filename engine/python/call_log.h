@@ -73,7 +73,5 @@ std::optional<Finding> libraryFailure(
     const std::vector<CallLog>&, Library, const std::string& file);
 /// The first message that nobody received and the first request that nobody waited for.
 std::vector<Finding> unfinishedRequests(const std::vector<CallLog>&, const std::string& file);
-/// The request of the peer that matches `request` of `rank`; null if there is none.
-const Request* matchingRequest(const std::vector<CallLog>&, Rank rank, const Request& request);
 
 } // namespace ringside::python

@@ -2,14 +2,11 @@
 #include "engine/python/interpreters.h"
 
 #include "engine/base/error.h"
+#include "engine/base/subprocess.h"
 
-#include <array>
 #include <cstdlib>
-#include <fcntl.h>
 #include <filesystem>
-#include <spawn.h>
 #include <sstream>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace ringside::python {
@@ -17,21 +14,15 @@ namespace ringside::python {
 namespace {
 
 /// Without importing it, which takes seconds.
-bool findsTorch(std::string program) {
-    std::string option = "-c",
-                script = "import sys; sys.path = [p for p in sys.path if p]; "
-                         "from importlib.util import find_spec; sys.exit(not find_spec('torch'))";
-    const std::array<char*, 4> arguments{program.data(), option.data(), script.data(), nullptr};
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-        posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0);
-    pid_t child = 0;
-    const int error
-        = posix_spawn(&child, program.c_str(), &actions, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&actions);
-    int status = -1;
-    return error == 0 && waitpid(child, &status, 0) == child && status == 0;
+bool findsTorch(const std::string& program) {
+    const UniqueFd null = nullDevice();
+    return Subprocess(
+        {.arguments = {program, "-c",
+             "import sys; sys.path = [p for p in sys.path if p]; "
+             "from importlib.util import find_spec; sys.exit(not find_spec('torch'))"},
+            .environment = currentEnvironment(),
+            .descriptors = {null.get(), null.get(), null.get()}})
+        .succeeds();
 }
 
 } // namespace

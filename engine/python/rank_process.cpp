@@ -2,13 +2,10 @@
 #include "engine/python/rank_process.h"
 
 #include "engine/node/node.h"
-#include "engine/python/python_files.h"
+#include "engine/python/embedded_program.h"
 #include "engine/scenario/code/python_code.h"
 
-#include <fcntl.h>
 #include <poll.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -19,8 +16,6 @@
 #include <chrono>
 #include <csignal>
 #include <cstring>
-#include <ctime>
-#include <iterator>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -41,56 +36,31 @@ constexpr int pollMilliseconds = 100;
 /// The CUDA builds of PyTorch map several GiB of libraries.
 constexpr rlim_t maxAddressSpace = 4ULL << 30, maxTorchAddressSpace = 16ULL << 30;
 
-void requireSystemCall(bool succeeded) {
-    if (!succeeded)
-        throw Error(std::string("cannot start Python: ") + std::strerror(errno));
-}
-
-std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
-    std::vector<char*> pointers(texts.size() + 1);
-    std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
-    return pointers;
-}
-
-/// In the child, after fork: `descriptors` become 0 to 5.
-[[noreturn]] void becomeInterpreter(pid_t parent, const char* folder, const InterpreterSetup& setup,
-    std::array<int, 6> descriptors, char* const* arguments, char* const* environment) {
-    sigset_t none;
-    sigemptyset(&none);
-    sigprocmask(SIG_SETMASK, &none, nullptr);
+SubprocessSetup interpreterProcess(const InterpreterSetup& setup,
+    const std::filesystem::path& folder, std::vector<int> descriptors) {
+    std::vector<std::string> arguments = setup.command.arguments;
+    arguments.insert(
+        arguments.end(), {"-c", bootstrapCode(static_cast<int>(descriptors.size()) - 1)});
     const rlim_t addressSpace = setup.importsTorch ? maxTorchAddressSpace : maxAddressSpace;
-    const rlimit memory{addressSpace, addressSpace}, noCore{0, 0};
-    setrlimit(RLIMIT_AS, &memory);
-    setrlimit(RLIMIT_CORE, &noCore);
-    if ((setup.ownGroup && setsid() < 0) || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0
-        || getppid() != parent || chdir(folder) != 0)
-        _exit(127);
-    for (int& descriptor : descriptors) // above the targets, so that none is overwritten
-        descriptor = fcntl(descriptor, F_DUPFD_CLOEXEC, 10);
-    for (int target = 0; target < std::ssize(descriptors); ++target)
-        dup2(descriptors[static_cast<std::size_t>(target)], target);
-    execve(arguments[0], arguments, environment);
-    _exit(127);
+    return {.arguments = std::move(arguments),
+        .environment = setup.command.environment,
+        .descriptors = std::move(descriptors),
+        .folder = folder,
+        .group
+        = setup.ownGroup ? SubprocessSetup::Group::Session : SubprocessSetup::Group::Inherited,
+        .prepare = [addressSpace] {
+            const rlimit memory{addressSpace, addressSpace}, noCore{0, 0};
+            setrlimit(RLIMIT_AS, &memory);
+            setrlimit(RLIMIT_CORE, &noCore);
+        }};
 }
 
-pid_t executeInterpreter(const InterpreterSetup& setup, const std::filesystem::path& folder,
-    const std::array<int, 6>& descriptors) {
-    std::vector<std::string> arguments = setup.command.arguments,
-                             variables = setup.command.environment;
-    arguments.insert(arguments.end(), {"-c", workerScript, setup.importsTorch ? "torch" : "numpy"});
-    std::ranges::move(workerModules(), std::back_inserter(arguments));
-    const std::vector<char*> argv = nullTerminated(arguments), envp = nullTerminated(variables);
-    const pid_t parent = getpid();
-    const pid_t child = fork();
-    if (child == 0)
-        becomeInterpreter(parent, folder.c_str(), setup, descriptors, argv.data(), envp.data());
-    return child;
+/// main() enables the garbage collector after the imports, which leave no garbage.
+UniqueFd workerProgram(bool importsTorch) {
+    return embeddedProgram({"ringside_worker"},
+        std::string("import gc; gc.disable(); from ringside_worker.main import main; main(")
+            + (importsTorch ? "True)" : "False)"));
 }
-
-struct OwnedDescriptors {
-    std::array<int, 4> descriptors;
-    ~OwnedDescriptors() { std::ranges::for_each(descriptors, close); }
-};
 
 bool sendDescriptors(int socket, const std::array<int, 6>& descriptors) {
     char byte = 0;
@@ -107,26 +77,6 @@ bool sendDescriptors(int socket, const std::array<int, 6>& descriptors) {
     header->cmsg_len = CMSG_LEN(sizeof descriptors);
     std::memcpy(CMSG_DATA(header), descriptors.data(), sizeof descriptors);
     return sendmsg(socket, &message, MSG_NOSIGNAL) == 1;
-}
-
-/// The process that wrote the next data of a socket with SO_PASSCRED; -1 if there is none.
-pid_t senderOf(int socket) {
-    char first = 0;
-    iovec data{&first, 1};
-    alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(ucred))> control{};
-    msghdr message{};
-    message.msg_iov = &data;
-    message.msg_iovlen = 1;
-    message.msg_control = control.data();
-    message.msg_controllen = control.size();
-    const cmsghdr* header = recvmsg(socket, &message, MSG_PEEK | MSG_DONTWAIT) > 0
-        ? CMSG_FIRSTHDR(&message)
-        : nullptr;
-    if (!header || header->cmsg_type != SCM_CREDENTIALS)
-        return -1;
-    ucred sender{};
-    std::memcpy(&sender, CMSG_DATA(header), sizeof sender);
-    return sender.pid;
 }
 
 std::string mebibyteText(std::size_t bytes) {
@@ -149,7 +99,9 @@ std::vector<float> floatsOf(std::string_view payload) {
 
 ScratchFolder::ScratchFolder(const std::filesystem::path& parent) {
     std::string folder = parent / "ringside-python-XXXXXX";
-    requireSystemCall(mkdtemp(folder.data()) != nullptr);
+    if (!mkdtemp(folder.data()))
+        throw Error("Python needs a temporary folder, but " + parent.string()
+            + " cannot be written: " + std::strerror(errno) + ". Set TMPDIR to another folder.");
     m_path = folder;
 }
 
@@ -162,46 +114,32 @@ RankProcess::RankProcess(const InterpreterSetup& setup)
     : m_keepGoing(setup.keepGoing)
     , m_folder(setup.parentFolder)
     , m_isSandboxed(setup.command.isSandboxed)
-    , m_importsTorch(setup.importsTorch) {
-    try {
-        start(setup);
-    } catch (...) {
-        release();
-        throw;
+    , m_importsTorch(setup.importsTorch)
+    , m_lineFile(memoryFile(std::string(sizeof(std::int32_t), '\0'))) {
+    DescriptorPair calls = socketPair(SOCK_STREAM, true), replies = socketPair(SOCK_STREAM),
+                   output = outputPipe();
+    m_socket = std::move(calls.own);
+    m_replySocket = std::move(replies.own);
+    m_outputPipe = std::move(output.own);
+    setsockopt(m_socket.get(), SOL_SOCKET, SO_RCVTIMEO, &receiveTimeout, sizeof receiveTimeout);
+    const UniqueFd input = nullDevice();
+    const std::array descriptors{input.get(), output.child.get(), output.child.get(),
+        calls.child.get(), m_lineFile.get(), replies.child.get()};
+    if (setup.forkServer) {
+        m_process = std::make_unique<Subprocess>(
+            setup.forkServer->forkRank(m_folder.path(), descriptors));
+        return;
     }
-}
-
-RankProcess::~RankProcess() {
-    release();
-}
-
-void RankProcess::start(const InterpreterSetup& setup) {
-    m_lineFile = memfd_create("line", MFD_CLOEXEC);
-    requireSystemCall(m_lineFile >= 0 && ftruncate(m_lineFile, sizeof(std::int32_t)) == 0);
-    std::array<int, 2> sockets{-1, -1}, replies{-1, -1}, output{-1, -1};
-    const int on = 1;
-    const int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
-    const bool opened = input >= 0
-        && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets.data()) == 0
-        && setsockopt(sockets[0], SOL_SOCKET, SO_PASSCRED, &on, sizeof on) == 0
-        && setsockopt(sockets[0], SOL_SOCKET, SO_RCVTIMEO, &receiveTimeout, sizeof receiveTimeout)
-            == 0
-        && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, replies.data()) == 0
-        && pipe2(output.data(), O_CLOEXEC) == 0 && fcntl(output[0], F_SETFL, O_NONBLOCK) == 0;
-    m_socket = sockets[0];
-    m_replySocket = replies[0];
-    m_outputPipe = output[0];
-    const OwnedDescriptors childEnds{{input, sockets[1], replies[1], output[1]}};
-    requireSystemCall(opened);
-    const std::array descriptors{input, output[1], output[1], sockets[1], m_lineFile, replies[1]};
-    m_pid = setup.forkServer ? setup.forkServer->forkRank(m_folder.path(), descriptors)
-                             : executeInterpreter(setup, m_folder.path(), descriptors);
-    requireSystemCall(m_pid > 0);
+    const UniqueFd program = workerProgram(setup.importsTorch);
+    std::vector<int> inherited(descriptors.begin(), descriptors.end());
+    inherited.push_back(program.get());
+    m_process = std::make_unique<Subprocess>(
+        interpreterProcess(setup, m_folder.path(), std::move(inherited)));
 }
 
 pid_t RankProcess::forkRank(
     const std::filesystem::path& folder, const std::array<int, 6>& descriptors) {
-    if (!sendDescriptors(m_socket, descriptors))
+    if (!sendDescriptors(m_socket.get(), descriptors))
         failAfterExit();
     write({.operation = Operation::Fork, .arguments = {getpid()}},
         std::as_bytes(std::span(folder.native())));
@@ -211,21 +149,11 @@ pid_t RankProcess::forkRank(
     return pid;
 }
 
-void RankProcess::release() {
-    if (m_pid > 0) {
-        kill(m_pid, SIGKILL); // it may not have its group yet
-        kill(-m_pid, SIGKILL);
-        waitpid(m_pid, nullptr, 0);
-    }
-    for (const int descriptor : {m_socket, m_replySocket, m_outputPipe, m_lineFile})
-        close(descriptor);
-}
-
 Frame RankProcess::awaitReady() {
     awaitSocket(POLLIN);
-    m_interpreter = senderOf(m_socket);
+    m_interpreter = senderOf(m_socket.get());
     const int off = 0;
-    setsockopt(m_socket, SOL_SOCKET, SO_PASSCRED, &off, sizeof off);
+    setsockopt(m_socket.get(), SOL_SOCKET, SO_PASSCRED, &off, sizeof off);
     return read();
 }
 
@@ -248,7 +176,7 @@ std::string_view RankProcess::take(std::size_t bytes) {
     }
     while (m_inputEnd - m_inputBegin < bytes) {
         const ssize_t count
-            = recv(m_socket, m_input.data() + m_inputEnd, m_input.size() - m_inputEnd, 0);
+            = recv(m_socket.get(), m_input.data() + m_inputEnd, m_input.size() - m_inputEnd, 0);
         if (count > 0)
             m_inputEnd += static_cast<std::size_t>(count);
         else if (count == 0 || (errno != EAGAIN && errno != EINTR))
@@ -268,7 +196,7 @@ void RankProcess::write(FrameHeader header, std::span<const std::byte> payload) 
         m_reply.append(reinterpret_cast<const char*>(payload.data()), payload.size());
     for (std::string_view rest = m_reply; !rest.empty();) {
         const ssize_t count
-            = send(m_replySocket, rest.data(), rest.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+            = send(m_replySocket.get(), rest.data(), rest.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
         if (count > 0)
             rest.remove_prefix(static_cast<std::size_t>(count));
         else if (count == 0 || (errno != EAGAIN && errno != EINTR))
@@ -282,7 +210,7 @@ void RankProcess::write(FrameHeader header, std::span<const std::byte> payload) 
 void RankProcess::awaitSocket(short event) {
     std::optional<double> start;
     double used = 0;
-    const int socket = event == POLLIN ? m_socket : m_replySocket;
+    const int socket = event == POLLIN ? m_socket.get() : m_replySocket.get();
     const bool isStarting = m_interpreter <= 0;
     const int busyLimit = isStarting && m_importsTorch ? maxStartSeconds : maxBusySeconds;
     // Before the first frame, a sandboxed interpreter's processor time is unknown.
@@ -291,12 +219,13 @@ void RankProcess::awaitSocket(short event) {
     for (int idlePolls = 0;;) {
         if (m_keepGoing && !m_keepGoing())
             throw RunStopped();
-        std::array<pollfd, 2> watched{{{socket, event, 0}, {m_outputPipe, POLLIN, 0}}};
+        std::array<pollfd, 2> watched{{{socket, event, 0}, {m_outputPipe.get(), POLLIN, 0}}};
         const bool timedOut = poll(watched.data(), watched.size(), pollMilliseconds) == 0;
         if (watched[0].revents != 0)
             return;
         drainOutput();
-        const double before = std::exchange(used, processorSeconds());
+        const double before = std::exchange(
+            used, processorSecondsOf(isStarting ? m_process->pid() : m_interpreter));
         start = start.value_or(used);
         // Short sleeps in a loop use a little processor time.
         idlePolls += timedOut && used - before < 0.002 ? 1 : 0;
@@ -314,9 +243,9 @@ void RankProcess::awaitSocket(short event) {
 void RankProcess::drainOutput() {
     std::array<char, 65536> buffer{};
     const ssize_t count
-        = m_outputPipe < 0 ? -1 : ::read(m_outputPipe, buffer.data(), buffer.size());
+        = m_outputPipe.get() < 0 ? -1 : ::read(m_outputPipe.get(), buffer.data(), buffer.size());
     if (count == 0)
-        close(std::exchange(m_outputPipe, -1));
+        m_outputPipe = UniqueFd();
     if (count <= 0)
         return;
     m_outputBytes += static_cast<std::size_t>(count);
@@ -331,30 +260,22 @@ std::string RankProcess::takeOutput() {
     return std::exchange(m_output, {});
 }
 
-double RankProcess::processorSeconds() const {
-    clockid_t clock = 0;
-    timespec time{};
-    if (clock_getcpuclockid(m_interpreter > 0 ? m_interpreter : m_pid, &clock) != 0
-        || clock_gettime(clock, &time) != 0)
-        return 0;
-    return static_cast<double>(time.tv_sec) + 1e-9 * static_cast<double>(time.tv_nsec);
-}
-
 void RankProcess::fail(const std::string& text) const {
     std::int32_t line = 0;
-    throw CodeError(text, pread(m_lineFile, &line, sizeof line, 0) == sizeof line ? line : 0);
+    throw CodeError(text, pread(m_lineFile.get(), &line, sizeof line, 0) == sizeof line ? line : 0);
 }
 
 void RankProcess::failAfterExit() const {
     siginfo_t end{};
     const auto hasEnded = [&](int options) {
-        return waitid(P_PID, static_cast<id_t>(m_pid), &end, WEXITED | WNOWAIT | options) != 0
+        return waitid(P_PID, static_cast<id_t>(m_process->pid()), &end, WEXITED | WNOWAIT | options)
+            != 0
             || end.si_pid != 0;
     };
     // A sandbox needs a moment to pass the status on.
     for (int ms = 0; m_isSandboxed && ms < maxIdleSeconds * 1000 && !hasEnded(WNOHANG); ++ms)
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
-    kill(m_pid, SIGKILL); // in case it only closed the socket; an exit keeps its status
+    kill(m_process->pid(), SIGKILL); // in case it only closed the socket; an exit keeps its status
     hasEnded(0);
     constexpr int signalOffset = 128;
     const bool exited = end.si_code == CLD_EXITED;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/error.h"
+#include "engine/base/subprocess.h"
 #include "engine/python/python_protocol.h"
 #include "engine/python/sandbox.h"
 
@@ -60,9 +61,6 @@ struct InterpreterSetup {
 class RankProcess {
 public:
     explicit RankProcess(const InterpreterSetup&);
-    ~RankProcess();
-    RankProcess(const RankProcess&) = delete;
-    RankProcess& operator=(const RankProcess&) = delete;
 
     /// The first frame, which the interpreter sends before it has seen any user code. Like read()
     /// and write(), this throws CodeError if the interpreter dies, hangs or floods its output.
@@ -75,25 +73,22 @@ public:
     pid_t interpreterPid() const { return m_interpreter; }
 
 private:
-    void start(const InterpreterSetup&);
     /// Has this idle interpreter fork a rank, which becomes a child of the calling process.
     pid_t forkRank(const std::filesystem::path& folder, const std::array<int, 6>& descriptors);
-    void release();
     /// The next bytes from the interpreter, valid until the next call.
     std::string_view take(std::size_t bytes);
     void awaitSocket(short event);
     void drainOutput();
-    double processorSeconds() const;
     [[noreturn]] void fail(const std::string& text) const;
     [[noreturn]] void failAfterExit() const;
 
     std::function<bool()> m_keepGoing;
     ScratchFolder m_folder;
     bool m_isSandboxed, m_importsTorch;
-    pid_t m_pid = -1;
-    pid_t m_interpreter = -1; ///< in a sandbox, a descendant of m_pid
+    pid_t m_interpreter = -1; ///< in a sandbox, a descendant of m_process
     /// One socket per direction: on a shared one, reading a frame wakes its waiting sender.
-    int m_socket = -1, m_replySocket = -1, m_outputPipe = -1, m_lineFile = -1;
+    UniqueFd m_socket, m_replySocket, m_outputPipe, m_lineFile;
+    std::unique_ptr<Subprocess> m_process;
     std::string m_input, m_reply; ///< buffers
     std::size_t m_inputBegin = 0, m_inputEnd = 0;
     std::string m_output;

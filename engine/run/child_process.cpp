@@ -2,6 +2,7 @@
 #include "engine/run/child_process.h"
 
 #include "engine/base/error.h"
+#include "engine/base/subprocess.h"
 #include "engine/run/kernel_fallbacks.h"
 #include "engine/run/supervisor.h"
 
@@ -11,9 +12,6 @@
 #include <fcntl.h>
 #include <fstream>
 #include <poll.h>
-#include <string_view>
-#include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/types.h>
 #include <sys/wait.h>
@@ -21,29 +19,9 @@
 #include <utility>
 #include <vector>
 
-extern char** environ;
-
 namespace ringside {
 
 namespace {
-
-/// What the child needs between fork and exec, made before the fork.
-struct Launch {
-    const char* program;
-    char** arguments;
-    char** environment;
-    int input, output, errorReport;
-    int shared; ///< becomes descriptor 3; -1: none
-    pid_t parent;
-};
-
-void resetSignals() {
-    for (int number = 1; number < NSIG; ++number)
-        ::signal(number, SIG_DFL);
-    sigset_t none;
-    sigemptyset(&none);
-    sigprocmask(SIG_SETMASK, &none, nullptr);
-}
 
 /// The kernel shoots a node before the coordinator or the window when memory runs out.
 void offerToOutOfMemoryKiller() {
@@ -54,120 +32,13 @@ void offerToOutOfMemoryKiller() {
     close(file);
 }
 
-constexpr int sharedPlace = 3;
-constexpr int firstOther = sharedPlace + 1;
-
-/// Puts the streams onto 0, 1 and 2, by way of high numbers in case they are there already.
-bool connectStreams(const Launch& launch) {
-    const int input = fcntl(launch.input, F_DUPFD_CLOEXEC, firstOther);
-    const int output = fcntl(launch.output, F_DUPFD_CLOEXEC, firstOther);
-    const int shared = launch.shared < 0 ? -1 : fcntl(launch.shared, F_DUPFD_CLOEXEC, firstOther);
-    return input >= 0 && output >= 0 && dup2(input, 0) == 0 && dup2(output, 1) == 1
-        && dup2(output, 2) == 2 && (shared < 0 || dup2(shared, sharedPlace) == sharedPlace);
-}
-
-/// Runs in the child: makes it die with its parent, gives it its streams, limits and program, and
-/// never returns. Only calls that are safe after fork. A failure goes into errorReport as an errno.
-[[noreturn]] void becomeProgram(const Launch& launch) {
-    setpgid(0, 0);
-    // The signal comes when the parent ends; if it has ended already, nobody would send it.
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() != launch.parent)
-        _exit(127);
-    umask(077);
-    resetSignals();
-    offerToOutOfMemoryKiller();
-    const int report = fcntl(launch.errorReport, F_DUPFD_CLOEXEC, firstOther);
-    if (connectStreams(launch)) {
-        closeOnExecFrom(launch.shared < 0 ? sharedPlace : firstOther);
-        execve(launch.program, launch.arguments, launch.environment);
-    }
-    const int error = errno;
-    [[maybe_unused]] const ssize_t written = write(report, &error, sizeof error);
-    _exit(127);
-}
-
-/// Closes its descriptor unless it was handed on.
-class Descriptor {
-public:
-    explicit Descriptor(int number = -1)
-        : m_number(number) { }
-    Descriptor(const Descriptor&) = delete;
-    Descriptor& operator=(const Descriptor&) = delete;
-    ~Descriptor() { reset(); }
-    int get() const { return m_number; }
-    int release() { return std::exchange(m_number, -1); }
-    void reset(int number = -1) {
-        if (m_number >= 0)
-            close(m_number);
-        m_number = number;
-    }
-
-private:
-    int m_number;
-};
-
-[[noreturn]] void failStart(const std::string& program, int error) {
-    throw Error("Cannot start " + program + ": " + std::strerror(error) + ".");
-}
-
-/// A pipe whose ends stay with this process.
-struct Pipe {
-    Descriptor reading, writing;
-    explicit Pipe(const std::string& program) {
-        int ends[2];
-        if (pipe2(ends, O_CLOEXEC) != 0)
-            failStart(program, errno);
-        reading.reset(ends[0]);
-        writing.reset(ends[1]);
-    }
-};
-
-/// A file in memory alone: the child reads it as its standard input, nobody has to feed a pipe, and
-/// nothing of it is ever on a disk, in argv or in the environment.
-int memoryFile(const ChildCommand& command) {
-    Descriptor file(memfd_create("configuration", MFD_CLOEXEC));
-    if (file.get() < 0)
-        failStart(command.program, errno);
-    std::string_view left = command.configuration;
-    while (!left.empty()) {
-        const ssize_t written = write(file.get(), left.data(), left.size());
-        if (written < 0 && errno != EINTR)
-            failStart(command.program, errno);
-        left.remove_prefix(written > 0 ? static_cast<std::size_t>(written) : 0);
-    }
-    lseek(file.get(), 0, SEEK_SET);
-    return file.release();
-}
-
-std::vector<char*> pointers(std::vector<std::string>& texts) {
-    std::vector<char*> result;
-    for (std::string& text : texts)
-        result.push_back(text.data());
-    result.push_back(nullptr);
-    return result;
-}
-
 std::vector<std::string> childEnvironment() {
-    std::vector<std::string> result;
-    for (char** entry = environ; *entry; ++entry) {
-        const std::string_view text(*entry);
-        if (!text.starts_with("OMP_NUM_THREADS=") && !text.starts_with("OPENBLAS_NUM_THREADS="))
-            result.emplace_back(text);
-    }
-    result.emplace_back("OMP_NUM_THREADS=1");
-    result.emplace_back("OPENBLAS_NUM_THREADS=1");
-    return result;
-}
-
-/// The child's errno, or 0 once it runs its program (then the pipe closes).
-int readError(int reading) {
-    int error = 0;
-    ssize_t count = 0;
-    do
-        count = read(reading, &error, sizeof error);
-    while (count < 0 && errno == EINTR);
-    return count == sizeof error ? error : 0;
+    std::vector<std::string> entries = currentEnvironment();
+    std::erase_if(entries, [](const std::string& entry) {
+        return entry.starts_with("OMP_NUM_THREADS=") || entry.starts_with("OPENBLAS_NUM_THREADS=");
+    });
+    entries.insert(entries.end(), {"OMP_NUM_THREADS=1", "OPENBLAS_NUM_THREADS=1"});
+    return entries;
 }
 
 } // namespace
@@ -183,38 +54,28 @@ std::string TailBuffer::text() const {
 }
 
 ChildProcess::ChildProcess(const ChildCommand& command) {
-    Pipe output(command.program);
-    Descriptor input(memoryFile(command));
-    fcntl(output.reading.get(), F_SETFL, O_NONBLOCK);
-    start(command, input.get(), output.writing.get());
-    m_output = output.reading.release();
-}
-
-void ChildProcess::start(const ChildCommand& command, int input, int output) {
-    Pipe report(command.program);
-    std::vector<std::string> arguments = command.arguments;
-    arguments.insert(arguments.begin(), command.program);
-    std::vector<std::string> environment = childEnvironment();
-    std::vector<char*> argumentPointers = pointers(arguments);
-    std::vector<char*> environmentPointers = pointers(environment);
-    const Launch launch{command.program.c_str(), argumentPointers.data(),
-        environmentPointers.data(), input, output, report.writing.get(), command.shared, getpid()};
-    m_pid = fork();
-    if (m_pid == 0)
-        becomeProgram(launch);
-    if (m_pid < 0)
-        failStart(command.program, errno);
-    report.writing.reset();
-    int error = readError(report.reading.get());
-    if (error == 0) {
-        m_pidDescriptor = openExitNotifier(m_pid);
-        error = m_pidDescriptor < 0 ? errno : 0;
-    }
-    if (error != 0) {
-        kill(m_pid, SIGKILL);
-        waitpid(m_pid, nullptr, 0);
-        failStart(command.program, error);
-    }
+    // The configuration is never on a disk, in the arguments or in the environment.
+    const UniqueFd input = memoryFile(command.configuration);
+    DescriptorPair output = outputPipe();
+    SubprocessSetup setup{.arguments = command.arguments,
+        .environment = childEnvironment(),
+        .descriptors = {input.get(), output.child.get(), output.child.get()},
+        .group = SubprocessSetup::Group::Own};
+    setup.arguments.insert(setup.arguments.begin(), command.program);
+    if (command.shared >= 0)
+        setup.descriptors.push_back(command.shared);
+    setup.prepare = [inherited = static_cast<int>(setup.descriptors.size())] {
+        umask(077);
+        offerToOutOfMemoryKiller();
+        closeOnExecFrom(inherited);
+    };
+    Subprocess process(std::move(setup));
+    process.requireStarted();
+    m_pidDescriptor = openExitNotifier(process.pid());
+    if (m_pidDescriptor < 0)
+        throw Error("Cannot start " + command.program + ": " + std::strerror(errno) + '.');
+    m_pid = process.release();
+    m_output = output.own.release();
 }
 
 ChildProcess::~ChildProcess() {

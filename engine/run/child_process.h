@@ -58,7 +58,6 @@ public:
     char state() const;
 
 private:
-    void start(const ChildCommand&, int input, int output);
     pid_t m_pid = -1;
     int m_pidDescriptor = -1;
     int m_output = -1;

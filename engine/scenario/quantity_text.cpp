@@ -81,4 +81,10 @@ std::string fixedText(double value, int digits) {
     return text.data();
 }
 
+std::string significantText(double value) {
+    char text[32];
+    std::snprintf(text, sizeof text, "%.3g", value);
+    return text;
+}
+
 } // namespace ringside

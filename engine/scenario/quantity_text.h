@@ -31,5 +31,7 @@ inline std::string bitRateText(double bitsPerSecond) {
 std::string percentText(double share);
 /// "3.142" for 3.14159 with 3 digits after the point.
 std::string fixedText(double value, int digits);
+/// "3.14", "1e-09": at most three significant digits.
+std::string significantText(double value);
 
 } // namespace ringside

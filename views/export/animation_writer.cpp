@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
-#include "engine/base/input_guard.h"
 #include "views/export/stage_animation.h"
 
 #include <QBuffer>
@@ -17,7 +16,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 
 namespace ringside {
 
@@ -127,19 +125,11 @@ bool encode(const StageAnimation& animation, qsizetype stride, QProcess& process
         process, [&] { return progress(animation.frames()); }, fault);
 }
 
-QString conflictOf(const QString& path) {
-    const std::string name = path.toStdString(), conflict = outputConflict(name);
-    return QString::fromStdString(conflict.empty() ? fileTypeConflict(name, name) : conflict);
-}
-
-/// In the place of what is there. Empty when it is done.
-QString moveTo(const QString& path, const QString& beside) {
-    if (QString conflict = conflictOf(path); !conflict.isEmpty())
-        return conflict;
-    if (std::rename(beside.toLocal8Bit().constData(), path.toLocal8Bit().constData()) == 0)
-        return {};
-    return AnimationWriterText::tr("%1 could not be written: %2.")
-        .arg(path, QString::fromStdString(reasonOf(errno)));
+void replaceWith(const QString& path, const QString& finished) {
+    ExportFile file(path.toStdString());
+    file.copyFrom(finished.toStdString());
+    file.commit();
+    QFile::remove(finished);
 }
 
 /// ffmpeg speaks English everywhere.
@@ -200,8 +190,7 @@ QString writeFilm(const StageAnimation& animation, const QString& path, const QS
         return AnimationWriterText::tr(
             "Exporting .%1 requires ffmpeg. Install it, or use .png to write one image per frame.")
             .arg(ending);
-    if (QString conflict = conflictOf(path); !conflict.isEmpty())
-        return conflict;
+    requireWritable(path.toStdString());
     const QTemporaryDir folder(path + QStringLiteral(".part-XXXXXX"));
     if (!folder.isValid())
         return AnimationWriterText::tr("%1 could not be written: %2.")
@@ -211,7 +200,9 @@ QString writeFilm(const StageAnimation& animation, const QString& path, const QS
         ? encodeGif(animation, beside, path, progress)
         : runEncoder(
             animation, 1, mp4Arguments(animation.source()) << ffmpegUrl(beside), path, progress);
-    return result.complete ? moveTo(path, beside) : result.error;
+    if (result.complete)
+        replaceWith(path, beside);
+    return result.error;
 }
 
 /// Empty when it is there; Qt's own files say "Unknown error" of a full disk.
@@ -235,8 +226,7 @@ QString writePictures(
     const auto name
         = [](qsizetype i) { return QStringLiteral("-%1.png").arg(i + 1, 4, 10, QLatin1Char('0')); };
     for (qsizetype i = 0; i < animation.frames(); ++i)
-        if (QString conflict = conflictOf(stem + name(i)); !conflict.isEmpty())
-            return conflict;
+        requireWritable((stem + name(i)).toStdString());
     for (qsizetype i = 0; i < animation.frames(); ++i) {
         QImage frame = animation.frame(i);
         frame.setText(QStringLiteral("Source"), animation.source());
@@ -246,10 +236,9 @@ QString writePictures(
         if (!progress(i + 1) && i + 1 < animation.frames())
             return {};
     }
-    QString fault;
-    for (qsizetype i = 0; i < animation.frames() && fault.isEmpty(); ++i)
-        fault = moveTo(stem + name(i), beside.filePath(name(i)));
-    return fault;
+    for (qsizetype i = 0; i < animation.frames(); ++i)
+        replaceWith(stem + name(i), beside.filePath(name(i)));
+    return {};
 }
 
 QString writeSlides(
@@ -295,12 +284,16 @@ QString writeAnimation(
         return AnimationWriterText::tr(
             "Nothing to export: no messages were recorded for these steps.");
     const QString ending = QFileInfo(path).suffix().toLower();
-    if (ending == QStringLiteral("png"))
-        return writePictures(animation, path, progress);
-    if (ending == QStringLiteral("pdf"))
-        return writeSlides(animation, path, progress);
-    if (ending == QStringLiteral("gif") || ending == QStringLiteral("mp4"))
-        return writeFilm(animation, path, ending, progress);
+    try {
+        if (ending == u"png")
+            return writePictures(animation, path, progress);
+        if (ending == u"pdf")
+            return writeSlides(animation, path, progress);
+        if (ending == u"gif" || ending == u"mp4")
+            return writeFilm(animation, path, ending, progress);
+    } catch (const FileError& error) {
+        return QString::fromUtf8(error.what());
+    }
     return AnimationWriterText::tr("%1: the file name must end with .mp4, .gif, .png or .pdf.")
         .arg(path);
 }

@@ -14,8 +14,6 @@ public:
     explicit TransformerBlocks(const Scenario&);
 
     const TransformerCosts& costs() const { return m_costs; }
-    /// The most blocks of a virtual stage.
-    int perChunk() const { return m_perChunk; }
     std::vector<Block> of(int chunk, LayerRange) const;
     /// The optimizer's time per step, as a fraction of t_c.
     double updateTime(int stage) const;
@@ -40,7 +38,7 @@ public:
 private:
     TransformerCosts m_costs;
     double m_stepSeconds; ///< t_c of all batches of a step
-    int m_perChunk = 1;
+    int m_perChunk = 1; ///< the most blocks of a virtual stage
 };
 
 } // namespace ringside

@@ -158,7 +158,7 @@ class Session:
         if isinstance(error, (Unsupported, SystemExit)):
             return ""
         summary = traceback.TracebackException.from_exception(error)
-        summary.stack[:] = [frame for frame in summary.stack if not frame.filename.startswith("<ringside_script")]
+        summary.stack[:] = [frame for frame in summary.stack if not frame.filename.startswith("<ringside_")]
         return "".join(summary.format())[-20000:]
 
     @staticmethod

@@ -1,20 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Imports this package from source text, because the program embeds it and installs no files."""
+"""Imports Ringside's packages from source text, because the program embeds them and installs no files."""
 import sys
 from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any
 
-PACKAGE = "ringside_script"
-
 
 class Importer:
     def __init__(self, sources: dict[str, str]) -> None:
-        self._sources = {PACKAGE if name == "__init__" else f"{PACKAGE}.{name}": text for name, text in sources.items()}
+        self._sources = {name.removesuffix(".__init__"): text for name, text in sources.items()}
 
     def find_spec(self, name: str, *_: Any) -> ModuleSpec | None:
         loader: Any = self
-        return ModuleSpec(name, loader, is_package=name == PACKAGE) if name in self._sources else None
+        return ModuleSpec(name, loader, is_package="." not in name) if name in self._sources else None
 
     def create_module(self, _: ModuleSpec) -> None:
         return None
@@ -24,6 +22,6 @@ class Importer:
 
 
 def install(sources: dict[str, str]) -> None:
-    """`sources` has the text of each module, by its name within the package."""
+    """`sources` has the text of each module, by its full name."""
     finder: Any = Importer(sources)
     sys.meta_path.insert(0, finder)
