@@ -8,10 +8,11 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/settings.h"
+#include "engine/scenario/workload.h"
 #include "engine/sweep/sweep_plan.h"
 #include "engine/table/table_note.h"
 
@@ -75,7 +76,7 @@ int main(int, char** arguments) {
         words.insert({std::string(scenario.title), scenarioFromJson(scenario.text).notes});
     for (const BuiltInSweep& sweep : builtInSweeps())
         words.insert(sweepFromText(sweep.text).base.notes);
-    for (const Workload& workload : workloads())
+    for (const WorkloadPreset& workload : workloadPresets())
         words.emplace(workload.source);
     for (const TransformerPreset& preset : transformerPresets())
         words.emplace(preset.source);
@@ -90,6 +91,12 @@ int main(int, char** arguments) {
     for (int reason = 0; reason < int(AdaptationReason::Count); ++reason)
         reasons.insert(reasonText(AdaptationReason(reason)));
     write("Adaptation", reasons);
+    Texts workloadTexts;
+    for (int workload = 0; workload < workloadCount; ++workload)
+        workloadTexts.insert(workloadSubject(Workload(workload)));
+    for (int capability = 0; capability < capabilityCount; ++capability)
+        workloadTexts.insert(lackPattern(Capability(capability)));
+    write("Workload", workloadTexts);
     Texts tableNotes;
     for (int issue = 0; issue < int(TableIssue::Count); ++issue)
         tableNotes.insert(messagePattern(TableIssue(issue)));

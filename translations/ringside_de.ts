@@ -198,10 +198,6 @@
         <translation>%1 mehr</translation>
     </message>
     <message>
-        <source>None of these changes makes an epoch shorter.</source>
-        <translation>Keine dieser Änderungen macht eine Epoche kürzer.</translation>
-    </message>
-    <message>
         <source>Compress gradients</source>
         <translation>Kompression</translation>
     </message>
@@ -278,10 +274,6 @@
         <translation>weiterhin %1 Epochen</translation>
     </message>
     <message>
-        <source>%1: %2 per epoch instead of %3.</source>
-        <translation>%1: %2 pro Epoche statt %3.</translation>
-    </message>
-    <message>
         <source>More servers or faster links?</source>
         <translation>Mehr Server oder Bandbreite?</translation>
     </message>
@@ -292,10 +284,6 @@
     <message>
         <source>Both help equally.</source>
         <translation>Beides hilft gleich viel.</translation>
-    </message>
-    <message>
-        <source>In an otherwise ideal cluster, %1 would add %2 per epoch.</source>
-        <translation>In einem sonst idealen Cluster, %1: %2 mehr pro Epoche.</translation>
     </message>
     <message>
         <source>Fix %1 first</source>
@@ -318,16 +306,8 @@
         <translation>In Ihrem Szenario verdeckt die Kommunikation %1 davon. Ein schnelleres Netz würde weniger verdecken.</translation>
     </message>
     <message>
-        <source>%1: %2 per epoch. %3: %4. With neither change: %5.</source>
-        <translation>%1: %2 pro Epoche. %3: %4. Ohne Änderung: %5.</translation>
-    </message>
-    <message>
         <source>%1 servers, one shard each</source>
         <translation>%1 Server, je ein Shard</translation>
-    </message>
-    <message>
-        <source>half the steps per epoch</source>
-        <translation>halbiert Schritte/Epoche</translation>
     </message>
     <message>
         <source>%1 workers, half the steps</source>
@@ -336,10 +316,6 @@
     <message>
         <source>skipped: stale gradients, no faster</source>
         <translation>entfällt: veraltete Gradienten, kein Speedup</translation>
-    </message>
-    <message>
-        <source>%1 would help more: %2 per epoch instead of %3. %4: %5.</source>
-        <translation>%1 – die bessere Wahl: %2 pro Epoche statt %3. %4: %5.</translation>
     </message>
     <message>
         <source>The global batch exceeds the data set</source>
@@ -372,10 +348,6 @@
     <message>
         <source>on all links</source>
         <translation>auf allen Links</translation>
-    </message>
-    <message>
-        <source>does not fit into GPU memory</source>
-        <translation>passt nicht in den GPU-Speicher</translation>
     </message>
     <message>
         <source>Timing is random, and these times are for one seed.</source>
@@ -412,6 +384,30 @@
     <message>
         <source>In your scenario, this delay costs no time.</source>
         <translation>In Ihrem Szenario kostet diese Verzögerung keine Zeit.</translation>
+    </message>
+    <message>
+        <source>%1 would help more: %2 instead of %3. %4: %5.</source>
+        <translation>%1 hilft mehr: %2 statt %3. %4: %5.</translation>
+    </message>
+    <message>
+        <source>%1: %2. %3: %4. With neither change: %5.</source>
+        <translation>%1: %2. %3: %4. Ohne beide Änderungen: %5.</translation>
+    </message>
+    <message>
+        <source>half the steps</source>
+        <translation>halb so viele Schritte</translation>
+    </message>
+    <message>
+        <source>None of these changes saves time.</source>
+        <translation>Keine dieser Änderungen spart Zeit.</translation>
+    </message>
+    <message>
+        <source>%1: %2 instead of %3.</source>
+        <translation>%1: %2 statt %3.</translation>
+    </message>
+    <message>
+        <source>In an otherwise ideal cluster, %1 would add %2.</source>
+        <translation>In einem sonst idealen Cluster würde %1 zusätzlich %2 kosten.</translation>
     </message>
 </context>
 <context>
@@ -1275,10 +1271,6 @@
         <translation>Vorhersage und Läufe (%1)</translation>
     </message>
     <message>
-        <source>How the epoch time changes with the number of workers</source>
-        <translation>Wie lange eine Epoche mit 1, 2, … Workern dauert</translation>
-    </message>
-    <message>
         <source>Bytes that each node sent, compared with the theoretical amount</source>
         <translation>Gesendete Bytes pro Knoten im Vergleich zum theoretischen Wert</translation>
     </message>
@@ -1297,10 +1289,6 @@
     <message>
         <source>not an independent check: the prediction was calibrated on a plotted run</source>
         <translation>die Vorhersage ist an einem gezeigten Lauf kalibriert, also nicht unabhängig</translation>
-    </message>
-    <message>
-        <source>A timing study trains nothing, so it has no accuracy or loss.</source>
-        <translation>Eine Zeitstudie trainiert nicht und hat daher weder Genauigkeit noch Loss.</translation>
     </message>
     <message>
         <source>Memory by purpose</source>
@@ -1351,12 +1339,12 @@
         <translation>Batch %1 pro Worker</translation>
     </message>
     <message>
-        <source>This chart needs a built-in model, not a PyTorch script.</source>
-        <translation>Dieses Diagramm braucht ein eingebautes Modell, kein PyTorch-Skript.</translation>
-    </message>
-    <message>
         <source>activation recomputation</source>
         <translation>Neuberechnung der Aktivierungen</translation>
+    </message>
+    <message>
+        <source>How the time changes with the number of workers</source>
+        <translation>Wie sich die Zeit mit der Zahl der Worker ändert</translation>
     </message>
 </context>
 <context>
@@ -1500,6 +1488,10 @@
     <message>
         <source>%1 stragglers</source>
         <translation>%1 Straggler</translation>
+    </message>
+    <message>
+        <source>timing only</source>
+        <translation>nur Zeiten</translation>
     </message>
 </context>
 <context>
@@ -1963,6 +1955,18 @@
     <message>
         <source>Both variants compute the same updates, so their accuracies differ only by rounding.</source>
         <translation>Beide Varianten berechnen dieselben Updates; ihre Genauigkeiten unterscheiden sich nur durch Rundung.</translation>
+    </message>
+    <message>
+        <source>tokens per second</source>
+        <translation>Token pro Sekunde</translation>
+    </message>
+    <message>
+        <source>The first run would not fit into the memory of real GPUs.</source>
+        <translation>Der erste Lauf würde nicht in den Speicher echter GPUs passen.</translation>
+    </message>
+    <message>
+        <source>A later run would not fit into the memory of real GPUs.</source>
+        <translation>Ein weiterer Lauf würde nicht in den Speicher echter GPUs passen.</translation>
     </message>
 </context>
 <context>
@@ -4125,10 +4129,6 @@
         <translation>Alle Zeiten sind mit dem Faktor %1 kalibriert.</translation>
     </message>
     <message>
-        <source>Experts, context parallelism and FP8 are not modelled.</source>
-        <translation>Experten, Kontext-Parallelität und FP8 sind nicht modelliert.</translation>
-    </message>
-    <message>
         <source>Does not fit: weights, gradients and optimizer state alone need %1 per GPU, but it has %2.</source>
         <translation>Passt nicht: Gewichte, Gradienten und Optimiererzustand brauchen allein %1 pro GPU, sie hat aber %2.</translation>
     </message>
@@ -4143,6 +4143,26 @@
     <message>
         <source>A global batch of %1 would allow more replicas and a higher MFU.</source>
         <translation>Ein globaler Batch von %1 erlaubte mehr Replikate und eine höhere MFU.</translation>
+    </message>
+    <message>
+        <source>%1, recompute %2 of the layers</source>
+        <translation>%1, %2 der Schichten neu berechnet</translation>
+    </message>
+    <message>
+        <source>%1, selective (saves no memory)</source>
+        <translation>%1, selektiv (spart keinen Speicher)</translation>
+    </message>
+    <message>
+        <source>Assumes %1. Not modelled: LoRA, offloading, quantization, hybrid sharding, experts and context parallelism.</source>
+        <translation>Annahme: %1. Nicht modelliert: LoRA, Offloading, Quantisierung, hybrides Sharding, Experten und Kontextparallelität.</translation>
+    </message>
+    <message>
+        <source>%1 bytes per parameter</source>
+        <translation>%1 Byte pro Parameter</translation>
+    </message>
+    <message>
+        <source>does not fit into GPU memory</source>
+        <translation>passt nicht in den GPU-Speicher</translation>
     </message>
 </context>
 <context>
@@ -5482,6 +5502,10 @@
         <source>Next hop</source>
         <translation>Nächster Hop</translation>
     </message>
+    <message>
+        <source>Memory</source>
+        <translation>Speicher</translation>
+    </message>
 </context>
 <context>
     <name>PanelFigures</name>
@@ -5818,6 +5842,10 @@
     <message>
         <source>Sequence length</source>
         <translation>Sequenzlänge</translation>
+    </message>
+    <message>
+        <source>A step takes %1.</source>
+        <translation>Ein Schritt dauert %1.</translation>
     </message>
 </context>
 <context>
@@ -6437,6 +6465,10 @@
     <message>
         <source>The split depends on the number of workers.</source>
         <translation>Die Aufteilung hängt von der Zahl der Worker ab.</translation>
+    </message>
+    <message>
+        <source>Throughput vs. workers</source>
+        <translation>Durchsatz nach Zahl der Worker</translation>
     </message>
 </context>
 <context>
@@ -8172,6 +8204,42 @@
         <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round. The window&apos;s length follows from the links.</source>
         <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten vor der nächsten Runde fertigstellen. Die Länge des Fensters ergibt sich aus den Verbindungen.</translation>
     </message>
+    <message>
+        <source>mixed, 32-bit gradients</source>
+        <translation>gemischt, 32-Bit-Gradienten</translation>
+    </message>
+    <message>
+        <source>mixed, 16-bit gradients</source>
+        <translation>gemischt, 16-Bit-Gradienten</translation>
+    </message>
+    <message>
+        <source>fp32</source>
+        <translation>fp32</translation>
+    </message>
+    <message>
+        <source>bf16</source>
+        <translation>bf16</translation>
+    </message>
+    <message>
+        <source>Applies only to a transformer with full recomputation.</source>
+        <translation>Gilt nur für einen Transformer mit vollständiger Neuberechnung.</translation>
+    </message>
+    <message>
+        <source>Bytes per parameter with Adam: mixed has 18, with 32-bit gradients; mixed-16 has 16, with 16-bit gradients as in the ZeRO paper; fp32 has 16; bf16 has 8.</source>
+        <translation>Byte pro Parameter mit Adam: mixed hat 18, mit 32-Bit-Gradienten; mixed-16 hat 16, mit 16-Bit-Gradienten wie im ZeRO-Paper; fp32 hat 16; bf16 hat 8.</translation>
+    </message>
+    <message>
+        <source>Precision</source>
+        <translation>Zahlenformat</translation>
+    </message>
+    <message>
+        <source>Recomputed layers</source>
+        <translation>Neu berechnete Schichten</translation>
+    </message>
+    <message>
+        <source>The fraction of the layers that full recomputation covers, such as 0.5 for every second layer.</source>
+        <translation>Der Anteil der Schichten, den die vollständige Neuberechnung umfasst, etwa 0,5 für jede zweite Schicht.</translation>
+    </message>
 </context>
 <context>
     <name>SetupSummary</name>
@@ -9890,6 +9958,33 @@
     </message>
 </context>
 <context>
+    <name>StepTimeByWorkers</name>
+    <message>
+        <source>Step time vs. workers</source>
+        <translation>Schrittzeit nach Zahl der Worker</translation>
+    </message>
+    <message>
+        <source>This layout does not fit into GPU memory with this many workers or fewer.</source>
+        <translation>Dieses Layout passt mit so vielen oder weniger Workern nicht in den GPU-Speicher.</translation>
+    </message>
+    <message>
+        <source>estimated, where the layout fits</source>
+        <translation>geschätzt, wo das Layout passt</translation>
+    </message>
+    <message>
+        <source>workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>s per step</source>
+        <translation>s pro Schritt</translation>
+    </message>
+    <message>
+        <source>Step time (s)</source>
+        <translation>Schrittzeit (s)</translation>
+    </message>
+</context>
+<context>
     <name>StepTimeFigure</name>
     <message>
         <source>Step times</source>
@@ -9914,6 +10009,10 @@
     <message>
         <source>Step time</source>
         <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>histogram without the first step; mean %1 ms</source>
+        <translation>Histogramm ohne den ersten Schritt; Mittel %1 ms</translation>
     </message>
 </context>
 <context>
@@ -10062,6 +10161,18 @@
         <source>The architectures have different global batches (%1 and %2).</source>
         <translation>Die Architekturen haben verschiedene globale Batches (%1 und %2).</translation>
     </message>
+    <message>
+        <source>%1 and %2 differ in step time by at most %3.</source>
+        <translation>%1 und %2 unterscheiden sich in der Schrittzeit um höchstens %3.</translation>
+    </message>
+    <message>
+        <source>%1: %2 less per step.</source>
+        <translation>%1: %2 weniger pro Schritt.</translation>
+    </message>
+    <message>
+        <source>%1: %2 more per step.</source>
+        <translation>%1: %2 mehr pro Schritt.</translation>
+    </message>
 </context>
 <context>
     <name>StudyConditions</name>
@@ -10087,6 +10198,14 @@
     <message>
         <source>Every batch size has the same compute time per batch.</source>
         <translation>Jede Batchgröße hat dieselbe Rechenzeit pro Batch.</translation>
+    </message>
+    <message>
+        <source>No configuration fits into GPU memory.</source>
+        <translation>Keine Konfiguration passt in den GPU-Speicher.</translation>
+    </message>
+    <message>
+        <source>Does not fit into GPU memory: %1.</source>
+        <translation>Passt nicht in den GPU-Speicher: %1.</translation>
     </message>
 </context>
 <context>
@@ -10153,6 +10272,14 @@
     <message>
         <source>Late streak of a worker and delay of a gradient vs. %1</source>
         <translation>Späte Serie eines Workers und Verzögerung eines Gradienten über %1</translation>
+    </message>
+    <message>
+        <source>does not fit</source>
+        <translation>passt nicht</translation>
+    </message>
+    <message>
+        <source>This workload does not have this result.</source>
+        <translation>Dieser Workload hat dieses Ergebnis nicht.</translation>
     </message>
 </context>
 <context>
@@ -10497,6 +10624,18 @@
     <message>
         <source>compute time %1 per sample</source>
         <translation>Rechenzeit %1 pro Sample</translation>
+    </message>
+    <message>
+        <source>Token throughput</source>
+        <translation>Token-Durchsatz</translation>
+    </message>
+    <message>
+        <source>tokens/s</source>
+        <translation>Token/s</translation>
+    </message>
+    <message>
+        <source>global batch %1</source>
+        <translation>globaler Batch %1</translation>
     </message>
 </context>
 <context>
@@ -11989,6 +12128,81 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
 </context>
 <context>
+    <name>Workload</name>
+    <message>
+        <source>per epoch</source>
+        <translation>pro Epoche</translation>
+    </message>
+    <message>
+        <source>per sequence</source>
+        <translation>pro Sequenz</translation>
+    </message>
+    <message>
+        <source>per %1 sequences</source>
+        <translation>pro %1 Sequenzen</translation>
+    </message>
+    <message>
+        <source>%1 cannot be forked.</source>
+        <translation>%1 lässt sich nicht abzweigen.</translation>
+    </message>
+    <message>
+        <source>%1 has its own communication.</source>
+        <translation>%1 hat eine eigene Kommunikation.</translation>
+    </message>
+    <message>
+        <source>%1 has its own model and algorithm. To change them, edit the script and run it again.</source>
+        <translation>%1 hat ein eigenes Modell und einen eigenen Algorithmus. Um sie zu ändern, bearbeiten Sie das Skript und führen es erneut aus.</translation>
+    </message>
+    <message>
+        <source>%1 has no cost model for GPUs.</source>
+        <translation>%1 hat kein Kostenmodell für GPUs.</translation>
+    </message>
+    <message>
+        <source>%1 has no epochs.</source>
+        <translation>%1 hat keine Epochen.</translation>
+    </message>
+    <message>
+        <source>%1 has no known batch size.</source>
+        <translation>%1 hat keine bekannte Batchgröße.</translation>
+    </message>
+    <message>
+        <source>%1 has no known memory use.</source>
+        <translation>%1 hat keinen bekannten Speicherbedarf.</translation>
+    </message>
+    <message>
+        <source>%1 has no performance model. Simulate it to try it on another cluster.</source>
+        <translation>%1 hat kein Leistungsmodell. Eine Simulation zeigt das Verhalten auf einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>%1 has no tokens.</source>
+        <translation>%1 hat keine Token.</translation>
+    </message>
+    <message>
+        <source>%1 has no weights, loss or accuracy, and can only be simulated.</source>
+        <translation>%1 hat weder Gewichte noch Loss oder Genauigkeit und lässt sich nur simulieren.</translation>
+    </message>
+    <message>
+        <source>A run with Python code</source>
+        <translation>Ein Lauf mit Python-Code</translation>
+    </message>
+    <message>
+        <source>A timing study</source>
+        <translation>Eine Zeitstudie</translation>
+    </message>
+    <message>
+        <source>A timing study of a transformer</source>
+        <translation>Die Zeitstudie eines Transformers</translation>
+    </message>
+    <message>
+        <source>The built-in MLP</source>
+        <translation>Das eingebaute MLP</translation>
+    </message>
+    <message>
+        <source>The recording of a PyTorch script</source>
+        <translation>Die Aufzeichnung eines PyTorch-Skripts</translation>
+    </message>
+</context>
+<context>
     <name>main</name>
     <message>
         <source>Unknown built-in scenario &quot;%1&quot;. Available: %2.</source>
@@ -12066,10 +12280,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Nach der Zeit bis zur Zielgenauigkeit ordnen</translation>
     </message>
     <message>
-        <source>Current epoch time</source>
-        <translation>Aktuelle Epochenzeit</translation>
-    </message>
-    <message>
         <source>breakdown</source>
         <translation>Aufteilung</translation>
     </message>
@@ -12100,6 +12310,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Your scenario reaches %1 test accuracy between %2 and %3. One seed cannot rank the changes that alter the training.</source>
         <translation>Ihr Szenario erreicht %1 Testgenauigkeit zwischen %2 und %3. Ein Seed reicht nicht, um Änderungen zu ordnen, die das Training verändern.</translation>
+    </message>
+    <message>
+        <source>Current time %1</source>
+        <translation>Aktuelle Zeit %1</translation>
     </message>
 </context>
 <context>
@@ -13018,10 +13232,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Test data for PyTorch</source>
         <translation>Testdaten für PyTorch</translation>
     </message>
-    <message>
-        <source>A timing study has no weights or test data.</source>
-        <translation>Eine Zeitstudie hat weder Gewichte noch Testdaten.</translation>
-    </message>
 </context>
 <context>
     <name>ringside::Drawer</name>
@@ -13248,10 +13458,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Vorhergesagt; Simulation läuft …</translation>
     </message>
     <message>
-        <source>Before this change: %1 per epoch at %2</source>
-        <translation>Vor dieser Änderung: %1 pro Epoche bei %2</translation>
-    </message>
-    <message>
         <source>These times come from formulas, because the scenario is too large to simulate here.</source>
         <translation>Diese Zeiten stammen aus Formeln, da das Szenario für eine Simulation hier zu groß ist.</translation>
     </message>
@@ -13262,6 +13468,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>estimated</source>
         <translation>geschätzt</translation>
+    </message>
+    <message>
+        <source>Before this change: %1 at %2</source>
+        <translation>Vor dieser Änderung: %1 bei %2</translation>
     </message>
 </context>
 <context>
@@ -13561,10 +13771,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>The run forked from %1 at step %2 has ended.</source>
         <translation>Der Fork von %1 (ab Schritt %2) ist beendet.</translation>
-    </message>
-    <message>
-        <source>A run with Python code cannot be forked.</source>
-        <translation>Von einem Lauf mit Python-Code kann nicht abgezweigt werden.</translation>
     </message>
     <message>
         <source>This change requires a new run. Stop the current run first.</source>
@@ -13914,14 +14120,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Layouts need the model&apos;s layers, but this scenario has only a gradient size.</source>
         <translation>Layouts brauchen die Schichten des Modells, aber dieses Szenario hat nur eine Gradientengröße.</translation>
-    </message>
-    <message>
-        <source>Animate</source>
-        <translation>Animieren</translation>
-    </message>
-    <message>
-        <source>Simulates a few steps and shows them in the Run tab</source>
-        <translation>Simuliert einige Schritte und zeigt sie im Tab „Lauf“</translation>
     </message>
     <message>
         <source>No layout is selected, so the buttons on the right use the sliders&apos; scenario.</source>
@@ -15485,10 +15683,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>arXiv-Formel, angepasst</translation>
     </message>
     <message>
-        <source>%1 per epoch</source>
-        <translation>%1 pro Epoche</translation>
-    </message>
-    <message>
         <source>built-in algorithm</source>
         <translation>eingebauter Algorithmus</translation>
     </message>
@@ -15665,12 +15859,12 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Mit dem Szenario vergleichen: %1</translation>
     </message>
     <message>
-        <source>no overlap; your scenario would take %1 per epoch without it</source>
-        <translation>ohne Überlappung; Ihr Szenario bräuchte so %1 pro Epoche</translation>
-    </message>
-    <message>
         <source>one seed</source>
         <translation>ein Seed</translation>
+    </message>
+    <message>
+        <source>no overlap; your scenario would take %1 without it</source>
+        <translation>ohne Überlappung; Ihr Szenario bräuchte ohne sie %1</translation>
     </message>
 </context>
 <context>
@@ -16019,10 +16213,6 @@ bei %2</translation>
         <translation>Schritt, simuliert</translation>
     </message>
     <message>
-        <source>Animate</source>
-        <translation>Animieren</translation>
-    </message>
-    <message>
         <source>pending …</source>
         <translation>ausstehend …</translation>
     </message>
@@ -16053,10 +16243,6 @@ bei %2</translation>
     <message>
         <source>No second network</source>
         <translation>Kein zweites Netzwerk</translation>
-    </message>
-    <message>
-        <source>Simulates a few steps of the selected row and shows them in the Run tab</source>
-        <translation>Simuliert einige Schritte der gewählten Zeile und zeigt sie im Tab Lauf</translation>
     </message>
     <message>
         <source>Chart %1</source>

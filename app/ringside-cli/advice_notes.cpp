@@ -3,6 +3,7 @@
 
 #include "engine/advice/planned_epoch.h"
 #include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/workload.h"
 
 namespace ringside {
 
@@ -18,6 +19,11 @@ std::string adviceNotes(const Scenario& scenario) {
         text += "Timing is random. The table is for seed " + std::to_string(scenario.seed)
             + "; other seeds give other times.\n";
     return text;
+}
+
+std::string timeHeading(const Scenario& scenario) {
+    return supports(scenario, Capability::Epochs) ? "epoch time"
+                                                  : "time per " + reportedPartText(scenario);
 }
 
 } // namespace ringside

@@ -12,10 +12,12 @@
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -103,6 +105,7 @@ std::string changeText(double now, double then) {
 nlohmann::ordered_json toJson(const Advice& advice, bool all) {
     nlohmann::ordered_json json{{"kind", advice.simulated ? "simulated" : "predicted"},
         {"epoch_s", advice.epochSeconds},
+        {"epoch_samples", assumedSampleCount(advice.setup.scenario)},
         {"random_timing", hasRandomTiming(advice.setup.scenario)}};
     if (advice.goal)
         json["goal"] = {{"accuracy", advice.goal->accuracy}, {"cluster_s", advice.goal->seconds},
@@ -114,6 +117,7 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
         nlohmann::ordered_json one{{"remedy", remedyIds[static_cast<std::size_t>(row.remedy)]},
             {"architecture", wordOf(row.setup.scenario.architecture.kind)},
             {"epoch_s", row.epochSeconds}, {"learns_alike", row.learnsAlike},
+            {"exceeds_memory", memoryExcess(row.setup.scenario).has_value()},
             {"source", advice.simulated && !row.predicted ? "simulated" : "predicted"}};
         if (advice.goal) {
             one["goal_s"] = row.goal ? nlohmann::ordered_json(row.goal->seconds) : nullptr;
@@ -128,7 +132,7 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
 }
 
 std::string toText(const Advice& advice, bool all) {
-    std::vector<std::string> heads{"proposed change", "epoch time", ""};
+    std::vector<std::string> heads{"proposed change", timeHeading(advice.setup.scenario), ""};
     if (advice.goal)
         for (const std::string& head :
             {"time to " + percentText(advice.goal->accuracy) + " accuracy", std::string("epochs")})
@@ -160,7 +164,8 @@ std::string toText(const Advice& advice, bool all) {
     };
     if (shows([&](const Advised& row) { return advice.losesOverlap(row); }))
         text += "Without overlap, your scenario would take "
-            + timeText(advice.epochSecondsWithoutOverlap.value_or(0)) + " per epoch.\n";
+            + timeText(advice.epochSecondsWithoutOverlap.value_or(0)) + " per "
+            + reportedPartText(advice.setup.scenario) + ".\n";
     const auto isEagerRow
         = [](const Advised& row) { return isEager(row.setup.scenario.architecture.kind); };
     if (std::ranges::any_of(advice.rows, isEagerRow))
@@ -173,8 +178,9 @@ std::string toText(const Advice& advice, bool all) {
 }
 
 std::string bestSentence(const Advice& advice) {
+    const std::string perPart = " per " + reportedPartText(advice.setup.scenario);
     const std::string end
-        = advice.goal ? " to " + percentText(advice.goal->accuracy) + " accuracy" : " per epoch";
+        = advice.goal ? " to " + percentText(advice.goal->accuracy) + " accuracy" : perPart;
     const std::string seeds = std::to_string(otherSeedCount) + " other seeds";
     if (advice.goal && std::ranges::all_of(advice.rows, &Advised::goalFromOneSeed))
         return "One seed cannot show which change reduces the time" + end + '.';
@@ -193,7 +199,7 @@ std::string bestSentence(const Advice& advice) {
         : name + ": " + timeText(then) + end + " instead of " + timeText(now) + '.';
     if (const auto& saved = conclusion.savedSeconds)
         text += " Over " + seeds + ", it saves " + timeText(saved->mean) + " +- "
-            + timeText(saved->halfWidth.value_or(0)) + " per epoch (95 % confidence).";
+            + timeText(saved->halfWidth.value_or(0)) + perPart + " (95 % confidence).";
     if (conclusion.rival)
         text += " It is not significantly faster than \""
             + remedyText(*conclusion.rival, advice.setup) + "\".";
@@ -205,18 +211,19 @@ int advise(const AdviseArguments& arguments) {
     const KeepGoing keepGoing = [&] { return !interruption.arrived(); };
     const Setup setup = setupOf(arguments.scenario, arguments.calibration);
     Advice advice = simulatedAdvice(setup, keepGoing);
-    if (advice.setup.scenario.model.transformer && memoryExcess(advice.setup.scenario))
+    if (supports(advice.setup.scenario, Capability::GpuCosts)
+        && memoryExcess(advice.setup.scenario))
         say("warning: this layout does not fit into GPU memory; the command layouts finds those "
             "that do.");
-    if (arguments.accuracy && isTimingStudy(advice.setup.scenario))
+    if (arguments.accuracy && !supports(advice.setup.scenario, Capability::Training))
         say("warning: --accuracy has no effect, because a timing study is not trained.");
     else if (arguments.accuracy)
         addGoal(advice, keepGoing);
     if (arguments.json)
         std::cout << jsonText(toJson(advice, arguments.all), 2) << std::endl;
     else
-        std::cout << toText(advice, arguments.all) << adviceNotes(setup.scenario)
-                  << bestSentence(advice)
+        std::cout << toText(asReported(advice), arguments.all) << adviceNotes(setup.scenario)
+                  << bestSentence(asReported(advice))
                   << (advice.simulated ? " (Simulated.)" : " (Predicted: too large to simulate.)")
                   << std::endl;
     return exitCode::done;

@@ -12,6 +12,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/typed_values.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 
 namespace ringside {
 
@@ -59,7 +60,8 @@ Scenario strictly(
         const ArchitectureKind kind = scenario.architecture.kind;
         Scenario base = scenario;
         base.architecture.kind = own;
-        if (!adapt(base, kind, {.required = assignedPaths(assignments)}).errors.empty())
+        if (!supports(scenario, Capability::Reconfiguration)
+            || !adapt(base, kind, {.required = assignedPaths(assignments)}).errors.empty())
             throw;
         std::vector<Fault> errors = error.faults();
         errors.back().sentence = sentence(errors.back().sentence) + " To adapt the scenario, use "
@@ -103,9 +105,11 @@ std::optional<ArchitectureKind> ArchitectureArgument::kind() const {
 Scenario ArchitectureArgument::appliedTo(
     const Scenario& scenario, const std::vector<std::string>& assignments, PathSet kept) const {
     std::optional<ArchitectureKind> chosen = kind();
+    if (chosen && *chosen != scenario.architecture.kind)
+        requireCapability(scenario, Capability::Reconfiguration, "--architecture");
     Scenario own = withAssignments(scenario, assignments);
     // A transformer's split follows the number of workers, unless the user has set it too.
-    if (!chosen && own.model.transformer && own.architecture == scenario.architecture
+    if (!chosen && supports(own, Capability::GpuCosts) && own.architecture == scenario.architecture
         && own.cluster.workers != scenario.cluster.workers && !hasValidSplit(own))
         chosen = own.architecture.kind;
     if (!chosen) {

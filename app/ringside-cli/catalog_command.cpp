@@ -5,7 +5,7 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/transformer/transformer.h"
@@ -65,7 +65,7 @@ nlohmann::ordered_json linksToJson(std::span<const LinkPreset> links) {
 
 std::string presetsJson() {
     nlohmann::ordered_json json;
-    for (const Workload& workload : workloads())
+    for (const WorkloadPreset& workload : workloadPresets())
         json["workloads"].push_back(
             {{"id", workload.id}, {"name", workload.name}, {"parameters", workload.parameters},
                 {"gradient_bytes", 4 * workload.parameters}, {"batch", workload.batch},
@@ -124,12 +124,12 @@ std::string presetTables() {
     TextTable table({"--workload", "name", "GPU", "gradient", "batch", "compute per step",
                         "samples", "buckets"},
         3);
-    for (const Workload& workload : workloads())
+    for (const WorkloadPreset& workload : workloadPresets())
         table.add({std::string(workload.id), std::string(workload.name), std::string(workload.gpu),
             byteText(4 * static_cast<double>(workload.parameters)), std::to_string(workload.batch),
             timeText(workload.secondsPerSample * workload.batch), std::to_string(workload.samples),
             std::to_string(workload.parts)});
-    return table.text() + sourceLines(workloads()) + transformerTables()
+    return table.text() + sourceLines(workloadPresets()) + transformerTables()
         + linkTable("--network", clusterNetworks()) + linkTable("--interconnect", interconnects());
 }
 

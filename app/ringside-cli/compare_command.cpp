@@ -33,7 +33,7 @@ std::string valueText(const std::optional<double>& value, ComparedUnit unit) {
     case ComparedUnit::Bytes:
         return byteText(*value);
     case ComparedUnit::PerSecond:
-        return fixedText(*value, *value < 100 ? 2 : 0) + "/s";
+        return perSecondText(*value) + "/s";
     case ComparedUnit::Number:
         break;
     }
@@ -67,7 +67,7 @@ std::string runLine(const char* which, const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
     const int workers = scenario.cluster.workers;
     return std::string(which)
-        + (scenario.python && run.title == scenario.python->fileName ? "" : run.title + ", ")
+        + (algorithmName(scenario).starts_with(run.title + " (") ? "" : run.title + ", ")
         + algorithmName(scenario) + ", " + std::to_string(workers)
         + (workers == 1 ? " worker, " : " workers, ") + stampText(run.result.run) + " ("
         + shownText(run.path) + ")\n";

@@ -10,6 +10,7 @@
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/workload.h"
 
 #include <iostream>
 
@@ -79,7 +80,7 @@ std::string pageOf(const std::string& file, const Residuals& found) {
         + "predicted epoch time if compute time, bandwidth and latency are each "
         + percentText(found.tolerance) + " off: " + fixedText(found.bandLowSeconds, 4) + " to "
         + fixedText(found.bandHighSeconds, 4) + " s\n";
-    if (found.scenario.python)
+    if (!supports(found.scenario, Capability::BuiltInMessages))
         text += "the prediction and the fit describe the built-in "
             + std::string(architecture(found.scenario.architecture.kind).id)
             + ", so the difference includes that between the two algorithms\n";

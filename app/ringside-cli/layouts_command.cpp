@@ -9,6 +9,7 @@
 #include "engine/scenario/schema/quantity_parser.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 
 #include <cmath>
 #include <iostream>
@@ -44,7 +45,7 @@ Setup withGlobalBatch(Setup setup, int samples) {
         throw ScenarioError("--global-batch",
             "must be a multiple of the scenario's " + std::to_string(replicas) + " replicas, got "
                 + std::to_string(samples));
-    if (scenario.model.transformer) {
+    if (supports(scenario, Capability::GpuCosts)) {
         const int size = std::gcd(samples / replicas, microbatchSizeOf(scenario));
         setMicrobatches(scenario, size, samples / replicas / size);
         return setup;
@@ -65,7 +66,7 @@ int listLayouts(const LayoutsArguments& arguments) {
     const std::string measuredStep
         = argument.takeMeasuredStep(); // it refers to the new global batch
     Setup setup = setupOf(argument, arguments.calibration);
-    const bool isTransformer = setup.scenario.model.transformer.has_value();
+    const bool isTransformer = supports(setup.scenario, Capability::GpuCosts);
     if (arguments.globalBatch > 0) {
         query.globalBatch = arguments.globalBatch;
         if (!isTransformer || !measuredStep.empty())
@@ -82,6 +83,12 @@ int listLayouts(const LayoutsArguments& arguments) {
                               .training.recompute;
         setup.scenario.training.recompute = *query.recompute;
     }
+    if (isTransformer && argument.sets("training.recompute"))
+        query.recompute = setup.scenario.training.recompute;
+    for (const char* path : {"architecture.zero_stage", "architecture.tensor_parallel",
+             "architecture.sequence_parallel", "architecture.overlap"})
+        if (isTransformer && measuredStep.empty() && argument.sets(path))
+            say(std::string("warning: ") + path + " has no effect. Each layout has its own value.");
     setup.scenario = withMeasuredStepArgument(setup.scenario, measuredStep);
     const LayoutReport report = layoutReport(setup, query, [&] { return !interruption.arrived(); });
     std::cout << (arguments.json ? layoutsJson(report) : layoutsText(report, arguments.all))

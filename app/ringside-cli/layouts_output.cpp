@@ -8,6 +8,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -223,8 +224,8 @@ std::string layoutsJson(const LayoutReport& report) {
 }
 
 std::string layoutsText(const LayoutReport& report, bool allRows) {
-    return report.scenario.model.transformer ? transformerLayoutsText(report, allRows)
-                                             : mlpLayoutsText(report);
+    return supports(report.scenario, Capability::GpuCosts) ? transformerLayoutsText(report, allRows)
+                                                           : mlpLayoutsText(report);
 }
 
 } // namespace ringside

@@ -13,10 +13,13 @@
 #include "engine/explain/calibration.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_validation.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>
@@ -140,8 +143,7 @@ std::string predictionTable(const std::vector<PredictedRow>& rows) {
 std::string timingStudyTable(const std::vector<PredictedRow>& rows) {
     const auto cellsOf = [](const PredictedRow& row) -> std::vector<std::string> {
         return {std::string(architecture(row.architecture).name), std::to_string(row.workers),
-            timeText(row.model.stepSeconds),
-            fixedText(row.model.samplesPerSecond, row.model.samplesPerSecond < 100 ? 2 : 0),
+            timeText(row.model.stepSeconds), perSecondText(row.model.samplesPerSecond),
             percentText(row.model.scalingEfficiency), timeText(row.model.epoch.epochSeconds),
             row.overlaps ? "yes" : "no", std::string(estimateSourceId(row.model.source))};
     };
@@ -172,7 +174,7 @@ std::string approximationLine(const std::vector<PredictedRow>& rows) {
 }
 
 std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) {
-    const Workload* workload = workloadOf(scenario);
+    const WorkloadPreset* workload = workloadPresetOf(scenario);
     return "Timing estimates" + (workload ? " for " + std::string(workload->name) : "") + ": "
         + byteText(gradientBytes(scenario)) + " gradient, batch size "
         + std::to_string(scenario.training.batch) + ", " + timeText(computeSeconds)
@@ -182,15 +184,17 @@ std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) 
 }
 
 std::string transformerTable(const std::vector<PredictedRow>& rows) {
-    TextTable table({"architecture", "workers", "data x pipeline x tensor", "ZeRO", "global batch",
-        "memory per GPU", "verdict", "step time", "MFU", "source"});
+    TextTable table({"architecture", "workers", "data x pipeline x tensor", "ZeRO", "recompute",
+        "global batch", "memory per GPU", "verdict", "step time", "tokens/s", "MFU", "source"});
     for (const PredictedRow& row : rows) {
         const TransformerCosts costs(row.scenario);
         const theory::TransformerStep step = theory::transformerStep(row.scenario);
         table.add({std::string(architecture(row.architecture).name), std::to_string(row.workers),
             layoutName(costs.grid), std::to_string(costs.zeroStage),
-            std::to_string(row.globalBatch), memoryRangeText(peakMemory(costs)),
-            verdictText(verdictOf(row.scenario)), timeText(row.model.stepSeconds),
+            std::string(textOf(row.scenario.training.recompute)), std::to_string(row.globalBatch),
+            memoryRangeText(peakMemory(costs)), verdictText(verdictOf(row.scenario)),
+            timeText(row.model.stepSeconds),
+            perSecondText(row.model.samplesPerSecond * transformerOf(row.scenario).sequence),
             percentText(step.mfu * step.parts.total() / row.model.stepSeconds),
             std::string(estimateSourceId(row.model.source))});
     }
@@ -227,6 +231,9 @@ std::string termTables(const std::vector<PredictedRow>& rows) {
         text += "With a split model: d: replicas; p: pipeline stages; t: tensor ranks; m: "
                 "micro-batches; v: virtual stages per worker;\n"
                 "L: layers; A: one micro-batch's activations between two layers\n";
+    if (!rows.empty() && !supports(rows.front().scenario, Capability::Epochs))
+        text += "These terms assume an epoch of "
+            + std::to_string(knownSampleCount(rows.front().scenario).value_or(0)) + " sequences.\n";
     for (const PredictedRow& row : rows) {
         TextTable table({"  equation", "term", "meaning", "s per epoch"}, 3);
         if (row.printed)
@@ -331,9 +338,12 @@ std::string trainingHeading(const Scenario& scenario, const Calibration& calibra
 
 int predictScenario(const PredictArguments& arguments) {
     auto kinds = kindsOf(arguments);
-    const Scenario scenario = arguments.scenario.load(
-        {.modelled = true, .calibrated = arguments.calibration.empty(), .architectures = kinds});
-    if (scenario.model.transformer && arguments.kinds.empty())
+    const Scenario scenario = arguments.scenario.load({.modelled = true,
+        .calibrated = arguments.calibration.empty(),
+        .architectures = kinds,
+        .mostWorkers
+        = arguments.workers.empty() ? 0 : std::ranges::max(workerCounts(arguments.workers))});
+    if (supports(scenario, Capability::GpuCosts) && arguments.kinds.empty())
         std::erase_if(kinds, [](ArchitectureKind kind) { return !supportsTransformers(kind); });
     const std::vector<int> counts = countsOf(arguments, scenario);
     const std::int64_t samples = trainingSamples(scenario);
@@ -351,11 +361,11 @@ int predictScenario(const PredictArguments& arguments) {
     if (arguments.kinds.empty())
         omitSingleNodeRows(all, scenario);
     const std::vector<PredictedRow>& rows = all.rows;
-    if (scenario.model.transformer)
+    if (supports(scenario, Capability::GpuCosts))
         std::cout << transformerHeading(scenario) << '\n'
                   << transformerTable(rows) << '\n'
                   << transformerCaveat(scenario);
-    else if (isTimingStudy(scenario))
+    else if (!supports(scenario, Capability::Training))
         std::cout << timingStudyHeading(scenario, time.seconds) << timingStudyTable(rows);
     else
         std::cout << trainingHeading(scenario, calibration, time, rows)

@@ -5,6 +5,7 @@
 #include "app/ringside-cli/transformer_output.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/workload.h"
 
 namespace ringside {
 
@@ -46,7 +47,8 @@ Json rowToJson(const PredictedRow& row, bool terms) {
         {"throughput_samples_per_s", row.model.samplesPerSecond}, {"step_s", row.model.stepSeconds},
         {"scaling_efficiency", row.model.scalingEfficiency},
         {"bytes_per_step_worker", row.bytesPerStepWorker}, {"global_batch", row.globalBatch},
-        {"transformer", row.scenario.model.transformer ? transformerJson(row.scenario) : Json()},
+        {"transformer",
+            supports(row.scenario, Capability::GpuCosts) ? transformerJson(row.scenario) : Json()},
         {"overlap", row.overlaps},
         {"step_without_overlap_s",
             row.stepSecondsWithoutOverlap ? Json(*row.stepSecondsWithoutOverlap) : Json()},

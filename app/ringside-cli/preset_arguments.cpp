@@ -7,8 +7,10 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/preset_lookup.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
+#include "engine/scenario/workload.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace ringside {
@@ -21,7 +23,7 @@ Scenario withWorkloadNamed(const Scenario& scenario, const std::string& id) {
         bool isTransformer;
     };
     std::vector<Named> all;
-    for (const Workload& workload : workloads())
+    for (const WorkloadPreset& workload : workloadPresets())
         all.push_back({workload.id, false});
     for (const TransformerPreset& preset : transformerPresets())
         all.push_back({preset.id, true});
@@ -62,12 +64,24 @@ bool PresetArguments::empty() const {
         && m_gpusPerNode == 0;
 }
 
+void PresetArguments::warnIfUnused(const Scenario& scenario, int mostWorkers) const {
+    const ClusterSettings& cluster = scenario.cluster;
+    const int workers = std::max(cluster.workers, mostWorkers);
+    if (!m_network.empty() && workers <= cluster.gpusPerNode.value_or(0))
+        say("warning: --network has no effect on this scenario, because one node of "
+            + std::to_string(cluster.gpusPerNode.value_or(0))
+            + " GPUs holds all workers. Use --interconnect for the links inside it, or a smaller "
+              "--gpus-per-node.");
+}
+
 Scenario PresetArguments::appliedTo(Scenario scenario) const {
-    if (!m_workload.empty())
+    if (!m_workload.empty()) {
+        requireCapability(scenario, Capability::Reconfiguration, "--workload");
         scenario = withWorkloadNamed(scenario, m_workload);
+    }
     if (!m_gpu.empty())
         scenario = withGpu(scenario, gpuNamed(m_gpu));
-    if (const Workload* workload = workloadOf(scenario);
+    if (const WorkloadPreset* workload = workloadPresetOf(scenario);
         workload && !m_gpu.empty() && workload->gpu != gpuNamed(m_gpu).name)
         say("note: the compute time stays that of the " + std::string(workload->gpu)
             + ". Only a transformer's follows --gpu.");

@@ -21,6 +21,8 @@ public:
     bool hasWorkload() const { return !m_workload.empty(); }
     /// Does not validate the result, because --set may still change it.
     Scenario appliedTo(Scenario scenario) const;
+    /// Says which link presets act on no link of the final scenario, with up to `mostWorkers`.
+    void warnIfUnused(const Scenario&, int mostWorkers = 0) const;
 
 private:
     std::string m_workload, m_gpu, m_network, m_interconnect;

@@ -6,6 +6,7 @@
 #include "engine/results/code_hash.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 
 namespace ringside {
 
@@ -21,7 +22,7 @@ void PythonArguments::addTo(CLI::App& command) {
 
 Scenario PythonArguments::appliedTo(Scenario scenario) const {
     if (!m_file.empty()) {
-        scenario = withoutPython(scenario);
+        requireCapability(scenario, Capability::Reconfiguration, "--python");
         scenario.python = readPythonFile(m_file);
         if (std::vector<Fault> faults = validate(scenario); !faults.empty())
             throw ScenarioError(std::move(faults));

@@ -5,6 +5,7 @@
 #include "app/ringside-cli/run_processes.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "engine/python/python_launcher.h"
+#include "engine/scenario/workload.h"
 
 #include <memory>
 
@@ -22,7 +23,7 @@ int run(const RunArguments& arguments) {
     computeAsMachines(arguments.options);
     // Before signals wait to be asked for: a scenario that comes through a pipe may never come.
     const Scenario scenario = arguments.python.appliedTo(arguments.scenario.loadForRecording());
-    refuseScript(scenario);
+    requireCapability(scenario, Capability::Training);
     if (arguments.options.machines > 0)
         requireOverMachines(scenario, arguments.options);
     Interruption interruption; // before the first thread

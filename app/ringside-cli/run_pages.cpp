@@ -7,11 +7,12 @@
 #include "engine/catalog/catalog.h"
 #include "engine/record/schema.h"
 #include "engine/results/run_metrics.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/remark_text.h"
 
@@ -66,6 +67,8 @@ std::string setUp(const RunResult& result) {
         result.host.processor + ", " + std::to_string(result.host.cores) + " cores, "
             + result.host.system});
     table.add({"program", result.host.version + ", instruction set " + result.host.mathsVariant});
+    if (!supports(scenario, Capability::Epochs))
+        return table.text();
     const std::int64_t leftOut = samplesLeftOut(scenario, run.samples);
     table.add({"steps",
         (hasSampleEpochs(scenario) ? std::to_string(runMetrics(result).steps) + " rounds, "
@@ -122,7 +125,7 @@ std::string epochTable(const RunResult& result) {
         const EpochRow& row = result.epochs[i];
         const EvaluationRow* evaluation = evaluationAfter(result, row.epoch + 1);
         table.add({std::to_string(row.epoch + 1), timeText((row.end - row.begin).seconds()),
-            timeText(row.end.seconds()), fixedText(row.trainLoss, 4),
+            timeText(row.end.seconds()), row.trainLoss == 0 ? "-" : fixedText(row.trainLoss, 4),
             evaluationCell(evaluation, &EvaluationRow::testLoss),
             evaluationCell(evaluation, &EvaluationRow::testAccuracy)});
     }
@@ -165,10 +168,16 @@ std::string replicaLines(const EndRow& end, ArchitectureKind kind) {
 
 std::string runPages(const RunResult& result) {
     std::string text = summaryLine(result) + '\n' + workLines(result);
-    if (!scriptOf(result.scenario))
-        text += eagerLines(result) + roomLines(result)
-            + replicaLines(result.end, result.scenario.architecture.kind) + "\nScenario\n"
-            + setUp(result) + "\nEpochs\n" + epochTable(result);
+    const Scenario& scenario = result.scenario;
+    if (const std::optional<MemoryExcess> excess = memoryExcess(scenario))
+        text += "out of memory on real GPUs: " + memoryExcessText(*excess) + '\n';
+    text += eagerLines(result) + roomLines(result);
+    if (supports(scenario, Capability::Training))
+        text += replicaLines(result.end, scenario.architecture.kind);
+    if (supports(scenario, Capability::Reconfiguration))
+        text += "\nScenario\n" + setUp(result);
+    if (supports(scenario, Capability::Epochs))
+        text += "\nEpochs\n" + epochTable(result);
     text += "\nNodes\n" + nodeTable(result) + "\nWaits by cause\n" + waitTable(result)
         + "\nWho waited for whom\n" + blameTable(result) + machinesPage(result)
         + changesPage(result);

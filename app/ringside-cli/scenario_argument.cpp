@@ -9,12 +9,12 @@
 #include "engine/results/data_check.h"
 #include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/code/python_code.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/data_path.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/schema/quantity_parser.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/transformer_step.h"
 #include "engine/trace/setting_changes.h"
 
@@ -77,7 +77,7 @@ void warnIfTooShort(const Scenario& scenario) {
     if (const Scenario steady = withSteadyState(scenario); steady != scenario)
         say("warning: this timing study needs training.steps="
             + std::to_string(steady.training.steps.value_or(0))
-            + " to reach its steady state, so its epoch time is inexact.");
+            + " to reach its steady state, so its times are inexact.");
 }
 
 Scenario scenarioOfFile(const std::string& path) {
@@ -128,11 +128,6 @@ std::optional<Scenario> writtenScenario(const std::string& name) {
     }
 }
 
-void refuseScript(const Scenario& scenario) {
-    if (scenario.python && scriptOf(scenario))
-        throw untrustedCode(*scenario.python);
-}
-
 void printWarnings(const std::vector<std::string>& warnings) {
     for (const std::string& warning : warnings)
         say("warning: " + warning);
@@ -148,7 +143,7 @@ Scenario withWrittenSettings(const Scenario& scenario, const std::vector<std::st
 Scenario withMeasuredStepArgument(const Scenario& scenario, const std::string& text) {
     if (text.empty())
         return scenario;
-    if (!scenario.model.transformer)
+    if (!supports(scenario, Capability::GpuCosts))
         throw ScenarioError(
             "--measured-step", "applies to transformers; for another model, set cluster.compute");
     const std::optional<double> seconds = parseQuantity(text, {.unit = Unit::Seconds}).value;
@@ -188,7 +183,7 @@ Scenario ScenarioArgument::loadForRecording(const ScenarioUse& use) const {
 
 Scenario ScenarioArgument::load(const ScenarioUse& use) const {
     const Scenario scenario = loadWithCode(use);
-    refuseScript(scenario);
+    requireCapability(scenario, Capability::Prediction);
     if (scenario.python)
         say("warning: this command ignores the Python code " + scenario.python->fileName
             + " and describes the built-in algorithm.");
@@ -214,6 +209,7 @@ Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use) const {
         unused.addFile(*written);
     unused.addScenario(scenario, use);
     printWarnings(unused.warnings());
+    m_presets.warnIfUnused(scenario, use.mostWorkers);
     reportTable(scenario);
     return scenario;
 }

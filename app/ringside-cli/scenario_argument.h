@@ -37,9 +37,6 @@ Scenario withWrittenSettings(const Scenario& scenario, const std::vector<std::st
 /// The scenario in a scenario file; nullopt for built-in names, stored runs and anything else.
 std::optional<Scenario> writtenScenario(const std::string& name);
 
-/// Throws ScenarioError for a recorded PyTorch script, which can only be simulated.
-void refuseScript(const Scenario&);
-
 void printWarnings(const std::vector<std::string>& warnings);
 
 /// The scenario calibrated with the text of --measured-step; unchanged if that is empty.
@@ -60,6 +57,8 @@ public:
     std::string takeMeasuredStep() { return std::exchange(m_measuredStep, {}); }
     /// What was given as SCENARIO.
     const std::string& name() const { return m_name; }
+    /// Whether --set assigns this field.
+    bool sets(std::string_view path) const { return assigns(m_settings, path); }
     /// What was given as --architecture.
     std::optional<ArchitectureKind> architecture() const { return m_architecture.kind(); }
 

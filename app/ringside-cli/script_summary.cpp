@@ -1,12 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/script_summary.h"
 
+#include "engine/record/schema.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/quantity_text.h"
 
 namespace ringside {
+
+std::string scriptHeadline(const RunResult& result, const std::string& steps) {
+    const PythonCode code = result.scenario.python.value_or(PythonCode());
+    return std::string(result.ended ? outcomeIds[static_cast<std::size_t>(result.end.outcome)]
+                                    : "unfinished")
+        + ": " + code.fileName + ", " + steps
+        + (code.trace->isTruncated ? " (the rest was too long to record)" : "") + ", cluster time "
+        + timeText(result.end.cluster.seconds());
+}
 
 std::string scriptLines(const RunResult& result) {
     const ClusterSettings& cluster = result.scenario.cluster;

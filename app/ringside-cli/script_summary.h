@@ -7,5 +7,7 @@ namespace ringside {
 
 /// The lines that describe a replayed PyTorch script: its step time and the assumed hardware.
 std::string scriptLines(const RunResult&);
+/// The first line of its summary. `steps` is their number with its noun.
+std::string scriptHeadline(const RunResult&, const std::string& steps);
 
 } // namespace ringside

@@ -10,6 +10,7 @@
 #include "engine/python/python_program.h"
 #include "engine/record/new_run_file.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 
 #include <iostream>
 #include <sstream>
@@ -43,7 +44,8 @@ int simulateScenario(const SimulateArguments& arguments) {
     Interruption interruption;
     const Calibration calibration = calibrationFor(asked, arguments.calibration);
     const Scenario scenario = withHostLink(asked, calibration);
-    if (arguments.train && scenario.cluster.gradientBytes && !isTimingStudy(scenario))
+    if (arguments.train && scenario.cluster.gradientBytes
+        && supports(scenario, Capability::Training))
         say("warning: cluster.gradient_bytes affects only times. Loss and accuracy are those of "
             "the MLP in model.layers.");
     const auto keepGoing = [&] { return !interruption.arrived(); };

@@ -4,12 +4,12 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/script_summary.h"
-#include "engine/results/run_metrics.h"
+#include "engine/results/metric_table.h"
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/workload.h"
 #include "engine/trace/drift.h"
 #include "engine/trace/remark_text.h"
 
@@ -95,17 +95,14 @@ void sayMissed(const RunResult& result) {
 
 std::string summaryLine(const RunResult& result) {
     std::string text = outcomeWords(result) + ": " + trainedText(result);
-    if (const Step steps = runMetrics(result).steps;
-        result.scenario.python && scriptOf(result.scenario))
-        return std::string(result.ended ? outcomeIds[static_cast<std::size_t>(result.end.outcome)]
-                                        : "unfinished")
-            + ": " + result.scenario.python->fileName + ", " + std::to_string(steps)
-            + (steps == 1 ? " step" : " steps") + ", cluster time "
-            + timeText(result.end.cluster.seconds());
-    if (const Step steps = runMetrics(result).steps; isTimingStudy(result.scenario) && steps > 0)
-        text = outcomeWords(result) + ": timing study, " + std::to_string(steps)
-            + (steps == 1 ? " step, " : " steps, ")
-            + timeText(result.end.cluster.seconds() / static_cast<double>(steps)) + " per step";
+    const RunMetrics metrics = runMetrics(result);
+    const std::string steps
+        = std::to_string(metrics.steps) + (metrics.steps == 1 ? " step" : " steps");
+    if (workloadOf(result.scenario) == Workload::Script)
+        return scriptHeadline(result, steps);
+    if (!supports(result.scenario, Capability::Training) && metrics.steps > 0)
+        text = outcomeWords(result) + ": timing study, " + steps + ", "
+            + timeText(metrics.stepSeconds) + " per step";
     else if (!result.evaluations.empty() && isRegression(result.scenario))
         text += ", test loss " + fixedText(result.evaluations.back().testLoss, 4);
     else if (!result.evaluations.empty())
@@ -124,13 +121,15 @@ std::string summaryLine(const RunResult& result) {
 std::string workLines(const RunResult& result) {
     const std::string verdict
         = result.verdict ? "verdict: " + verdictText(*result.verdict) + '\n' : "";
-    if (scriptOf(result.scenario))
+    if (workloadOf(result.scenario) == Workload::Script)
         return scriptLines(result) + verdict;
     const RunMetrics metrics = runMetrics(result);
     const Scenario& scenario = result.scenario;
     std::string text = "work: " + std::to_string(metrics.samples) + " samples processed, "
         + std::to_string(metrics.gradients * replicaCount(scenario) / scenario.cluster.workers)
-        + " gradients computed, " + fixedText(metrics.samplesPerSecond, 0) + " samples/s";
+        + " gradients computed, " + perSecondText(metrics.samplesPerSecond) + " samples/s";
+    if (const std::optional<double> tokens = metricValue(Metric::TokenRate, scenario, metrics))
+        text += ", " + perSecondText(*tokens) + " tokens/s";
     if (!result.epochs.empty() && result.run.kind == RunKind::Simulated)
         text += ", " + timeText(metrics.epochSeconds) + " per epoch";
     if (splitsModel(executedKind(scenario)) && metrics.steps > 0) {
@@ -138,16 +137,16 @@ std::string workLines(const RunResult& result) {
         double compute = 0;
         for (const NodeAccount& account : result.accounts)
             compute += account.compute.seconds() / scenario.cluster.workers;
-        text += "\nstep time: " + timeText(seconds / static_cast<double>(metrics.steps))
+        text += "\nstep time: " + timeText(metrics.stepSeconds)
             + "; workers are idle or communicate for " + fixedText(100 * (1 - compute / seconds), 1)
             + " % of it";
     }
     text += epochNote(result, metrics);
-    if (scenario.python)
+    if (!supports(scenario, Capability::BuiltInMessages))
         text += "\ncommunication: " + scenario.python->fileName
             + "; predictions describe the built-in "
             + std::string(architecture(scenario.architecture.kind).id);
-    if (scenario.python && !result.end.replicasIdentical)
+    if (!supports(scenario, Capability::BuiltInMessages) && !result.end.replicasIdentical)
         text += "\nwarning: the replicas are not identical. `ringside-cli check` explains why";
     if (const std::string reason = incompleteTotalsReason(result); !reason.empty())
         text += '\n' + reason;
@@ -155,14 +154,15 @@ std::string workLines(const RunResult& result) {
 }
 
 std::string nodeTable(const RunResult& result) {
+    const bool countsGradients = supports(result.scenario, Capability::Samples);
     TextTable table({"node", "compute", "exposed communication", "wait", "sent", "received",
-        scriptOf(result.scenario) ? "messages sent" : "gradients started"});
+        countsGradients ? "gradients started" : "messages sent"});
     for (const NodeAccount& account : result.accounts)
         table.add({nodeName(account.node, result.scenario.cluster.workers),
             timeText(account.compute.seconds()), timeText(account.exposedCommunication.seconds()),
             timeText(account.wait.seconds()), byteText(account.bytesSent.value),
             byteText(account.bytesReceived.value),
-            std::to_string(scriptOf(result.scenario) ? account.messagesSent : account.gradients)});
+            std::to_string(countsGradients ? account.gradients : account.messagesSent)});
     return table.text();
 }
 

@@ -20,6 +20,7 @@
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/data_path.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
 #include "engine/sweep/sweep_data_check.h"
 #include "engine/sweep/sweep_figure.h"
@@ -146,9 +147,12 @@ SweepPlan planFrom(const SweepArguments& arguments) {
                     + "=V1,V2,...");
         setAxis(plan, std::move(axis), begun);
     }
+    if (!given.contains("cluster.workers") && !given.contains("cluster.gpus_per_node")
+        && plan.axes.size() == given.size())
+        arguments.presets.warnIfUnused(plan.base);
     if (resumes)
         plan.steadyState = stored.steadyState;
-    else if (isTimingStudy(plan.base)
+    else if (!supports(plan.base, Capability::Training)
         && (isBuiltInScenario(arguments.base) || arguments.presets.hasWorkload()))
         plan.steadyState
             = !assigns(settings, "training.steps") && !given.contains("training.steps");
@@ -162,7 +166,8 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         // More repeats than there were: somebody has looked, and wants to know more.
         plan.looks = stored.looks + (plan.repeats > stored.repeats ? 1 : 0);
     }
-    plan.simulate = plan.simulate || arguments.simulate || isTimingStudy(plan.base);
+    plan.simulate
+        = plan.simulate || arguments.simulate || !supports(plan.base, Capability::Training);
     plan.train = plan.simulate && (plan.train || arguments.train);
     if (plan.train)
         requireTrainable(plan.base);

@@ -3,7 +3,7 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/missing_stragglers.h"
-#include "engine/scenario/code/script_trace.h"
+#include "engine/results/metric_table.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_model.h"
@@ -19,6 +19,8 @@ std::string estimateText(
     const auto found = mean.estimates.find(column);
     if (found == mean.estimates.end())
         return "";
+    if (digits < 0)
+        digits = found->second.mean < 100 ? 2 : 0;
     std::string text = fixedText(found->second.mean * factor, digits);
     if (const auto half = found->second.halfWidth)
         text += " +- " + fixedText(*half * factor, digits);
@@ -128,19 +130,41 @@ std::string skippedLines(const SweepPlan& plan, const std::vector<SkippedPoint>&
     return text;
 }
 
-static std::string scriptMeansTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
-    TextTable table(
-        joinedCells(axisPaths(plan), {"runs", "step (ms)", "wait (s)"}), plan.axes.size());
-    for (const SweepMean& mean : means)
-        table.add(joinedCells(mean.values,
-            {std::to_string(mean.runs()), estimateText(mean, "step_s", 1e3, 3),
-                estimateText(mean, "wait_s", 1, 3)}));
-    return table.text() + "step: mean without the first step; wait: total wait time per worker.\n";
+/// The columns that the workload has, with a line that explains them.
+static std::string metricsTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
+    struct Column {
+        const char *name, *head;
+        double factor;
+        int digits; ///< -1: as the size of the value requires
+    };
+    std::vector<Column> columns{{"step_s", "step (ms)", 1e3, 3},
+        {"whole_epoch_s", "full epoch (s)", 1, 3}, {"samples_per_s", "samples/s", 1, -1},
+        {"tokens_per_s", "tokens/s", 1, -1}, {"wait_s", "wait (s)", 1, 3},
+        {"test_accuracy", "test accuracy", 1, 4}};
+    std::erase_if(columns, [&](const Column& one) { return !hasSweepColumn(plan.base, one.name); });
+    const bool marksMemory = std::ranges::any_of(means, &SweepMean::exceedsMemory);
+    std::vector<std::string> heads = joinedCells(axisPaths(plan), {"runs"});
+    std::ranges::transform(columns, std::back_inserter(heads), &Column::head);
+    if (marksMemory)
+        heads.emplace_back("GPU memory");
+    TextTable table(heads, plan.axes.size());
+    for (const SweepMean& mean : means) {
+        std::vector<std::string> cells = joinedCells(mean.values, {std::to_string(mean.runs())});
+        for (const Column& column : columns)
+            cells.push_back(estimateText(mean, column.name, column.factor, column.digits));
+        if (marksMemory)
+            cells.emplace_back(mean.exceedsMemory ? "does not fit" : "");
+        table.add(std::move(cells));
+    }
+    const char* const timeKey = supports(plan.base, Capability::Epochs)
+        ? "full epoch: epoch time extrapolated to the full data set; "
+        : supports(plan.base, Capability::Samples) ? ""
+                                                   : "step: mean without the first step; ";
+    return table.text() + "Values are means over runs; +- gives the 95 % confidence interval.\n"
+        + timeKey + "wait: total wait time per worker.\n";
 }
 
 static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
-    if (scriptOf(plan.base))
-        return scriptMeansTable(plan, means);
     if (showsPublishedEquations(plan) && !sweepModel(plan).empty())
         return equationTable(plan, means);
     if (plan.base.name == eagerPaperSweep)
@@ -151,24 +175,7 @@ static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMea
         return baselineTable(plan, means);
     if (plan.base.name == streakPaperSweep)
         return streakTable(plan, means);
-    TextTable table(
-        joinedCells(axisPaths(plan),
-            {"runs", "step (ms)", "full epoch (s)", "samples/s", "wait (s)", "test accuracy"}),
-        plan.axes.size());
-    for (const SweepMean& mean : means) {
-        std::vector<std::string> cells = mean.values;
-        cells.push_back(std::to_string(mean.runs()));
-        cells.push_back(estimateText(mean, "step_s", 1e3, 3));
-        cells.push_back(estimateText(mean, "whole_epoch_s", 1, 3));
-        cells.push_back(estimateText(mean, "samples_per_s", 1, 0));
-        cells.push_back(estimateText(mean, "wait_s", 1, 3));
-        cells.push_back(estimateText(mean, "test_accuracy", 1, 4));
-        table.add(std::move(cells));
-    }
-    std::string text = table.text()
-        + "Values are means over runs; +- gives the 95 % confidence interval.\n"
-          "full epoch: epoch time extrapolated to the full data set; wait: total wait time per "
-          "worker.\n";
+    std::string text = metricsTable(plan, means);
     std::vector<int> counts;
     counts.reserve(means.size());
     for (const SweepMean& mean : means)

@@ -40,7 +40,10 @@ void checkTorchrunOptions(const TorchrunArguments& arguments, const PythonCode& 
     empty.bodies.resize(1);
     empty.ranks.assign(static_cast<std::size_t>(arguments.command.processes), {{0, 2}});
     UnusedSettings unused(arguments.settings);
-    unused.addScenario(scenarioOfScript(arguments, code, empty));
+    const Scenario scenario = scenarioOfScript(arguments, code, empty);
+    unused.addScenario(scenario);
+    if (arguments.command.processes > 1) // one process may spawn any number of ranks
+        arguments.presets.warnIfUnused(scenario);
     printWarnings(unused.warnings());
     if (!arguments.record.empty())
         requireFreePlace(arguments.record);
@@ -64,7 +67,7 @@ void printScriptNotes(const script::ScriptResult& result) {
     if (!operators.empty())
         say("warning: only the memory traffic of these operators is counted, not their arithmetic: "
             + operators + '.');
-    if (result.isTruncated)
+    if (result.trace.isTruncated)
         say("warning: the run is too long for a run file, so the results cover only its "
             + (result.trace.steps() > 1 ? "first " + std::to_string(result.trace.steps()) + " steps"
                                         : "start")

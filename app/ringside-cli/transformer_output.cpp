@@ -5,6 +5,7 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer.h"
 
 #include <nlohmann/json.hpp>
@@ -33,13 +34,15 @@ std::string layoutName(const ParallelGrid& grid) {
 
 std::string transformerLayoutText(const Scenario& scenario) {
     const int zeroStage = zeroStageOf(scenario);
+    const double fraction = recomputedLayerFraction(scenario);
     return layoutName(gridOf(scenario))
         + (zeroStage > 0 ? ", ZeRO-" + std::to_string(zeroStage) : "")
-        + (scenario.training.recompute != Recompute::None ? ", with recomputation" : "");
+        + (scenario.training.recompute != Recompute::None ? ", with recomputation" : "")
+        + (fraction > 0 && fraction < 1 ? " of " + percentText(fraction) + " of the layers" : "");
 }
 
 std::string transformerHeading(const Scenario& scenario, const std::string& details) {
-    const TransformerSettings model = scenario.model.transformer.value_or(TransformerSettings());
+    const TransformerSettings& model = transformerOf(scenario);
     const std::string gpu = gpuName(scenario.cluster);
     return transformerName(model) + " (" + std::to_string(parameterCount(model))
         + " parameters, sequences of " + std::to_string(model.sequence) + " tokens)"
@@ -48,6 +51,17 @@ std::string transformerHeading(const Scenario& scenario, const std::string& deta
 }
 
 std::string transformerCaveat(const Scenario& scenario) {
+    const TransformerSettings& model = transformerOf(scenario);
+    const ParameterBytes bytes = parameterBytes(model.precision);
+    const std::string assumptions = "Precision: " + std::string(textOf(model.precision)) + ", "
+        + std::to_string(bytes.total()) + " bytes per parameter (" + std::to_string(bytes.weight)
+        + " weights, " + std::to_string(bytes.gradient) + " gradients, "
+        + std::to_string(bytes.optimizer) + " Adam)"
+        + (model.precision == Precision::Float32 ? ", with TF32 matrix products" : "")
+        + "; --set precision=mixed|mixed-16|fp32|bf16 changes it.\n"
+        + (model.recomputeFraction < 1 ? "Full recomputation covers "
+                    + percentText(model.recomputeFraction) + " of the layers.\n"
+                                       : "");
     const double slowdown = scenario.cluster.gpu.value_or(GpuSettings()).slowdown;
     return (slowdown == 1
                    ? "Times and MFU are estimates: 9 of 10 published runs took 0.94 to 1.74 times "
@@ -55,7 +69,10 @@ std::string transformerCaveat(const Scenario& scenario) {
                      "--measured-step calibrates them.\n"
                    : "Times are calibrated with cluster.gpu.slowdown=" + fixedText(slowdown, 4)
                        + ". For published runs, the median error was then 10 %.\n")
-        + std::string("Experts, context parallelism and FP8 are not modelled.\n");
+        + assumptions
+        + "Not modelled: LoRA and other frozen weights, offloading, quantized weights or "
+          "optimizers, "
+          "hybrid sharding, experts, context parallelism and FP8.\n";
 }
 
 std::string memoryRangeText(const MemoryRange& memory) {
@@ -97,6 +114,8 @@ nlohmann::ordered_json transformerJson(const Scenario& scenario) {
     nlohmann::ordered_json json
         = estimateJson(peakMemory(costs), verdictOf(scenario), step.parts, step.mfu);
     json["parameters"] = modelParameters(scenario);
+    json["bytes_per_parameter"] = costs.bytes.total();
+    json["recomputed_layer_fraction"] = recomputedLayerFraction(scenario);
     for (int stage = 0; stage < costs.grid.stages; ++stage) {
         const MemoryRange memory = stageMemory(costs, stage);
         json["stage_memory"].push_back(

@@ -12,6 +12,7 @@
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -108,15 +109,17 @@ int whatIf(const WhatIfArguments& arguments) {
         = omitted.empty() ? nodesOf(scenario, arguments.normal) : std::vector<Rank>();
     nlohmann::ordered_json rows = nlohmann::ordered_json::array(),
                            together = nlohmann::ordered_json::array();
-    TextTable table({"node set to normal speed", "current epoch time", "new epoch time", "change"});
+    const std::string heading = timeHeading(scenario);
+    const double part = reportedPartOfEpoch(scenario);
+    TextTable table({"node set to normal speed", "current " + heading, "new " + heading, "change"});
     WhatIf answer;
     const auto earlier = [&] { return answer.steps > 0 ? &answer : nullptr; };
     const auto add = [&](nlohmann::ordered_json& list, const char* key, const std::string& id,
                          const std::string& name) {
         list.push_back({{key, id}, {"epoch_s", answer.epochSeconds},
             {"normal_epoch_s", answer.normalEpochSeconds}, {"different", answer.different}});
-        table.add({name, timeText(answer.epochSeconds), timeText(answer.normalEpochSeconds),
-            savedText(answer)});
+        table.add({name, timeText(part * answer.epochSeconds),
+            timeText(part * answer.normalEpochSeconds), savedText(answer)});
     };
     for (const Rank node : nodes) {
         answer = whatIfNormal(scenario, node, question.measuredSeconds, keepGoing, earlier());
@@ -137,7 +140,7 @@ int whatIf(const WhatIfArguments& arguments) {
                   << (isEager(scenario.architecture.kind)
                              ? "Eager-SGD processes as many samples per epoch as synchronous SGD.\n"
                              : "")
-                  << "Each epoch time comes from a simulation of " << answer.steps << " steps.\n";
+                  << "Each time comes from a simulation of " << answer.steps << " steps.\n";
     std::cout << std::flush;
     return exitCode::done;
 }

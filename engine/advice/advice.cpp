@@ -7,6 +7,7 @@
 #include "engine/base/side_by_side.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/planned_changes.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
 
 #include <algorithm>
@@ -110,7 +111,8 @@ bool isAffordableToSimulate(const Scenario& scenario) {
 
 Advice simulatedAdvice(const Setup& setup, const KeepGoing& keepGoing) {
     const auto tooLarge = [](const Setup& one) {
-        return isTimingStudy(one.scenario) && !isAffordableToSimulate(one.scenario);
+        return !supports(one.scenario, Capability::Training)
+            && !isAffordableToSimulate(one.scenario);
     };
     if (tooLarge(setup))
         return predictedAdvice(setup);
@@ -138,6 +140,20 @@ std::optional<SlowNodes> slowNodes(const Setup& setup, const KeepGoing& keepGoin
         return simulatedMeanEpoch(one.scenario, one.measuredSeconds, keepGoing).seconds;
     });
     return SlowNodes{onlyStraggler(now.scenario), seconds[0], seconds[1], seconds[2], seconds[3]};
+}
+
+Advice asReported(Advice advice) {
+    const double part = reportedPartOfEpoch(advice.setup.scenario);
+    const auto scale = [part](auto& times) {
+        times.epochSeconds *= part;
+        for (auto& [seed, seconds] : times.otherSeeds)
+            seconds *= part;
+    };
+    scale(advice);
+    std::ranges::for_each(advice.rows, scale);
+    if (advice.epochSecondsWithoutOverlap)
+        *advice.epochSecondsWithoutOverlap *= part;
+    return advice;
 }
 
 } // namespace ringside

@@ -80,4 +80,7 @@ struct SlowNodes {
 /// nullopt where nobody is slower than the others.
 std::optional<SlowNodes> slowNodes(const Setup&, const KeepGoing& = {});
 
+/// With every epoch time scaled by the reportedPartOfEpoch() of the advice's scenario.
+Advice asReported(Advice);
+
 } // namespace ringside

@@ -7,6 +7,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>
@@ -137,7 +138,8 @@ void addGoal(Advice& advice, const KeepGoing& keepGoing) {
     constexpr double mostWork = 5e9; // multiplications: a second or two
     const Scenario& scenario = advice.setup.scenario;
     const int epochs = std::clamp(scenario.training.epochs, fewestEpochs, mostEpochs);
-    if (isTimingStudy(scenario) || isRegression(scenario) || workOf(scenario, epochs) > mostWork)
+    if (!supports(scenario, Capability::Training) || isRegression(scenario)
+        || workOf(scenario, epochs) > mostWork)
         return;
     const auto evaluations = trained(advice.setup, epochs, keepGoing);
     const auto goal = reached(evaluations, goalAccuracy(evaluations));

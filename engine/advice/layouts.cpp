@@ -8,7 +8,7 @@
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/partition/memory_footprint.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/synonyms.h"
 #include "engine/scenario/validation/split_validation.h"
@@ -283,7 +283,7 @@ bool isChosenByLayout(const std::string& path, const Scenario& scenario) {
 }
 
 std::string layeredAlternative(const Scenario& scenario) {
-    const Workload* workload = workloadOf(scenario);
+    const WorkloadPreset* workload = workloadPresetOf(scenario);
     if (workload && !workload->transformer.empty())
         return "Use the transformer " + std::string(workload->transformer)
             + ", as a scenario or with --workload";

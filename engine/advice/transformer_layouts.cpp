@@ -29,7 +29,7 @@ public:
     LayoutSearch(Scenario scenario, std::int64_t globalBatch, double capacity,
         std::optional<Recompute> recompute)
         : m_scenario(std::move(scenario))
-        , m_model(m_scenario.model.transformer.value_or(TransformerSettings()))
+        , m_model(transformerOf(m_scenario))
         , m_globalBatch(globalBatch)
         , m_capacity(capacity)
         , m_recompute(recompute) {
@@ -197,7 +197,7 @@ LayoutRemedies layoutRemedies(
         return fits(larger, recompute);
     });
     Scenario shorter = report.scenario;
-    TransformerSettings model = shorter.model.transformer.value_or(TransformerSettings());
+    TransformerSettings model = transformerOf(shorter);
     while (!remedies.sequence && model.sequence >= 2 * minRemedySequence) {
         model.sequence /= 2;
         shorter.model.transformer = model;

@@ -9,6 +9,7 @@
 #include "engine/python/step_check.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -94,7 +95,7 @@ public:
             FieldReader item(inside((*list)[i], name + ('[' + std::to_string(i) + ']')));
             if ((*list)[i].is_object())
                 use(item);
-            item.finish();
+            item.finish(false);
         }
     }
 
@@ -125,7 +126,7 @@ public:
         : m_find(std::move(find)) { }
 
     Assignment parse(const std::string& text) {
-        const nlohmann::json json = parseStrictly(text, m_faults);
+        const nlohmann::json json = parseStrictly(toStandardJson(text), m_faults);
         FieldReader top(ObjectReader(json, "", m_faults));
         m_result.files[criteriaFileName] = text;
         m_kind = json.is_object() ? top.requiredText("kind") : "";
@@ -136,7 +137,7 @@ public:
             else
                 chooseCheck();
             top.forEach("criteria", true, [&](FieldReader& rule) { readRule(rule); });
-            top.finish();
+            top.finish(false);
         }
         if (!m_faults.empty())
             throw ScenarioError(std::move(m_faults));

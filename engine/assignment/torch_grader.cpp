@@ -237,7 +237,7 @@ void TorchGrader::measure(TorchCaseResult& result, const script::ScriptResult& r
     const auto fail = [&](const std::string& why) {
         result.failure = Finding{"not-measured", "the cost cannot be measured, because " + why};
     };
-    if (run.isTruncated)
+    if (run.trace.isTruncated)
         return fail("the ranks make too many calls");
     try {
         const TraceMeasures measures = measureTrace(run.trace, steps, m_assignment.clusterSettings);

@@ -5,10 +5,13 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <functional>
 #include <iterator>
 
 namespace ringside {
@@ -21,24 +24,11 @@ Value finite(double value) {
     return std::isfinite(value) ? Value(value) : std::nullopt;
 }
 
-Value ratio(double part, double whole) {
-    return whole > 0 ? finite(part / whole) : std::nullopt;
-}
-
 double bytesSentIn(const RunResult& result) {
     double bytes = 0;
     for (const NodeAccount& account : result.accounts)
         bytes += account.bytesSent.value;
     return bytes;
-}
-
-Value wholeEpochSeconds(const RunResult& result) {
-    return result.epochs.empty() ? std::nullopt : finite(runMetrics(result).wholeEpochSeconds);
-}
-
-Value stepSecondsOf(const RunResult& result) {
-    return result.stepEnds.empty() ? ratio(result.end.cluster.seconds(), roundsDone(result))
-                                   : runMetrics(result).stepSeconds;
 }
 
 Value bestAccuracy(const RunResult& result) {
@@ -109,25 +99,16 @@ private:
 void addSpeed(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Speed;
-    rows.add("whole_epoch_s", "epoch time, extrapolated to the full data set", group, Seconds,
-        Better::Less, wholeEpochSeconds);
-    rows.add("round_s", "time per step", group, Seconds, Better::Less, stepSecondsOf);
-    rows.add("samples_per_s", "samples per second", group, PerSecond, Better::More,
-        [](const RunResult& r) {
-            const double rate = runMetrics(r).samplesPerSecond;
-            return rate > 0 ? Value(rate) : std::nullopt;
-        });
-    rows.add(
-        "rounds_per_s", "steps per second", group, PerSecond, Better::More, [](const RunResult& r) {
-            if (scriptOf(r.scenario))
-                return ratio(1, runMetrics(r).stepSeconds);
-            return roundsDone(r) > 0 ? ratio(roundsDone(r), r.end.cluster.seconds()) : std::nullopt;
-        });
-    rows.add("samples_processed", "samples processed", group, Number, Better::Neither,
-        [](const RunResult& r) {
-            return scriptOf(r.scenario) ? std::nullopt
-                                        : Value(static_cast<double>(runMetrics(r).samples));
-        });
+    for (const MetricInfo& metric : metricTable())
+        if (!metric.comparisonId.empty())
+            rows.add(metric.comparisonId, metric.name, group, metric.unit, metric.better,
+                [&](const RunResult& r) -> Value {
+                    const Value value = metricValue(metric.id, r.scenario, runMetrics(r));
+                    const bool isKnown = metric.id == Metric::WholeEpochTime
+                        ? !r.epochs.empty()
+                        : metric.id == Metric::Samples || value > 0;
+                    return value && isKnown ? finite(*value) : std::nullopt;
+                });
     rows.add("cluster_s", "cluster time of the run", group, Seconds, Better::Neither,
         [](const RunResult& r) { return Value(r.end.cluster.seconds()); });
     rows.add(
@@ -167,15 +148,19 @@ void addTime(ComparisonRows& rows) {
 void addTraffic(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Traffic;
-    rows.add("bytes_per_round", "payload per step, all nodes", group, Bytes, Better::Less,
-        [](const RunResult& r) { return ratio(bytesSentIn(r), roundsDone(r)); });
-    rows.add("busiest_node_bytes_per_round", "payload per step, busiest sender", group, Bytes,
-        Better::Less, [](const RunResult& r) {
-            double most = 0;
+    const auto perStep = [](auto combine) {
+        return [combine](const RunResult& r) {
+            const Step steps = runMetrics(r).steps;
+            double bytes = 0;
             for (const NodeAccount& account : r.accounts)
-                most = std::max(most, account.bytesSent.value);
-            return ratio(most, roundsDone(r));
-        });
+                bytes = combine(bytes, bytesPerStep(r, account, steps));
+            return steps > 0 ? finite(bytes) : std::nullopt;
+        };
+    };
+    rows.add("bytes_per_round", "payload per step, all nodes", group, Bytes, Better::Less,
+        perStep(std::plus()));
+    rows.add("busiest_node_bytes_per_round", "payload per step, busiest sender", group, Bytes,
+        Better::Less, perStep(std::ranges::max));
     rows.add("bytes_total", "payload of the run", group, Bytes, Better::Neither,
         [](const RunResult& r) { return finite(bytesSentIn(r)); });
 }
@@ -285,9 +270,12 @@ std::vector<ComparisonCaution> cautionsFor(const ComparedRun& a, const ComparedR
     const bool firstMeasured = x.run.kind == RunKind::Measured;
     const bool secondMeasured = y.run.kind == RunKind::Measured;
     when(firstMeasured != secondMeasured, ComparisonCaution::DifferentKinds);
-    const int scripts = (scriptOf(x.scenario) ? 1 : 0) + (scriptOf(y.scenario) ? 1 : 0);
+    const bool firstCounts = supports(x.scenario, Capability::Samples),
+               secondCounts = supports(y.scenario, Capability::Samples);
+    when(memoryExcess(x.scenario).has_value(), ComparisonCaution::FirstDoesNotFit);
+    when(memoryExcess(y.scenario).has_value(), ComparisonCaution::SecondDoesNotFit);
     when(!usedSameData(x, y), ComparisonCaution::DifferentData);
-    when(!(x.scenario.model == y.scenario.model) || scripts == 1,
+    when(!(x.scenario.model == y.scenario.model) || firstCounts != secondCounts,
         ComparisonCaution::DifferentModels);
     when(firstMeasured && secondMeasured
             && (x.host.processor != y.host.processor || x.host.mathsVariant != y.host.mathsVariant
@@ -299,7 +287,7 @@ std::vector<ComparisonCaution> cautionsFor(const ComparedRun& a, const ComparedR
     when(early(x) || early(y), ComparisonCaution::StoppedEarly);
     when(x.run.fork || y.run.fork, ComparisonCaution::Forked);
     when(!x.changes.empty() || !y.changes.empty(), ComparisonCaution::Changed);
-    if (scripts > 0)
+    if (!firstCounts || !secondCounts)
         return found;
     when(isUnequalWork(samplesSinceStart(x), samplesSinceStart(y)), ComparisonCaution::UnequalWork);
     when(globalBatch(x.scenario) != globalBatch(y.scenario), ComparisonCaution::DifferentBatches);
@@ -336,8 +324,8 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
     comparison.second = std::move(second);
     const RunResult &a = comparison.first.result, &b = comparison.second.result;
     comparison.differences = scenarioDifferences(a.scenario, b.scenario);
-    if (globalBatch(a.scenario) != globalBatch(b.scenario) && !scriptOf(a.scenario)
-        && !scriptOf(b.scenario))
+    if (globalBatch(a.scenario) != globalBatch(b.scenario)
+        && supports(a.scenario, Capability::Samples) && supports(b.scenario, Capability::Samples))
         comparison.differences.push_back({"global_batch", "global batch",
             std::to_string(globalBatch(a.scenario)), std::to_string(globalBatch(b.scenario))});
     if (checksumsDiffer(a.data.checksum, b.data.checksum))

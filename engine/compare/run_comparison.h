@@ -3,6 +3,7 @@
 
 #include "engine/compare/compared_run.h"
 #include "engine/compare/scenario_differences.h"
+#include "engine/results/metric_table.h"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -16,9 +17,6 @@
 namespace ringside {
 
 enum class ComparedGroup : std::uint8_t { Speed, Time, Traffic, Memory, Learning, Trust };
-enum class ComparedUnit : std::uint8_t { Seconds, Share, Bytes, PerSecond, Number };
-/// Which way is better: a smaller or a larger value; Neither where that depends.
-enum class Better : std::uint8_t { Less, More, Neither };
 
 /// One number of both runs. A side that does not have it (no accuracy, no complete epoch) is empty.
 struct ComparedQuantity {
@@ -54,6 +52,8 @@ enum class ComparisonCaution : std::uint8_t {
     Changed, ///< at least one had faults or live changes
     UnequalWork, ///< they processed different numbers of samples
     DifferentBatches, ///< their global batches differ, and so does what they learn per epoch
+    FirstDoesNotFit, ///< into its GPUs' memory
+    SecondDoesNotFit,
 };
 /// In English, one sentence.
 std::string_view cautionText(ComparisonCaution);

@@ -16,10 +16,10 @@ constexpr std::array<std::string_view, 6> groupIds{
     "speed", "time", "traffic", "memory", "learning", "trust"};
 constexpr std::array<std::string_view, 5> unitIds{"s", "share", "B", "1/s", ""};
 constexpr std::array<std::string_view, 3> betterIds{"less", "more", "neither"};
-constexpr std::array<std::string_view, 10> cautionIds{"different-kinds", "different-data",
+constexpr std::array<std::string_view, 12> cautionIds{"different-kinds", "different-data",
     "different-models", "different-hosts", "unfinished", "stopped-early", "forked", "changed",
-    "unequal-work", "different-batches"};
-constexpr std::array<std::string_view, 10> cautionTexts{
+    "unequal-work", "different-batches", "first-does-not-fit", "second-does-not-fit"};
+constexpr std::array<std::string_view, 12> cautionTexts{
     "One run was timed on real hardware, but the other was emulated or simulated.",
     "The runs use different datasets, so their losses and accuracies are not comparable.",
     "The runs train different models, which affects their traffic and accuracy.",
@@ -33,7 +33,8 @@ constexpr std::array<std::string_view, 10> cautionTexts{
     "directly comparable.",
     "The runs have different global batches, so they make different numbers of updates per epoch. "
     "This alone changes loss and accuracy.",
-};
+    "The first run would not fit into the memory of real GPUs.",
+    "The second run would not fit into the memory of real GPUs."};
 
 Json orNull(const std::optional<double>& value) {
     return value ? Json(*value) : Json();

@@ -5,11 +5,13 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/code/script_trace.h"
-#include "engine/scenario/presets/workloads.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/fields.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/object_reader.h"
 #include "engine/scenario/schema/settings.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cctype>
@@ -112,6 +114,12 @@ std::string valueWords(const Setting& setting, const Json& value) {
         return "none";
     if (value.is_boolean())
         return value.get<bool>() ? "on" : "off";
+    if (setting.path == "cluster.gpu.flops")
+        return numberText(value.get<double>() / 1e12) + " TFLOP/s";
+    if (setting.path == "cluster.gpu.memory_bytes_per_s")
+        return exactText(value.get<double>(), Unit::Bytes) + "/s";
+    if (setting.path == "cluster.gpu.memory_bytes")
+        return gibText(value.get<double>());
     if (value.is_number())
         return exactText(value.get<double>(), setting.allowed.unit);
     if (!value.is_string())
@@ -170,7 +178,7 @@ std::vector<ScenarioDifference> scenarioDifferences(const Scenario& first, const
         if (setting.path == "name" || setting.path == "notes")
             continue;
         const auto valueIn = [&](const Scenario& scenario) {
-            return setting.acts(scenario) && !isIrrelevantToTiming(setting.path, scenario)
+            return setting.acts(scenario) && whyWorkloadIgnores(scenario, setting.path).empty()
                 ? std::optional(setting.value(scenario))
                 : std::nullopt;
         };

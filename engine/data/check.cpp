@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/data/dataset.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/workload.h"
 
 namespace ringside {
 
@@ -59,10 +60,7 @@ std::int64_t trainingSamples(const Scenario& scenario) {
 }
 
 void requireTrainable(const Scenario& scenario) {
-    if (isTimingStudy(scenario))
-        throw ScenarioError("data.samples",
-            "this scenario is a timing study, so there is no model or dataset to train. Predict "
-            "it, or simulate it without training");
+    requireCapability(scenario, Capability::Training);
 }
 
 void requireOneStep(const Scenario& scenario, std::int64_t samples) {

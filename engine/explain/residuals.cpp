@@ -6,6 +6,7 @@
 #include "engine/record/throughput.h"
 #include "engine/results/phase_analysis.h"
 #include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/workload.h"
 #include "engine/sim/simulation.h"
 
 #include <algorithm>
@@ -38,7 +39,9 @@ ExplainedRows explainedRowsOf(const std::string& path) {
     if (run->kind == RunKind::Simulated)
         throw FileError(path
             + " is a simulated run, so it has no measurements to compare with the prediction. "
-              "Record a run with ringside-cli run instead.");
+            + (supports(reader.scenario(), Capability::Training)
+                    ? "Record a run with ringside-cli run instead."
+                    : lackOf(reader.scenario(), Capability::Training)));
     rows.context.run = *run;
     return rows;
 }

@@ -60,6 +60,11 @@ RowCount writeNodes(const std::string& runFile, ExportTable& table) {
     return {static_cast<std::int64_t>(result.accounts.size()), result.ended};
 }
 
+/// A run that computes no gradients records a loss of 0.
+Cell lossCell(double loss) {
+    return loss == 0 ? Cell() : Cell(loss);
+}
+
 /// An epoch and what was found when its weights were tested; either may be missing.
 struct EpochPair {
     std::optional<EpochRow> trained;
@@ -70,7 +75,7 @@ void writeEpoch(
     ExportTable& table, const std::string& scenario, Epoch number, const EpochPair& pair) {
     const auto& [trained, tested] = pair;
     table.row({scenario, number, trained ? Cell(trained->begin) : Cell(),
-        trained ? Cell(trained->end) : Cell(), trained ? Cell(trained->trainLoss) : Cell(),
+        trained ? Cell(trained->end) : Cell(), trained ? lossCell(trained->trainLoss) : Cell(),
         tested ? Cell(tested->at) : Cell(), tested ? Cell(tested->wallS) : Cell(),
         tested ? Cell(tested->trainLoss) : Cell(), tested ? Cell(tested->testLoss) : Cell(),
         tested ? Cell(tested->testAccuracy) : Cell()});
@@ -97,7 +102,8 @@ RowCount writeRounds(const std::string& runFile, ExportTable& table) {
     count.ended = readBatches(reader, [&](const RunBatch& batch) {
         for (const RoundRow& row : batch.rounds)
             table.row({reader.scenario().name, row.step, row.begin, row.end, row.lastArrival,
-                name(row.lastWorker, workers), row.tie, row.meanLoss, row.identical});
+                name(row.lastWorker, workers), row.tie, lossCell(row.meanLoss),
+                row.meanLoss == 0 ? Cell() : Cell(row.identical)});
         count.rows += static_cast<std::int64_t>(batch.rounds.size());
     });
     return count;

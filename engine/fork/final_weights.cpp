@@ -4,6 +4,7 @@
 #include "engine/fork/fork_weights.h"
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
+#include "engine/scenario/workload.h"
 
 #include <utility>
 
@@ -32,10 +33,11 @@ std::vector<float> recoveredWeights(const std::string& runFile, const RunResult&
 } // namespace
 
 std::vector<float> finalWeights(const std::string& runFile, const RunResult& run) {
+    if (!supports(run.scenario, Capability::Training))
+        throw FileError(lackOf(run.scenario, Capability::Training));
     if (run.evaluations.empty())
         throw FileError(runFile + " contains no weights: "
-            + (isTimingStudy(run.scenario) ? "a timing study is not trained."
-                    : run.run.kind == RunKind::Simulated && run.end.outcome == Outcome::Finished
+            + (run.run.kind == RunKind::Simulated && run.end.outcome == Outcome::Finished
                     ? "it was simulated without training. Simulate it again with --train."
                     : "the run did not reach its first evaluation."));
     std::vector<float> weights

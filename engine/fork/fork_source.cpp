@@ -4,7 +4,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/record/sql.h"
-#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/workload.h"
 #include "engine/strategies/training_start.h"
 
 #include <sqlite3.h>
@@ -57,8 +57,11 @@ std::optional<CheckpointRow> oneCheckpoint(const Database& database, const std::
 ForkSource readForkSource(const std::string& path, Step round) {
     const RunReader reader(path);
     ForkSource source{path, reader.scenario(), reader.host(), {}, {}, 0, {}, {}, {}};
-    if (source.scenario.python)
-        throw untrustedCode(*source.scenario.python);
+    if (!supports(source.scenario, Capability::BuiltInMessages))
+        requireCapability(source.scenario, Capability::Forks);
+    if (!supports(source.scenario, Capability::Forks))
+        throw FileError(
+            path + " contains no weights. " + lackOf(source.scenario, Capability::Forks));
     OverviewReader overview(path, source.scenario);
     readBatches(overview, [&](const RunBatch& batch) {
         if (batch.run)

@@ -174,7 +174,7 @@ void replayJob(ImportResult& result, const TracedJob& job, const ImportOptions& 
 ImportResult importModelConfig(const std::string& file, const ImportOptions& options) {
     ImportResult result{.scenario = scenarioFromFile(file), .files = {file}};
     Scenario& scenario = result.scenario;
-    const TransformerSettings model = scenario.model.transformer.value_or(TransformerSettings());
+    const TransformerSettings model = transformerOf(scenario);
     if (const std::optional<Scenario>& base = options.base) {
         const std::string name = scenario.name;
         scenario = base->model.transformer ? *base

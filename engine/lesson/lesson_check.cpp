@@ -4,6 +4,7 @@
 #include "engine/base/side_by_side.h"
 #include "engine/lesson/answers.h"
 #include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <array>
@@ -206,7 +207,7 @@ ProcessCheck checkWithProcesses(
     Rehearsal expected(lesson, drawn, simulated), real(lesson, drawn, simulated);
     ProcessCheck check;
     for (const LessonRun& made : lesson.runs) {
-        if (isTimingStudy(real.scenario(made.name)))
+        if (!supports(real.scenario(made.name), Capability::Training))
             continue;
         real.replace(made.name, run(real.scenario(made.name)));
         ++check.runs;

@@ -5,6 +5,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
 #include "engine/theory/scaling_baseline.h"
 #include "engine/theory/transformer_step.h"
@@ -90,6 +91,7 @@ RunFacts::RunFacts(const RunResult& result)
     , m_measured(result.run.kind == RunKind::Measured)
     , m_clusterS(result.end.cluster.seconds())
     , m_rounds(static_cast<double>(result.eager ? result.eager->rounds() : result.run.steps))
+    , m_stepS(runMetrics(result).stepSeconds)
     , m_quorum(meanQuorum(result.eagerRounds))
     , m_onTime(roundsInTime(result)) {
     auto epochs = static_cast<double>(std::max<std::size_t>(1, result.epochs.size()));
@@ -134,10 +136,10 @@ double RunFacts::number(std::string_view name) const {
     if (name == "epoch_s")
         return m_epochS;
     if (name == "step_s")
-        return m_clusterS / m_rounds;
+        return m_stepS;
     if (name == "mfu") {
         const theory::TransformerStep step = theory::transformerStep(m_scenario);
-        return step.mfu * step.parts.total() * m_rounds / m_clusterS;
+        return step.mfu * step.parts.total() / m_stepS;
     }
     if (isTransformerFact(name))
         return gibibytesOf(name, m_scenario);
@@ -212,7 +214,7 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
     if (const int worker = workerIn(fact); worker >= 0)
         return worker < scenario.cluster.workers ? ""
                                                  : ofRun + "worker-" + std::to_string(worker) + '.';
-    if (needsTraining(fact) && isTimingStudy(scenario))
+    if (needsTraining(fact) && !supports(scenario, Capability::Training))
         return ofRun + "accuracy because it is a timing study.";
     if (needsTraining(fact))
         return isRegression(scenario) ? ofRun + "accuracy because it trains a regression model."
@@ -220,7 +222,7 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
     if (std::ranges::find(names, fact) == names.end())
         return ofRun + "metric \"" + std::string(fact) + "\"; did you mean \""
             + nearestName(fact, names) + "\"?";
-    if (isTransformerFact(fact) && !scenario.model.transformer)
+    if (isTransformerFact(fact) && !supports(scenario, Capability::GpuCosts))
         return ofRun + "metric \"" + std::string(fact) + "\" because it is not a transformer.";
     if (fact == "quorum" && triggerOf(scenario.architecture.kind) != Trigger::Quorum)
         return ofRun + "quorum.";

@@ -39,7 +39,7 @@ private:
     double m_memory = 0; ///< the same, that a worker holds at most
     double m_activations = 0; ///< the same, for activations
     double m_microbatches = 0; ///< the most that a worker stores at once
-    double m_rounds = 0;
+    double m_rounds = 0, m_stepS = 0;
     double m_samplesProcessed = 0; ///< by all workers in the whole run
     double m_quorum = 0; ///< on average over the rounds
     std::vector<std::pair<double, double>> m_accuracies; ///< cluster seconds, share

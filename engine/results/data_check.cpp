@@ -4,13 +4,15 @@
 #include "engine/data/data_summary.h"
 #include "engine/record/schema.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/workload.h"
 
 #include <nlohmann/json.hpp>
 
 namespace ringside {
 
 RecordedData dataToRecord(const Scenario& scenario, bool trains) {
-    if (isTimingStudy(scenario) || (!trains && scenario.data.source != DataSource::Csv))
+    if (!supports(scenario, Capability::Training)
+        || (!trains && scenario.data.source != DataSource::Csv))
         return {};
     try {
         const nlohmann::ordered_json summary = describeData(scenario);

@@ -5,6 +5,7 @@
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -52,7 +53,7 @@ bool canBeSimulated(const Phase& phase) {
 }
 
 RunVerdict::Unit verdictUnit(const Scenario& scenario, const RunRow& run) {
-    if (isTimingStudy(scenario) || scriptOf(scenario) || run.stepsPerEpoch < 1)
+    if (!supports(scenario, Capability::Training) || run.stepsPerEpoch < 1)
         return RunVerdict::Unit::PerStep;
     const bool countsRounds = isEager(scenario.architecture.kind) && !hasSampleEpochs(scenario);
     return countsRounds || wholeEpochFactor(scenario, run.samples) > 1

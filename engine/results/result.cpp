@@ -5,19 +5,21 @@
 #include "engine/record/deprecated_names.h"
 #include "engine/record/schema.h"
 #include "engine/results/fault_schedule.h"
+#include "engine/results/metric_table.h"
 #include "engine/results/run_analysis.h"
-#include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/memory_footprint.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/overlap.h"
 #include "engine/trace/remark_text.h"
 #include "engine/trace/statistics.h"
 
 #include <algorithm>
+#include <cmath>
 #include <sstream>
 #include <tuple>
 #include <utility>
@@ -107,6 +109,8 @@ void Gatherer::readScriptSteps(const std::string& path) {
 void Gatherer::add(RunBatch& batch) {
     if (batch.run)
         m_result.run = *batch.run;
+    if (!batch.rounds.empty())
+        m_result.lastRound = batch.rounds.back();
     addEvents(batch);
     m_analysis.add(batch);
 
@@ -128,6 +132,8 @@ void Gatherer::add(RunBatch& batch) {
 void Gatherer::addEvents(const RunBatch& batch) {
     for (const MessageEvent& message : batch.messages) {
         m_book.message(message);
+        if (m_result.steadyState)
+            m_result.steadyState->add(message);
         if (m_overlap)
             m_overlap->message(message);
         m_latest = std::max(m_latest, message.delivered);
@@ -231,7 +237,7 @@ Json nodeToJson(const RunResult& result, const NodeAccount& account) {
         {"peak_microbatches", account.peakMicrobatches},
         {"activation_peak_bytes", account.activationPeak.value},
         {"memory",
-            scriptOf(result.scenario)
+            !supports(result.scenario, Capability::Memory)
                 ? Json()
                 : memoryToJson(memoryFootprint(result.scenario, account.node))},
         {"longest_late_streak", counts ? result.eager->longestLateStreak(account.node) : 0},
@@ -314,18 +320,20 @@ Json rowsToJson(const std::vector<Row>& rows) {
 
 void addMetrics(Json& json, const RunResult& result) {
     const RunMetrics metrics = runMetrics(result);
-    json["mean_epoch_s"] = metrics.epochSeconds;
-    json["whole_epoch_s"] = metrics.wholeEpochSeconds;
+    for (const MetricInfo& metric : metricTable())
+        if (const std::string key(metric.resultKey); !key.empty()) {
+            const std::optional<double> value = metricValue(metric.id, result.scenario, metrics);
+            json[key] = !value                        ? Json()
+                : metric.unit == ComparedUnit::Number ? Json(std::llround(*value))
+                                                      : Json(*value);
+        }
     json["steps"] = metrics.steps;
     json["gradients"] = metrics.gradients;
-    json["samples_processed"] = metrics.samples;
-    json["samples_per_s"] = metrics.samplesPerSecond;
     json["totals_complete"] = incompleteTotalsReason(result).empty();
+    const std::string_view verdict = memoryVerdictId(result.scenario);
+    json["memory_verdict"] = verdict.empty() ? Json() : Json(verdict);
     if (!scriptOf(result.scenario))
         return;
-    for (const char* key : {"mean_epoch_s", "whole_epoch_s", "samples_processed", "samples_per_s"})
-        json[key] = nullptr; // a script's batches and epochs are unknown
-    json["mean_step_s"] = metrics.stepSeconds;
     Json& steps = json["step_s"] = Json::array();
     Time previous;
     for (const Time end : result.stepEnds)

@@ -25,6 +25,7 @@ struct RunResult {
     bool ended = true; ///< false: the record has no end row; its outcome is then "unfinished"
     std::vector<EpochRow> epochs;
     std::vector<Time> stepEnds; ///< of a PyTorch script: when all ranks had finished each step
+    std::optional<RoundRow> lastRound; ///< the latest that all workers completed
     std::optional<SteadyStateTotals> steadyState; ///< of such a script, only from run files
     std::vector<EvaluationRow> evaluations;
     std::vector<UpdateEvent> updates; ///< ps-async, in the order in which they were told

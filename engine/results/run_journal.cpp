@@ -89,6 +89,8 @@ void RunJournal::step(const StepEvent& event) {
 void RunJournal::add(const RoundBook::Complete& complete) {
     if (complete.round && m_recorder)
         m_recorder->round(*complete.round);
+    if (complete.round && m_gathered)
+        m_gathered->lastRound = complete.round;
     if (complete.round && m_gathered && scriptOf(m_scenario))
         m_gathered->stepEnds.push_back(complete.round->end);
     if (complete.epoch)

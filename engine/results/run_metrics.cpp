@@ -25,6 +25,22 @@ Step completedSteps(const RunResult& result, std::int64_t gradients) {
                         : gradients / std::max(1, result.scenario.cluster.workers);
 }
 
+/// A synchronous run that ended early has spent time on a step that it did not complete.
+const RoundRow* lastRoundOfCutRun(const RunResult& result) {
+    const bool finished = result.ended && result.end.outcome == Outcome::Finished;
+    return !finished && result.lastRound && isSynchronous(result.scenario.architecture.kind)
+        ? &*result.lastRound
+        : nullptr;
+}
+
+double meanStepSeconds(const RunResult& result, Step steps) {
+    if (const std::vector<Time>& ends = result.stepEnds; !ends.empty())
+        return scriptStepSeconds(ends.front(), ends.back(), ends.size());
+    if (const RoundRow* last = lastRoundOfCutRun(result))
+        return last->end.seconds() / static_cast<double>(last->step + 1);
+    return steps > 0 ? result.end.cluster.seconds() / static_cast<double>(steps) : 0;
+}
+
 } // namespace
 
 double scriptStepSeconds(Time firstEnd, Time lastEnd, std::size_t steps) {
@@ -41,6 +57,11 @@ RunMetrics runMetrics(const RunResult& result) {
     metrics.samples = samplesOfGradients(scenario, metrics.gradients);
     metrics.steps = completedSteps(result, metrics.gradients);
     metrics.samplesPerSecond = samplesPerSecond(scenario, metrics.gradients, result.end.cluster);
+    metrics.stepSeconds = meanStepSeconds(result, metrics.steps);
+    if (const std::optional<TransformerSettings>& model = scenario.model.transformer;
+        model && metrics.stepSeconds > 0)
+        metrics.tokensPerSecond
+            = static_cast<double>(globalBatch(scenario)) * model->sequence / metrics.stepSeconds;
     metrics.epochSeconds = meanEpochSeconds(scenario, result.run, result.epochs,
         result.ended ? std::optional(result.end) : std::nullopt, metrics.gradients);
     const double steps = hasSampleEpochs(scenario)
@@ -56,18 +77,20 @@ RunMetrics runMetrics(const RunResult& result) {
             = result.epochs.empty() || (result.ended && result.end.outcome == Outcome::Finished)
             ? result.end.cluster.seconds() / metrics.epochSeconds
             : static_cast<double>(result.epochs.size());
-    if (const std::vector<Time>& ends = result.stepEnds; !ends.empty())
-        metrics.stepSeconds = scriptStepSeconds(ends.front(), ends.back(), ends.size());
-    if (scriptOf(scenario)) { // its batches are unknown
-        metrics.samples = 0;
-        metrics.samplesPerSecond = 0;
-    }
     return metrics;
+}
+
+double bytesPerStep(const RunResult& result, const NodeAccount& account, Step steps) {
+    if (const std::optional<SteadyStateTotals>& steady = result.steadyState)
+        return steady->bytesSent(account) / static_cast<double>(steady->steps());
+    return account.bytesSent.value / static_cast<double>(std::max<Step>(1, steps));
 }
 
 std::string incompleteTotalsReason(const RunResult& result) {
     if (!result.ended)
         return "The run file is incomplete: totals cover only the recorded part of the run.";
+    if (const ScriptTrace* script = scriptOf(result.scenario); script && script->isTruncated)
+        return "The script was too long for a run file: totals cover only its first steps.";
     const bool stepsMissing = result.end.outcome == Outcome::Finished
         && isSynchronous(result.scenario.architecture.kind)
         && result.appliedGradients < result.run.steps * result.scenario.cluster.workers;

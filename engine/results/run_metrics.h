@@ -6,14 +6,16 @@
 
 namespace ringside {
 
-/// How much work a run did and how fast. Every output takes these numbers from here.
+/// How much work a run did and how fast. Outputs take them through metric_table.h, which knows
+/// which of them have a meaning.
 struct RunMetrics {
     std::int64_t gradients = 0; ///< computed to the end, dropped ones included
     std::int64_t samples = 0; ///< gradients x batch
     Step steps = 0; ///< completed; rounds for the eager kinds
-    double stepSeconds
-        = 0; ///< of a PyTorch script: the mean without the first step, which includes the setup
-    double samplesPerSecond = 0; ///< of cluster time
+    /// The mean of the complete steps; 0 without one. A PyTorch script's leaves out the first,
+    /// which includes the setup.
+    double stepSeconds = 0;
+    double samplesPerSecond = 0, tokensPerSecond = 0; ///< of cluster time
     /// See meanEpochSeconds(); extrapolated without a complete epoch, and 0 without a complete
     /// step.
     double epochSeconds = 0;
@@ -24,6 +26,9 @@ struct RunMetrics {
 /// RunMetrics::stepSeconds, from the ends of the first and last of so many steps.
 double scriptStepSeconds(Time firstEnd, Time lastEnd, std::size_t steps);
 RunMetrics runMetrics(const RunResult&);
+
+/// The payload that a node sent per step, over the same steps as RunMetrics::stepSeconds.
+double bytesPerStep(const RunResult&, const NodeAccount&, Step steps);
 
 /// Why the totals of this result do not cover the whole run, as a sentence; empty if they do.
 std::string incompleteTotalsReason(const RunResult&);

@@ -15,7 +15,8 @@ SteadyStateTotals::SteadyStateTotals(int workers, const std::vector<RoundRow>& r
     , m_steps(std::ssize(rounds) - 1)
     , m_latest(static_cast<std::size_t>(workers))
     , m_accounts(m_latest.size())
-    , m_waits(m_latest.size()) { }
+    , m_waits(m_latest.size())
+    , m_otherBytes(m_latest.size()) { }
 
 void SteadyStateTotals::add(const StateEvent& event) {
     const auto rank = static_cast<std::size_t>(event.node);
@@ -31,6 +32,15 @@ void SteadyStateTotals::add(const StateEvent& event) {
 void SteadyStateTotals::add(const WaitInterval& wait) {
     m_waits[static_cast<std::size_t>(wait.node)][static_cast<std::size_t>(wait.cause)]
         += std::clamp(wait.end, m_begin, m_end) - std::clamp(wait.begin, m_begin, m_end);
+}
+
+void SteadyStateTotals::add(const MessageEvent& message) {
+    if (message.step < 1 || message.step > m_steps)
+        m_otherBytes[static_cast<std::size_t>(message.from)] += message.bytes.value;
+}
+
+double SteadyStateTotals::bytesSent(const NodeAccount& wholeRun) const {
+    return wholeRun.bytesSent.value - m_otherBytes[static_cast<std::size_t>(wholeRun.node)];
 }
 
 void SteadyStateTotals::useCausesOf(const std::vector<WaitSums>& wholeRun) {

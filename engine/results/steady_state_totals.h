@@ -13,6 +13,7 @@ public:
     SteadyStateTotals(int workers, const std::vector<RoundRow>& rounds);
     void add(const StateEvent&);
     void add(const WaitInterval&);
+    void add(const MessageEvent&);
     /// Divides each worker's wait among the causes as its wait in the whole run is divided.
     void useCausesOf(const std::vector<WaitSums>& wholeRun);
 
@@ -20,6 +21,8 @@ public:
     /// Only their times of compute and exposed communication are set.
     const std::vector<NodeAccount>& accounts() const { return m_accounts; }
     const std::vector<WaitSums>& waits() const { return m_waits; }
+    /// What a worker sent in these steps, given what it sent in the whole run.
+    double bytesSent(const NodeAccount& wholeRun) const;
 
 private:
     Time m_begin, m_end;
@@ -27,6 +30,7 @@ private:
     std::vector<StateEvent> m_latest;
     std::vector<NodeAccount> m_accounts;
     std::vector<WaitSums> m_waits;
+    std::vector<double> m_otherBytes; ///< sent before or after these steps
 };
 
 } // namespace ringside

@@ -31,6 +31,10 @@ inline std::string bitRateText(double bitsPerSecond) {
 std::string percentText(double share);
 /// "3.142" for 3.14159 with 3 digits after the point.
 std::string fixedText(double value, int digits);
+/// "1.16" or "3520": a rate, without its unit.
+inline std::string perSecondText(double rate) {
+    return fixedText(rate, rate < 100 ? 2 : 0);
+}
 /// "3.14", "1e-09": at most three significant digits.
 std::string significantText(double value);
 

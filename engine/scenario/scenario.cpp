@@ -62,10 +62,6 @@ double segmentBytes(const Scenario& scenario) {
         std::ceil(compressedBytes(scenario.architecture, shard)) / 16 + slack, tcpPayload, largest);
 }
 
-bool isTimingStudy(const Scenario& scenario) {
-    return scenario.data.samples || scenario.model.transformer || scriptOf(scenario);
-}
-
 int rackCount(const ClusterSettings& cluster) {
     return cluster.gpusPerNode ? (cluster.workers - 1) / std::max(1, *cluster.gpusPerNode) + 1
                                : cluster.racks;

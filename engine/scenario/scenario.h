@@ -206,6 +206,8 @@ struct TransformerSettings {
     Biases biases = Biases::None;
     int sequence = 1024;
     bool flashAttention = true;
+    Precision precision = Precision::Mixed;
+    double recomputeFraction = 1; ///< of the layers, with full recomputation
     bool operator==(const TransformerSettings&) const = default;
 };
 
@@ -326,8 +328,6 @@ double gradientBytes(const Scenario&);
 std::optional<double> statedGradientBytes(const Scenario&);
 /// cluster.segment_bytes, or a sixteenth of the gradient as sent (with servers, of one shard).
 double segmentBytes(const Scenario&);
-/// Whether the scenario describes a workload by its sizes and times only, so that nothing trains.
-bool isTimingStudy(const Scenario&);
 /// cluster.racks, or the nodes that the workers need with cluster.gpus_per_node.
 int rackCount(const ClusterSettings&);
 /// Number of servers a run really starts: S for ps and ps-async, else 0.

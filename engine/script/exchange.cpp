@@ -322,13 +322,13 @@ ScriptResult Exchange::result() {
                 && request->call.kind == CallKind::Send)
                 warn(request->rank, request->place,
                     "rank " + std::to_string(request->call.peer) + " never receives this message");
-    auto [trace, isTruncated] = m_builder.build(m_groups, failure);
+    ScriptTrace trace = m_builder.build(m_groups, failure);
     trace.torchVersion = m_torchVersion;
     std::vector<std::string> warnings;
     warnings.reserve(m_warnings.size());
     for (const auto& [warning, rank] : m_warnings)
         warnings.push_back(rankText(rank, warning.first) + ": " + warning.second);
-    return {std::move(trace), isTruncated, traceback, std::move(warnings), m_uncounted};
+    return {std::move(trace), traceback, std::move(warnings), m_uncounted};
 }
 
 } // namespace ringside::script

@@ -14,7 +14,6 @@ namespace ringside::script {
 /// What a script did, and what its user should be told.
 struct ScriptResult {
     ScriptTrace trace;
-    bool isTruncated = false; ///< the trace has only the first steps
     std::string traceback; ///< of the failure, if an exception caused it
     std::vector<std::string> warnings;
     std::map<std::string, std::int64_t> uncounted; ///< calls by operator, of all ranks

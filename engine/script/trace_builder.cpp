@@ -155,7 +155,7 @@ std::vector<TraceBuilder::Body> TraceBuilder::splitRest(const RankCalls& rank, S
     return bodies;
 }
 
-TraceBuilder::Result TraceBuilder::build(
+ScriptTrace TraceBuilder::build(
     const std::vector<std::vector<Rank>>& groups, std::optional<ScriptFailure> failure) const {
     std::size_t steps = 1, complete = std::numeric_limits<std::size_t>::max();
     for (const RankCalls& rank : m_ranks)
@@ -187,7 +187,8 @@ TraceBuilder::Result TraceBuilder::build(
     if (failure && isTruncated)
         failure->step = std::min(failure->step, trace.steps() - 1);
     trace.failure = std::move(failure);
-    return {std::move(trace), isTruncated};
+    trace.isTruncated = isTruncated;
+    return trace;
 }
 
 } // namespace ringside::script

@@ -24,11 +24,8 @@ public:
     void blockOn(Rank, Rank peer);
     Step finishedSteps(Rank rank) const { return m_ranks[static_cast<std::size_t>(rank)].finished; }
 
-    struct Result {
-        ScriptTrace trace;
-        bool isTruncated = false;
-    };
-    Result build(const std::vector<std::vector<Rank>>& groups, std::optional<ScriptFailure>) const;
+    ScriptTrace build(
+        const std::vector<std::vector<Rank>>& groups, std::optional<ScriptFailure>) const;
 
 private:
     using Body = std::vector<ScriptCall>;

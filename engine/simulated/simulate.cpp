@@ -9,6 +9,7 @@
 #include "engine/results/run_journal.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/validation/validate.h"
+#include "engine/scenario/workload.h"
 #include "engine/sim/simulation.h"
 #include "engine/strategies/user_code.h"
 #include "engine/trace/change_text.h"
@@ -100,7 +101,8 @@ void requireSimulable(
             "cluster.emulate", "simulation requires an emulated network; set this field to true");
     if (options.train)
         requireTrainable(scenario);
-    if (auto faults = isTimingStudy(scenario) ? durationFaults(scenario) : std::vector<Fault>();
+    if (auto faults = !supports(scenario, Capability::Training) ? durationFaults(scenario)
+                                                                : std::vector<Fault>();
         !faults.empty())
         throw ScenarioError(std::move(faults));
     constexpr double maxScriptSeconds = 1e6;

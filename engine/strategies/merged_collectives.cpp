@@ -59,8 +59,8 @@ void MergedCollectives::planExchanges(const std::vector<Use>& uses, bool overlap
         if (hasGradient && zeroStage >= 2)
             m_exchanges.push_back({MessageKind::Chunk, bytes, done});
         else if (isComplete)
-            once.push_back(
-                {MessageKind::Chunk, m_blocks.reductionSize() * bytes, overlaps ? done : count});
+            once.push_back({MessageKind::Chunk, m_blocks.costs().reductionSize() * bytes,
+                overlaps ? done : count});
         if (isComplete && (zeroStage == 1 || zeroStage == 2))
             once.push_back({MessageKind::Gathered, bytes, overlaps ? done : count});
     }

@@ -3,8 +3,9 @@
 
 namespace ringside {
 
-std::vector<BuiltInSweep> paperSweeps() {
-    return {{modelPaperSweep, "Servers, peer to peer or ring? (arXiv 1909.02061)", R"({
+namespace {
+
+constexpr const char* modelPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-models",
     "notes": "The experiment of arXiv 1909.02061: one, two and four parameter servers (PS), peer to peer (P2P) and a ring, with 1 to 7 workers. The paper describes sharded P2P, which exchanges chunks; plain P2P sends whole gradients. The paper's bandwidth and compute time are unknown. With these, one server spends as long communicating as computing at five workers.",
@@ -46,9 +47,9 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "run.setup": ["1 PS", "2 PS", "4 PS", "P2P", "P2P sharded", "Ring"],
     "cluster.workers": [1, 2, 3, 4, 5, 6, 7] },
   "repeat": 1, "simulate": true
-})",
-                "samples_per_s"},
-        {batchPaperSweep, "Is an epoch's communication independent of the batch size?", R"({
+})";
+
+constexpr const char* batchPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "mini-batch-falsifier",
     "notes": "Each sample takes 0.2 ms, so an epoch has the same compute time at every batch size. Eq. 21 of arXiv 1909.02061, as quoted in reviews, counts one allreduce per epoch and is therefore flat. With one allreduce per step, communication falls as 4 : 2 : 1.",
@@ -59,8 +60,9 @@ std::vector<BuiltInSweep> paperSweeps() {
     "training": { "batch": 100, "epochs": 1 } },
   "vary": { "training.batch": [50, 100, 200] },
   "repeat": 1, "simulate": true
-})"},
-        {overlapPaperSweep, "Is overlap the ring's advantage? (arXiv 1909.02061)", R"({
+})";
+
+constexpr const char* overlapPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-overlap",
     "notes": "arXiv 1909.02061 credits the ring with overlapping communication and computation. Here each architecture runs with and without overlap, on the paper's MLP. Its first layer holds 92 % of the gradient and is ready last.",
@@ -71,8 +73,9 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "architecture.kind": ["ps", "p2p", "p2p-sharded", "ring"],
     "architecture.overlap": ["none", "within_step"] },
   "repeat": 1, "simulate": true
-})"},
-        {orderPaperSweep, "Does it help to send layers by size?", R"({
+})";
+
+constexpr const char* orderPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-send-order",
     "notes": "A review of arXiv 1909.02061 proposes to order the layers' messages by size. Communication continues during the next forward pass. The layers of this MLP grow towards the output, as in VGG; in the paper's MLP, one layer dominates.",
@@ -84,10 +87,10 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "architecture.kind": ["ps", "p2p", "ring"],
     "architecture.transmit": ["in_order", "first_layers_first", "smallest_first", "largest_first"] },
   "repeat": 1, "simulate": true
-})"},
-        // The paper's solo run takes 0.4065 s per step at every delay, which gives the compute
-        // time.
-        {eagerPaperSweep, "How much faster is eager-SGD? (arXiv 1908.04207)", R"({
+})";
+
+// The paper's solo run takes 0.4065 s per step at every delay, which gives the compute time.
+constexpr const char* eagerPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-eager",
     "notes": "The hyperplane regression of arXiv 1908.04207: in each step, one random worker of eight is delayed. As in the paper, every run has 768 steps, so eager-SGD processes fewer samples. The hyperplane has 256 dimensions instead of 8,192.",
@@ -99,10 +102,9 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "architecture.kind": ["ring", "eager-solo", "eager-majority"],
     "cluster.stragglers[0].delay_s": [0.2, 0.3, 0.4] },
   "repeat": 3, "simulate": true, "train": true
-})",
-            "speedup"},
-        {accuracyPaperSweep, "Does severe imbalance cost eager-SGD accuracy? (arXiv 1908.04207)",
-            R"({
+})";
+
+constexpr const char* accuracyPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-accuracy",
     "notes": "Compute times vary like video lengths, as in the UCF101 experiment of arXiv 1908.04207, where solo loses 9 points. The paper gives every run the same number of steps, in which eager-SGD processes fewer samples. This sweep also compares at equal samples.",
@@ -112,9 +114,9 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "architecture.kind": ["ring", "eager-majority", "eager-solo"],
     "training.epoch_by": ["rounds", "samples"] },
   "repeat": 20, "simulate": true, "train": true
-})"},
-        {baselinePaperSweep, "When does eager-SGD beat the asynchronous server? (arXiv 1908.04207)",
-            R"({
+})";
+
+constexpr const char* baselinePlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-baselines",
     "notes": "arXiv 1908.04207 reports that solo eager-SGD is 2.64 times as fast as an asynchronous parameter server, and gossip 2.09 times, with 64 workers and ResNet-50. Here 8 workers have the imbalance of light-imbalance, and all runs process the same samples.",
@@ -126,9 +128,9 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "architecture.kind": ["ps-async", "gossip", "eager-solo"],
     "cluster.bandwidth_bits_per_s": [1e6, 3e6, 1e7, 3e7, 1e8, 3e8, 1e9] },
   "repeat": 3, "simulate": true
-})",
-            "speedup"},
-        {streakPaperSweep, "How long can eager-SGD leave out a worker? (arXiv 1908.04207)", R"({
+})";
+
+constexpr const char* streakPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "paper-streaks",
     "notes": "One worker of eight takes three times as long. Lemma 6.1 of arXiv 1908.04207 bounds how often one update can be rejected in a row. That is not the number of rounds in a row for which one worker is late.",
@@ -139,8 +141,23 @@ std::vector<BuiltInSweep> paperSweeps() {
   "vary": { "architecture.kind": ["eager-solo", "eager-majority"],
     "training.steps": [50, 100, 200, 300, 400] },
   "repeat": 5, "simulate": true
-})",
-            "longest_late_streak"}};
+})";
+
+} // namespace
+
+std::vector<BuiltInSweep> paperSweeps() {
+    return {{modelPaperSweep, "Servers, peer to peer or ring? (arXiv 1909.02061)", modelPlan,
+                "samples_per_s"},
+        {batchPaperSweep, "Is an epoch's communication independent of the batch size?", batchPlan},
+        {overlapPaperSweep, "Is overlap the ring's advantage? (arXiv 1909.02061)", overlapPlan},
+        {orderPaperSweep, "Does it help to send layers by size?", orderPlan},
+        {eagerPaperSweep, "How much faster is eager-SGD? (arXiv 1908.04207)", eagerPlan, "speedup"},
+        {accuracyPaperSweep, "Does severe imbalance cost eager-SGD accuracy? (arXiv 1908.04207)",
+            accuracyPlan},
+        {baselinePaperSweep, "When does eager-SGD beat the asynchronous server? (arXiv 1908.04207)",
+            baselinePlan, "speedup"},
+        {streakPaperSweep, "How long can eager-SGD leave out a worker? (arXiv 1908.04207)",
+            streakPlan, "longest_late_streak"}};
 }
 
 } // namespace ringside

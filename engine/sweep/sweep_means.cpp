@@ -2,6 +2,7 @@
 #include "engine/export/csv_cells.h"
 #include "engine/export/export_table.h"
 #include "engine/scenario/adaptation/equal_work.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/sweep/deterministic_timing.h"
 #include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"
@@ -31,7 +32,7 @@ const std::vector<std::string>& sweepMeanColumns() {
     static const std::vector<std::string> columns{"step_s", "epoch_s", "whole_epoch_s",
         "samples_per_s", "compute_s", "exposed_communication_s", "wait_s", "train_loss",
         "test_loss", "test_accuracy", "corrected_epoch_s", "samples_processed", "model_epoch_s",
-        "printed_epoch_s", lateStreakColumn, stalenessColumn};
+        "printed_epoch_s", lateStreakColumn, stalenessColumn, "tokens_per_s"};
     return columns;
 }
 
@@ -81,6 +82,7 @@ std::vector<SweepMean> sweepMeans(
         const Scenario scenario = scenarioAt(plan, mean.values);
         mean.deterministicTiming = hasDeterministicTiming(scenario);
         mean.globalBatch = globalBatch(scenario);
+        mean.exceedsMemory = memoryExcess(scenario).has_value();
     }
     return means;
 }
@@ -88,7 +90,8 @@ std::vector<SweepMean> sweepMeans(
 Difference sweepDifference(
     const SweepMean& first, const SweepMean& second, const std::string& column, double confidence) {
     Difference difference = differenceOf(first.bySeed(column), second.bySeed(column), confidence);
-    if (column == "whole_epoch_s" && first.deterministicTiming && second.deterministicTiming)
+    if ((column == "whole_epoch_s" || column == "step_s") && first.deterministicTiming
+        && second.deterministicTiming)
         difference.estimate.halfWidth = difference.estimate.halfWidth.value_or(0);
     return difference;
 }

@@ -4,9 +4,9 @@
 #include "engine/prediction/run_estimate.h"
 #include "engine/record/deprecated_names.h"
 #include "engine/record/schema.h"
-#include "engine/results/run_metrics.h"
-#include "engine/scenario/code/script_trace.h"
+#include "engine/results/metric_table.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/sweep/sweep_migration.h"
 #include "engine/sweep/sweep_table.h"
 #include "engine/trace/waits.h"
@@ -28,11 +28,12 @@ const std::vector<std::string> resultColumns{"outcome", "reason", "kind", "archi
 
 /// Sums over the workers of a run.
 struct WorkerSums {
-    double compute = 0, exposed = 0, wait = 0, bytes = 0;
+    double compute = 0, exposed = 0, wait = 0;
+    double bytes = 0; ///< per step
     std::array<double, waitCauseCount> causes{};
 };
 
-WorkerSums sumsOf(const RunResult& result) {
+WorkerSums sumsOf(const RunResult& result, Step steps) {
     WorkerSums sums;
     for (const NodeAccount& account : result.accounts) {
         if (account.node >= result.scenario.cluster.workers)
@@ -40,7 +41,7 @@ WorkerSums sumsOf(const RunResult& result) {
         sums.compute += account.compute.seconds();
         sums.exposed += account.exposedCommunication.seconds();
         sums.wait += account.wait.seconds();
-        sums.bytes += account.bytesSent.value;
+        sums.bytes += bytesPerStep(result, account, steps);
         const auto rank = static_cast<std::size_t>(account.node);
         for (std::size_t cause = 0; rank < result.waits.size() && cause < sums.causes.size();
              ++cause)
@@ -49,16 +50,21 @@ WorkerSums sumsOf(const RunResult& result) {
     return sums;
 }
 
+std::string metricCell(Metric metric, const RunResult& result, const RunMetrics& metrics) {
+    const std::optional<double> value = metricValue(metric, result.scenario, metrics);
+    return !value                   ? ""
+        : metric == Metric::Samples ? std::to_string(metrics.samples)
+                                    : decimal(*value);
+}
+
 void addTimes(std::vector<std::string>& row, const RunResult& result, const RunMetrics& metrics) {
-    const WorkerSums sums = sumsOf(result);
-    const auto steps = static_cast<double>(std::max<Step>(1, metrics.steps));
+    const WorkerSums sums = sumsOf(result, metrics.steps);
     const double cluster = result.end.cluster.seconds();
     const int workers = result.scenario.cluster.workers;
-    row.push_back(decimal(result.stepEnds.empty() ? cluster / steps : metrics.stepSeconds));
-    row.push_back(decimal(metrics.epochSeconds));
-    row.push_back(decimal(metrics.wholeEpochSeconds));
-    row.push_back(
-        cluster > 0 && !scriptOf(result.scenario) ? decimal(metrics.samplesPerSecond) : "");
+    for (const Metric metric :
+        {Metric::StepTime, Metric::EpochTime, Metric::WholeEpochTime, Metric::SampleRate})
+        row.push_back(
+            cluster > 0 || metric != Metric::SampleRate ? metricCell(metric, result, metrics) : "");
     row.push_back(decimal(cluster));
     row.push_back(result.run.kind != RunKind::Simulated ? decimal(result.end.wallS) : "");
     for (const double seconds : {sums.compute, sums.exposed, sums.wait})
@@ -66,7 +72,7 @@ void addTimes(std::vector<std::string>& row, const RunResult& result, const RunM
     for (std::size_t cause = 0; cause < sums.causes.size(); ++cause)
         if (WaitCause(cause) != WaitCause::Bubble && WaitCause(cause) != WaitCause::Compute)
             row.push_back(decimal(sums.causes[cause] / workers));
-    row.push_back(decimal(sums.bytes / workers / steps));
+    row.push_back(decimal(sums.bytes / workers));
 }
 
 void addQuality(std::vector<std::string>& row, const RunResult& result) {
@@ -97,7 +103,8 @@ std::vector<std::string> sweepColumns(const SweepPlan& plan) {
     for (const DeprecatedCell& cell : deprecatedRunCells({}))
         columns.emplace_back(cell.column);
     columns.emplace_back("wait_bubble_s"); // last, so that no earlier column moves
-    columns.insert(columns.end(), {"wait_compute_s", lateStreakColumn, stalenessColumn});
+    columns.insert(columns.end(),
+        {"wait_compute_s", lateStreakColumn, stalenessColumn, "tokens_per_s", "memory_verdict"});
     return columns;
 }
 
@@ -115,29 +122,32 @@ std::vector<std::string> sweepRow(
     for (const std::int64_t number : {std::int64_t(scenario.cluster.workers),
              std::int64_t(serverCount(scenario)), std::int64_t(scenario.training.batch)})
         row.push_back(std::to_string(number));
-    if (scriptOf(scenario))
-        row.back().clear(); // its batch size is unknown
+    if (!supports(scenario, Capability::Samples))
+        row.back().clear();
     row.push_back(std::to_string(scenario.seed));
     row.push_back(std::to_string(metrics.steps));
     addTimes(row, result, metrics);
     addQuality(row, result);
     const auto input = modelInputOfRun(result.scenario, result.run, result.host);
-    const auto model
-        = input ? estimateWithChanges(*input, result.changes, metrics.epochs) : std::nullopt;
+    const auto model = input && supports(scenario, Capability::Epochs)
+        ? estimateWithChanges(*input, result.changes, metrics.epochs)
+        : std::nullopt;
     row.push_back(model ? decimal(model->formula.corrected.epochSeconds) : "");
     row.push_back(
         model && model->formula.printed ? decimal(model->formula.printed->epochSeconds) : "");
     row.push_back(result.end.weightsSha256);
     row.push_back(point.file);
-    row.push_back(std::to_string(metrics.samples));
+    row.push_back(metricCell(Metric::Samples, result, metrics));
     row.push_back(model ? decimal(model->epoch.epochSeconds) : "");
     row.emplace_back(model ? estimateSourceId(model->source) : "");
     for (const DeprecatedCell& cell : deprecatedRunCells(result.v1Timing))
         row.push_back(deprecatedCellText(cell));
     for (const WaitCause cause : {WaitCause::Bubble, WaitCause::Compute})
-        row.push_back(decimal(
-            sumsOf(result).causes[static_cast<std::size_t>(cause)] / scenario.cluster.workers));
+        row.push_back(decimal(sumsOf(result, metrics.steps).causes[static_cast<std::size_t>(cause)]
+            / scenario.cluster.workers));
     addLateRounds(row, result);
+    row.push_back(metricCell(Metric::TokenRate, result, metrics));
+    row.emplace_back(memoryVerdictId(scenario));
     return row;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/sweep/sweep_speedup.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -73,7 +74,8 @@ void addSpeedups(const SweepPlan& plan, std::vector<SweepMean>& means) {
     if (const auto kinds = axisIndex(plan, kindPath)) {
         const std::string& first = plan.axes[*kinds].values.front();
         if (!isOverWorkers(plan, speedupColumn))
-            addRatios(means, *kinds, first, speedupColumn, "whole_epoch_s");
+            addRatios(means, *kinds, first, speedupColumn,
+                supports(plan.base, Capability::Epochs) ? "whole_epoch_s" : "samples_per_s");
         addRatios(means, *kinds, first, sampleSpeedupColumn, "samples_per_s");
     }
     if (const auto workers = axisIndex(plan, "cluster.workers"))

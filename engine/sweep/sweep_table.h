@@ -64,6 +64,7 @@ struct SweepMean {
     std::map<std::string, std::vector<double>> samples;
     bool deterministicTiming = false; ///< every seed takes the same time
     std::int64_t globalBatch = 0;
+    bool exceedsMemory = false; ///< real GPUs could not run it
     int runs() const { return static_cast<int>(repeats.size()); }
     BySeed bySeed(const std::string& column) const;
 };

@@ -23,20 +23,20 @@ struct StageTimes {
 
 StageTimes stageTimes(
     const TransformerCosts& costs, const TransformerLinks& links, int stage, bool overlaps) {
-    // Allgathers or reduce-scatters of the stage's 16-bit values, by ZeRO stage.
-    constexpr std::array perMicrobatch{0, 0, 1, 3}, perStep{4, 3, 1, 0};
+    // Allgathers or reduce-scatters of the stage's weights, by ZeRO stage.
+    constexpr std::array perMicrobatch{0, 0, 1, 3};
     const auto zero = static_cast<std::size_t>(std::clamp(costs.zeroStage, 0, 3));
     const StageContent content = costs.contentOf(stage);
     const int layers = content.layers;
-    const double gather
-        = links.replicas.gatherSeconds(costs.grid.replicas, 2 * costs.parameters(content));
+    const double gather = links.replicas.gatherSeconds(
+        costs.grid.replicas, costs.bytes.weight * costs.parameters(content));
 
     StepParts parts{.compute = costs.computeSeconds(content),
         .recomputation = layers * costs.layer.recompute,
         .tensor = layers * (4 + costs.recomputedAllreduces) * 2
             * links.tensor.gatherSeconds(costs.grid.tensorRanks, costs.messageBytes)};
     // Prefetching hides all but one layer's collective, if the passes last long enough.
-    const double sharding = perMicrobatch[zero] * gather, once = perStep[zero] * gather;
+    const double sharding = perMicrobatch[zero] * gather, once = costs.exchangesPerStep() * gather;
     parts.data = std::max(0.0, sharding - parts.total()) + sharding / std::max(1, layers) / 3;
     const double hidden = overlaps ? layers * (costs.layer.backward() + costs.layer.recompute) : 0;
     return {

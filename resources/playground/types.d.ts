@@ -11,7 +11,7 @@ interface EditedScenario { link: string; choices: string; file: string; name: st
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
   page: RunData; hue: number; complete: boolean; summary: string; extent: string;
-  curve: [number, number, boolean][]; point: [number, number]; epochs: string[]; nodes: string[];
+  curve: [number, number, boolean][]; point: [number, number] | null; epochs: string[]; nodes: string[];
 }
 interface Slot { scenario: EditedScenario; run: RunAnswer; effort: 'quick' | 'full' | 'train' }
 interface LessonRuns { runs: RunData[]; hues: number[]; palette: number[]; places: number[]; links: string[] }

@@ -94,7 +94,8 @@ class TorchTest(LibraryTest):
 
     def test_missing_pytorch_is_named(self):
         python = Path("python").absolute()  # answers the search for PyTorch with no
-        python.write_text(f'#!/bin/sh\n[ $# -gt 2 ] && exec {python_with_numpy()} "$@"\n')
+        python.write_text(f'#!/bin/sh\ncase "$2" in *"sys.exit(not find_spec"*) exit 1 ;; esac\n'
+                          f'exec {python_with_numpy()} "$@"\n')
         python.chmod(0o755)
         points, feedback = self.grade({"ada": TORCH_RING}, RINGSIDE_PYTHON=str(python))["ada"]
         self.assertIsNone(points)

@@ -7,7 +7,7 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
@@ -74,6 +74,94 @@ private slots:
         QCOMPARE(scenarioFromJson(scenarioToText(scenario)), scenario);
     }
 
+    // arXiv 1910.02054, Figure 1: 7.5 billion parameters on 64 GPUs, in GB.
+    void modelStateIsThatOfTheZeroPaper() {
+        Scenario scenario = scenarioFromJson(R"({"cluster": {"workers": 64, "gpu": "a100-80"},
+            "model": {"transformer": {"layers": 36, "hidden": 4096, "heads": 32, "vocab": 61568, "tied": true,
+            "precision": "mixed-16"}}, "training": {"batch": 1}})");
+        const std::array published{120.0, 31.4, 16.6, 1.9};
+        for (int stage = 0; stage < 4; ++stage) {
+            scenario.architecture.kind
+                = stage > 0 ? ArchitectureKind::Sharded : ArchitectureKind::Ring;
+            scenario.architecture.zeroStage = stage;
+            const double bytes = peakMemory(TransformerCosts(scenario)).low.modelState();
+            QCOMPARE(std::round(bytes / 1e8) / 10, published.at(std::size_t(stage)));
+        }
+    }
+
+    void precisionSetsStateAndActivations() {
+        const auto memory = [](const std::string& precision) {
+            return peakMemory(TransformerCosts(withSettings(llama(), {"precision=" + precision})))
+                .low;
+        };
+        const MemoryFootprint mixed = memory("mixed");
+        QCOMPARE(memory("bf16").modelState(), mixed.modelState() * 8 / 18);
+        QCOMPARE(memory("fp32").modelState(), mixed.modelState() * 16 / 18);
+        QCOMPARE(memory("bf16").activations, mixed.activations);
+        QVERIFY(memory("fp32").activations > 1.8 * mixed.activations);
+    }
+
+    void someLayersLieBetweenNoneAndAll() {
+        const TransformerCosts none(llama()), all(withSettings(llama(), {"recompute=full"})),
+            half(withSettings(llama(), {"recompute=full", "recompute_fraction=0.5"}));
+        QCOMPARE(half.keptBytes, (none.keptBytes + all.keptBytes) / 2);
+        QCOMPARE(half.layer.recompute, all.layer.forward / 2);
+    }
+
+    void aHandWrittenGpuGetsRealLinks() {
+        for (const int workers : {4, 12, 64}) {
+            const Scenario scenario
+                = scenarioFromJson(R"({"model": {"transformer": {}}, "cluster": {"gpu":
+                {"flops": 125e12, "memory_bytes": "32GiB"}, "workers": )"
+                    + std::to_string(workers) + "}}");
+            QVERIFY(linkPresetOf(clusterNetworks(), networkSpeed(scenario.cluster)));
+            QVERIFY(scenario.cluster.bandwidthBitsPerS > 1e11);
+        }
+    }
+
+    // The counts are those of models that Transformers 5.9 built from the same values.
+    void modelTypesHaveTheLibraryDefaults_data() {
+        QTest::addColumn<QString>("values");
+        QTest::addColumn<qint64>("parameters");
+        QTest::newRow("gemma2")
+            << R"("hidden_size": 2304, "intermediate_size": 9216, "num_attention_heads": 8, "num_hidden_layers": 26, "vocab_size": 256000)"
+            << 2614341888LL;
+        QTest::newRow("mistral")
+            << R"("hidden_size": 4096, "intermediate_size": 14336, "num_attention_heads": 32, "num_hidden_layers": 32, "vocab_size": 32000)"
+            << 7241732096LL;
+        QTest::newRow("phi")
+            << R"("hidden_size": 2048, "intermediate_size": 8192, "num_attention_heads": 32, "num_hidden_layers": 24, "vocab_size": 51200)"
+            << 1418270720LL;
+        QTest::newRow("phi3")
+            << R"("hidden_size": 3072, "intermediate_size": 8192, "num_attention_heads": 32, "num_hidden_layers": 32, "vocab_size": 32064)"
+            << 3821079552LL;
+        QTest::newRow("opt")
+            << R"("ffn_dim": 3072, "hidden_size": 768, "num_attention_heads": 12, "num_hidden_layers": 12, "vocab_size": 50272)"
+            << 125239296LL;
+        QTest::newRow("gptj")
+            << R"("n_embd": 4096, "n_head": 16, "n_layer": 28, "vocab_size": 50400)"
+            << 6050882784LL;
+        QTest::newRow("bloom")
+            << R"("hidden_size": 64, "n_head": 8, "n_layer": 2, "vocab_size": 250880)"
+            << 16156544LL;
+        QTest::newRow("falcon")
+            << R"("hidden_size": 4544, "num_attention_heads": 71, "num_hidden_layers": 32, "vocab_size": 65024)"
+            << 6921720704LL;
+        QTest::newRow("mpt")
+            << R"("d_model": 2048, "n_heads": 16, "n_layers": 24, "vocab_size": 50368)"
+            << 1311213568LL;
+    }
+
+    void modelTypesHaveTheLibraryDefaults() {
+        QFETCH(QString, values);
+        QFETCH(qint64, parameters);
+        const QString config
+            = QString(R"({"model_type": "%1", %2})").arg(QTest::currentDataTag(), values);
+        const std::int64_t counted = modelParameters(scenarioFromJson(config.toStdString()));
+        QVERIFY2(
+            std::abs(counted - parameters) < parameters / 5000, std::to_string(counted).c_str());
+    }
+
     void workloadsNameTheirTransformer() {
         QCOMPARE(modelParameters(
                      transformerScenario(transformerNamed(workloadNamed("mpt-7b").transformer))),
@@ -94,6 +182,10 @@ private slots:
         QTest::newRow("experts") << R"({"model_type": "mixtral", "num_local_experts": 8})"
                                  << ""
                                  << "\"mixtral\" is a mixture of experts";
+        QTest::newRow("nested experts")
+            << R"({"model_type": "llama4", "text_config": {"num_local_experts": 16}})"
+            << ""
+            << "is a mixture of experts";
         QTest::newRow("missing") << R"({"model_type": "llama"})"
                                  << ""
                                  << "num_hidden_layers: is missing";
@@ -132,7 +224,7 @@ private slots:
     void gpuPresetBringsItsLinks() {
         const Scenario scenario = scenarioFromJson(
             R"({"cluster": {"workers": 16, "gpu": {"preset": "a100-80", "slowdown": 2}}, "model": {"transformer": {}}})");
-        QVERIFY(isTimingStudy(scenario));
+        QVERIFY(!supports(scenario, Capability::Training));
         QCOMPARE(gpuName(scenario.cluster), "A100 80 GB");
         QCOMPARE(scenario.cluster.gpu.value_or(GpuSettings()).slowdown, 2);
         QCOMPARE(rackCount(scenario.cluster), 2);
@@ -215,4 +307,5 @@ private slots:
 };
 
 QTEST_APPLESS_MAIN(Transformer)
+#include "engine/scenario/workload.h"
 #include "tst_transformer.moc"

@@ -150,7 +150,7 @@ private slots:
             frames.insert(
                 frames.end(), {computeFrame(step + 1), computeFrame(step + 1), stepFrame()});
         const ScriptResult result = record({frames, frames});
-        QVERIFY(result.isTruncated);
+        QVERIFY(result.trace.isTruncated);
         QCOMPARE(result.trace.steps(), 20'000);
         QVERIFY(scenarioToText(scenarioOf(result.trace)).size() < 16 << 20);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Time from a slider move to the repainted formula values, on each What if page at 26.6 GB and
 // 1,024 workers. Exits with 1 if a 95th percentile exceeds 100 ms.
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/explore/explore_window.h"
 #include "views/session/measurements.h"

@@ -54,5 +54,6 @@ if(NOT RINGSIDE_SANITIZE) # sanitizers do not start under these tests' memory li
   ringside_python_test(own_data TIMEOUT 600)
   if(TARGET ringside-draw)
     ringside_python_test(command_matrix TIMEOUT 900)
+    ringside_python_test(workloads TIMEOUT 900)
   endif()
 endif()

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/advice_panel.h"
 
+#include "engine/scenario/workload.h"
 #include "views/advice/epoch_parts.h"
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/choice_button.h"
 #include "views/widgets/enlarge_area.h"
@@ -29,6 +31,7 @@ AdvicePanel::AdvicePanel(const Measurements& measurements, const RunQueue& trial
     : QFrame(parent)
     , m_measurements(measurements)
     , m_trials(trials)
+    , m_epochName(plainLabel({}, "secondary", this))
     , m_epoch(plainLabel({}, "epoch", this))
     , m_parts(new EpochParts(this))
     , m_epochChoice(new ChoiceButton(tr("epoch time"), tr("Rank by epoch time")))
@@ -68,7 +71,7 @@ QWidget* AdvicePanel::makeHead() {
     auto* head = new QWidget;
     auto* numbers = new QVBoxLayout;
     numbers->setSpacing(0);
-    numbers->addWidget(plainLabel(tr("Current epoch time"), "secondary", head));
+    numbers->addWidget(m_epochName);
     numbers->addWidget(m_epoch);
     auto* parts = new QVBoxLayout;
     parts->setSpacing(2);
@@ -154,7 +157,7 @@ void AdvicePanel::choose(Ranking ranking) {
 }
 
 QString AdvicePanel::howText() const {
-    if (isTimingStudy(m_advice.setup.scenario))
+    if (!supports(m_advice.setup.scenario, Capability::Training))
         return tr("Each row changes one setting. This is a timing study: effects on accuracy are "
                   "unknown.");
     const QString how = tr(
@@ -178,12 +181,15 @@ void AdvicePanel::setTheme(const Theme& theme) {
 
 void AdvicePanel::setAdvice(
     const Advice& advice, const std::optional<Forecast>& forecast, bool growing) {
-    m_advice = advice;
+    const Scenario& scenario = advice.setup.scenario;
+    m_advice = asReported(advice);
     m_growing = growing && !advice.goal;
-    m_forecast = forecast;
+    m_forecast = forecast ? std::optional(asReported(*forecast)) : std::nullopt;
+    m_epochName->setText(tr("Current time %1").arg(perReportedPartText(scenario)));
+    m_epochChoice->setVisible(supports(scenario, Capability::Epochs));
     if (advice.goal)
         rankBy(m_advice, m_wanted);
-    m_goalChoice->setVisible(!isTimingStudy(advice.setup.scenario));
+    m_goalChoice->setVisible(supports(advice.setup.scenario, Capability::Training));
     m_goalChoice->setEnabled(advice.goal.has_value());
     m_goalChoice->setText(advice.goal
             ? tr("time to %1 accuracy").arg(shareText(advice.goal->accuracy))

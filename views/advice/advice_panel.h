@@ -62,7 +62,7 @@ private:
     bool m_all = false; ///< also the architectures that are behind others
     Ranking m_wanted = Ranking::GoalTime;
     bool m_growing = false;
-    QLabel* m_epoch;
+    QLabel *m_epochName, *m_epoch;
     EpochParts* m_parts;
     ChoiceButton* m_epochChoice;
     ChoiceButton* m_goalChoice;

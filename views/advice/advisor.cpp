@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/advisor.h"
+#include "engine/scenario/workload.h"
 
 #include <QThread>
 
@@ -36,7 +37,7 @@ void Advisor::answer(const Setup& setup, const LatestJob::Control& job) {
     rest(job.keepGoing);
     if (!job.keepGoing() || !isAffordableToSimulate(setup.scenario)
         || (setup.scenario.cluster.workers > mostSimulatedWorkers
-            && !isTimingStudy(setup.scenario)))
+            && supports(setup.scenario, Capability::Training)))
         return;
     Advice advice = simulatedAdvice(setup, job.keepGoing);
     job.post([this, advice, slow = ringside::slowNodes(setup, job.keepGoing)] {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/advice/remedy_row.h"
 
+#include "engine/scenario/workload.h"
 #include "views/advice/remedy_words.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/runs/run_queue.h"
@@ -178,8 +180,9 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     if (row.predicted)
         words << tr("predicted: too large to simulate");
     if (advice.losesOverlap(row) && advice.epochSecondsWithoutOverlap)
-        words << tr("no overlap; your scenario would take %1 per epoch without it")
-                     .arg(durationText(*advice.epochSecondsWithoutOverlap));
+        words << tr("no overlap; your scenario would take %1 without it")
+                     .arg(reportedTimeText(
+                         advice.setup.scenario, *advice.epochSecondsWithoutOverlap));
     words.removeAll(QString());
     const bool underWay = trial && trial->error.isEmpty();
     const QString under = trial ? trialText(*trial) : words.join(QStringLiteral(", "));
@@ -203,7 +206,7 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
         m_record.isEmpty() ? tr(
             "Applies this change in a short training run with real processes. Takes a few seconds.")
                            : tr("Shows the run in the Run tab"));
-    if (isTimingStudy(m_scenario)) {
+    if (!supports(m_scenario, Capability::Training)) {
         m_button->setToolTip(tr("Simulate and animate: %1").arg(name));
         m_button->setAccessibleName(m_button->toolTip());
     }

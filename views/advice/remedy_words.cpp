@@ -8,7 +8,10 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/scenario/layout_table.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 
@@ -46,16 +49,17 @@ QString compared(
     const bool none = !differs(advice.epochSeconds, std::min(a, b));
     const bool oneSeed = advice.simulated && hasRandomTiming(advice.setup.scenario);
     if (!oneSeed && !none && std::abs(a - b) > close * std::min(a, b))
-        return AdviceText::tr("%1 would help more: %2 per epoch instead of %3. %4: %5.")
-            .arg(remedyName(a < b ? first : second, advice.setup), durationText(std::min(a, b)),
+        return AdviceText::tr("%1 would help more: %2 instead of %3. %4: %5.")
+            .arg(remedyName(a < b ? first : second, advice.setup),
+                reportedTimeText(advice.setup.scenario, std::min(a, b)),
                 durationText(advice.epochSeconds), remedyName(a < b ? second : first, advice.setup),
                 durationText(std::max(a, b)));
     return (oneSeed       ? oneSeedText()
                    : none ? AdviceText::tr("Neither.")
                           : alike)
         + u' '
-        + AdviceText::tr("%1: %2 per epoch. %3: %4. With neither change: %5.")
-              .arg(remedyName(first, advice.setup), durationText(a),
+        + AdviceText::tr("%1: %2. %3: %4. With neither change: %5.")
+              .arg(remedyName(first, advice.setup), reportedTimeText(advice.setup.scenario, a),
                   remedyName(second, advice.setup), durationText(b),
                   durationText(advice.epochSeconds));
 }
@@ -113,9 +117,9 @@ QString remedyName(const Advised& row, const Setup& now) {
 
 QString remedyDetail(const Advised& row) {
     const Scenario& scenario = row.setup.scenario;
-    if ((scenario.model.transformer || row.remedy == Remedy::Architecture)
+    if ((supports(scenario, Capability::GpuCosts) || row.remedy == Remedy::Architecture)
         && memoryExcess(scenario))
-        return AdviceText::tr("does not fit into GPU memory");
+        return doesNotFitText();
     const bool linksDiffer = rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty();
     switch (row.remedy) {
     case Remedy::Servers:
@@ -142,7 +146,7 @@ QString remedyDetail(const Advised& row) {
         return row.learnsAlike ? AdviceText::tr("same weight updates")
                                : AdviceText::tr("different weight updates");
     case Remedy::Batch:
-        return AdviceText::tr("half the steps per epoch");
+        return AdviceText::tr("half the steps");
     case Remedy::Workers:
         if (splitsModel(scenario.architecture.kind))
             return AdviceText::tr("%1 replicas, half the steps").arg(replicaCount(scenario));
@@ -198,14 +202,14 @@ QString bestSentence(const Advice& advice) {
         return byGoal ? AdviceText::tr("No change that keeps the weight updates reaches %1 "
                                        "accuracy sooner.")
                             .arg(accuracy)
-                      : AdviceText::tr("None of these changes makes an epoch shorter.");
+                      : AdviceText::tr("None of these changes saves time.");
     const QString name = remedyName(*conclusion.best, advice.setup);
     const double today = advice.seconds(), then = advice.secondsOf(*conclusion.best);
     const QString sentence = byGoal
         ? AdviceText::tr("%1: the same weight updates, and %2 less time to %3 accuracy.")
               .arg(name, shareText(1 - then / today), accuracy)
-        : AdviceText::tr("%1: %2 per epoch instead of %3.")
-              .arg(name, durationText(then), durationText(today));
+        : AdviceText::tr("%1: %2 instead of %3.")
+              .arg(name, reportedTimeText(advice.setup.scenario, then), durationText(today));
     return conclusion.rival ? sentence + u' '
             + AdviceText::tr("“%1” is not significantly slower.")
                   .arg(remedyName(*conclusion.rival, advice.setup))
@@ -252,9 +256,8 @@ QString slowNodesName(const SlowNodes& slow, const Scenario& scenario) {
 Verdict slowNodesVerdict(const SlowNodes& slow, const Scenario& scenario) {
     const QString name = slowNodesName(slow, scenario);
     const double hidden = slow.costAlone() - slow.cost();
-    const QString alone
-        = AdviceText::tr("In an otherwise ideal cluster, %1 would add %2 per epoch.")
-              .arg(name, durationText(slow.costAlone()));
+    const QString alone = AdviceText::tr("In an otherwise ideal cluster, %1 would add %2.")
+                              .arg(name, reportedTimeText(scenario, slow.costAlone()));
     if (hasRandomTiming(scenario))
         return {{}, alone + u' ' + oneSeedText()};
     if (slow.cost() <= 0)

@@ -2,6 +2,7 @@
 #include "views/advice/slow_nodes_panel.h"
 
 #include "engine/advice/normal_nodes.h"
+#include "engine/scenario/workload.h"
 #include "views/advice/remedy_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
@@ -51,12 +52,15 @@ SlowNodesPanel::SlowNodesPanel(QWidget* parent)
     setSlowNodes({}, {});
 }
 
-void SlowNodesPanel::setSlowNodes(const std::optional<SlowNodes>& slow, const Scenario& scenario) {
+void SlowNodesPanel::setSlowNodes(std::optional<SlowNodes> slow, const Scenario& scenario) {
+    if (slow)
+        for (double* seconds : {&slow->with, &slow->without, &slow->withAlone, &slow->withoutAlone})
+            *seconds *= reportedPartOfEpoch(scenario);
     m_slow = slow;
     m_bars->setSlowNodes(slow);
     const bool pending = !slow && !stragglersOfRun(scenario).empty();
     m_bars->setVisible(slow || pending); // keeps its space while a slider moves
-    m_button->setVisible(!pending && !(slow && isTimingStudy(scenario)));
+    m_button->setVisible(!pending && !(slow && !supports(scenario, Capability::Training)));
     m_title->setText(slow ? tr("Time lost to %1").arg(slowNodesName(*slow, scenario))
                           : tr("What would a straggler cost?"));
     const Verdict verdict = slow

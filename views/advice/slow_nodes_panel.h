@@ -20,7 +20,7 @@ class SlowNodesPanel : public QFrame {
 public:
     explicit SlowNodesPanel(QWidget* parent = nullptr);
 
-    void setSlowNodes(const std::optional<SlowNodes>& slow, const Scenario& scenario);
+    void setSlowNodes(std::optional<SlowNodes> slow, const Scenario& scenario);
     void setTheme(const Theme& theme);
 
 signals:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/cluster/topology.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/shard_map.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
@@ -132,7 +132,7 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
         const double done = stepsSentBy(rank, store, *totals);
         const double formula
             = closedFormBytes(scenario, store.run() ? store.run()->samples : 0, rank, done) / unit;
-        bars.marks << (formula > 0 && !scriptOf(scenario) ? formula : NAN);
+        bars.marks << (formula > 0 && supports(scenario, Capability::Prediction) ? formula : NAN);
         bars.endTexts << QStringLiteral("%1 %2")
                              .arg(
                                  QLocale().toString(double(account.bytesSent.value) / unit, 'g', 4))
@@ -140,7 +140,7 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
     }
     bars.parts.push_back(sent);
     figure.legend.push_back({BytesFigureText::tr("sent"), Qt::NoPen, Marker::None, BarFill::Hue});
-    if (!scriptOf(scenario))
+    if (supports(scenario, Capability::Prediction))
         addFormulaLegend(figure, scenario);
     const double length = longestBar(bars);
     figure.x = niceAxis(0, length > 0 ? length : 1, 5);

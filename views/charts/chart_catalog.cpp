@@ -2,9 +2,10 @@
 #include "views/charts/chart_catalog.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"
@@ -14,6 +15,8 @@
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/layout_table.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
@@ -30,50 +33,60 @@ namespace {
 
 constexpr std::array<ChartInfo, 17> rows{{
     {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How the epoch time changes with the number of workers")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "How the time changes with the number of workers"),
+        Capability::Prediction},
     {ChartKind::Accuracy, "accuracy", QT_TRANSLATE_NOOP("ChartCatalog", "Accuracy"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly"),
+        Capability::Training},
     {ChartKind::Loss, "loss", QT_TRANSLATE_NOOP("ChartCatalog", "Loss"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss"), Capability::Training},
     {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Time per worker"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "How long each node computes, sends and waits, and why it waits")},
     {ChartKind::EpochHistory, "epoch-history", QT_TRANSLATE_NOOP("ChartCatalog", "Time per epoch"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Actual and predicted time of each epoch")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "Actual and predicted time of each epoch"),
+        Capability::Epochs},
     {ChartKind::Bytes, "bytes", QT_TRANSLATE_NOOP("ChartCatalog", "Bytes per node"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "Bytes that each node sent, compared with the theoretical amount")},
     {ChartKind::Throughput, "throughput", QT_TRANSLATE_NOOP("ChartCatalog", "Throughput"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Samples or steps per second")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "Samples or steps per second"), Capability::Samples},
     {ChartKind::Blame, "blame", QT_TRANSLATE_NOOP("ChartCatalog", "Who waits for whom"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How long each node waited for each other node")},
     {ChartKind::Arrivals, "arrivals", QT_TRANSLATE_NOOP("ChartCatalog", "Order of arrival"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "How often each worker finished its gradient first, second, ... last")},
     {ChartKind::Streaks, "streaks", QT_TRANSLATE_NOOP("ChartCatalog", "Late streaks"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How many rounds in a row a worker's gradient was late")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "How many rounds in a row a worker's gradient was late"),
+        Capability::BuiltInMessages},
     {ChartKind::LongestStreak, "longest-streak",
         QT_TRANSLATE_NOOP("ChartCatalog", "Longest late streak"),
         QT_TRANSLATE_NOOP(
-            "ChartCatalog", "Most consecutive rounds that a worker has missed so far")},
+            "ChartCatalog", "Most consecutive rounds that a worker has missed so far"),
+        Capability::BuiltInMessages},
     {ChartKind::Quorums, "quorums", QT_TRANSLATE_NOOP("ChartCatalog", "Quorum sizes"),
         QT_TRANSLATE_NOOP(
-            "ChartCatalog", "How many workers had a gradient ready when each round started")},
+            "ChartCatalog", "How many workers had a gradient ready when each round started"),
+        Capability::BuiltInMessages},
     {ChartKind::Drift, "drift", QT_TRANSLATE_NOOP("ChartCatalog", "Drift"),
         QT_TRANSLATE_NOOP("ChartCatalog",
             "How far late gradients shift each worker's weights, compared with the theoretical "
-            "bounds")},
+            "bounds"),
+        Capability::BuiltInMessages},
     {ChartKind::StepTimes, "step-times", QT_TRANSLATE_NOOP("ChartCatalog", "Step times"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times")},
     {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
         QT_TRANSLATE_NOOP("ChartCatalog",
-            "Each node's memory for weights, gradients, optimizer state and activations")},
+            "Each node's memory for weights, gradients, optimizer state and activations"),
+        Capability::Memory},
     {ChartKind::Schedule, "schedule", QT_TRANSLATE_NOOP("ChartCatalog", "Pipeline schedule"),
         QT_TRANSLATE_NOOP(
-            "ChartCatalog", "The passes of each micro-batch in one step, and the bubble")},
+            "ChartCatalog", "The passes of each micro-batch in one step, and the bubble"),
+        Capability::Prediction},
     {ChartKind::MemoryOverTime, "memory-over-time",
         QT_TRANSLATE_NOOP("ChartCatalog", "Memory over time"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How each worker's memory changes during one step")},
+        QT_TRANSLATE_NOOP("ChartCatalog", "How each worker's memory changes during one step"),
+        Capability::Memory},
 }};
 
 struct ChartCatalogText {
@@ -91,16 +104,9 @@ bool runBelongsToSetup(const ChartData& data) {
 }
 
 Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice) {
-    constexpr std::array ofScripts{ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame,
-        ChartKind::Arrivals, ChartKind::StepTimes};
-    if (scriptOf(data.scenario) && std::ranges::count(ofScripts, kind) == 0)
-        return {.title = chartTitle(kind),
-            .emptyText
-            = ChartCatalogText::tr("This chart needs a built-in model, not a PyTorch script.")};
-    if ((kind == ChartKind::Accuracy || kind == ChartKind::Loss) && isTimingStudy(data.scenario))
-        return {.title = chartTitle(kind),
-            .emptyText = ChartCatalogText::tr(
-                "A timing study trains nothing, so it has no accuracy or loss.")};
+    if (const std::optional<Capability> needs = chartInfo(kind).needs;
+        needs && !supports(data.scenario, *needs))
+        return {.title = chartTitle(kind), .emptyText = lackText(data.scenario, *needs)};
     std::vector<const RunStore*> runs{&data.store};
     runs.insert(runs.end(), data.otherRuns.begin(), data.otherRuns.end());
     const ShownPhase phase{data.store, data.totals, data.store.phaseOf(data.step)};
@@ -143,6 +149,8 @@ Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice)
     case ChartKind::Memory:
         return runs.size() > 1 ? memoryPurposeFigure(runs) : memoryPurposeFigure(data.store);
     }
+    if (!supports(data.scenario, Capability::Epochs))
+        return stepTimeByWorkersFigure(data.scenario, data.measurements);
     const bool showsPhase
         = runBelongsToSetup(data) && (data.otherRuns.empty() || data.store.phases().size() == 1);
     return epochTimeFigure(scenarioOfCurves(data), data.measurements,
@@ -172,8 +180,8 @@ QStringList optimizerStamps(const Scenario& scenario, bool isOneRun) {
         stamps << ChartCatalogText::tr("ZeRO stage %1").arg(scenario.architecture.zeroStage);
     if (training.recompute != Recompute::None && isOneRun)
         stamps << ChartCatalogText::tr("activation recomputation");
-    if (scenario.model.transformer)
-        stamps << sequenceText(scenario) << gpusText(scenario.cluster);
+    if (supports(scenario, Capability::GpuCosts))
+        stamps << sequenceText(scenario) << gpusText(scenario.cluster) << precisionText(scenario);
     return stamps;
 }
 
@@ -186,7 +194,8 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
         const ParallelGrid grid = gridOf(scenario);
         if (splitsModel(scenario.architecture.kind))
             stamps << splitText(grid);
-        if (grid.stages > 1 && data.otherRuns.empty() && !scenario.python)
+        if (grid.stages > 1 && data.otherRuns.empty()
+            && supports(scenario, Capability::BuiltInMessages))
             stamps << scheduleName(grid.schedule);
     }
     stamps << networkText(scenario);
@@ -197,7 +206,7 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
             : stragglerText(scenario));
     if (changed)
         stamps << changedText(data.store.changes(), scenario.cluster.workers);
-    if (scriptOf(scenario))
+    if (workloadOf(scenario) == Workload::Script)
         return stamps << deviceFact(scenario) << trustStamps(data.store);
     if (scenario.cluster.compute.kind == ComputeKind::Fixed)
         stamps << ChartCatalogText::tr("compute time %1 per batch")
@@ -208,9 +217,11 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
                       : ChartCatalogText::tr("batch %1 per worker"))
                   .arg(scenario.training.batch)
            << optimizerStamps(scenario, data.otherRuns.empty()) << dataText(scenario);
+    if (memoryExcess(scenario))
+        stamps << doesNotFitText();
     if (shown)
         stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);
-    else if (!ofRun) {
+    else if (!ofRun && supports(scenario, Capability::Epochs)) {
         stamps << wholeEpochText()
                << ChartCatalogText::tr("prediction and %1 runs")
                       .arg(runKindText(kindOfProcesses(scenario)));
@@ -229,7 +240,7 @@ QMap<QString, QString> sourceOf(const ChartData& data, const char* id, bool ofRu
     const Scenario& scenario = run ? data.store.scenario() : scenarioOfCurves(data);
     QMap<QString, QString> source;
     source[QStringLiteral("chart")] = QLatin1String(id);
-    if (!scriptOf(scenario)) // its trace may take megabytes
+    if (workloadOf(scenario) != Workload::Script) // its trace may take megabytes
         source[QStringLiteral("scenario")] = QString::fromStdString(scenarioToText(scenario));
     source[QStringLiteral("seed")] = QString::number(scenario.seed);
     source[QStringLiteral("version")] = QCoreApplication::applicationVersion();

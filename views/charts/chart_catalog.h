@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
@@ -38,6 +39,7 @@ struct ChartInfo {
     const char* id; ///< word in commands, settings and recipes: "epoch-time"
     const char* title; ///< for lists; translate with chartTitle()
     const char* summary; ///< one sentence: what it answers
+    std::optional<Capability> needs;
 };
 
 /// THE list of charts, in the order of the column and of menus.

@@ -3,7 +3,7 @@
 #include "views/charts/chart_column.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/figure/chart_panel.h"
 #include "views/session/session.h"
 #include "views/widgets/enlarge_area.h"
@@ -36,15 +36,15 @@ struct AutomaticChart {
     bool (*isNeeded)(const Scenario&);
 };
 
-bool hasTransformer(const Scenario& scenario) {
-    return scenario.model.transformer.has_value();
-}
-
-bool replaysScript(const Scenario& scenario) {
-    return scriptOf(scenario) != nullptr;
+template <Workload workload>
+bool isWorkload(const Scenario& scenario) {
+    return workloadOf(scenario) == workload;
 }
 
 bool appliesTo(ChartKind chart, const Scenario& scenario) {
+    if (const std::optional<Capability> needs = chartInfo(chart).needs;
+        needs && !supports(scenario, *needs))
+        return false;
     const ArchitectureKind kind = executedKind(scenario);
     switch (chart) {
     case ChartKind::Streaks:
@@ -57,9 +57,6 @@ bool appliesTo(ChartKind chart, const Scenario& scenario) {
         return splitsModel(kind) || (chart == ChartKind::MemoryOverTime && shardsState(kind));
     case ChartKind::Arrivals:
         return !splitsModel(kind);
-    case ChartKind::Accuracy:
-    case ChartKind::Loss:
-        return !isTimingStudy(scenario);
     default:
         return true;
     }
@@ -68,15 +65,16 @@ bool appliesTo(ChartKind chart, const Scenario& scenario) {
 constexpr std::array<AutomaticChart, 7> automaticCharts{{
     {ChartKind::Schedule, ChartKind::Waiting,
         [](const Scenario& scenario) {
-            return splitsModel(scenario.architecture.kind) && !hasTransformer(scenario);
+            return splitsModel(scenario.architecture.kind)
+                && !supports(scenario, Capability::GpuCosts);
         }},
     {ChartKind::Memory, ChartKind::Waiting,
         [](const Scenario& scenario) { return shardsState(executedKind(scenario)); }},
-    {ChartKind::Memory, ChartKind::Accuracy, hasTransformer},
-    {ChartKind::Schedule, ChartKind::EpochTime, hasTransformer},
+    {ChartKind::Memory, ChartKind::Accuracy, isWorkload<Workload::Transformer>},
+    {ChartKind::Schedule, ChartKind::EpochTime, isWorkload<Workload::Transformer>},
     {ChartKind::Loss, ChartKind::Accuracy, isRegression},
-    {ChartKind::StepTimes, ChartKind::EpochTime, replaysScript},
-    {ChartKind::Bytes, ChartKind::Accuracy, replaysScript},
+    {ChartKind::StepTimes, ChartKind::EpochTime, isWorkload<Workload::Script>},
+    {ChartKind::Bytes, ChartKind::Accuracy, isWorkload<Workload::Script>},
 }};
 
 } // namespace
@@ -148,7 +146,8 @@ void ChartColumn::showEpochHistory() {
     const ChartPanel* accuracy = panel(ChartKind::Accuracy);
     const EnlargeArea* area = EnlargeArea::around(this);
     if (panel(ChartKind::EpochHistory) || !accuracy || m_single == ChartKind::Accuracy
-        || (area && area->currentIndex() > 0) || replaysScript(m_session.scenario()))
+        || (area && area->currentIndex() > 0)
+        || !appliesTo(ChartKind::EpochHistory, m_session.scenario()))
         return;
     m_replaced[ChartKind::Accuracy] = accuracy->isTableShown();
     setOpen(ChartKind::Accuracy, false);

@@ -2,6 +2,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/model_curve.h"
 #include "views/charts/run_figures.h"
@@ -97,8 +98,8 @@ void addModelCurves(Figure& figure, const Modelled& model,
         for (const ModelPoint& point : points)
             fewerSamples |= isEager(kind)
                 && point.forecast.samplesPerSecond * point.forecast.epochSeconds < 0.98 * samples;
-        if (FigureSeries paper = printedSeries(kind, points);
-            chosen && equation && !isTimingStudy(model.scenario) && !paper.points.isEmpty()) {
+        if (FigureSeries paper = printedSeries(kind, points); chosen && equation
+            && supports(model.scenario, Capability::Training) && !paper.points.isEmpty()) {
             figure.series.insert(figure.series.begin(), std::move(paper));
             figure.legend.push_back(
                 {EpochTimeFigureText::tr("dotted grey line: equation of arXiv 1909.02061")});
@@ -155,7 +156,7 @@ void addLivePoint(Figure& figure, const ShownPhase& phase) {
     const RunStore& run = phase.store;
     const std::optional<double> seconds = runningEpochSeconds(phase);
     if (!seconds
-        || (run.end() && !run.scenario().python
+        || (run.end() && supports(run.scenario(), Capability::BuiltInMessages)
             && !epochsOfPhase(run.epochs(), run.phases(), phase.index).empty()))
         return;
     const ArchitectureKind kind = run.scenario().architecture.kind;
@@ -169,10 +170,11 @@ void addLivePoint(Figure& figure, const ShownPhase& phase) {
             .points = {QPointF(run.scenario().cluster.workers, *seconds)},
             .pointLabels = {durationText(*seconds)},
             .filling = MarkerFilling::Half});
-    figure.legend.push_back(
-        {.word = run.scenario().python ? architectureShortName(run.scenario()) : word,
-            .marker = markerOf(kind),
-            .filling = MarkerFilling::Half});
+    figure.legend.push_back({.word = supports(run.scenario(), Capability::BuiltInMessages)
+            ? word
+            : architectureShortName(run.scenario()),
+        .marker = markerOf(kind),
+        .filling = MarkerFilling::Half});
 }
 
 FigureSeries measuredSeries(
@@ -328,7 +330,7 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
             ? EpochTimeFigureText::tr("The curves appear after the first run, which measures how "
                                       "long a batch takes on this computer.")
             : EpochTimeFigureText::tr("The curves appear when this computer has been calibrated.");
-    else if (figure.series.size() == curves && !isTimingStudy(scenario))
+    else if (figure.series.size() == curves && supports(scenario, Capability::Training))
         figure.emptyText = EpochTimeFigureText::tr("Each run adds a point.");
     fitAxes(figure, workers);
     return figure;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "engine/record/epoch_index.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_markers.h"
 #include "views/portable/moment/run_store.h"
@@ -71,7 +72,8 @@ FigureSeries roundLossSeries(const RunStore& store, LearningClock clock) {
 void addOthers(Figure& figure, const RunStore& store, const Measurements& measurements,
     LearningQuantity quantity, LearningClock clock, const std::vector<ArchitectureKind>& only) {
     for (const Architecture& kind : catalog()) {
-        if ((kind.kind == store.scenario().architecture.kind && !store.scenario().python)
+        if ((kind.kind == store.scenario().architecture.kind
+                && supports(store.scenario(), Capability::BuiltInMessages))
             || (!only.empty() && std::ranges::count(only, kind.kind) == 0))
             continue;
         const Measurement* other = measurements.newest(store.scenario(), kind.kind);

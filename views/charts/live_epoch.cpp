@@ -6,6 +6,7 @@
 #include "engine/record/throughput.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/words/catalog_words.h"
@@ -31,7 +32,7 @@ class EpochComparison {
 public:
     EpochComparison(const RunStore& store, const RunRow& run, const Phase& phase,
         const Measurements& measurements)
-        : m_isPython(store.scenario().python.has_value())
+        : m_isPython(!supports(store.scenario(), Capability::BuiltInMessages))
         , m_kind(run.kind)
         , m_wholeFactor(wholeEpochFactor(store.scenario(), run.samples)) {
         if (phase.isDisrupted())

@@ -4,10 +4,12 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/memory_footprint.h"
 #include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scenario/layout_table.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 
@@ -60,8 +62,8 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
     bars.architecture = scenario.architecture.kind;
     bars.rows = names;
     for (const MemoryFootprint& footprint : footprints)
-        bars.endTexts << (scenario.model.transformer ? gibibyteText : bytesText)(footprint.total());
-    const MemoryUnit unit = scenario.model.transformer
+        bars.endTexts << memoryAmountText(scenario, footprint.total());
+    const MemoryUnit unit = supports(scenario, Capability::GpuCosts)
         ? MemoryUnit{gibibyte, "GiB"}
         : memoryUnitFor(std::ranges::max(footprints, {}, &MemoryFootprint::total).total());
     for (const MemoryPurpose& purpose : memoryPurposes) {
@@ -75,7 +77,7 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
         figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
         bars.parts.push_back(std::move(part));
     }
-    const double capacity = scenario.model.transformer
+    const double capacity = supports(scenario, Capability::GpuCosts)
         ? scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0) / unit.bytes
         : 0;
     if (capacity > 0) {
@@ -86,7 +88,8 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
     figure.x = niceAxis(0, std::max(longestBar(bars), capacity), 5);
     figure.x.title = QLatin1String(unit.symbol);
     figure.x.label = MemoryPurposeText::tr("Memory (%1)").arg(figure.x.title);
-    figure.subtitle = (scenario.model.transformer ? MemoryPurposeText::tr("%1, with fused kernels")
+    figure.subtitle = (supports(scenario, Capability::GpuCosts)
+            ? MemoryPurposeText::tr("%1, with fused kernels")
             : scenario.cluster.gradientBytes
             ? MemoryPurposeText::tr("%1, without activations and temporary buffers")
             : MemoryPurposeText::tr("%1, without temporary buffers"))
@@ -98,19 +101,21 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
 MemoryFootprint footprintInRun(const RunStore& store, Rank rank) {
     MemoryFootprint footprint = memoryFootprint(store.scenario(), rank);
     if (const auto account = std::ranges::find(store.accounts(), rank, &NodeAccount::node);
-        store.scenario().python && account != store.accounts().end())
+        !supports(store.scenario(), Capability::BuiltInMessages)
+        && account != store.accounts().end())
         footprint.activations = account->activationPeak.value;
     return footprint;
 }
 
 QString memoryRowName(const Scenario& scenario) {
     const ArchitectureSettings& settings = scenario.architecture;
-    if (scenario.model.transformer || scenario.training.recompute != Recompute::None)
+    if (supports(scenario, Capability::GpuCosts) || scenario.training.recompute != Recompute::None)
         return layoutLabel(scenario);
     if (shardsState(settings.kind))
         return QStringLiteral("ZeRO-%1").arg(settings.zeroStage);
-    return gridOf(scenario).stages > 1 && !scenario.python ? scheduleName(settings.schedule)
-                                                           : architectureShortName(scenario);
+    return gridOf(scenario).stages > 1 && supports(scenario, Capability::BuiltInMessages)
+        ? scheduleName(settings.schedule)
+        : architectureShortName(scenario);
 }
 
 } // namespace
@@ -127,7 +132,7 @@ Figure memoryPurposeFigure(const RunStore& store) {
     std::vector<MemoryFootprint> nodes;
     // All GPUs of a transformer's stage hold the same.
     const int stages = gridOf(scenario).stages,
-              stride = scenario.model.transformer ? workers / stages : 1;
+              stride = supports(scenario, Capability::GpuCosts) ? workers / stages : 1;
     for (Rank rank = 0; rank < workers + serverCount(scenario); rank += stride) {
         names << (stride == 1 ? shortName(rank, workers)
                 : stages == 1 ? MemoryPurposeText::tr("each GPU")

@@ -134,5 +134,7 @@ FigureRun figureRun(const std::string& path, const Scenario& scenario, const std
     const std::string& weightsSha256);
 
 FigureRun figureRun(const Measurement& run);
+/// In place of epochTimeFigure() for a workload without epochs. Leaves out what does not fit.
+Figure stepTimeByWorkersFigure(const Scenario&, const Measurements&);
 
 } // namespace ringside

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
 
@@ -37,7 +38,9 @@ Figure stepTimeFigure(const RunStore& store) {
         figure.emptyText = StepTimeFigureText::tr("Start a run to see a histogram of step times.");
         return figure;
     }
-    const QList<double> times = durations(store.rounds());
+    const bool hasSetup
+        = workloadOf(store.scenario()) == Workload::Script && store.rounds().size() > 1;
+    const QList<double> times = durations(store.rounds()).mid(hasSetup ? 1 : 0);
     const auto [least, most] = std::minmax_element(times.begin(), times.end());
     const double mean = std::accumulate(times.begin(), times.end(), 0.0) / double(times.size());
     const FigureAxis classes
@@ -65,7 +68,9 @@ Figure stepTimeFigure(const RunStore& store) {
     }
     bars.parts.push_back(rounds);
     figure.subtitle
-        = StepTimeFigureText::tr("histogram; mean %1 ms").arg(QLocale().toString(mean, 'g', 4));
+        = (hasSetup ? StepTimeFigureText::tr("histogram without the first step; mean %1 ms")
+                    : StepTimeFigureText::tr("histogram; mean %1 ms"))
+              .arg(QLocale().toString(mean, 'g', 4));
     figure.legend.push_back(
         {StepTimeFigureText::tr("steps"), Qt::NoPen, Marker::None, BarFill::Hue});
     figure.x = niceAxis(0, *std::max_element(rounds.values.begin(), rounds.values.end()), 5);

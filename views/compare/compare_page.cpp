@@ -4,8 +4,8 @@
 #include "engine/base/error.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/python_code.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/workload.h"
 #include "views/code/consent_dialog.h"
 #include "views/compare/compare_toolbar.h"
 #include "views/compare/comparison_words.h"
@@ -155,7 +155,8 @@ void ComparePage::setCurrent(const ScenarioRequest& current) {
     const ScenarioRequest before = std::exchange(m_current, current);
     if (before == current)
         return;
-    if (scriptOf(current.scenario()) && !scriptOf(before.scenario()) && !m_comparison.running()
+    if (!supports(current.scenario(), Capability::Reconfiguration)
+        && supports(before.scenario(), Capability::Reconfiguration) && !m_comparison.running()
         && !m_sweep.isOpen())
         return showPair(scriptPair(current.adapted().scenario));
     const Scenario scenario = withoutPython(current.adapted().scenario);
@@ -233,8 +234,8 @@ void ComparePage::showScenarios(const std::vector<Scenario>& scenarios) {
             variants.push_back({.origin = scenario});
     showPair({.variants = variants,
         .charts = {ComparisonChart::StepTime,
-            isTimingStudy(scenarios.front()) ? ComparisonChart::Waiting
-                                             : ComparisonChart::Quality}});
+            !supports(scenarios.front(), Capability::Training) ? ComparisonChart::Waiting
+                                                               : ComparisonChart::Quality}});
 }
 
 void ComparePage::showGrid(const std::optional<SweepPlan>& plan) {

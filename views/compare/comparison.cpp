@@ -3,8 +3,8 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/adaptation/worker_count.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
 #include "views/compare/variant_names.h"
 #include "views/portable/scenario/setup_summary.h"
@@ -125,7 +125,7 @@ void Comparison::shortenTimingStudies() {
     std::vector<Scenario*> studies;
     for (std::size_t index = 0; index < m_entries.size(); ++index)
         if (Entry& entry = m_entries[index]; needsSimulation(entry.scenario)
-            && !scriptOf(entry.scenario) && entry.error.isEmpty()
+            && supports(entry.scenario, Capability::Reconfiguration) && entry.error.isEmpty()
             && m_settings.variants[index].runFile.empty())
             studies.push_back(&entry.scenario);
     if (studies.empty())

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/comparison_figures.h"
 
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/memory_footprint.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"
 #include "views/figure/figure_markers.h"
@@ -274,8 +274,10 @@ Figure peakMemory(const NamedRuns& runs) {
         {.name = ComparisonText::tr("activations"), .fill = BarFill::Forward}};
     for (const NamedRun& named : runs) {
         const RunResult& result = named.run->result;
-        const bool isCounted = result.scenario.python.has_value(); // it has its own schedule
-        if (scriptOf(result.scenario) || (isCounted && result.accounts.empty()))
+        const bool isCounted
+            = !supports(result.scenario, Capability::BuiltInMessages); // it has its own schedule
+        if (!supports(result.scenario, Capability::Memory)
+            || (isCounted && result.accounts.empty()))
             continue;
         MemoryFootprint largest;
         for (Rank rank = 0; rank < result.scenario.cluster.workers; ++rank) {

@@ -5,6 +5,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/words/catalog_words.h"
@@ -72,7 +73,9 @@ void addQuantity(ResultTable& table, const QString& name, const RunSetQuantity& 
 void addPredictions(ResultTable& table, const Comparison& comparison) {
     RunSetQuantity epoch{{.unit = ComparedUnit::Seconds, .better = Better::Less}, {}};
     for (const Comparison::Entry& entry : comparison.entries()) {
-        const auto known = entry.error.isEmpty() && !entry.scenario.python
+        const auto known = entry.error.isEmpty()
+                && supports(entry.scenario, Capability::BuiltInMessages)
+                && supports(entry.scenario, Capability::Epochs)
             ? forecast(modelled(entry.scenario, comparison.measurements()),
                 entry.scenario.architecture.kind, entry.scenario.cluster.workers)
             : std::nullopt;
@@ -103,7 +106,7 @@ QString resultText(const RunSet& results, std::size_t index, double target) {
                        : ComparisonText::tr("missed the target; ended at %1").arg(quality);
     }
     const RunSetQuantity* time = results.quantity("whole_epoch_s");
-    const bool perEpoch = time && !isTimingStudy(result.scenario)
+    const bool perEpoch = time && supports(result.scenario, Capability::Training)
         && std::ranges::count(time->values, std::optional<double>()) == 0;
     time = perEpoch ? time : results.quantity("round_s");
     if (!time || !time->values[index])
@@ -162,7 +165,8 @@ ResultTable comparisonTable(const Comparison& comparison, const RunSet& results)
     if (comparison.entries().size() == 2)
         table.columns << ComparisonText::tr("Difference") << ComparisonText::tr("Ratio");
     addDifferences(table, comparison.scenarios(), results);
-    if (!std::ranges::all_of(comparison.scenarios(), scriptOf))
+    if (std::ranges::any_of(comparison.scenarios(),
+            [](const Scenario& scenario) { return supports(scenario, Capability::Epochs); }))
         addPredictions(table, comparison);
     std::optional<ComparedGroup> group;
     for (const RunSetQuantity& quantity : results.quantities) {
@@ -190,7 +194,7 @@ QString comparisonSummary(const Comparison& comparison, const RunSet& results, d
 
 QStringList fairnessWarnings(const Comparison& comparison, const RunSet& results) {
     const std::vector<Scenario> scenarios = comparison.scenarios();
-    const bool learns = !isTimingStudy(scenarios.front());
+    const bool learns = supports(scenarios.front(), Capability::Training);
     QStringList warnings, rates;
     for (const ComparisonCaution caution :
         results.pairs.empty() ? scenarioCautions(scenarios) : results.cautions)

@@ -24,10 +24,11 @@ struct Named {
     const char* id;
     const char* name;
 };
-constexpr std::array<Named, 23> quantityNames{{
+constexpr std::array<Named, 24> quantityNames{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("Comparison", "time per full epoch")},
     {"round_s", QT_TRANSLATE_NOOP("Comparison", "step time")},
     {"samples_per_s", QT_TRANSLATE_NOOP("Comparison", "samples per second")},
+    {"tokens_per_s", QT_TRANSLATE_NOOP("Comparison", "tokens per second")},
     {"rounds_per_s", QT_TRANSLATE_NOOP("Comparison", "steps per second")},
     {"samples_processed", QT_TRANSLATE_NOOP("Comparison", "samples processed")},
     {"cluster_s", QT_TRANSLATE_NOOP("Comparison", "elapsed time on the cluster")},
@@ -225,6 +226,10 @@ QString cautionWords(ComparisonCaution caution) {
         return ComparisonText::tr("The runs have different global batches, so they make different "
                                   "numbers of updates per epoch. This alone changes loss and "
                                   "accuracy.");
+    case ComparisonCaution::FirstDoesNotFit:
+        return ComparisonText::tr("The first run would not fit into the memory of real GPUs.");
+    case ComparisonCaution::SecondDoesNotFit:
+        return ComparisonText::tr("A later run would not fit into the memory of real GPUs.");
     case ComparisonCaution::Changed:
         break;
     }

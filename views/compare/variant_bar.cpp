@@ -3,8 +3,8 @@
 
 #include "engine/base/error.h"
 #include "engine/scenario/code/python_code.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
 #include "views/library/library_words.h"
 #include "views/portable/scenario/architecture_options.h"
@@ -39,7 +39,7 @@ QString menuText(QString text) {
 
 std::vector<Choice> workerChoices(const Scenario& scenario) {
     std::set counts{1, 2, 3, 4, 6, 8, 12, 16, 32, scenario.cluster.workers};
-    if (isTimingStudy(scenario))
+    if (!supports(scenario, Capability::Training))
         counts.insert({64, 128, 256, 512, 1024});
     std::vector<Choice> choices;
     choices.reserve(counts.size());
@@ -200,7 +200,7 @@ void VariantBar::addSettingMenus(QMenu* menu, std::size_t index) {
     for (const ArchitectureOption& option : mainOptions(scenario))
         if (const ScenarioField* field = scenarioField(QString::fromStdString(option.path)))
             addList(field->labelText(), option.choices);
-    if (!scriptOf(scenario))
+    if (supports(scenario, Capability::Reconfiguration))
         addList(tr("Workers"), workerChoices(scenario));
     addList(tr("Network"), networkChoices());
 }

@@ -4,6 +4,7 @@
 #include "engine/compare/scenario_differences.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"
@@ -25,7 +26,7 @@ qsizetype distinctCount(const QStringList& names) {
 
 /// "Solo" or "quorum" alone would not say that it is eager-SGD.
 QString architecturePhrase(const Scenario& scenario) {
-    if (scenario.model.transformer)
+    if (supports(scenario, Capability::GpuCosts))
         return layoutLabel(scenario);
     return isEager(scenario.architecture.kind) ? architectureName(scenario)
                                                : architectureShortName(scenario);
@@ -92,7 +93,7 @@ QStringList variantNames(const std::vector<Scenario>& scenarios) {
         numbered << (names.count(names[index]) > 1
                 ? QStringLiteral("%1 (%2)").arg(name).arg(index + 1)
                 : name);
-        if (!scenarios[std::size_t(index)].python)
+        if (supports(scenarios[std::size_t(index)], Capability::BuiltInMessages))
             numbered.back() = capital(numbered.back());
     }
     return numbered;

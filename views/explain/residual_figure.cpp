@@ -2,6 +2,7 @@
 #include "views/explain/residual_figure.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
@@ -184,7 +185,7 @@ Figure residualFigure(const Residuals& found) {
 QString residualText(const Residuals& found) {
     const double gap = found.measuredSeconds - found.model.epochSeconds;
     QString html = QStringLiteral("<p><b>%1</b>");
-    if (found.scenario.python)
+    if (!supports(found.scenario, Capability::BuiltInMessages))
         html.prepend(
             QStringLiteral("<p>%1</p>")
                 .arg(ResidualText::tr(

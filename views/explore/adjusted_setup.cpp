@@ -6,6 +6,7 @@
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/transformer/transformer_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/setup_summary.h"
 #include "views/portable/words/fault_text.h"
@@ -76,9 +77,9 @@ Scenario animatedScenario(const Setup& setup) {
     Scenario scenario = asTimingStudy(setup);
     clearPlans(scenario);
     const bool local = hasLocalSteps(scenario.architecture.kind);
-    scenario.training.steps = local  ? 2 * scenario.architecture.period
-        : scenario.model.transformer ? 2
-                                     : 5;
+    scenario.training.steps = local                ? 2 * scenario.architecture.period
+        : supports(scenario, Capability::GpuCosts) ? 2
+                                                   : 5;
     return scenario;
 }
 
@@ -90,13 +91,14 @@ AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathS
             "gradient size. Ring allreduce is shown instead.");
         kind = ArchitectureKind::Ring;
     }
-    if (requested.scenario.model.transformer && !supportsTransformers(kind)) {
+    if (supports(requested.scenario, Capability::GpuCosts) && !supportsTransformers(kind)) {
         result.notes << AdjustmentText::tr(
             "A transformer needs ring allreduce, sharding, pipeline or tensor parallelism. Its own "
             "architecture is shown instead.");
         kind = requested.scenario.architecture.kind;
     }
-    if (isTimingStudy(requested.scenario)) // its nodes have a control of their own
+    if (!supports(
+            requested.scenario, Capability::Training)) // its nodes have a control of their own
         edited.insert("cluster.racks");
     Adaptation adaptation
         = adapt(requested.scenario, kind, {.preferred = {edited.begin(), edited.end()}});
@@ -111,7 +113,8 @@ AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathS
         result.notes << layoutNote(scenario);
     const std::int64_t samples = assumedSampleCount(scenario);
     const bool tooFewSamples = stepsPerEpoch(scenario, samples) < 1;
-    if (tooFewSamples || isTimingStudy(scenario) || scenario.cluster.gradientBytes)
+    if (tooFewSamples || !supports(scenario, Capability::Training)
+        || scenario.cluster.gradientBytes)
         scenario = asTimingStudy(result.setup);
     if (tooFewSamples)
         result.notes << AdjustmentText::tr("The global batch (%1 × %2) exceeds the %3 samples, so "

@@ -7,9 +7,10 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/settings.h"
+#include "engine/scenario/workload.h"
 #include "views/explore/quantity_slider.h"
 #include "views/portable/scenario/choices.h"
 #include "views/scenario/choice_list.h"
@@ -254,7 +255,7 @@ void ExploreControls::chooseExample(int index) {
     } else if (index == HighLatency) {
         setNetworkSpeed(cluster, {speed.bandwidthBitsPerS, 0.02});
     } else {
-        const Workload& workload = workloadNamed(index == ResNet ? "resnet-50" : "mpt-7b");
+        const WorkloadPreset& workload = workloadNamed(index == ResNet ? "resnet-50" : "mpt-7b");
         startFrom({workloadScenario(workload), workload.secondsPerSample * workload.batch});
         if (index == LargeModel)
             cluster.workers = 1024;
@@ -268,9 +269,9 @@ void ExploreControls::chooseExample(int index) {
 void ExploreControls::chooseWorkload(const Choice* workload) {
     Scenario& scenario = m_requested.scenario;
     if (workload) {
-        const bool hadTransformer = scenario.model.transformer.has_value();
+        const bool hadTransformer = supports(scenario, Capability::GpuCosts);
         workload->apply(scenario);
-        if (hadTransformer || scenario.model.transformer)
+        if (hadTransformer || supports(scenario, Capability::GpuCosts))
             return startFromModel(Scenario(scenario));
         m_requested.measuredSeconds = scenario.cluster.compute.seconds * scenario.training.batch;
     } else if (workloadIndex(scenario) >= 0) {

@@ -2,6 +2,7 @@
 #include "views/explore/explore_window.h"
 
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/workload.h"
 #include "views/advice/advice_panel.h"
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
@@ -11,6 +12,7 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
@@ -144,7 +146,8 @@ Scenario ExploreWindow::chosen() {
 
 static bool isOnlySimulated(const Scenario& scenario) {
     constexpr int maxTrainedWorkers = 32;
-    return isTimingStudy(scenario) || scenario.cluster.workers > maxTrainedWorkers;
+    return !supports(scenario, Capability::Training)
+        || scenario.cluster.workers > maxTrainedWorkers;
 }
 
 void ExploreWindow::adopt() {
@@ -158,7 +161,8 @@ void ExploreWindow::adopt() {
 void ExploreWindow::compare(const Scenario& variant) {
     std::vector<Scenario> pair{variant == scenario() ? m_initial : scenario(), variant};
     const Layout* rival = shows(Page::Layouts) ? layoutsPage().rival() : nullptr;
-    if (rival && variant.model.transformer) { // the scenario may have another global batch
+    if (rival
+        && supports(variant, Capability::GpuCosts)) { // the scenario may have another global batch
         pair[0] = rival->setup.scenario;
     } else if (pair[0] == pair[1] && shows(Page::Scaling)) {
         const ScalingCurves& curves = scalingPage().curves();
@@ -210,7 +214,7 @@ void ExploreWindow::connectParts() {
     });
     connect(m_advice, &AdvicePanel::rankingChosen, this, &ExploreWindow::showState);
     connect(m_advice, &AdvicePanel::tryWanted, this, [this](const Scenario& variant) {
-        isTimingStudy(variant) ? animate(variant) : startTrial(m_trials, variant);
+        !supports(variant, Capability::Training) ? animate(variant) : startTrial(m_trials, variant);
     });
     connect(m_advice, &AdvicePanel::openWanted, this, &ExploreWindow::openWanted);
     connect(m_slowNodes, &SlowNodesPanel::slowWanted, m_controls, &ExploreControls::makeOneSlow);
@@ -249,7 +253,8 @@ void ExploreWindow::refresh() {
 
 /// Simulations of a large cluster would compete with the other tabs for many seconds.
 void ExploreWindow::hideEvent(QHideEvent*) {
-    if (!isTimingStudy(scenario()) || (parentWidget() && parentWidget()->isVisible()))
+    if (supports(scenario(), Capability::Training)
+        || (parentWidget() && parentWidget()->isVisible()))
         return;
     m_adviceDue = m_adviceDue || m_advisor.busy();
     m_advisor.cancel();
@@ -382,11 +387,12 @@ void ExploreWindow::showAdvice() {
 
 void ExploreWindow::showState() {
     // Layouts replaces a transformer's own layout, which the notes are about.
-    m_notes->setVisible(
-        !m_controls->notes().isEmpty() && !(shows(Page::Layouts) && scenario().model.transformer));
+    m_notes->setVisible(!m_controls->notes().isEmpty()
+        && !(shows(Page::Layouts) && supports(scenario(), Capability::GpuCosts)));
     if (shows(Page::Layouts))
-        return m_footer->setTexts(
-            scenario().model.transformer ? tr("estimated") : runKindText(RunKind::Simulated),
+        return m_footer->setTexts(supports(scenario(), Capability::GpuCosts)
+                ? tr("estimated")
+                : runKindText(RunKind::Simulated),
             layoutsPage().selectionText(), layoutsPage().assumptionText());
     const QString pending = tr("Showing predictions until the simulation finishes …");
     if (shows(Page::Scaling)) {
@@ -406,8 +412,10 @@ void ExploreWindow::showState() {
         && m_measurements.calibratedSeconds(scenario())
         && !m_measurements.isCalibratedAlone(scenario());
     if (m_before)
-        state = tr("Before this change: %1 per epoch at %2")
-                    .arg(durationText(m_before->epochSeconds), m_before->curve.network);
+        state = tr("Before this change: %1 at %2")
+                    .arg(reportedTimeText(
+                             scenario(), reportedPartOfEpoch(scenario()) * m_before->epochSeconds),
+                        m_before->curve.network);
     else if (!m_advisor.fault().isEmpty())
         state = tr("Only predictions are shown because the simulation failed: %1")
                     .arg(m_advisor.fault());

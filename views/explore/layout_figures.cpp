@@ -2,6 +2,7 @@
 #include "views/explore/layout_figures.h"
 
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/words/number_text.h"
 
@@ -51,12 +52,14 @@ Figure layoutBars(const LayoutReport& report, const std::vector<LayoutTableRow>&
         bars.parts.push_back(std::move(part));
     }
     figure.stamps << modelText(scenario)
-                  << (scenario.model.transformer ? gpusText(scenario.cluster)
-                                                 : workersText(scenario.cluster.workers))
+                  << (supports(scenario, Capability::GpuCosts)
+                             ? gpusText(scenario.cluster)
+                             : workersText(scenario.cluster.workers))
                   << networkText(scenario)
                   << LayoutFigureText::tr("global batch %1").arg(countText(report.globalBatch));
-    if (scenario.model.transformer)
-        figure.stamps << sequenceText(scenario) << LayoutFigureText::tr("estimated");
+    if (supports(scenario, Capability::GpuCosts))
+        figure.stamps << sequenceText(scenario) << precisionText(scenario)
+                      << LayoutFigureText::tr("estimated");
     figure.source.insert(
         QStringLiteral("scenario"), QString::fromStdString(scenarioToText(scenario, -1)));
     return figure;
@@ -75,7 +78,7 @@ double longestRow(
 Figure layoutMemoryFigure(const LayoutReport& report, std::size_t selected) {
     constexpr double maxOverBest = 4;
     const std::vector<LayoutTableRow> rows = figureRows(report, selected);
-    const bool isTransformer = report.scenario.model.transformer.has_value();
+    const bool isTransformer = supports(report.scenario, Capability::GpuCosts);
     const double limit = report.memoryLimit.value_or(0), unit = isTransformer ? gibibyte : 1e6;
     Figure figure = layoutBars(
         report, rows, &LayoutTableRow::memory, memoryBarParts(report), layoutMemoryFills, unit);
@@ -118,10 +121,10 @@ Figure layoutTimeFigure(const LayoutReport& report, std::size_t selected) {
                                     : LayoutFigureText::tr("%1 MFU").arg(row.mfu));
     figure.x = niceAxis(0, longest / unit, 5);
     figure.x.title = longest < 1 ? QStringLiteral("ms") : QStringLiteral("s");
-    figure.x.label
-        = (report.scenario.model.transformer ? LayoutFigureText::tr("Estimated step time (%1)")
-                                             : LayoutFigureText::tr("Step time (%1)"))
-              .arg(figure.x.title);
+    figure.x.label = (supports(report.scenario, Capability::GpuCosts)
+            ? LayoutFigureText::tr("Estimated step time (%1)")
+            : LayoutFigureText::tr("Step time (%1)"))
+                         .arg(figure.x.title);
     return figure;
 }
 

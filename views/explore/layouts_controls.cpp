@@ -2,6 +2,7 @@
 #include "views/explore/layouts_controls.h"
 
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 #include "views/explore/quantity_slider.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
@@ -67,7 +68,7 @@ LayoutsControls::LayoutsControls(QWidget* parent)
 }
 
 void LayoutsControls::follow(const Scenario& scenario) {
-    const bool isTransformer = scenario.model.transformer.has_value();
+    const bool isTransformer = supports(scenario, Capability::GpuCosts);
     const bool sameModel = modelParameters(scenario) == modelParameters(m_scenario);
     if (!sameModel)
         m_ownBatch.reset();
@@ -92,7 +93,7 @@ void LayoutsControls::follow(const Scenario& scenario) {
 }
 
 LayoutQuery LayoutsControls::query() const {
-    if (!m_scenario.model.transformer)
+    if (!supports(m_scenario, Capability::GpuCosts))
         return {m_limited->isChecked() ? std::optional(m_limit->value()) : std::nullopt, {}, {}};
     return {
         {}, m_ownBatch, m_recompute->isChecked() ? std::nullopt : std::optional(Recompute::None)};

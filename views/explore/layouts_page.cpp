@@ -3,7 +3,8 @@
 
 #include "engine/advice/layouts.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
+#include "engine/scenario/workload.h"
 #include "views/explore/layout_figures.h"
 #include "views/explore/layouts_controls.h"
 #include "views/explore/layouts_table.h"
@@ -21,7 +22,7 @@ namespace ringside {
 namespace {
 
 const TransformerPreset* matchingTransformer(const Scenario& scenario) {
-    const Workload* workload = workloadOf(scenario);
+    const WorkloadPreset* workload = workloadPresetOf(scenario);
     return workload && !workload->transformer.empty() ? &transformerNamed(workload->transformer)
                                                       : nullptr;
 }
@@ -30,7 +31,7 @@ QString whyNoLayouts(const LayoutRanking& result) {
     const Scenario& scenario = result.setup.scenario;
     if (!scenario.cluster.gradientBytes)
         return result.errors.empty() ? QString() : faultText(result.errors.front());
-    const Workload* workload = workloadOf(scenario);
+    const WorkloadPreset* workload = workloadPresetOf(scenario);
     if (!workload)
         return LayoutsPage::tr(
             "Layouts need the model's layers, but this scenario has only a gradient size.");
@@ -135,7 +136,7 @@ QString LayoutsPage::selectionText() const {
 
 QString LayoutsPage::assumptionText() const {
     const Scenario& scenario = m_ranking.setup.scenario;
-    return scenario.model.transformer
+    return supports(scenario, Capability::GpuCosts)
         ? transformerCaveatText(scenario)
         : tr("All layouts train on the same global batch. Compute time is assumed to be "
              "proportional to the number of samples.");
@@ -167,7 +168,7 @@ void LayoutsPage::search() {
         && m_ranking.query == wanted.query)
         m_search.cancel();
     else
-        m_search.start(rank, wanted.setup.scenario.model.transformer ? 0 : pauseMs);
+        m_search.start(rank, supports(wanted.setup.scenario, Capability::GpuCosts) ? 0 : pauseMs);
     showSelection();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/layouts_table.h"
 
+#include "engine/scenario/workload.h"
 #include "views/explore/layout_figures.h"
 #include "views/figure/figure_bars.h"
 #include "views/runs/result_table.h"
@@ -55,7 +56,7 @@ LayoutsTable::LayoutsTable(QWidget* parent)
 
 void LayoutsTable::setLayouts(
     const LayoutReport& report, const LayoutTable& layouts, const Theme& theme) {
-    const bool isTransformer = report.scenario.model.transformer.has_value();
+    const bool isTransformer = supports(report.scenario, Capability::GpuCosts);
     const std::vector<BarPiece> memory
         = keyPieces(memoryBarParts(report), layoutMemoryFills, theme);
     const std::vector<BarPiece> time = keyPieces(timeBarParts(), layoutTimeFills, theme);

@@ -4,6 +4,7 @@
 #include "engine/advice/advice.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/portable/scenario/choices.h"
@@ -139,7 +140,7 @@ QString networkSentence(const Forecast& own, const Forecast& other) {
 }
 
 QString splitScalingText(const Scenario& scenario) {
-    if (scenario.model.transformer)
+    if (supports(scenario, Capability::GpuCosts))
         return ScalingText::tr("The split depends on the number of workers.");
     return ScalingText::tr("More workers split the model further (replicas: %1).")
         .arg(scenario.architecture.dataParallel);

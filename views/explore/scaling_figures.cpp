@@ -7,6 +7,7 @@
 #include "views/charts/model_curve.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
@@ -247,6 +248,10 @@ QString scalingValueText(ScalingQuantity quantity, const Forecast& forecast) {
 
 Figure scalingFigure(ScalingQuantity quantity, const Scenario& scenario,
     const ScalingCurves& curves, const Measurements& measurements) {
+    if ((quantity == ScalingQuantity::EpochTime || quantity == ScalingQuantity::Breakdown)
+        && !supports(scenario, Capability::Epochs))
+        return {.title = scalingTitles()[qsizetype(quantity)],
+            .emptyText = lackText(scenario, Capability::Epochs)};
     Figure figure = unfittedFigure(quantity, scenario, curves, measurements);
     fitScalingAxes(figure, quantity);
     return figure;
@@ -269,8 +274,12 @@ Figure yourEpochFigure(const Scenario& scenario, ScalingCurves curves,
     for (ScalingCurve& curve : curves)
         std::erase_if(
             curve.points, [first](const ScalingPoint& point) { return point.workers < first; });
-    Figure figure = unfittedFigure(ScalingQuantity::EpochTime, scenario, curves, measurements);
-    figure.title = ScalingFigureText::tr("Epoch time vs. workers");
+    const bool hasEpochs = supports(scenario, Capability::Epochs);
+    const ScalingQuantity quantity
+        = hasEpochs ? ScalingQuantity::EpochTime : ScalingQuantity::Throughput;
+    Figure figure = unfittedFigure(quantity, scenario, curves, measurements);
+    figure.title = hasEpochs ? ScalingFigureText::tr("Epoch time vs. workers")
+                             : ScalingFigureText::tr("Throughput vs. workers");
     double low = figure.marks.front().x, high = low;
     for (FigureSeries& series : figure.series) {
         if (series.architecture == own)
@@ -287,12 +296,12 @@ Figure yourEpochFigure(const Scenario& scenario, ScalingCurves curves,
         for (const ScalingPoint& point : before->points)
             if (const double x = std::log2(point.workers);
                 !point.exceedsData && x >= low && x <= high)
-                pale.points << QPointF(x, point.forecast.epochSeconds);
+                pale.points << QPointF(x, axisValue(quantity, point.forecast));
         figure.series.insert(figure.series.begin(), std::move(pale));
     }
     if (splitsModel(own))
         figure.legend.push_back({figure.note = splitScalingText(scenario)});
-    fitScalingAxes(figure, ScalingQuantity::EpochTime);
+    fitScalingAxes(figure, quantity);
     figure.x.low = std::floor(low);
     figure.x.high = std::max(std::ceil(high), figure.x.low + 1);
     return figure;

@@ -2,10 +2,11 @@
 #include "views/explore/scaling_page.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/transformer/transformer_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/fastest_architecture.h"
@@ -213,7 +214,8 @@ void ScalingPage::reset(const Scenario& scenario) {
     m_kinds = relevantArchitectures(scenario);
     m_hovered = m_pinned = std::nullopt;
     m_quantities[0]->setCurrentIndex(
-        int(isTimingStudy(scenario) ? ScalingQuantity::StepTime : ScalingQuantity::EpochTime));
+        int(!supports(scenario, Capability::Training) ? ScalingQuantity::StepTime
+                                                      : ScalingQuantity::EpochTime));
     m_quantities[1]->setCurrentIndex(int(ScalingQuantity::Efficiency));
 }
 
@@ -232,7 +234,8 @@ void ScalingPage::setTheme(const Theme& theme) {
 void ScalingPage::showModel(const Modelled& model) {
     m_model = model;
     const Scenario& scenario = model.scenario;
-    if (scenario.model.transformer && !std::ranges::all_of(m_kinds, supportsTransformers)) {
+    if (supports(scenario, Capability::GpuCosts)
+        && !std::ranges::all_of(m_kinds, supportsTransformers)) {
         m_kinds.clear();
         for (const Architecture& row : catalog())
             if (supportsTransformers(row.kind))
@@ -254,7 +257,7 @@ void ScalingPage::showModel(const Modelled& model) {
     if (const ScalingPoint* point = overlappingAmongOthers(m_curves, scenario.cluster.workers))
         m_answer->setText(
             (m_answer->text() + u' ' + overlapCostSentence(point->forecast)).trimmed());
-    m_crossover->setText(twoNetworks || scenario.model.transformer
+    m_crossover->setText(twoNetworks || supports(scenario, Capability::GpuCosts)
             ? QString()
             : crossoverSentence(
                 scenario, fastestBySize(scenario, model.computeSeconds.value_or(0))));
@@ -341,7 +344,7 @@ QString ScalingPage::assumptions() const {
     if (std::ranges::any_of(m_curves, splitsModel, &ScalingCurve::kind))
         sentences << tr("Pipeline and tensor parallelism: %1 Impossible splits are omitted.")
                          .arg(splitScalingText(scenario));
-    if (const Workload* workload = workloadOf(scenario))
+    if (const WorkloadPreset* workload = workloadPresetOf(scenario))
         sentences
             << tr("The compute time is that of one %1.").arg(QString::fromUtf8(workload->gpu));
     if (const auto& table = scenario.cluster.allreduceTable)

@@ -26,7 +26,7 @@ struct ExportableChart {
     FigureRecipe recipe = {};
     QString runFile; ///< the recipe is saved next to it; empty = no recipe
     /// Draws up the figure for other steps within `limits`; null if it has no range.
-    std::function<Figure(StepRange)> forSteps = {};
+    std::function<Figure(StepRange)> forSteps = nullptr;
     StepRange steps = {}, limits = {};
 };
 

@@ -6,8 +6,10 @@
 #include "engine/export/export_data.h"
 #include "engine/export/export_rows.h"
 #include "engine/record/record.h"
+#include "engine/scenario/workload.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_table_model.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/widgets/background.h"
 
 #include <QDir>
@@ -73,8 +75,8 @@ bool isTensorExport(const QString& id) {
 
 TablePreview readTensorPreview(const QString& id, const QString& runFile) {
     const Scenario scenario = RunReader(runFile.toStdString()).scenario();
-    if (isTimingStudy(scenario))
-        return {{}, DataExportForm::tr("A timing study has no weights or test data.")};
+    if (!supports(scenario, Capability::Training))
+        return {{}, lackText(scenario, Capability::Training)};
     const std::vector<int>& layers = scenario.model.layers;
     FigureTable table{{DataExportForm::tr("Tensor"), DataExportForm::tr("Shape")}, {}};
     const QString matrix = QStringLiteral("%1 × %2");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The run that answers the question, and what came of it.
+#include "engine/scenario/workload.h"
 #include "views/lesson/answer_picture.h"
 #include "views/lesson/lesson_window.h"
 #include "views/lesson/run_panels.h"
@@ -117,7 +118,7 @@ void LessonWindow::showRun() {
     showProgress(0.75);
     const bool simulated
         = std::ranges::all_of(lesson()->runs(Act::Question), [this](const std::string& run) {
-              return isTimingStudy(lesson()->rehearsal().scenario(run));
+              return !supports(lesson()->rehearsal().scenario(run), Capability::Training);
           });
     headline(simulated ? tr("The simulation is running.") : tr("Training is running."));
     m_seconds = plainLabel({}, "number", this);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is to be clicked, the reason behind it, and the experiment that turns the result round.
+#include "engine/scenario/workload.h"
 #include "views/lesson/disc_icon.h"
 #include "views/lesson/lesson_controls.h"
 #include "views/lesson/lesson_window.h"
@@ -120,7 +121,7 @@ void LessonWindow::addControls() {
             scenario, m_shown.panel == "schedule" || m_shown.panel == "memory-over-time");
     });
     m_pageWidget->layout()->addWidget(controls);
-    if (isTimingStudy(compared.scenario()))
+    if (!supports(compared.scenario(), Capability::Training))
         return;
     quietButton(tr("Run with real processes"), [this] {
         m_panels->parentWidget()->show();

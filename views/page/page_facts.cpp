@@ -2,6 +2,7 @@
 #include "views/page/page_facts.h"
 
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "engine/trace/setting_changes.h"
 #include "views/charts/run_tally.h"
 #include "views/portable/moment/change_words.h"
@@ -9,6 +10,7 @@
 #include "views/portable/page/page_request.h"
 #include "views/portable/page/page_text.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/layout_table.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/status_sentence.h"
@@ -58,7 +60,7 @@ RunKind kindOf(const PageRun& run) {
 }
 
 QString timesText(const PageRun& run) {
-    if (scriptOf(run.scenario()))
+    if (workloadOf(run.scenario()) == Workload::Script)
         return PageText::tr(
             "simulated from the script's recorded calls and operation counts, at %1")
             .arg(deviceFact(run.scenario()));
@@ -125,7 +127,7 @@ QStringList epochRow(const PageRun& run, const EpochRow& epoch) {
             accuracy
                 = isRegression(run.scenario()) ? number(row.testLoss) : shareText(row.testAccuracy);
     return {QString::number(epoch.epoch + 1), number((epoch.end - epoch.begin).seconds()),
-        number(epoch.trainLoss), accuracy};
+        epoch.trainLoss == 0 ? QStringLiteral("–") : number(epoch.trainLoss), accuracy};
 }
 
 QStringList nodeRow(const PageRun& run, const NodeAccount& node) {
@@ -181,6 +183,7 @@ Scenario pageScenario(const PageRun& run) {
 
 std::string pageFacts(const PageRun& run, std::size_t kept) {
     return factRow(PageText::tr("Timing"), escaped(timesText(run)))
+        + factRow(PageText::tr("Memory"), escaped(memoryWarningText(run.scenario())))
         + factRow(PageText::tr("Recorded"), escaped(recordedText(run)))
         + factRow(PageText::tr("Seed"), std::to_string(run.scenario().seed))
         + factRow(PageText::tr("Steps included"), escaped(roundsText(run, kept)))
@@ -194,7 +197,7 @@ std::string pageTables(const PageRun& run) {
         epochs << epochRow(run, epoch);
     for (const NodeAccount& node : run.store.accounts())
         nodes << nodeRow(run, node);
-    return (scriptOf(run.scenario())
+    return (!supports(run.scenario(), Capability::Epochs)
                    ? std::string()
                    : table(PageText::tr("Epochs"),
                        {PageText::tr("epoch"), PageText::tr("seconds"),

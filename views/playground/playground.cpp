@@ -3,6 +3,7 @@
 
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_layouts.h"
 #include "views/playground/playground_phrases.h"
@@ -62,8 +63,8 @@ Json editedJson(const Json& request) {
         : notesText(scenario);
     return {{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},
         {"choices", choices.toText()}, {"name", scenario.name}, {"notes", notes.toStdString()},
-        {"trainable", !isTimingStudy(scenario)}, {"controls", controlsJson(scenario)},
-        {"layouts", playgroundLayouts(scenario)}};
+        {"trainable", supports(scenario, Capability::Training)},
+        {"controls", controlsJson(scenario)}, {"layouts", playgroundLayouts(scenario)}};
 }
 
 std::string errorAnswer(const QString& text) {

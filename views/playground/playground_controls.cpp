@@ -6,6 +6,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/portable/scenario/architecture_options.h"
@@ -124,7 +125,7 @@ Control pipelineControl(
 Control transformerControl(const char* id, const QString& label, std::vector<Choice> choices,
     const QString& text, const Scenario& scenario) {
     Control control = listControl(id, label, std::move(choices), text, scenario);
-    control.hidden = !scenario.model.transformer;
+    control.hidden = !supports(scenario, Capability::GpuCosts);
     return control;
 }
 

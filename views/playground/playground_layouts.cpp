@@ -2,6 +2,7 @@
 #include "views/playground/playground_layouts.h"
 
 #include "engine/advice/transformer_layouts.h"
+#include "engine/scenario/workload.h"
 #include "views/playground/playground_phrases.h"
 #include "views/portable/scenario/layout_table.h"
 
@@ -27,7 +28,7 @@ std::vector<double> barFractions(std::vector<double> values, double scale) {
 } // namespace
 
 nlohmann::json playgroundLayouts(const Scenario& scenario) {
-    if (!scenario.model.transformer)
+    if (!supports(scenario, Capability::GpuCosts))
         return nullptr;
     const LayoutReport report = rankTransformerLayouts(scenario);
     const LayoutTable table = layoutTable(report);
@@ -58,7 +59,7 @@ nlohmann::json playgroundLayouts(const Scenario& scenario) {
 }
 
 Scenario layoutScenario(const Scenario& scenario, std::size_t index) {
-    const std::vector<Layout> rows = scenario.model.transformer
+    const std::vector<Layout> rows = supports(scenario, Capability::GpuCosts)
         ? rankTransformerLayouts(scenario).rows
         : std::vector<Layout>();
     if (index >= rows.size())

@@ -6,11 +6,13 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/portable/page/page_data.h"
+#include "views/portable/scenario/layout_table.h"
 #include "views/portable/words/number_text.h"
 #include "views/portable/words/verdict_words.h"
 
@@ -104,10 +106,15 @@ QString runSummary(const RunResult& result, const EpochEstimate& model) {
     if (result.end.outcome != Outcome::Finished)
         sentences << PlaygroundText::tr("The run ended early: %1.")
                          .arg(QString::fromStdString(reasonOf(result)).remove(u'.'));
-    sentences << (model.source == EstimateSource::Formula
+    sentences << (!supports(scenario, Capability::Epochs)
+            ? PlaygroundText::tr("A step takes %1.")
+                  .arg(durationText(runMetrics(result).stepSeconds))
+            : model.source == EstimateSource::Formula
             ? PlaygroundText::tr("An epoch takes %1; the formula predicts %2.")
                   .arg(epoch, durationText(model.epoch.epochSeconds))
             : PlaygroundText::tr("An epoch takes %1; no formula covers this scenario.").arg(epoch));
+    if (const QString warning = memoryWarningText(scenario); !warning.isEmpty())
+        sentences << warning;
     if (result.verdict)
         sentences << verdictWords(*result.verdict);
     const RunMetrics metrics = runMetrics(result);
@@ -134,8 +141,9 @@ QString runExtent(const RunResult& result, std::optional<Step> wanted, RunEffort
         extent = PlaygroundText::tr("Times of the first %1 of %2 steps.")
                      .arg(steps, countText(*wanted));
     return extent + u' '
-        + (isTimingStudy(result.scenario) ? PlaygroundText::tr("A timing study is not trained.")
-                                          : PlaygroundText::tr("Press Train to see the accuracy."));
+        + (!supports(result.scenario, Capability::Training)
+                ? PlaygroundText::tr("A timing study is not trained.")
+                : PlaygroundText::tr("Press Train to see the accuracy."));
 }
 
 std::string csvLine(const RunResult& result, std::initializer_list<double> numbers) {
@@ -204,11 +212,14 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
                 .arg(QString::fromStdString(reasonOf(result)))
                 .toStdString());
     const EpochEstimate model = formulaEstimate(modelInput(scenario, samples, 0));
+    const bool hasEpochs = supports(scenario, Capability::Epochs);
     Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
         {"summary", runSummary(result, model).toStdString()},
         {"extent", runExtent(result, wanted, options.effort).toStdString()},
-        {"curve", modelCurve(scenario, samples, options.effort)},
-        {"point", {scenario.cluster.workers, runMetrics(result).wholeEpochSeconds}},
+        {"curve", hasEpochs ? modelCurve(scenario, samples, options.effort) : Json::array()},
+        {"point",
+            hasEpochs ? Json{scenario.cluster.workers, runMetrics(result).wholeEpochSeconds}
+                      : Json()},
         {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
     if (simulation.train)
         answer["result"] = resultToJson(result);

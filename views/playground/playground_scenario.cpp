@@ -5,6 +5,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/playground/playground_phrases.h"
 #include "views/portable/words/number_text.h"
@@ -73,7 +74,7 @@ void requirePlayable(const Scenario& scenario) {
     if (auto errors = validate(scenario); !errors.empty())
         throw ScenarioError(std::move(errors));
     const DataSource source = scenario.data.source;
-    if (!isTimingStudy(scenario) && source != DataSource::FashionMini
+    if (supports(scenario, Capability::Training) && source != DataSource::FashionMini
         && source != DataSource::Spiral && source != DataSource::Hyperplane)
         refuse("data.source",
             PlaygroundText::tr("The playground has only fashion-mini, spiral and hyperplane."));

@@ -4,6 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/compare/run_comparison.h"
 #include "engine/export/export_data.h"
+#include "engine/results/metric_table.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_figures.h"
@@ -162,9 +163,10 @@ void ReportFolder::addSweep(ReportPage& page) {
     const auto add = [&](const char* name, const Figure& figure) {
         addFigure(page, QStringLiteral("figures/sweep-") + QLatin1String(name), figure, repeats);
     };
+    const char* const time = leadingTimeColumn(results.plan.base);
     if (!results.plan.axes.empty())
-        add("epoch-time", sweepChart(results, "whole_epoch_s", results.plan.axes.back().path));
-    add("epoch-time-map", sweepMap(results, "whole_epoch_s"));
+        add("epoch-time", sweepChart(results, time, results.plan.axes.back().path));
+    add("epoch-time-map", sweepMap(results, time));
     add("accuracy-map", sweepMap(results, "test_accuracy"));
     add("speed-quality", speedAccuracyFigure(results));
     writeText(QStringLiteral("data/sweep-means.csv"),

@@ -5,9 +5,12 @@
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
 #include "engine/catalog/catalog.h"
+#include "engine/results/code_hash.h"
+#include "engine/results/metric_table.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"
 
@@ -29,6 +32,19 @@ QString shellWord(const std::string& text) {
     return safe ? word
                 : QLatin1Char('\'') + word.replace(QLatin1Char('\''), QStringLiteral("'\\''"))
             + QLatin1Char('\'');
+}
+
+static QString repeatCommand(const RunStore& run, const QString& folder, const QString& record) {
+    const Scenario& scenario = run.scenario();
+    const bool isSimulated = run.run() && run.run()->kind == RunKind::Simulated;
+    QString command = QStringLiteral("ringside-cli %1 %2data/scenario.json --record %3")
+                          .arg(QLatin1String(isSimulated ? "simulate" : "run"), folder, record);
+    if (isSimulated && !run.evaluations().empty())
+        command += QStringLiteral(" --train");
+    if (const std::optional<PythonCode>& code = scenario.python; code && executesCode(scenario))
+        command += QStringLiteral(" --trust %1  # runs the scenario's Python code; read it first")
+                       .arg(QString::fromStdString(codeHash(*code)));
+    return command;
 }
 
 QString ReportFolder::Run::title() const {
@@ -95,20 +111,42 @@ void ReportFolder::addRunTable(ReportPage& page) const {
     const auto number = [](double value, int digits) {
         return std::isfinite(value) ? QString::number(value, 'f', digits) : QStringLiteral("–");
     };
-    QList<QList<ReportCell>> rows{
-        {{QStringLiteral("run")}, {QStringLiteral("file")}, {QStringLiteral("seconds per epoch")},
-            {QStringLiteral("test accuracy")}, {QStringLiteral("weights")}}};
+    const auto anyHas = [&](Capability capability) {
+        return std::ranges::any_of(
+            m_runs, [&](const auto& run) { return supports(run->scenario(), capability); });
+    };
+    const bool hasEpochs = anyHas(Capability::Epochs), trains = anyHas(Capability::Training);
+    QList<QList<ReportCell>> rows;
+    const auto addRow = [&](QList<ReportCell> cells, const QString& epoch, const QString& accuracy,
+                            const QString& weights) {
+        if (hasEpochs)
+            cells << ReportCell{epoch};
+        if (trains)
+            cells << ReportCell{accuracy} << ReportCell{weights};
+        rows << cells;
+    };
+    addRow(
+        {{QStringLiteral("run")}, {QStringLiteral("file")}, {QStringLiteral("seconds per step")}},
+        QStringLiteral("seconds per epoch"), QStringLiteral("test accuracy"),
+        QStringLiteral("weights"));
     for (const auto& run : m_runs) {
-        double seconds = run->store.epochs().empty() ? NAN : 0;
-        for (const EpochRow& epoch : run->store.epochs())
-            seconds += (epoch.end - epoch.begin).seconds() / double(run->store.epochs().size());
-        if (run->store.run())
-            seconds *= wholeEpochFactor(run->scenario(), run->store.run()->samples);
-        const auto& tests = run->store.evaluations();
-        const std::string weights = run->store.end() ? run->store.end()->weightsSha256 : "";
-        rows << QList<ReportCell>{{run->title(), run->folder}, {run->fileName()},
-            {number(seconds, 4)}, {number(tests.empty() ? NAN : tests.back().testAccuracy, 4)},
-            {QString::fromStdString(weights).left(12)}};
+        requireGoing();
+        const RunResult result = resultFromRecord(run->file);
+        const RunMetrics metrics = runMetrics(result);
+        const auto seconds = [&](Metric metric) {
+            const double value = metricValue(metric, result.scenario, metrics).value_or(0);
+            return number(value > 0 ? value : NAN, value < 0.1 ? 6 : 4);
+        };
+        const auto& tests = result.evaluations;
+        addRow({{run->title()
+                        + (memoryExcess(result.scenario)
+                                ? QStringLiteral(" (does not fit into GPU memory)")
+                                : QString()),
+                    run->folder},
+                   {run->fileName()}, {seconds(Metric::StepTime)}},
+            seconds(Metric::WholeEpochTime),
+            number(tests.empty() ? NAN : tests.back().testAccuracy, 4),
+            QString::fromStdString(result.end.weightsSha256).left(12));
     }
     page.heading(QStringLiteral("Runs"));
     page.table(rows);
@@ -126,9 +164,11 @@ void ReportFolder::addIntroduction(ReportPage& page) const {
                   QString::fromStdString(host.processor), QString::number(host.cores),
                   QString::fromStdString(host.mathsVariant));
     if (first.run())
-        text += QStringLiteral(". The run began at %1. Compute time per batch: %2 s (%3)")
-                    .arg(QString::fromStdString(first.run()->startedAt),
-                        QString::number(first.run()->calibratedComputeS, 'g', 4),
+        text += QStringLiteral(". The run began at %1")
+                    .arg(QString::fromStdString(first.run()->startedAt));
+    if (first.run() && supports(first.scenario(), Capability::Epochs))
+        text += QStringLiteral(". Compute time per batch: %1 s (%2)")
+                    .arg(QString::number(first.run()->calibratedComputeS, 'g', 4),
                         QString::fromStdString(first.run()->calibrationSource));
     page.paragraph(text + QStringLiteral(". Seed %1.").arg(first.scenario().seed));
 }
@@ -142,8 +182,7 @@ void ReportFolder::addCommands(ReportPage& page) const {
     };
     for (std::size_t place = 0; place < m_runs.size(); ++place) {
         const QString record = QStringLiteral("run-%1.ringside").arg(place + 1);
-        lines << QStringLiteral("ringside-cli run %1data/scenario.json --record %2")
-                     .arg(m_runs[place]->folder, record);
+        lines << repeatCommand(m_runs[place]->store, m_runs[place]->folder, record);
         records += QLatin1Char(' ') + record;
     }
     lines << QStringLiteral("ringside-cli report") + records;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report of a study: its question, answer, figures and runs on one page.
+#include "engine/results/metric_table.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"
 #include "views/sweep/study_answers.h"
@@ -29,8 +30,10 @@ QString sampleCountText(const SweepMean& mean) {
 
 /// A row a set-up: its means, and how they stand to the first architecture's.
 QList<QList<ReportCell>> setupRows(const SweepResults& results) {
+    const Scenario& base = results.plan.base;
+    const char* const time = leadingTimeColumn(base);
     QList<QList<ReportCell>> rows{{{QStringLiteral("configuration")}, {QStringLiteral("runs")},
-        {QStringLiteral("samples per run")}, {sweepColumnTitle("whole_epoch_s")},
+        {QStringLiteral("samples per run")}, {sweepColumnTitle(time)},
         {sweepColumnTitle("test_accuracy")}, {QStringLiteral("against")},
         {QStringLiteral("time difference significant?")},
         {QStringLiteral("accuracy difference significant?")}}};
@@ -47,11 +50,20 @@ QList<QList<ReportCell>> setupRows(const SweepResults& results) {
                                           : QString();
         };
         rows << QList<ReportCell>{{setupPhrase(results.plan, mean.values)},
-            {QString::number(mean.runs())}, {sampleCountText(mean)},
-            {cellText(mean, "whole_epoch_s")}, {cellText(mean, "test_accuracy")},
+            {QString::number(mean.runs())}, {sampleCountText(mean)}, {cellText(mean, time)},
+            {cellText(mean, "test_accuracy")},
             {other ? sweepValuePhrase(results.plan.axes[field].path, other->values[field])
                    : QString()},
             {answer(0)}, {answer(1)}};
+    }
+    constexpr qsizetype samples = 2, accuracy = 4;
+    for (QList<ReportCell>& row : rows) {
+        if (!supports(base, Capability::Training)) {
+            row.removeLast();
+            row.removeAt(accuracy);
+        }
+        if (!supports(base, Capability::Samples))
+            row.removeAt(samples);
     }
     return rows;
 }
@@ -64,7 +76,7 @@ void ReportFolder::addStudyFigures(ReportPage& page, const SweepResults& results
     const auto add = [&](const char* name, const Figure& figure) {
         addFigure(page, QStringLiteral("figures/") + QLatin1String(name), figure, figure.caption);
     };
-    add("epoch-time", sweepChart(results, "whole_epoch_s", field));
+    add("epoch-time", sweepChart(results, leadingTimeColumn(results.plan.base), field));
     add("accuracy", sweepChart(results, "test_accuracy", field));
     add("accuracy-against-time", speedAccuracyFigure(results));
 }

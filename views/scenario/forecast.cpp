@@ -5,6 +5,7 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/workload.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 
@@ -103,6 +104,14 @@ Forecast forecastOf(const ModelInput& input, const EpochEstimate& estimate) {
     result.source = estimate.source;
     result.formulaLimit = estimate.formulaLimit;
     return result;
+}
+
+Forecast asReported(Forecast forecast) {
+    const double part = reportedPartOfEpoch(forecast.input.scenario);
+    for (double* seconds : {&forecast.epochSeconds, &forecast.computeSeconds,
+             &forecast.networkSeconds, &forecast.waitSeconds, &forecast.uncertainSeconds})
+        *seconds *= part;
+    return forecast;
 }
 
 QString deviationPercent(double runSeconds, double modelSeconds) {

@@ -61,6 +61,8 @@ std::optional<Forecast> forecast(
     const Modelled& model, ArchitectureKind kind, int workers, const ComputeDraws* draws = nullptr);
 Forecast forecast(const ModelInput& input, const ComputeDraws* draws = nullptr);
 Forecast forecastOf(const ModelInput& input, const EpochEstimate& estimate);
+/// With its epoch time and the parts of that scaled by reportedPartOfEpoch().
+Forecast asReported(Forecast);
 
 /// "+30.1 %"; see deviationFromModel().
 QString deviationPercent(double runSeconds, double modelSeconds);

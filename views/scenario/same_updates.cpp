@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/workload.h"
 
 namespace ringside {
 
@@ -12,8 +13,8 @@ bool averagesEveryGradient(const Scenario& scenario) {
     const Family family = familyOf(scenario.architecture.kind);
     return (family == Family::Allreduce || family == Family::ParameterServer
                || family == Family::Sharded || family == Family::ModelParallel)
-        && scenario.architecture.compression == Compression::None && !scenario.python
-        && scenario.faults.empty();
+        && scenario.architecture.compression == Compression::None
+        && supports(scenario, Capability::BuiltInMessages) && scenario.faults.empty();
 }
 
 } // namespace

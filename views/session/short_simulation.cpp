@@ -3,10 +3,10 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/adaptation/worker_count.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/buckets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
 #include "views/portable/words/number_text.h"
 
@@ -48,7 +48,7 @@ int gradientParts(const Scenario& scenario) {
 /// The scenario with few enough buckets or workers for one step.
 Scenario withAffordableStep(const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
     Scenario reduced = scenario;
-    if (scenario.model.transformer) { // keeps the split, which decides what fits
+    if (supports(scenario, Capability::GpuCosts)) { // keeps the split, which decides what fits
         constexpr double maxCost = 2;
         while (stepCost(reduced) > maxCost && replicaCount(reduced) % 2 == 0) {
             Scenario half = reduced;
@@ -80,12 +80,13 @@ Scenario withAffordableStep(const Scenario& scenario, const std::vector<Architec
 } // namespace
 
 bool needsSimulation(const Scenario& scenario) {
-    return isTimingStudy(scenario) || scenario.cluster.gradientBytes;
+    return !supports(scenario, Capability::Training) || scenario.cluster.gradientBytes;
 }
 
 ShortSimulation shortSimulation(
     const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
-    if (!validate(scenario).empty() || scriptOf(scenario)) // a trace has its own limit
+    if (!validate(scenario).empty()
+        || !supports(scenario, Capability::Reconfiguration)) // a trace has its own limit
         return {scenario, {}};
     Scenario reduced = withAffordableStep(scenario, kinds);
     const bool sameStep = reduced == scenario;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/prediction_box.h"
 
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
@@ -115,10 +116,11 @@ void PredictionBox::setScenario(const Scenario& scenario, const Measurements& me
 
 void PredictionBox::showModel() {
     const Scenario& scenario = m_model.scenario;
-    if (scriptOf(scenario))
+    if (!supports(scenario, Capability::Prediction))
         return emit summaryChanged({}, {});
     const auto known = forecast(m_model, scenario.architecture.kind, scenario.cluster.workers);
-    const Forecast shown = known.value_or(Forecast{});
+    const Forecast shown = asReported(known.value_or(Forecast{}));
+    m_predicted.unit->setText(perReportedPartText(scenario));
     m_predicted.name->setText(
         shown.simulating ? tr("Approximate; simulating …") : capital(sourceText(shown.source)));
     m_predicted.show(shown.epochSeconds,
@@ -129,11 +131,10 @@ void PredictionBox::showModel() {
                   .trimmed());
     showParts(shown);
     showMeasured(shown.epochSeconds);
-    emit summaryChanged(
-        known ? tr("%1 per epoch").arg(durationText(shown.epochSeconds)) : QString(),
-        !known                ? QString()
-            : scenario.python ? tr("built-in algorithm")
-                              : sourceText(shown.source));
+    emit summaryChanged(known ? reportedTimeText(scenario, shown.epochSeconds) : QString(),
+        !known                                                 ? QString()
+            : !supports(scenario, Capability::BuiltInMessages) ? tr("built-in algorithm")
+                                                               : sourceText(shown.source));
 }
 
 void PredictionBox::showMeasured(double predictedSeconds) {
@@ -156,7 +157,7 @@ void PredictionBox::showParts(const Forecast& shown) {
     m_compute.show(known, shown.computeSeconds);
     m_network.show(known, shown.networkSeconds);
     m_wait.show(known && shown.waitSeconds > worthSaying * shown.epochSeconds, shown.waitSeconds);
-    m_printed.show(shown.printed && !isTimingStudy(m_model.scenario),
+    m_printed.show(shown.printed && supports(m_model.scenario, Capability::Training),
         shown.printed ? shown.printed->epochSeconds : 0);
     if (!shown.printed)
         return;

@@ -4,8 +4,8 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/code/python_code.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/scenario_field.h"
@@ -38,12 +38,12 @@ std::vector<Choice> selectableNetworks(const Scenario& scenario) {
 }
 
 std::set<int> listedWorkerCounts(const Scenario& scenario) {
-    if (scriptOf(scenario))
+    if (!supports(scenario, Capability::Reconfiguration))
         return {scenario.cluster.workers};
     std::set<int> counts{24, 32, scenario.cluster.workers};
     for (int count = 1; count <= 16; ++count)
         counts.insert(count);
-    for (int count = 64; isTimingStudy(scenario) && count <= 1024; count *= 2)
+    for (int count = 64; !supports(scenario, Capability::Training) && count <= 1024; count *= 2)
         counts.insert(count);
     const int perNode = scenario.cluster.gpusPerNode.value_or(1);
     std::erase_if(counts, [&](int count) {
@@ -194,7 +194,9 @@ void SetupBar::showShared() {
 
 void SetupBar::connectLists() {
     connect(m_architecture, &QComboBox::activated, this, [this] {
-        Scenario changed = scriptOf(m_scenario) ? withoutPython(m_scenario) : m_scenario;
+        Scenario changed = !supports(m_scenario, Capability::Reconfiguration)
+            ? withoutPython(m_scenario)
+            : m_scenario;
         changed.architecture.kind = m_architecture->kind();
         submit(changed);
     });
@@ -238,8 +240,8 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     for (QComboBox* list :
         {static_cast<QComboBox*>(m_architecture), m_workers, m_network, m_stragglers})
         list->setToolTip(QStringLiteral("%1: %2").arg(list->accessibleName(), list->currentText()));
-    m_workers->setEnabled(!scriptOf(scenario));
-    if (scriptOf(scenario))
+    m_workers->setEnabled(supports(scenario, Capability::Reconfiguration));
+    if (!supports(scenario, Capability::Reconfiguration))
         m_workers->setToolTip(tr("To change the number of ranks, run the script again"));
     showOptions();
     showSummary();
@@ -248,7 +250,7 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
 
 void SetupBar::showArchitectures() {
     m_architecture->setKind(m_scenario.architecture.kind);
-    const bool isScript = scriptOf(m_scenario) != nullptr;
+    const bool isScript = !supports(m_scenario, Capability::Reconfiguration);
     m_architecture->setPlaceholderText(isScript ? architectureName(m_scenario) : QString());
     if (isScript)
         m_architecture->setCurrentIndex(-1);
@@ -294,7 +296,8 @@ void SetupBar::showOptions() {
         list->setAccessibleName(field ? field->labelText() : tr("Option of the architecture"));
         list->setToolTip(field ? field->tipText() : QString());
         list->setEnabled(exists);
-        list->setVisible(exists || (i == 0 && !scriptOf(m_scenario) && m_variants.empty()));
+        list->setVisible(exists
+            || (i == 0 && supports(m_scenario, Capability::Reconfiguration) && m_variants.empty()));
     }
 }
 

@@ -3,10 +3,10 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
@@ -210,9 +210,10 @@ bool standsHere(const ScenarioField& field, const Scenario& scenario) {
     if (field.path() == (scenario.cluster.gpusPerNode ? "cluster.racks" : "cluster.gpus_per_node"))
         return false;
     if (field.path() == "training.steps")
-        return isTimingStudy(scenario);
-    const bool ofFew = isTimingStudy(scenario) || field.path().starts_with("architecture.")
-        || field.path().starts_with("cluster.") || field.path().starts_with("model.transformer.");
+        return !supports(scenario, Capability::Training);
+    const bool ofFew = !supports(scenario, Capability::Training)
+        || field.path().starts_with("architecture.") || field.path().starts_with("cluster.")
+        || field.path().starts_with("model.transformer.");
     if (field.path() == "cluster.racks" && scenario.cluster.racks == 1
         && topologyOf(scenario.architecture.kind) != Topology::Racks)
         return false;
@@ -240,8 +241,9 @@ void SetupPanel::showMore() {
 
 void SetupPanel::connectControls() {
     connect(m_search, &QLineEdit::textChanged, this, [this](const QString& words) {
-        m_basics->setVisible(words.isEmpty() && !scriptOf(m_scenario));
-        m_moreButton->setVisible(words.isEmpty() && !scriptOf(m_scenario));
+        m_basics->setVisible(words.isEmpty() && supports(m_scenario, Capability::Reconfiguration));
+        m_moreButton->setVisible(
+            words.isEmpty() && supports(m_scenario, Capability::Reconfiguration));
         moreSettings()->search(words);
         m_moreButton->setChecked(true);
         m_scroll->verticalScrollBar()->setValue(0);
@@ -269,8 +271,9 @@ void SetupPanel::send(const Scenario& scenario) {
 }
 
 void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measurements) {
-    const bool wasScript = scriptOf(std::exchange(m_scenario, scenario)) != nullptr;
-    if (const bool isScript = scriptOf(scenario) != nullptr;
+    const bool wasScript
+        = !supports(std::exchange(m_scenario, scenario), Capability::Reconfiguration);
+    if (const bool isScript = !supports(scenario, Capability::Reconfiguration);
         isScript != wasScript) { // it has only a cluster
         m_search->clear();
         m_basics->setVisible(!isScript);
@@ -281,7 +284,7 @@ void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measu
     showFacts();
     m_prediction->setScenario(scenario, measurements);
     m_policy->setCurrentIndex(scenario.architecture.onDeath == OnDeath::Continue ? 1 : 0);
-    if (!scriptOf(scenario))
+    if (supports(scenario, Capability::Reconfiguration))
         m_tried->show(scenario, measurements, m_theme);
     showFaults();
 }

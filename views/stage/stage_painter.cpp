@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_painter.h"
 
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/stage/card_pills.h"
@@ -59,7 +60,9 @@ StagePainter::StagePainter(
     , m_frame{theme, font, m_layout.frameScale}
     , m_memory(memoryComparison(scenario))
     , m_plain(plain)
-    , m_links(scenario.python ? std::vector<Link>() : linksOf(scenario)) // only those it uses
+    , m_links(!supports(scenario, Capability::BuiltInMessages)
+              ? std::vector<Link>()
+              : linksOf(scenario)) // only those it uses
     , m_traffic(trafficSentence(scenario))
     , m_rackWords(rackWords(scenario))
     , m_rackNamePattern(rackNamePattern(scenario))

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/catalog_words.h"
@@ -88,7 +89,8 @@ void StageView::showIdle() {
         : !faults.empty()               ? faultText(faults.front())
         : scriptOf(m_scenario)
         ? tr("The recorded calls of the script are simulated on this cluster.")
-        : m_scenario.python        ? tr("The workers communicate as your Python code says.")
+        : !supports(m_scenario, Capability::BuiltInMessages)
+        ? tr("The workers communicate as your Python code says.")
         : m_scenario.notes.empty() ? architectureSummary(m_scenario.architecture.kind)
                                    : notesText(m_scenario);
     describe();

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/test_samples.h"
 
+#include "engine/results/metric_table.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/same_updates.h"
@@ -23,8 +24,7 @@ struct StudyText {
     Q_DECLARE_TR_FUNCTIONS(Study)
 };
 
-constexpr const char *timeColumn = "whole_epoch_s", *accuracyColumn = "test_accuracy",
-                     *lossColumn = "test_loss";
+constexpr const char *accuracyColumn = "test_accuracy", *lossColumn = "test_loss";
 
 bool has(const SweepMean& mean, const char* column) {
     return mean.estimates.contains(column);
@@ -90,15 +90,22 @@ QString secondsText(double seconds, double reference) {
 }
 
 void sayTime(StudyAnswer& answer, const QString& name, const QString& other, double reference) {
+    const bool perStep = answer.column == "step_s";
     const double mean = answer.difference.estimate.mean;
     const QString size = secondsText(std::abs(mean), reference);
     answer.question = mean < 0 ? StudyText::tr("Faster?") : StudyText::tr("Slower?");
-    answer.differenceText = signedText(mean, QStringLiteral(" s"));
+    answer.differenceText = reference < 0.1 ? signedText(1e3 * mean, QStringLiteral(" ms"))
+                                            : signedText(mean, QStringLiteral(" s"));
     if (answer.verdict == MoreThanChance::No)
-        answer.sentence = StudyText::tr("%1 and %2 differ in epoch time by at most %3.")
+        answer.sentence = (perStep ? StudyText::tr("%1 and %2 differ in step time by at most %3.")
+                                   : StudyText::tr("%1 and %2 differ in epoch time by at most %3."))
                               .arg(capital(name), other,
                                   shareText((std::abs(mean) + *answer.difference.estimate.halfWidth)
                                       / reference));
+    else if (perStep)
+        answer.sentence = (mean < 0 ? StudyText::tr("%1: %2 less per step.")
+                                    : StudyText::tr("%1: %2 more per step."))
+                              .arg(capital(name), size);
     else
         answer.sentence = (mean < 0 ? StudyText::tr("%1: %2 less per epoch.")
                                     : StudyText::tr("%1: %2 more per epoch."))
@@ -185,7 +192,7 @@ int seedsMissing(const SweepPlan& plan, const StudyPair& pair, const char* colum
 
 /// Identical updates leave only rounding, which deserves no verdict.
 bool mayDiffer(const SweepPlan& plan, const StudyPair& pair, std::string_view column) {
-    return column == timeColumn
+    return column == leadingTimeColumn(plan.base)
         || !makeSameUpdates(
             scenarioAt(plan, pair.first->values), scenarioAt(plan, pair.second->values));
 }
@@ -199,7 +206,7 @@ StudyAnswer answerOn(const SweepResults& results, const StudyPair& pair, const c
     answer.verdict = test.verdict();
     answer.verdictWord = verdictWord(answer.verdict);
     answer.method = methodText(answer.difference);
-    if (column == timeColumn)
+    if (answer.column == leadingTimeColumn(results.plan.base))
         sayTime(answer, nameIn(results.plan, *pair.second, *pair.first),
             nameIn(results.plan, *pair.first, *pair.second), reference);
     else if (column == accuracyColumn)
@@ -249,7 +256,7 @@ std::vector<StudyAnswer> studyAnswers(const SweepResults& results, const StudyPa
         return answers;
     const auto both
         = [&](const char* column) { return has(*pair.first, column) && has(*pair.second, column); };
-    if (both(timeColumn))
+    if (const char* timeColumn = leadingTimeColumn(results.plan.base); both(timeColumn))
         answers.push_back(answerOn(results, pair, timeColumn));
     if (mayDiffer(results.plan, pair, accuracyColumn) && (both(accuracyColumn) || both(lossColumn)))
         answers.push_back(
@@ -264,7 +271,8 @@ int seedsForAll(const SweepResults& results) {
     int most = 0;
     for (const SweepMean& mean : results.means) {
         const SweepMean* other = setupWith(results, counterpartOf(results.plan, mean.values));
-        for (const char* column : {timeColumn, accuracyColumn, lossColumn}) {
+        for (const char* column :
+            {leadingTimeColumn(results.plan.base), accuracyColumn, lossColumn}) {
             const bool known = other && other != &mean && has(mean, column) && has(*other, column);
             // loss stands for accuracy where there is none
             if (!known || (column == lossColumn && has(mean, accuracyColumn))
@@ -322,6 +330,7 @@ QString studySummary(const SweepResults& results) {
     const auto say = [&](const QString& names, const QString& sentence) {
         return names.isEmpty() ? QString() : sentence.arg(reference, names);
     };
+    const char* const timeColumn = leadingTimeColumn(plan.base);
     QStringList lines{
         say(found(timeColumn, true), StudyText::tr("Significantly faster than %1: %2.")),
         say(found(timeColumn, false), StudyText::tr("Significantly slower than %1: %2.")),

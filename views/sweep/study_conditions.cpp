@@ -46,6 +46,15 @@ QString studyConditions(const SweepResults& results) {
     if (variesBatchAtFixedTime(results.plan))
         sentences << StudyConditionsText::tr(
             "Every batch size has the same compute time per batch.");
+    QStringList tooBig;
+    for (const SweepMean& mean : results.means)
+        if (mean.exceedsMemory)
+            tooBig << setupPhrase(results.plan, mean.values);
+    if (!tooBig.isEmpty())
+        sentences << (tooBig.size() == std::ssize(results.means)
+                ? StudyConditionsText::tr("No configuration fits into GPU memory.")
+                : StudyConditionsText::tr("Does not fit into GPU memory: %1.")
+                      .arg(tooBig.join(QStringLiteral("; "))));
     sentences << unequalSamplesNote(results.means);
     return sentences.join(QLatin1Char(' ')).trimmed();
 }

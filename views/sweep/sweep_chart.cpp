@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A result of a sweep against one of its fields, or against another result.
 #include "engine/catalog/architecture_words.h"
+#include "engine/results/metric_table.h"
 #include "engine/scenario/cluster/compute_times.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_speedup.h"
 #include "views/figure/figure_markers.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/sweep/field_scale.h"
@@ -223,8 +224,12 @@ private:
         dots.notes.insert(place, noteOf(m_results.plan, mean, m_result, m_against));
         if (!m_scale) {
             dots.halfWidths.insert(place, across * drawnHalfWidth(x->second));
-            dots.pointLabels.insert(place, variedValue(mean));
         }
+        if (!m_scale || std::ranges::any_of(m_results.means, &SweepMean::exceedsMemory))
+            dots.pointLabels.insert(place,
+                mean.exceedsMemory ? SweepChartText::tr("does not fit")
+                    : m_scale      ? QString()
+                                   : variedValue(mean));
         if (m_scale && mean.runs() > 1)
             for (const double single : mean.samples.at(m_result))
                 dots.singles << QPointF(left, factor * single);
@@ -442,8 +447,8 @@ std::string usualField(const SweepPlan& plan) {
 
 std::string usualResult(const SweepPlan& plan) {
     const bool learns = !plan.simulate || plan.train;
-    if (scriptOf(plan.base))
-        return "step_s";
+    if (!supports(plan.base, Capability::Epochs))
+        return leadingTimeColumn(plan.base);
     if (const BuiltInSweep* sweep = builtInSweepOf(plan); sweep && !sweep->result.empty())
         return std::string(sweep->result);
     return usualField(plan) == "cluster.workers" || !learns ? "whole_epoch_s" : "test_accuracy";
@@ -452,7 +457,7 @@ std::string usualResult(const SweepPlan& plan) {
 const std::vector<std::string>& sweepResultColumns() {
     static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
         "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn,
-        "step_s", workerSpeedupColumn, lateStreakColumn, stalenessColumn};
+        "step_s", workerSpeedupColumn, lateStreakColumn, stalenessColumn, "tokens_per_s"};
     return columns;
 }
 
@@ -480,6 +485,14 @@ Figure sweepChart(
         figure.emptyText = SweepChartText::tr("This speed-up needs a sweep over workers.");
     if (result == lateStreakColumn || result == stalenessColumn)
         figure.emptyText = SweepChartText::tr("This chart needs a finished eager-SGD run.");
+    for (const std::string& column : {result, against})
+        if (!hasSweepColumn(results.plan.base, column) && !isQuality(column)
+            && std::ranges::none_of(results.means,
+                [&](const SweepMean& mean) { return mean.estimates.contains(column); }))
+            figure.emptyText = SweepChartText::tr("This workload does not have this result.");
+    if ((isQuality(result) || isQuality(against))
+        && !supports(results.plan.base, Capability::Training))
+        figure.emptyText = lackText(results.plan.base, Capability::Training);
     if (results.plan.axes.empty())
         return figure;
     const LineSeries series(results, result, against);
@@ -526,7 +539,8 @@ Figure sweepChart(
 Figure speedAccuracyFigure(const SweepResults& results) {
     const bool accuracy = std::ranges::any_of(results.means,
         [](const SweepMean& mean) { return mean.estimates.contains("test_accuracy"); });
-    return sweepChart(results, accuracy ? "test_accuracy" : "test_loss", "whole_epoch_s");
+    return sweepChart(
+        results, accuracy ? "test_accuracy" : "test_loss", leadingTimeColumn(results.plan.base));
 }
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/sweep_chart_page.h"
 
+#include "engine/results/metric_table.h"
 #include "views/figure/chart_panel.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
@@ -56,7 +57,8 @@ void SweepChartPage::setResults(const SweepResults& results) {
         std::ranges::transform(plan.axes, std::back_inserter(paths), &SweepAxis::path);
         return paths;
     };
-    const bool otherFields = pathsOf(results.plan) != pathsOf(m_results.plan);
+    const bool otherFields = pathsOf(results.plan) != pathsOf(m_results.plan)
+        || workloadOf(results.plan.base) != workloadOf(m_results.plan.base);
     m_results = results;
     if (otherFields)
         offerFields();
@@ -76,11 +78,10 @@ void SweepChartPage::offerFields() {
         std::max(0, m_against->findData(QString::fromStdString(usualField(m_results.plan)))));
     for (const std::string& column : sweepResultColumns())
         add(column);
-    if (usualField(m_results.plan) != setupPath) // variants start with the epoch time
-        m_result->setCurrentIndex(
-            std::max(0, m_result->findData(QString::fromStdString(usualResult(m_results.plan)))));
-    else
-        m_result->setCurrentIndex(0);
+    const SweepPlan& plan = m_results.plan;
+    m_result->setCurrentIndex(std::max(0,
+        m_result->findData(QString::fromStdString(
+            usualField(plan) == setupPath ? leadingTimeColumn(plan.base) : usualResult(plan)))));
 }
 
 void SweepChartPage::draw() {

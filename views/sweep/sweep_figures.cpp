@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/sweep_results.h"
 
+#include "engine/scenario/workload.h"
 #include "engine/sweep/sweep_figure.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
@@ -50,7 +51,8 @@ QStringList sweepStamps(const SweepResults& results) {
                     kinds << kind;
     QStringList stamps{kinds.join(QStringLiteral(", ")),
         SweepFigureText::tr("%n run(s)", nullptr, int(results.rows.size())),
-        SweepFigureText::tr("%n seed(s) each", nullptr, results.plan.repeats), wholeEpochText()};
+        SweepFigureText::tr("%n seed(s) each", nullptr, results.plan.repeats),
+        supports(results.plan.base, Capability::Epochs) ? wholeEpochText() : QString()};
     if (!results.plan.base.name.empty())
         stamps << QString::fromStdString(results.plan.base.name);
     stamps.removeAll(QString());

@@ -2,6 +2,7 @@
 #include "views/sweep/sweep_form.h"
 
 #include "engine/base/error.h"
+#include "engine/scenario/workload.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "views/figure/figure_frame.h"
 #include "views/portable/scenario/scenario_field.h"
@@ -151,7 +152,7 @@ SweepPlan SweepForm::written() const {
         variesBatchAtFixedTime(plan) && plan.setups.empty() && compute.kind == ComputeKind::Fixed)
         compute
             = {.kind = ComputeKind::PerSample, .seconds = compute.seconds / m_base.training.batch};
-    plan.steadyState = isTimingStudy(m_base)
+    plan.steadyState = !supports(m_base, Capability::Training)
         && std::ranges::count(plan.axes, "training.steps", &SweepAxis::path) == 0;
     return plan;
 }

@@ -90,7 +90,7 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
     if (hasIdeal(figure))
         legend.push_back({.word = SweepLegendText::tr("ideal"), .line = Qt::SolidLine});
     if (std::ranges::any_of(figure.series, [](const FigureSeries& series) {
-            return !series.pointLabels.join(QString()).isEmpty();
+            return !series.halfWidths.isEmpty() && !series.pointLabels.join(QString()).isEmpty();
         }))
         legend.push_back(
             {.word = SweepLegendText::tr("point labels: %1")

@@ -3,6 +3,7 @@
 
 #include "engine/base/export_file.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/background.h"
 
@@ -25,8 +26,8 @@ QString wallTimeText(const WallTime& time) {
 } // namespace
 
 SweepPlan withRunSource(SweepPlan plan, RunSource source) {
-    plan.simulate = source != RunSource::Processes || isTimingStudy(plan.base);
-    plan.train = source == RunSource::Simulated && !isTimingStudy(plan.base);
+    plan.simulate = source != RunSource::Processes || !supports(plan.base, Capability::Training);
+    plan.train = source == RunSource::Simulated && supports(plan.base, Capability::Training);
     return plan;
 }
 

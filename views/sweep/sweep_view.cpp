@@ -2,6 +2,7 @@
 #include "views/sweep/sweep_view.h"
 
 #include "engine/base/export_file.h"
+#include "engine/results/metric_table.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/runs/result_table.h"
@@ -185,15 +186,20 @@ void SweepView::showTable() {
     const SweepResults& results = m_runner.results();
     const bool accuracy = std::ranges::any_of(results.means,
         [](const SweepMean& mean) { return mean.estimates.contains("test_accuracy"); });
-    const char* quality = accuracy ? "test_accuracy" : "test_loss";
+    const Scenario& base = results.plan.base;
+    const char* const time = leadingTimeColumn(base);
+    const char* const quality = supports(base, Capability::Training)
+        ? (accuracy ? "test_accuracy" : "test_loss")
+        : supports(base, Capability::Tokens) ? "tokens_per_s"
+                                             : "wait_s";
     ResultTable table{
-        {QString(), tr("Seeds"), sweepColumnTitle("whole_epoch_s"), sweepColumnTitle(quality)}, {}};
+        {QString(), tr("Seeds"), sweepColumnTitle(time), sweepColumnTitle(quality)}, {}};
     for (const std::vector<std::string>& values : m_rowValues) {
         const SweepMean* mean = setupWith(results, values);
         table.rows.push_back(
             {{{values.empty() ? tr("all runs") : setupPhrase(results.plan, values)},
                  {tr("%1 of %2").arg(mean ? mean->runs() : 0).arg(results.plan.repeats)},
-                 estimateCell(mean, "whole_epoch_s"), estimateCell(mean, quality)},
+                 estimateCell(mean, time), estimateCell(mean, quality)},
                 values == m_first || values == m_second ? ResultRow::Style::Marked
                                                         : ResultRow::Style::Normal});
     }

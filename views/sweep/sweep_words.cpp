@@ -10,8 +10,8 @@
 #include "views/portable/words/number_text.h"
 
 #include "engine/scenario/adaptation/scenario_request.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/workload.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_speedup.h"
@@ -44,10 +44,12 @@ struct ResultColumn {
     double factor = 1;
 };
 /// The results that charts and tables show.
-constexpr std::array<ResultColumn, 13> resultColumns{{
+constexpr std::array<ResultColumn, 14> resultColumns{{
     {"whole_epoch_s", QT_TRANSLATE_NOOP("SweepText", "Epoch time"), "s"},
     {"samples_per_s", QT_TRANSLATE_NOOP("SweepText", "Throughput"),
         QT_TRANSLATE_NOOP("SweepText", "samples/s")},
+    {"tokens_per_s", QT_TRANSLATE_NOOP("SweepText", "Token throughput"),
+        QT_TRANSLATE_NOOP("SweepText", "tokens/s")},
     {"test_accuracy", QT_TRANSLATE_NOOP("SweepText", "Test accuracy"), "%", 100},
     {"test_loss", QT_TRANSLATE_NOOP("SweepText", "Test loss"), ""},
     {"train_loss", QT_TRANSLATE_NOOP("SweepText", "Training loss"), ""},
@@ -378,9 +380,25 @@ QString commonSetup(const SweepPlan& plan) {
         words << networkText(plan.base);
     if (!varied("cluster.stragglers") && !plan.base.cluster.stragglers.empty())
         words << imbalanceText(plan.base);
-    if (scriptOf(plan.base))
+    const Workload workload = workloadOf(plan.base);
+    if (workload == Workload::Script)
         return (varied("cluster.gpu") ? words : words << deviceFact(plan.base))
             .join(QStringLiteral(", "));
+    if (workload == Workload::Transformer) {
+        const auto changesModel = [](const std::string& path) {
+            return path.starts_with("model") && path != "model.transformer.sequence"
+                && path != "model.transformer.precision";
+        };
+        if (std::ranges::none_of(paths, changesModel))
+            words << modelText(plan.base);
+        if (!varied("model.transformer.sequence"))
+            words << sequenceText(plan.base);
+        if (!varied("cluster.gpu") && !varied("cluster.workers"))
+            words << gpusText(plan.base.cluster);
+        if (!varied("training") && !varied("cluster.workers") && !varied("architecture"))
+            words << SweepText::tr("global batch %1").arg(countText(globalBatch(plan.base)));
+        return words.join(QStringLiteral(", "));
+    }
     if (!varied("cluster.compute") && plan.base.cluster.compute.kind == ComputeKind::PerSample)
         words << SweepText::tr("compute time %1 per sample")
                      .arg(durationText(plan.base.cluster.compute.seconds));

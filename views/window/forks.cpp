@@ -14,6 +14,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "engine/scenario/schema/json_text.h"
+#include "views/portable/scenario/workload_view.h"
 
 #include <algorithm>
 #include <utility>
@@ -73,8 +74,8 @@ void Forks::ask() {
         return m_bench.say({session.state() == SessionState::Idle
                 ? tr("There is no run to fork. Open a saved run first.")
                 : tr("A run is in progress. Stop it first, then fork it.")});
-    if (store.scenario().python)
-        return m_bench.say({tr("A run with Python code cannot be forked.")});
+    if (!supports(store.scenario(), Capability::Forks))
+        return m_bench.say({lackText(store.scenario(), Capability::Forks)});
     const auto rounds = Step(store.rounds().size());
     Step round = rounds;
     if (const auto at = m_bench.navigator->position())
@@ -99,7 +100,7 @@ void Forks::start(const QStringList& arguments, const Scenario& scenario) {
 
 void Forks::offer(const Scenario& scenario) {
     Session& session = m_bench.session;
-    if (session.scenario().python)
+    if (!supports(session.scenario(), Capability::Forks))
         return m_bench.say({tr("This change requires a new run. Stop the current run first.")});
     const auto goOn = [this, &session, scenario, path = session.recordPath()] {
         if (session.recordPath() != path)
@@ -118,7 +119,7 @@ void Forks::offer(const Scenario& scenario) {
 bool Forks::canRepeat() const {
     const Session& session = m_bench.session;
     return session.state() == SessionState::Idle && session.store().run()
-        && !session.store().scenario().python
+        && supports(session.store().scenario(), Capability::Forks)
         && isSynchronous(session.store().scenario().architecture.kind);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/import_page.h"
 
+#include "engine/scenario/workload.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
@@ -96,8 +97,8 @@ void ImportPage::start(
     m_current = current;
     m_options = {};
     m_addToCurrent->setVisible(onlyBenchmarks);
-    m_addToCurrent->setChecked(
-        onlyBenchmarks && isTimingStudy(current) && !current.cluster.allreduceTable);
+    m_addToCurrent->setChecked(onlyBenchmarks && !supports(current, Capability::Training)
+        && !current.cluster.allreduceTable);
     run();
 }
 

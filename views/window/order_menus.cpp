@@ -3,7 +3,7 @@
 
 #include "engine/advice/what_if.h"
 #include "engine/scenario/cluster/random_timing.h"
-#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/inspector/inspector_view.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stage_words.h"
@@ -193,7 +193,7 @@ void OrderMenus::show(const Selected& thing, const QPoint& globalPosition) {
 }
 
 void OrderMenus::askWhatIf(int rank) {
-    if (scriptOf(m_bench.session.scenario()))
+    if (!supports(m_bench.session.scenario(), Capability::Prediction))
         return m_bench.say({tr("To try a PyTorch script on another cluster, use Compare.")});
     inBackground(
         this,

@@ -4,6 +4,7 @@
 #include "engine/record/epoch_index.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"
@@ -123,12 +124,13 @@ void RunBar::showProgress(const Session& session) {
     const Step completed = store.epochs().empty() ? 0 : store.epochs().back().epoch + 1;
     const Step epoch
         = std::min(std::max(index.epochOf(store.rounds().back().step) + 1, completed), epochs);
-    m_epoch->setText(isTimingStudy(store.scenario())
+    m_epoch->setText(!supports(store.scenario(), Capability::Training)
             ? unitText(double(store.rounds().size()), Unit::Steps)
             : tr("epoch %1 of %2").arg(epoch).arg(epochs));
     m_bar->setValue(int(std::lround(share * barSteps)));
     const std::vector<RoundRow>& rounds = store.rounds();
-    if (session.state() == SessionState::Idle && finished && scriptOf(store.scenario()))
+    if (session.state() == SessionState::Idle && finished
+        && workloadOf(store.scenario()) == Workload::Script)
         m_left->setText(tr("%1 per step")
                             .arg(durationText(scriptStepSeconds(
                                 rounds.front().end, rounds.back().end, rounds.size()))));

@@ -3,6 +3,7 @@
 
 #include "engine/record/record.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/code/script_output.h"
 #include "views/code/source_panel.h"
 #include "views/widgets/background.h"
@@ -105,7 +106,7 @@ void ScriptRuns::show(Scenario scenario) {
     Scenario kept = scenario;
     kept.cluster = session.scenario().cluster;
     kept.cluster.workers = scenario.cluster.workers;
-    if (scriptOf(session.scenario()) && validate(kept).empty())
+    if (workloadOf(session.scenario()) == Workload::Script && validate(kept).empty())
         scenario = kept;
     m_bench.tabs->select(Tab::Run);
     session.stop();

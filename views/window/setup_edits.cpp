@@ -3,6 +3,7 @@
 
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
@@ -242,7 +243,8 @@ void SetupEdits::keep() {
 }
 
 Scenario namedAnew(const Scenario& before, Scenario after) {
-    if (after.name != before.name || after.notes != before.notes || scriptOf(after))
+    if (after.name != before.name || after.notes != before.notes
+        || !supports(after, Capability::Reconfiguration))
         return after;
     if (isExample(before))
         after.notes.clear();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/status_strip.h"
 
+#include "engine/scenario/workload.h"
 #include "views/charts/chart_column.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/session/short_simulation.h"
@@ -104,7 +105,8 @@ void StatusStrip::refresh() {
                                         : tr("Shows how many seconds pass on the cluster per real "
                                              "second. This speed does not affect the results."));
     m_explain->setVisible(shown && idle && run && run->kind != RunKind::Simulated
-        && !m_session.failed() && !m_session.store().scenario().python);
+        && !m_session.failed()
+        && supports(m_session.store().scenario(), Capability::BuiltInMessages));
     if (shown) {
         showRun();
     } else {

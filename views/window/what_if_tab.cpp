@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/what_if_tab.h"
 
-#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 #include "views/explore/explore_window.h"
 #include "views/help/manual_window.h"
 
@@ -94,7 +94,7 @@ void WhatIfTab::openManual(const QString& page) {
 void WhatIfTab::updatePage() {
     if (m_bench.tabs->current() != Tab::WhatIf)
         return;
-    const bool isScript = scriptOf(m_bench.session.scenario()) != nullptr;
+    const bool isScript = !supports(m_bench.session.scenario(), Capability::Prediction);
     m_scriptNote->setVisible(isScript);
     m_tabs->setVisible(!isScript);
     m_explorer->setVisible(!isScript);

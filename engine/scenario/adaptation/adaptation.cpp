@@ -8,6 +8,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/validation/validate.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 
@@ -208,7 +209,7 @@ void openActivationWindow(AdaptationDraft& draft) {
 void keepUpdateSize(AdaptationDraft& draft) {
     const bool isAsynchronous = updatesOnArrival(draft.kind());
     if (isAsynchronous == updatesOnArrival(draft.original().architecture.kind)
-        || isTimingStudy(draft.scenario()))
+        || !supports(draft.scenario(), Capability::Training))
         return;
     draft.set("training.learning_rate_scaling", draft.scenario().training.learningRateScaling,
         isAsynchronous ? LearningRateScaling::Linear : LearningRateScaling::None,

@@ -4,6 +4,7 @@
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 
@@ -80,7 +81,9 @@ AdaptedVariants adaptVariants(
 
     for (const Variant& variant : variants) {
         const bool replays = scriptOf(current.scenario()) && !variant.architecture
-            && std::ranges::all_of(variant.paths, appliesToScripts);
+            && std::ranges::all_of(variant.paths, [&](const std::string& path) {
+                   return whyWorkloadIgnores(current.scenario(), path).empty();
+               });
         Adaptation& adapted = result.variants.emplace_back(
             variantRequest(replays ? current : base, variant).adapted());
         if (!variant.origin && !variant.paths.contains("training.epoch_by"))

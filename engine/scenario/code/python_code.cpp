@@ -149,12 +149,6 @@ Scenario withoutPython(Scenario scenario) {
 }
 
 ScenarioError untrustedCode(const PythonCode& code, const std::string& hash) {
-    if (code.trace)
-        return {"",
-            "This needs a built-in model, but the scenario is a recording of the PyTorch script "
-                + code.fileName
-                + ". Use simulate or sweep to try it on another cluster, or torchrun to run it "
-                  "again"};
     return {"python",
         "this scenario contains Python code (" + code.fileName
             + "), which was not run. It would run with your permissions; this is not a sandbox. "

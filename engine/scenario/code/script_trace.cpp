@@ -102,13 +102,6 @@ Scenario withMeasuredScriptStep(Scenario scenario, double seconds) {
     return scenario;
 }
 
-bool appliesToScripts(std::string_view path) {
-    if (path.starts_with("cluster."))
-        return !path.starts_with("cluster.compute") && !path.starts_with("cluster.gradient_")
-            && !path.starts_with("cluster.allreduce_table") && path != "cluster.emulate";
-    return path == "name" || path == "notes" || path == "seed" || path == "faults";
-}
-
 std::string deviceText(const GpuSettings& device) {
     const auto scaled = [&](double perSecond, const char* unit) {
         perSecond /= device.slowdown;

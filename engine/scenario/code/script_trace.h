@@ -56,6 +56,7 @@ struct ScriptTrace {
     /// By rank: its steps, and then one more body with what it did after the last.
     std::vector<std::vector<StepRun>> ranks;
     std::optional<ScriptFailure> failure;
+    bool isTruncated = false; ///< the script was too long, so these are only its first steps
     bool operator==(const ScriptTrace&) const = default;
 
     int workers() const { return static_cast<int>(ranks.size()); }
@@ -79,8 +80,6 @@ double scriptStepCompute(const ScriptTrace&, const GpuSettings&);
 Scenario scriptScenario(const PythonCode& code);
 /// Scales the device speed so that scriptStepCompute() is `seconds`. Throws ScenarioError.
 Scenario withMeasuredScriptStep(Scenario, double seconds);
-/// Whether the field at this path can affect the replay of a script.
-bool appliesToScripts(std::string_view path);
 /// "100 GFLOP/s and 10 GB/s", after the slowdown.
 std::string deviceText(const GpuSettings&);
 /// The settings that cannot be combined with a script, or that need one.

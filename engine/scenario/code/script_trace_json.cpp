@@ -88,6 +88,7 @@ ScriptTrace readTrace(const nlohmann::json& object) {
             body.push_back(scriptCallFromJson(call, workers));
     }
     readTraceRanks(object.at("ranks"), trace);
+    trace.isTruncated = object.value("truncated", false);
     if (const nlohmann::json& failure = object.at("failure"); !failure.is_null())
         trace.failure = {failure.at("deadlock").get<bool>(),
             traceNumber<Rank>(failure.at("rank"), "rank", noRank, workers - 1),
@@ -160,8 +161,11 @@ nlohmann::ordered_json scriptTraceToJson(const ScriptTrace& trace) {
     if (const auto& end = trace.failure)
         failure = {{"deadlock", end->isDeadlock}, {"rank", end->rank}, {"step", end->step},
             {"text", end->text}};
-    return {{"torch_version", trace.torchVersion}, {"arguments", trace.arguments},
+    ordered_json object{{"torch_version", trace.torchVersion}, {"arguments", trace.arguments},
         {"failure", failure}, {"groups", trace.groups}, {"bodies", bodies}, {"ranks", ranks}};
+    if (trace.isTruncated)
+        object["truncated"] = true;
+    return object;
 }
 
 ScriptTrace scriptTraceFromJson(const nlohmann::json& object) {

@@ -12,6 +12,9 @@ namespace ringside {
 
 namespace {
 
+/// With its default error correction, nvidia-smi reports 46,068 MiB.
+constexpr double l40sGib = 46068.0 / 1024;
+
 constexpr GpuSettings gpuWith(double teraflops, double gigabytesPerS, double gib) {
     return {.flops = teraflops * 1e12,
         .memoryBytesPerS = gigabytesPerS * 1e9,
@@ -41,7 +44,7 @@ std::span<const GpuPreset> gpuPresets() {
         GpuPreset{"a100-80", "A100 80 GB", a100With(2039, 80), "nvlink-a100", fitted},
         GpuPreset{"h100-80", "H100 80 GB", gpuWith(989, 3350, 80), "nvlink-h100", fitted},
         GpuPreset{"h200-141", "H200 141 GB", gpuWith(989, 4800, 141), "nvlink-h100", assumed},
-        GpuPreset{"l40s-48", "L40S 48 GB", gpuWith(362, 864, 48), "pcie-4", assumed},
+        GpuPreset{"l40s-48", "L40S 48 GB", gpuWith(362, 864, l40sGib), "pcie-4", assumed},
     };
     return all;
 }
@@ -53,6 +56,8 @@ const GpuPreset& gpuNamed(std::string_view id) {
 const GpuPreset* gpuPresetOf(const ClusterSettings& cluster) {
     GpuSettings device = cluster.gpu.value_or(GpuSettings());
     device.slowdown = 1;
+    if (device == gpuWith(362, 864, 48)) // as stored scenarios describe the L40S
+        device.memoryBytes = l40sGib * gibibyte;
     for (const GpuPreset& preset : gpuPresets())
         if (preset.device == device)
             return &preset;

@@ -6,6 +6,7 @@
 #include "engine/scenario/transformer/transformer.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <initializer_list>
 #include <nlohmann/json.hpp>
@@ -19,17 +20,41 @@ struct ModelType {
     std::string_view id;
     bool gated;
     Biases biases;
-    bool tied = false, learnsPositions = false;
+    bool tied = false;
+    int keyValueHeads = 0, headWidth = 0; ///< 0: they follow from the heads
+    int positions = 2048;
+    std::optional<int> extraPositions; ///< set if the position embeddings are learned
 };
 
+// Further norms and single biases of some types are not counted. They are below 0.05 %.
 constexpr ModelType modelTypes[]{
-    {"gpt2", false, Biases::All, true, true},
+    {"bloom", false, Biases::All, true},
+    {"falcon", false, Biases::None, true},
+    {"gemma", true, Biases::None, true, 16, 256, 8192},
+    {"gemma2", true, Biases::None, true, 4, 256, 8192},
+    {"gemma3_text", true, Biases::None, true, 4, 256, 131072},
+    {"gpt2", false, Biases::All, true, 0, 0, 1024, 0},
     {"gpt_neox", false, Biases::All},
+    {"gptj", false, Biases::All},
+    {"granite", true, Biases::None},
     {"llama", true, Biases::None},
-    {"mistral", true, Biases::None},
-    {"qwen2", true, Biases::QueryKeyValue},
-    {"qwen3", true, Biases::None},
+    {"mistral", true, Biases::None, false, 8, 0, 131072},
+    {"mpt", false, Biases::None, true},
+    {"olmo2", true, Biases::None},
+    {"opt", false, Biases::All, true, 0, 0, 2048, 2},
+    {"phi", false, Biases::All},
+    {"phi3", true, Biases::None, false, 0, 0, 4096},
+    {"qwen2", true, Biases::QueryKeyValue, false, 32, 0, 32768},
+    {"qwen3", true, Biases::None, false, 32, 128, 32768},
+    {"starcoder2", false, Biases::All, true, 2, 0, 4096},
 };
+
+bool hasExperts(const nlohmann::json& config) {
+    return std::ranges::any_of(
+        std::array{"num_local_experts", "n_routed_experts", "num_experts"}, [&](const char* key) {
+            return config.contains(key) && config[key].is_number() && config[key].get<double>() > 1;
+        });
+}
 
 class ConfigReader {
 public:
@@ -53,6 +78,18 @@ public:
         return std::nullopt;
     }
 
+    /// A missing key has the type's default, if it has one. Null has none.
+    std::optional<int> countOr(const char* key, int usual) const {
+        return m_config.contains(key) || usual == 0 ? count({key}) : usual;
+    }
+
+    double expansionRatio() const {
+        const nlohmann::json ratio = m_config.value("expansion_ratio", nlohmann::json(4));
+        if (!ratio.is_number() || !(ratio.get<double>() > 0 && ratio.get<double>() <= 64))
+            throw ScenarioError("expansion_ratio", "must be from 0 to 64, got " + shortText(ratio));
+        return ratio.get<double>();
+    }
+
     int required(Keys keys) const {
         if (const std::optional<int> value = count(keys))
             return *value;
@@ -72,11 +109,15 @@ public:
         if (!m_config.contains("model_type"))
             throw ScenarioError("model_type", "is missing from this model configuration");
         const nlohmann::json& name = m_config.at("model_type");
-        for (const char* key : {"num_local_experts", "n_routed_experts", "num_experts"})
-            if (const auto experts = m_config.find(key);
-                experts != m_config.end() && experts->is_number() && experts->get<double>() > 1)
-                throw ScenarioError("model_type",
-                    shortText(name) + " is a mixture of experts, which Ringside does not model");
+        const bool isNested = m_config.contains("text_config");
+        if (hasExperts(m_config) || (isNested && hasExperts(m_config["text_config"])))
+            throw ScenarioError("model_type",
+                shortText(name) + " is a mixture of experts, which Ringside does not model");
+        if (isNested)
+            throw ScenarioError("model_type",
+                shortText(name)
+                    + " is a multimodal model. To study its language model alone, save text_config "
+                      "as a file of its own");
         std::string known;
         for (const ModelType& type : modelTypes) {
             if (name.is_string() && name.get<std::string>() == type.id)
@@ -92,24 +133,39 @@ private:
     const nlohmann::json& m_config;
 };
 
-TransformerSettings transformerOf(const ConfigReader& config) {
+std::optional<int> keyValueHeadsOf(const ConfigReader& config, const ModelType& type) {
+    if (type.id != "falcon")
+        return config.countOr("num_key_value_heads", type.keyValueHeads);
+    if (config.flag("new_decoder_architecture", false))
+        return config.count({"num_kv_heads"});
+    return config.flag("multi_query", true) ? std::optional(1) : std::nullopt;
+}
+
+TransformerSettings transformerOfConfig(const ConfigReader& config) {
     constexpr int longestDefaultSequence = 8192;
     const ModelType& type = config.type();
-    const int positions = config.count({"n_positions", "max_position_embeddings"})
-                              .value_or(type.learnsPositions ? 1024 : 2048);
-    TransformerSettings model{.layers = config.required({"num_hidden_layers", "n_layer"}),
-        .hidden = config.required({"hidden_size", "n_embd"}),
-        .heads = config.required({"num_attention_heads", "n_head"}),
-        .keyValueHeads = config.count({"num_key_value_heads"}),
-        .headWidth = config.count({"head_dim"}),
-        .ffn = type.gated ? config.required({"intermediate_size"})
-                          : config.count({"intermediate_size", "n_inner"}),
+    const int positions = config.count({"n_positions", "max_position_embeddings", "max_seq_len"})
+                              .value_or(type.positions);
+    TransformerSettings model{
+        .layers = config.required({"num_hidden_layers", "n_layer", "n_layers"}),
+        .hidden = config.required({"hidden_size", "n_embd", "n_embed", "d_model"}),
+        .heads = config.required({"num_attention_heads", "n_head", "n_heads"}),
+        .keyValueHeads = keyValueHeadsOf(config, type),
+        .headWidth = config.countOr("head_dim", type.headWidth),
+        .ffn = type.gated
+            ? config.required({"intermediate_size"})
+            : config.count({"intermediate_size", "n_inner", "ffn_dim", "ffn_hidden_size"}),
         .gated = type.gated,
         .vocabulary = config.required({"vocab_size"}),
         .tied = config.flag("tie_word_embeddings", type.tied),
-        .positions = type.learnsPositions ? positions : 0,
+        .positions = type.extraPositions ? positions + *type.extraPositions : 0,
         .biases = type.biases,
         .sequence = std::min(positions, longestDefaultSequence)};
+    if (type.id == "mpt" && config.expansionRatio() != 4)
+        model.ffn = static_cast<int>(std::min(config.expansionRatio() * model.hidden, 1e9));
+    if (config.count({"word_embed_proj_dim"}).value_or(model.hidden) != model.hidden)
+        throw ScenarioError("word_embed_proj_dim",
+            "differs from the hidden size. Ringside does not model projected embeddings");
     if (model.biases == Biases::None && config.flag("attention_bias", false))
         model.biases = Biases::QueryKeyValue;
     return model;
@@ -123,7 +179,7 @@ bool isModelConfig(const nlohmann::json& value) {
 }
 
 Scenario scenarioOfModelConfig(const nlohmann::json& config) {
-    const TransformerSettings model = transformerOf(ConfigReader(config));
+    const TransformerSettings model = transformerOfConfig(ConfigReader(config));
     Scenario scenario = transformerScenario(transformerNamed("llama-3-8b"));
     scenario.model.transformer = model;
     if (std::vector<Fault> errors = validate(scenario); !errors.empty())

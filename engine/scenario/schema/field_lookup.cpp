@@ -93,7 +93,9 @@ private:
         const std::string parent = parentPath(path);
         m_names[{parent, lookupKey(name)}].insert(path.substr(path.rfind('.') + 1));
         if (isListedIn(parent, "architecture cluster model data training")
-            || isListedIn(path, "model.transformer.sequence model.transformer.flash_attention"))
+            || isListedIn(path,
+                "model.transformer.sequence model.transformer.flash_attention "
+                "model.transformer.precision model.transformer.recompute_fraction"))
             m_names[{"", lookupKey(name)}].insert(path);
     }
 

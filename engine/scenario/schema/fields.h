@@ -38,6 +38,11 @@ inline constexpr Condition<Scenario> withoutSteps{
 inline constexpr Condition<Scenario> recomputable{
     [](const Scenario& scenario) { return transformer.of(scenario) || modelParallel.of(scenario); },
     "Applies only to transformers, and to pipeline and tensor parallelism."};
+inline constexpr Condition<Scenario> recomputedTransformer{
+    [](const Scenario& scenario) {
+        return transformer.of(scenario) && scenario.training.recompute == Recompute::Full;
+    },
+    "Applies only to a transformer with full recomputation."};
 inline constexpr Condition<Scenario> recomputedMlp{
     [](const Scenario& scenario) {
         return !transformer.of(scenario) && scenario.training.recompute == Recompute::Full;
@@ -103,6 +108,15 @@ inline constexpr auto fieldTable<TransformerSettings> = std::tuple{
         "Attention scores are never stored, so memory grows only linearly with the sequence "
         "length."}
         .with(when::transformer),
+    Field{"precision", &TransformerSettings::precision, "Precision",
+        "Bytes per parameter with Adam: mixed has 18, with 32-bit gradients; mixed-16 has 16, with "
+        "16-bit gradients as in the ZeRO paper; fp32 has 16; bf16 has 8."}
+        .with(when::transformer),
+    Field{"recompute_fraction", &TransformerSettings::recomputeFraction, "Recomputed layers",
+        "The fraction of the layers that full recomputation covers, such as 0.5 for every second "
+        "layer.",
+        positive(1)}
+        .with(when::recomputedTransformer),
 };
 
 template <>

@@ -5,6 +5,8 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/schema/field_values.h"
 
+#include <numeric>
+
 namespace ringside {
 
 namespace {
@@ -25,6 +27,14 @@ const GpuPreset* replaceGpuName(nlohmann::json& scenario) {
     return &preset;
 }
 
+bool hasOwnTransformerGpu(const nlohmann::json& scenario) {
+    const auto hasObject = [&](const char* section, const char* key) {
+        return scenario.contains(section) && scenario[section].contains(key)
+            && scenario[section][key].is_object();
+    };
+    return hasObject("model", "transformer") && hasObject("cluster", "gpu");
+}
+
 nlohmann::json linkJson(const LinkPreset& link) {
     return {
         {"bandwidth_bits_per_s", link.speed.bandwidthBitsPerS}, {"latency_s", link.speed.latencyS}};
@@ -39,11 +49,16 @@ void expandGpuPreset(nlohmann::json& scenario, std::vector<Fault>& errors) {
     } catch (const ScenarioError& error) {
         errors.push_back({"cluster.gpu", error.faults().front().sentence});
     }
-    if (!preset || scenario["cluster"].contains("bandwidth_bits_per_s")
+    if (!(preset || hasOwnTransformerGpu(scenario))
+        || scenario["cluster"].contains("bandwidth_bits_per_s")
         || scenario["cluster"].contains("racks"))
         return;
-    nlohmann::json cluster = linkJson(interconnectNamed(preset->interconnect));
-    cluster["gpus_per_node"] = usualGpusPerNode;
+    nlohmann::json cluster
+        = linkJson(interconnectNamed(preset ? preset->interconnect : "nvlink-a100"));
+    const nlohmann::json workers = scenario["cluster"].value("workers", nlohmann::json());
+    const bool fillsNodes = preset || !workers.is_number_integer() || workers <= usualGpusPerNode;
+    cluster["gpus_per_node"]
+        = fillsNodes ? usualGpusPerNode : std::gcd(workers.get<int>(), usualGpusPerNode);
     cluster["between_racks"] = linkJson(networkNamed("infiniband-8x400"));
     cluster.update(scenario["cluster"], true);
     scenario["cluster"] = std::move(cluster);

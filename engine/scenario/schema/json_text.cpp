@@ -54,7 +54,7 @@ public:
     }
     bool parse_error(
         std::size_t, const std::string&, const nlohmann::detail::exception& error) override {
-        refuse("The scenario is not valid JSON: " + reasonOf(error));
+        refuse("The text is not valid JSON: " + reasonOf(error));
     }
 
 private:
@@ -130,7 +130,7 @@ std::string jsonText(const nlohmann::ordered_json& value, int indent) {
 
 json parseStrictly(std::string_view text, std::vector<Fault>& faults) {
     if (text.size() > largestScenarioText)
-        refuse("The scenario is larger than 16 MiB.");
+        refuse("The text is larger than 16 MiB.");
     Walk walk(faults);
     json::sax_parse(text, &walk);
     return parsedJson(text);

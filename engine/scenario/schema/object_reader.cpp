@@ -170,7 +170,7 @@ void ObjectReader::only(std::string_view name, const json& available) {
                 + " is not available in this version; available: " + jsonText(available));
 }
 
-void ObjectReader::finish() {
+void ObjectReader::finish(bool isScenario) {
     if (!m_value.is_object())
         return;
     // A file of something else has many; the first ones tell.
@@ -180,7 +180,10 @@ void ObjectReader::finish() {
             continue;
         if (++unknown > 20)
             return;
-        fault(shortName(key), unknownFieldError(m_path, key, m_known));
+        fault(shortName(key),
+            isScenario || m_known.empty()
+                ? unknownFieldError(m_path, key, m_known)
+                : "is not a known field; the closest is \"" + nearestName(key, m_known) + '"');
     }
 }
 

@@ -52,7 +52,8 @@ public:
     ObjectReader inside(const nlohmann::json& value, std::string_view name) const;
     void fault(std::string_view name, std::string sentence);
     std::string pathOf(std::string_view name) const;
-    void finish();
+    /// Unknown names are compared with the fields of a scenario, or else with those that were read.
+    void finish(bool isScenario = true);
 
 private:
     template <typename Whole>

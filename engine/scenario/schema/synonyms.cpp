@@ -97,6 +97,8 @@ constexpr Synonyms synonymTable[]{
     {"architecture.schedule", "zb-h1", "zero-bubble zb zb1p ScheduleInterleavedZeroBubble"},
     {"training.learning_rate_schedule", "cosine", "cosine_annealing CosineAnnealingLR"},
     {"training.recompute", "full", "true yes on"},
+    {"model.transformer.precision", "fp32", "float32 tf32"},
+    {"model.transformer.precision", "bf16", "bfloat16 bf16-true"},
     {"architecture.overlap", "within_step", "true yes on"},
     {"architecture.transmit", "in_order", "fifo"},
     {"architecture.transmit", "first_layers_first", "priority"},
@@ -136,6 +138,8 @@ constexpr std::pair<std::string_view, std::string_view> unsupportedFeatures[]{
         "196-64-10. A transformer has its fields in model.transformer"},
     {"experts numexperts ep expertparallel cp contextparallel fp8",
         "Mixtures of experts, context parallelism and FP8 are not modelled"},
+    {"lora qlora peft offload cpuoffload offloadoptimizer hsdp hybridshard",
+        "LoRA, offloading and hybrid sharding are not modelled"},
     {"lrdecay warmupsteps",
         "The learning rate schedule is set by training.learning_rate_schedule, "
         "training.warmup_epochs and training.decay"},

@@ -18,6 +18,8 @@ constexpr Word<Recompute> recomputeWords[]{
     {"none", Recompute::None}, {"selective", Recompute::Selective}, {"full", Recompute::Full}};
 constexpr Word<Biases> biasWords[]{
     {"none", Biases::None}, {"qkv", Biases::QueryKeyValue}, {"all", Biases::All}};
+constexpr Word<Precision> precisionWords[]{{"mixed", Precision::Mixed},
+    {"mixed-16", Precision::Mixed16}, {"fp32", Precision::Float32}, {"bf16", Precision::Bfloat16}};
 constexpr Word<Sharing> sharingWords[]{{"fair", Sharing::Fair}, {"fifo", Sharing::Fifo}};
 constexpr Word<ComputeKind> computeWords[]{{"measured", ComputeKind::Measured},
     {"fixed", ComputeKind::Fixed}, {"per_worker", ComputeKind::PerWorker},
@@ -104,6 +106,10 @@ Vocabulary<Recompute> vocabulary() {
 template <>
 Vocabulary<Biases> vocabulary() {
     return {biasWords, {}};
+}
+template <>
+Vocabulary<Precision> vocabulary() {
+    return {precisionWords, {}};
 }
 template <>
 Vocabulary<Sharing> vocabulary() {

@@ -37,6 +37,8 @@ Vocabulary<Recompute> vocabulary();
 template <>
 Vocabulary<Biases> vocabulary();
 template <>
+Vocabulary<Precision> vocabulary();
+template <>
 Vocabulary<Sharing> vocabulary();
 template <>
 Vocabulary<ComputeKind> vocabulary();

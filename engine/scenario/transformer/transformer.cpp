@@ -3,12 +3,13 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/scenario/schema/synonyms.h"
 
 #include <algorithm>
 #include <cmath>
 
 namespace ringside {
+
+constexpr std::int64_t assumedSequences = 100'000'000;
 
 TransformerShape::TransformerShape(const TransformerSettings& model)
     : keyValueHeads(model.keyValueHeads.value_or(model.heads))
@@ -17,6 +18,21 @@ TransformerShape::TransformerShape(const TransformerSettings& model)
     , keyValue(query * keyValueHeads / std::max(1, model.heads))
     , ffn(model.ffn ? *model.ffn : 4 * hidden)
     , ffnMatrices(model.gated ? 3 : 2) { }
+
+ParameterBytes parameterBytes(Precision precision) {
+    constexpr std::array<ParameterBytes, 4> table{{{2, 4, 12}, {2, 2, 12}, {4, 4, 8}, {2, 2, 4}}};
+    return table[static_cast<std::size_t>(precision)];
+}
+
+double recomputedLayerFraction(const Scenario& scenario) {
+    const std::optional<TransformerSettings>& model = scenario.model.transformer;
+    return model && scenario.training.recompute == Recompute::Full ? model->recomputeFraction : 0;
+}
+
+bool recomputesInVain(const Scenario& scenario) {
+    const std::optional<TransformerSettings>& model = scenario.model.transformer;
+    return model && model->flashAttention && scenario.training.recompute == Recompute::Selective;
+}
 
 std::int64_t parameterCount(const TransformerSettings& model) {
     const TransformerShape shape(model);
@@ -28,6 +44,12 @@ std::int64_t parameterCount(const TransformerSettings& model) {
         layer += 2 * shape.hidden + (shape.ffnMatrices - 1) * shape.ffn;
     const double embeddings = (model.tied ? 1.0 : 2.0) * model.vocabulary + model.positions;
     return std::llround(model.layers * layer + embeddings * shape.hidden + norm);
+}
+
+const TransformerSettings& transformerOf(const Scenario& scenario) {
+    if (!scenario.model.transformer)
+        throw Error("The scenario has no transformer.");
+    return *scenario.model.transformer;
 }
 
 std::int64_t modelParameters(const Scenario& scenario) {
@@ -66,7 +88,6 @@ ComputeSettings unusedCompute() {
 }
 
 Scenario withTransformerDefaults(Scenario scenario) {
-    constexpr std::int64_t assumedSequences = 100'000'000;
     constexpr Step simulatedSteps = 2;
     if (!scenario.model.transformer)
         return scenario;
@@ -81,19 +102,9 @@ Scenario withTransformerDefaults(Scenario scenario) {
     return scenario;
 }
 
-bool appliesToTransformers(std::string_view path) {
-    if (path.starts_with("model."))
-        return path.starts_with("model.transformer");
-    if (path.starts_with("training."))
-        return isListedIn(
-            path.substr(path.find('.') + 1), "batch accumulation_steps epochs steps recompute");
-    if (path.starts_with("data."))
-        return path == "data.samples";
-    return !path.starts_with("cluster.compute") && !path.starts_with("cluster.gradient_")
-        && !isListedIn(path,
-            "cluster.allreduce_table architecture.buckets architecture.bucket_bytes "
-            "architecture.units architecture.layer_times architecture.reshard_after_forward "
-            "architecture.compression");
+bool statesTrainingSequences(const Scenario& scenario) {
+    return scenario.model.transformer
+        && scenario.data.samples.value_or(assumedSequences) != assumedSequences;
 }
 
 std::string parameterText(std::int64_t count) {

@@ -19,8 +19,23 @@ struct TransformerShape {
     double layerWeights() const { return hidden * splitWidth(); }
 };
 
+/// Bytes per parameter with Adam. Activations and messages have the format of the weights.
+struct ParameterBytes {
+    int weight, gradient;
+    int optimizer; ///< two moments, and in mixed precision a 32-bit copy of the weights
+
+    int total() const { return weight + gradient + optimizer; }
+};
+ParameterBytes parameterBytes(Precision);
+/// The fraction of a transformer's layers that are recomputed whole.
+double recomputedLayerFraction(const Scenario&);
+/// Whether it recomputes attention scores that flash attention would not store anyway.
+bool recomputesInVain(const Scenario&);
+
 /// As PyTorch counts them: with position embeddings, biases and norms, and tied weights once.
 std::int64_t parameterCount(const TransformerSettings&);
+/// Throws Error if the scenario has none.
+const TransformerSettings& transformerOf(const Scenario&);
 /// Of the scenario's transformer, or else of its MLP.
 std::int64_t modelParameters(const Scenario&);
 int layerCount(const Scenario&);
@@ -37,8 +52,8 @@ void setMicrobatches(Scenario&, int size, int count);
 Scenario withTransformerDefaults(Scenario);
 /// Stands in cluster.compute, which a transformer does not use.
 ComputeSettings unusedCompute();
-/// Whether a field can have an effect in a scenario with a transformer.
-bool appliesToTransformers(std::string_view path);
+/// Whether it is a transformer whose data.samples is not just the assumed default.
+bool statesTrainingSequences(const Scenario&);
 
 /// "8.03B", "124M".
 std::string parameterText(std::int64_t count);

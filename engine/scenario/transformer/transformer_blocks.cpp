@@ -2,6 +2,7 @@
 #include "engine/scenario/transformer/transformer_blocks.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -48,6 +49,11 @@ std::vector<Block> TransformerBlocks::of(int chunk, LayerRange range) const {
         const double input = time(&PassSeconds::inputGradient);
         const double weight = time(&PassSeconds::weightGradient)
             + m_costs.accumulationSeconds(content) / m_stepSeconds;
+        const auto recomputedBefore = [&](int layer) {
+            return grid.tensorRanks > 1
+                ? static_cast<int>(std::lround(m_costs.recomputedAllreduces * layer))
+                : 0;
+        };
         const int split = grid.tensorRanks > 1 ? content.layers : 0;
         blocks.push_back({.layers = own,
             .number = chunk / grid.stages * m_perChunk + i,
@@ -56,8 +62,8 @@ std::vector<Block> TransformerBlocks::of(int chunk, LayerRange range) const {
             .parameters = m_costs.parameters(content),
             .keptBytes = content.layers * m_costs.keptBytes,
             .temporaryBytes = m_costs.recomputedBytes + (content.hasHead ? m_costs.logitBytes : 0),
-            .allreduces
-            = {2 * split, 2 * split, 2 * split, 0, m_costs.recomputedAllreduces * split},
+            .allreduces = {2 * split, 2 * split, 2 * split, 0,
+                recomputedBefore(own.end) - recomputedBefore(own.first)},
             .startsSegment = m_costs.layer.recompute > 0});
     }
     return blocks;
@@ -67,18 +73,21 @@ double TransformerBlocks::updateTime(int stage) const {
     return m_costs.updateSeconds(m_costs.contentOf(stage)) / m_stepSeconds;
 }
 
-double TransformerBlocks::tensorBytes(int allreduces) const {
+double TransformerBlocks::tensorBytes(double allreduces) const {
     return allreduces * 2 * (1 - 1.0 / m_costs.grid.tensorRanks) * m_costs.messageBytes;
 }
 
 double TransformerBlocks::replicaBytes(double parameters) const {
-    return 2 * parameters * (1 - 1.0 / m_costs.grid.replicas);
+    return m_costs.bytes.weight * parameters * (1 - 1.0 / m_costs.grid.replicas);
 }
 
 TransformerBlocks::Traffic TransformerBlocks::traffic() const {
     const ParallelGrid& grid = m_costs.grid;
     const int m = grid.microbatches, blocks = m_perChunk * grid.virtualStages;
-    const std::array<int, 4> exchanges{4, 3, m + 1, 3 * m}; // by ZeRO stage
+    const int exchanges = m_costs.exchangesPerStep()
+        + (m_costs.zeroStage == 3        ? 3 * m
+                : m_costs.zeroStage == 2 ? m
+                                         : 0);
     Traffic most;
     for (int stage = 0; stage < grid.stages; ++stage) {
         const StageContent content = m_costs.contentOf(stage);
@@ -89,8 +98,7 @@ TransformerBlocks::Traffic TransformerBlocks::traffic() const {
             m
                     * (tensorBytes(content.layers * (4 + m_costs.recomputedAllreduces))
                         + sends * stageBytes())
-                + exchanges[static_cast<std::size_t>(std::clamp(m_costs.zeroStage, 0, 3))]
-                    * replicaBytes(m_costs.parameters(content)));
+                + exchanges * replicaBytes(m_costs.parameters(content)));
         most.messages = std::max(
             most.messages, 1.0 * m * (blocks * messagesPerBlock(m_costs) + sends) + 2 * blocks);
     }

@@ -19,13 +19,9 @@ public:
     double updateTime(int stage) const;
 
     // What a worker sends, in bytes.
-    double tensorBytes(int allreduces) const;
-    /// One allgather of 16-bit weights, or one reduce-scatter of 16-bit gradients.
+    double tensorBytes(double allreduces) const;
+    /// One allgather of the weights, or one reduce-scatter of gradients in their format.
     double replicaBytes(double parameters) const;
-    /// The gradient's reduction in units of replicaBytes(). ZeRO-0 and ZeRO-1 sum in 32 bits.
-    int reductionSize() const {
-        return m_costs.zeroStage == 0 ? 4 : m_costs.zeroStage == 1 ? 2 : 1;
-    }
     /// Each tensor rank sends its part of the activations to the next stage.
     double stageBytes() const { return m_costs.messageBytes / m_costs.grid.tensorRanks; }
 

@@ -19,8 +19,9 @@ TransformerCosts::TransformerCosts(const Scenario& scenario)
     : grid(gridOf(scenario))
     , zeroStage(zeroStageOf(scenario))
     , layers(layerCount(scenario))
+    , bytes(parameterBytes(transformerOf(scenario).precision))
     , m_firstLayers(firstLayersOf(scenario, grid)) {
-    const TransformerSettings model = scenario.model.transformer.value_or(TransformerSettings());
+    const TransformerSettings& model = transformerOf(scenario);
     const TransformerShape shape(model);
     const double tokenTable = shape.hidden * model.vocabulary;
     layerParameters = shape.layerWeights() / grid.tensorRanks;
@@ -39,18 +40,22 @@ void TransformerCosts::addMemory(const Scenario& scenario, const TransformerSett
                  ranks = grid.tensorRanks;
     const double unsplit
         = tokens * shape.hidden / (scenario.architecture.sequenceParallel ? ranks : 1);
-    messageBytes = 2 * tokens * shape.hidden;
-    logitBytes = 6 * tokens * model.vocabulary / ranks; // 16-bit logits and their 32-bit softmax
-    m_savedBytes = (model.gated ? 8 : 10) * unsplit + 2 * tokens * shape.splitWidth() / ranks;
-    m_scoreBytes = model.flashAttention ? 0 : 5 * tokens * model.sequence * model.heads / ranks;
+    // arXiv 2205.05198 counts 16-bit values, and one byte for each dropout mask.
+    const double value = bytes.weight, masks = model.gated ? 0 : 2;
+    messageBytes = value * tokens * shape.hidden;
+    logitBytes = (value + 4) * tokens * model.vocabulary / ranks; // with their 32-bit softmax
+    m_savedBytes = (4 * value + masks) * unsplit + value * tokens * shape.splitWidth() / ranks;
+    m_scoreBytes = model.flashAttention
+        ? 0
+        : (2 * value + 1) * tokens * model.sequence * model.heads / ranks;
     keptBytes = m_savedBytes + m_scoreBytes;
     if (scenario.training.recompute == Recompute::Selective) {
         keptBytes = m_savedBytes;
         recomputedBytes = m_scoreBytes;
-    } else if (scenario.training.recompute == Recompute::Full) {
-        keptBytes = 2 * unsplit;
-        recomputedBytes = m_savedBytes + m_scoreBytes;
-        recomputedAllreduces = 2;
+    } else if (const double fraction = recomputedLayerFraction(scenario); fraction > 0) {
+        recomputedBytes = keptBytes;
+        keptBytes = fraction * value * unsplit + (1 - fraction) * keptBytes;
+        recomputedAllreduces = 2 * fraction;
     }
 }
 
@@ -58,7 +63,9 @@ void TransformerCosts::addTimes(const Scenario& scenario, const TransformerSetti
     const TransformerShape shape(model);
     const GpuSettings gpu = scenario.cluster.gpu.value_or(GpuSettings());
     const double tokens = 1.0 * microbatchSizeOf(scenario) * model.sequence / grid.tensorRanks;
-    const double perFlop = gpu.slowdown / gpu.flops, matmul = perFlop / gpu.matmulEfficiency;
+    // 32-bit matrix products use TF32, which has half the 16-bit rate on every preset.
+    const double perFlop = gpu.slowdown / gpu.flops * bytes.weight / 2,
+                 matmul = perFlop / gpu.matmulEfficiency;
     m_secondsPerByte = gpu.slowdown / gpu.memoryBytesPerS;
     const double traffic = trafficPerSavedByte * m_secondsPerByte;
 
@@ -73,8 +80,9 @@ void TransformerCosts::addTimes(const Scenario& scenario, const TransformerSetti
     layer.weightGradient = dense / backward * std::max(backward, launch);
     layer.inputGradient = std::max(backward, launch) - layer.weightGradient;
     if (scenario.training.recompute != Recompute::None)
-        layer.recompute
-            = scenario.training.recompute == Recompute::Full ? layer.forward : attention;
+        layer.recompute = scenario.training.recompute == Recompute::Full
+            ? recomputedLayerFraction(scenario) * layer.forward
+            : attention;
 
     const double headPass
         = tokens * model.vocabulary * (6 * shape.hidden * matmul + 4 * traffic) / 3;
@@ -100,11 +108,16 @@ double TransformerCosts::computeSeconds(const StageContent& content) const {
 }
 
 double TransformerCosts::accumulationSeconds(const StageContent& content) const {
-    return 10 * parameters(content) / (zeroStage >= 2 ? grid.replicas : 1) * m_secondsPerByte;
+    return (bytes.weight + 2 * bytes.gradient) * parameters(content)
+        / (zeroStage >= 2 ? grid.replicas : 1) * m_secondsPerByte;
 }
 
 double TransformerCosts::updateSeconds(const StageContent& content) const {
-    return 30 * parameters(content) / (zeroStage >= 1 ? grid.replicas : 1) * m_secondsPerByte;
+    // Reads the gradient, reads and writes the state, and writes the weights. Without a copy in the
+    // state, it also reads them.
+    const int weightPasses = bytes.optimizer > 2 * bytes.gradient + bytes.weight ? 1 : 2;
+    return (bytes.gradient + 2 * bytes.optimizer + weightPasses * bytes.weight)
+        * parameters(content) / (zeroStage >= 1 ? grid.replicas : 1) * m_secondsPerByte;
 }
 
 double transformerBatchSeconds(const Scenario& scenario) {

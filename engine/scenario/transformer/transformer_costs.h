@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/transformer/transformer.h"
 
 namespace ringside {
 
@@ -18,9 +19,9 @@ struct StageContent {
     bool hasEmbedding = false, hasHead = false;
 };
 
-/// What a transformer costs one GPU, in 16-bit mixed precision with Adam. Saved activations follow
-/// arXiv 2205.05198. The efficiencies were fitted to published runs; see guide/validation.md.
-/// Any scenario with a transformer will do, also one whose split is invalid.
+/// What a transformer costs one GPU, with Adam. Values per layer are means over the layers. Saved
+/// activations follow arXiv 2205.05198. The efficiencies were fitted to published runs; see
+/// guide/validation.md. Any scenario with a transformer will do, also one whose split is invalid.
 class TransformerCosts {
 public:
     explicit TransformerCosts(const Scenario&);
@@ -28,6 +29,7 @@ public:
     ParallelGrid grid;
     int zeroStage;
     int layers;
+    ParameterBytes bytes;
     PassSeconds layer, head;
     double layerParameters = 0;
     // Bytes per micro-batch.
@@ -35,17 +37,26 @@ public:
     double keptBytes = 0; ///< per layer, from its forward to its backward pass
     double recomputedBytes = 0; ///< of the one layer that is being recomputed
     double logitBytes = 0;
-    /// Allreduces per layer when it is recomputed. A forward or backward pass has two.
-    int recomputedAllreduces = 0;
+    /// Allreduces per layer for recomputation. A forward or backward pass has two.
+    double recomputedAllreduces = 0;
     /// Model FLOPs of a step on all GPUs, without recomputation.
     double stepFlops = 0;
 
+    /// The gradient's reduction after the last micro-batch, in allgathers of the weights. From
+    /// ZeRO-2 on, each micro-batch has a reduction of that size instead.
+    int reductionSize() const {
+        return zeroStage >= 2 ? 1 : (2 - zeroStage) * bytes.gradient / bytes.weight;
+    }
+    /// The same of all that is exchanged once per step.
+    int exchangesPerStep() const {
+        return zeroStage >= 2 ? 3 - zeroStage : reductionSize() + zeroStage;
+    }
     /// Summed over the stage's virtual stages.
     StageContent contentOf(int stage) const;
     double parameters(const StageContent&) const;
     /// Forward and backward passes of one micro-batch, without recomputation.
     double computeSeconds(const StageContent&) const;
-    /// Each backward pass adds to the 32-bit gradients.
+    /// Each backward pass adds to the stored gradients.
     double accumulationSeconds(const StageContent&) const;
     double updateSeconds(const StageContent&) const;
 

@@ -2,7 +2,7 @@
 #include "engine/scenario/transformer/transformer_memory.h"
 
 #include "engine/scenario/presets/gpus.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/transformer/transformer.h"
 
@@ -33,19 +33,23 @@ MemoryVerdict MemoryRange::verdict(double capacityBytes) const {
     return low.total() <= capacityBytes ? MemoryVerdict::Tight : MemoryVerdict::TooBig;
 }
 
-MemoryFootprint mixedPrecisionState(double parameters, int zeroStage, int replicas) {
+MemoryFootprint shardedState(double parameters, ParameterBytes bytes, int zeroStage, int replicas) {
     const auto shardedFrom
         = [&](int stage) { return parameters / (zeroStage >= stage ? replicas : 1); };
-    return {2 * shardedFrom(3), 4 * shardedFrom(2), 12 * shardedFrom(1)};
+    return {bytes.weight * shardedFrom(3), bytes.gradient * shardedFrom(2),
+        bytes.optimizer * shardedFrom(1)};
 }
 
 MemoryRange stageMemory(const TransformerCosts& costs, int stage) {
     const ParallelGrid& grid = costs.grid;
     const StageContent content = costs.contentOf(stage);
     MemoryFootprint memory
-        = mixedPrecisionState(costs.parameters(content), costs.zeroStage, grid.replicas);
+        = shardedState(costs.parameters(content), costs.bytes, costs.zeroStage, grid.replicas);
     // Stage 2 holds one layer's whole gradient, and stage 3 also two layers' gathered weights.
-    const double unsharded = costs.zeroStage == 3 ? 6 : costs.zeroStage == 2 ? 2 : 0;
+    const double unsharded = costs.bytes.weight
+        * (costs.zeroStage == 3        ? 3
+                : costs.zeroStage == 2 ? 1
+                                       : 0);
     memory.buffers = reserveBytes + unsharded * costs.layerParameters;
     memory.microbatches = passesInFlight(grid, stage);
     memory.activations = costs.keptBytes * content.layers * memory.microbatches / grid.virtualStages
@@ -65,11 +69,13 @@ MemoryRange peakMemory(const TransformerCosts& costs) {
 }
 
 std::optional<MemoryExcess> memoryExcess(const Scenario& scenario) {
+    const std::optional<TransformerSettings>& model = scenario.model.transformer;
+    const ParameterBytes bytes = parameterBytes(model ? model->precision : Precision::Mixed);
     MemoryExcess excess;
-    if (scenario.model.transformer) {
+    if (model) {
         excess.neededBytes = peakMemory(TransformerCosts(scenario)).low.total();
-    } else if (const Workload* workload = workloadOf(scenario)) {
-        const MemoryFootprint state = mixedPrecisionState(static_cast<double>(workload->parameters),
+    } else if (const WorkloadPreset* workload = workloadPresetOf(scenario)) {
+        const MemoryFootprint state = shardedState(static_cast<double>(workload->parameters), bytes,
             zeroStageOf(scenario), scenario.cluster.workers);
         excess = {state.total(), workload->gpuGib * gibibyte, true, std::string(workload->gpu)};
     }
@@ -77,16 +83,25 @@ std::optional<MemoryExcess> memoryExcess(const Scenario& scenario) {
         excess.capacityBytes = *gpu->memoryBytes;
         excess.gpu = gpuName(scenario.cluster);
     }
+    excess.bytesPerParameter = bytes.total();
     return excess.capacityBytes > 0 && excess.neededBytes > excess.capacityBytes
         ? std::optional(excess)
         : std::nullopt;
 }
 
+std::string_view memoryVerdictId(const Scenario& scenario) {
+    if (!scenario.model.transformer)
+        return memoryExcess(scenario) ? memoryVerdictIds.back() : "";
+    const double capacity = scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0);
+    return memoryVerdictIds[static_cast<std::size_t>(
+        peakMemory(TransformerCosts(scenario)).verdict(capacity))];
+}
+
 std::string memoryExcessText(const MemoryExcess& excess) {
     return std::string(excess.onlyModelState ? "weights, gradients and optimizer state alone need "
                                              : "this layout needs at least ")
-        + gibText(excess.neededBytes) + " per GPU, but "
-        + (excess.gpu.empty() ? "it" : "the " + excess.gpu) + " has "
+        + gibText(excess.neededBytes) + " per GPU at " + std::to_string(excess.bytesPerParameter)
+        + " bytes per parameter, but " + (excess.gpu.empty() ? "it" : "the " + excess.gpu) + " has "
         + gibText(excess.capacityBytes) + '.';
 }
 

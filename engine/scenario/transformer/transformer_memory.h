@@ -19,9 +19,8 @@ struct MemoryRange {
     MemoryVerdict verdict(double capacityBytes) const;
 };
 
-/// Mixed-precision Adam: 2 bytes per weight, 4 per gradient and 12 of optimizer state, which
-/// includes a 32-bit copy of the weights. ZeRO divides them among the replicas.
-MemoryFootprint mixedPrecisionState(double parameters, int zeroStage, int replicas);
+/// Weights, gradients and optimizer state, which ZeRO divides among the replicas.
+MemoryFootprint shardedState(double parameters, ParameterBytes, int zeroStage, int replicas);
 
 MemoryRange stageMemory(const TransformerCosts&, int stage);
 /// Each end is that of the stage where it is highest.
@@ -32,10 +31,13 @@ struct MemoryExcess {
     double neededBytes = 0, capacityBytes = 0;
     bool onlyModelState = false; ///< activations are not known
     std::string gpu; ///< its name; empty if it has none
+    int bytesPerParameter = 0;
 };
 
 /// For transformers and workloads. Other scenarios name no GPU.
 std::optional<MemoryExcess> memoryExcess(const Scenario&);
+/// One of memoryVerdictIds; empty if it is not known whether the scenario fits.
+std::string_view memoryVerdictId(const Scenario&);
 /// One English sentence.
 std::string memoryExcessText(const MemoryExcess&);
 

@@ -8,6 +8,7 @@
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/validation/validate.h"
 #include "engine/scenario/validation/zero_validation.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -249,12 +250,14 @@ void compareData(FaultList& faults, const Scenario& scenario) {
                 + (accumulated > 1 ? " and " + std::to_string(accumulated) + " accumulated batches"
                                    : "")
                 + ", but "
-                + (isTimingStudy(scenario)
+                + (!supports(scenario, Capability::Training)
                         ? "data.samples is only "
                         : std::string(textOf(scenario.data.source)) + " has only ")
                 + std::to_string(*samples) + "; the batch size can be at most "
                 + std::to_string(*samples / replicaCount(scenario) / accumulated)
-                + (isTimingStudy(scenario) ? "" : ". To study timing only, set data.samples"));
+                + (!supports(scenario, Capability::Training)
+                        ? ""
+                        : ". To study timing only, set data.samples"));
 }
 
 } // namespace
@@ -287,7 +290,8 @@ std::vector<Fault> contradictions(const Scenario& scenario) {
         faults.add(fault.path, fault.sentence);
     std::vector<Fault> found = faults.take();
     // A timing study may be predicted for any length; the simulator checks it again.
-    return found.empty() && !isTimingStudy(scenario) ? durationFaults(scenario) : found;
+    return found.empty() && supports(scenario, Capability::Training) ? durationFaults(scenario)
+                                                                     : found;
 }
 
 } // namespace ringside

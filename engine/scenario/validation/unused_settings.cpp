@@ -3,7 +3,6 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/sample_count.h"
@@ -12,6 +11,7 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/schema/synonyms.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 
@@ -41,10 +41,8 @@ bool isTurnedOff(const Setting& field, const Scenario& scenario) {
 
 /// Empty if the field has an effect.
 std::string whyUnused(const Setting& field, const Scenario& scenario, const ScenarioUse& use) {
-    if (scriptOf(scenario) && !appliesToScripts(field.path))
-        return "A PyTorch script has its own model, data and algorithm.";
-    if (scenario.model.transformer && !appliesToTransformers(field.path))
-        return "A transformer's sizes and times follow from model.transformer and cluster.gpu.";
+    if (const std::string_view reason = whyWorkloadIgnores(scenario, field.path); !reason.empty())
+        return std::string(reason);
     if (field.path.starts_with("cluster.gpu.") && gpuPresetOf(scenario.cluster)
         && !scenario.model.transformer && field.path != "cluster.gpu.slowdown")
         return {}; // a preset selects NCCL's allreduce times
@@ -71,8 +69,6 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
         || isListedIn(field.path, "cluster.bandwidth_bits_per_s cluster.latency_s");
     if (isLink && usesAllreduceTable(scenario) && !isEager(scenario.architecture.kind))
         return "The measured allreduce times replace it.";
-    if (isTimingStudy(scenario) && field.path.starts_with("data.") && field.path != "data.samples")
-        return "No dataset is read while data.samples is set.";
     if (field.path == "architecture.units" && shardsState(scenario.architecture.kind)
         && scenario.architecture.zeroStage == 1)
         return "ZeRO stage 1 exchanges the whole model at once.";
@@ -88,8 +84,8 @@ std::string caveat(const std::string& path, const Scenario& scenario) {
         && isListedIn(path, "cluster.bandwidth_bits_per_s cluster.latency_s"))
         return path + " applies to the links within a node. For the network between nodes, use "
             + "--network or cluster.between_racks." + path.substr(path.find('.') + 1) + '.';
-    if (path == "training.batch" && isTimingStudy(scenario) && !scenario.model.transformer
-        && cluster.compute.kind != ComputeKind::PerSample)
+    if (path == "training.batch" && !supports(scenario, Capability::Training)
+        && !scenario.model.transformer && cluster.compute.kind != ComputeKind::PerSample)
         return "training.batch does not change this scenario's compute time, so the throughput "
                "is only right if you also change cluster.compute.";
     if (const std::optional<double> limit = scenario.architecture.bucketBytes; limit
@@ -102,7 +98,7 @@ std::string caveat(const std::string& path, const Scenario& scenario) {
 
 bool endsDuringWarmup(const Scenario& scenario) {
     const TrainingSettings& training = scenario.training;
-    if (training.warmupEpochs <= 0 || isTimingStudy(scenario))
+    if (training.warmupEpochs <= 0 || !supports(scenario, Capability::Training))
         return false;
     if (!training.steps)
         return training.warmupEpochs > training.epochs;
@@ -138,11 +134,15 @@ void UnusedSettings::addFile(const Scenario& written) {
     withLinks.cluster.allreduceTable.reset();
     // A workload describes its parts for every architecture.
     const auto isWorkloadPart = [&](const Setting& field) {
+        if (written.cluster.gpu && isWithinField(field.path, "cluster.between_racks"))
+            return true; // a GPU comes with a network
+        if (!supports(written, Capability::Reconfiguration)) // see scriptScenario()
+            return isWithinField(field.path, "cluster.compute");
         if (written.model.transformer) // these come from withTransformerDefaults()
             return field.path == "training.optimizer"
                 || (isWithinField(field.path, "cluster.compute")
                     && written.cluster.compute == unusedCompute());
-        return isTimingStudy(written)
+        return !supports(written, Capability::Training)
             && isListedIn(field.path,
                 "architecture.buckets architecture.bucket_bytes architecture.units "
                 "architecture.piece_bytes");
@@ -172,6 +172,10 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
             m_caveats.insert(std::move(warning));
         else if (m_tableUnused.empty())
             m_tableUnused = std::move(warning);
+    if (recomputesInVain(scenario))
+        m_caveats.insert("training.recompute=selective saves no memory, because flash attention "
+                         "stores no attention scores. To recompute some layers, set recompute=full "
+                         "and recompute_fraction.");
     if (endsDuringWarmup(scenario))
         m_caveats.insert("training.warmup_epochs is longer than the run, so the full learning rate "
                          "is never reached.");
@@ -186,7 +190,8 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
                 return !isTurnedOff(field, scenario);
             if (isWithinField(given, "changes"))
                 return std::ranges::count(scenario.changes, field.path, &PlannedChange::path) > 0;
-            return isWithinField(field.path, given) && !hasDefaultValue(field, scenario);
+            return isWithinField(field.path, given) && !hasDefaultValue(field, scenario)
+                && !isTurnedOff(field, scenario);
         };
         if (const std::string reason = whyUnused(field, scenario, use); reason.empty())
             m_used.insert(field.path);

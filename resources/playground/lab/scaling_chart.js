@@ -18,7 +18,8 @@ function paintScalingMark(pen, x, y, kind, ink) {
 /** @type {Chart} */
 function scalingChart(width, height) {
   const pen = new SvgPen(width, height), area = { left: 52, right: width - 22, top: 26, bottom: height - 32 };
-  const answers = shell.slots.map(slot => slot.run), points = answers.flatMap(({ curve, point }) => [...curve, point]);
+  const answers = shell.slots.map(slot => slot.run), points = answers.flatMap(({ curve, point }) => point ? [...curve, point] : []);
+  if (!points.length) return pen; // there are no epochs
   const most = Math.max(8, ...points.map(point => point[0])), highest = Math.max(...points.map(point => point[1])) * 1.1 || 1;
   const [unit, seconds] = highest > 7200 ? [' h', 3600] : highest < 0.1 ? [' ms', 0.001] : [' s', 1];
   colour = lead.colours;
@@ -38,6 +39,7 @@ function scalingChart(width, height) {
     keyX += widthOf(say[kind], 11, false) + 28;
   }
   answers.forEach(({ curve, point }, i) => {
+    if (!point) return;
     const { hue } = runs[i].colours;
     if (curve.length > 1) pen.stroke(poly(curve.map(([workers, time]) => [x(workers), y(time)])), hue, 1.8, i ? '6 3' : '');
     for (const [workers, time, simulated] of curve) paintScalingMark(pen, x(workers), y(time), simulated ? 'simulated' : 'formula', hue);

@@ -2,7 +2,7 @@
 #include "engine/advice/layouts.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/partition/buckets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "tests/support/adapted.h"
@@ -130,7 +130,7 @@ private slots:
     }
 
     void builtInWorkloadsEqualTheirPresets() {
-        for (const Workload& workload : workloads()) {
+        for (const WorkloadPreset& workload : workloadPresets()) {
             const Scenario builtIn = workloadScenario(workload);
             Scenario segmented = builtIn;
             segmented.cluster.segmentBytes = 8192;
@@ -319,7 +319,8 @@ private slots:
 
         m_window.part<WhatIfTab>().select(1);
         emit scaling().findChild<ChartPanel*>()->compareWanted({ArchitectureKind::Ring, 6});
-        QVERIFY(isTimingStudy(compared()[0]) && compared()[1].cluster.workers == 64);
+        QVERIFY(
+            !supports(compared()[0], Capability::Training) && compared()[1].cluster.workers == 64);
     }
 
     void splitModelsStayValidOnEveryPage() {
@@ -356,4 +357,5 @@ private slots:
 };
 
 QTEST_MAIN(TestWhatIfTab)
+#include "engine/scenario/workload.h"
 #include "tst_what_if_tab.moc"

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/step_diagrams.h"
 
+#include "engine/scenario/workload.h"
 #include "engine/theory/pipeline_bubble.h"
 #include "engine/trace/pass_timeline.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scenario/layout_table.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 
@@ -30,7 +32,8 @@ double stepSeconds(const RoundSlice& slice) {
 /// All workers if they fit; otherwise one per stage, or the first ones.
 std::vector<Rank> diagramRanks(const Scenario& scenario) {
     const ParallelGrid grid = gridOf(scenario);
-    const int lanes = scenario.model.transformer ? 4 : maxDiagramLanes; // its workers do the same
+    const int lanes
+        = supports(scenario, Capability::GpuCosts) ? 4 : maxDiagramLanes; // its workers do the same
     const bool perStage = grid.workers() > lanes && grid.stages > 1;
     std::vector<Rank> ranks;
     for (int i = 0; i < (perStage ? grid.stages : std::min(grid.workers(), lanes)); ++i)
@@ -81,7 +84,7 @@ void addPass(LaneDiagram& diagram, const Scenario& scenario, const RoundSlice& s
     const PassSpan& span) {
     const ParallelGrid grid = gridOf(scenario);
     const bool isTransformer
-        = scenario.model.transformer.has_value(); // may also wait for its weights
+        = supports(scenario, Capability::GpuCosts); // may also wait for its weights
     const std::vector<StateEvent>& states = slice.states[static_cast<std::size_t>(worker)];
     std::vector<DiagramBox>& boxes = diagram.lanes.back().boxes;
     const std::size_t first = boxes.size();
@@ -112,10 +115,10 @@ void addPass(LaneDiagram& diagram, const Scenario& scenario, const RoundSlice& s
 }
 
 QString splitName(const Scenario& scenario) {
-    if (scenario.python)
+    if (!supports(scenario, Capability::BuiltInMessages))
         return architectureShortName(scenario);
     const ParallelGrid grid = gridOf(scenario);
-    if (grid.stages == 1 && scenario.model.transformer)
+    if (grid.stages == 1 && supports(scenario, Capability::GpuCosts))
         return layoutLabel(scenario);
     if (grid.stages == 1)
         return grid.tensorRanks > 1 ? StepDiagramText::tr("Tensor split")
@@ -139,8 +142,8 @@ QString scheduleHeading(
                 inAllreduce += box.end - box.begin;
     if (inAllreduce == 0)
         return QStringLiteral("%1: %2").arg(splitName(scenario), step);
-    return (scenario.model.transformer ? StepDiagramText::tr("%1: %2, collectives %3")
-                                       : StepDiagramText::tr("%1: %2, allreduce %3"))
+    return (supports(scenario, Capability::GpuCosts) ? StepDiagramText::tr("%1: %2, collectives %3")
+                                                     : StepDiagramText::tr("%1: %2, allreduce %3"))
         .arg(splitName(scenario), step,
             shareText(inAllreduce / period / static_cast<double>(diagram.lanes.size())));
 }
@@ -231,17 +234,16 @@ LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
         return {};
     const ParallelGrid grid = gridOf(scenario);
     LaneDiagram diagram{.seconds = stepSeconds(slice)};
-    const auto memoryText = scenario.model.transformer ? gibibyteText : bytesText;
     double highest = 0;
     for (const Rank worker : diagramRanks(scenario)) {
         const std::vector<MemoryEvent>& rows = slice.memory[static_cast<std::size_t>(worker)];
         DiagramLane& lane = diagram.lanes.emplace_back();
         const double peak = addMemoryBoxes(lane, rows, slice.round, isSplit);
         lane.name = shortName(worker, grid.workers());
-        lane.note = memoryText(peak);
+        lane.note = memoryAmountText(scenario, peak);
         if (isSplit)
-            lane.note
-                += QStringLiteral(" + ") + memoryText(rows[0].own.value + rows[0].gradient.value);
+            lane.note += QStringLiteral(" + ")
+                + memoryAmountText(scenario, rows[0].own.value + rows[0].gradient.value);
         highest = std::max(highest, peak);
     }
     for (DiagramLane& lane : diagram.lanes)
@@ -251,7 +253,7 @@ LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
         }
     if (isSplit) {
         diagram.heading = StepDiagramText::tr("%1: activations up to %2")
-                              .arg(splitName(scenario), memoryText(highest));
+                              .arg(splitName(scenario), memoryAmountText(scenario, highest));
         diagram.keys = {{Shade::Dark, StepDiagramText::tr("activations")}};
         diagram.remark = StepDiagramText::tr("right: their peak + model state");
     } else {

@@ -9,6 +9,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_choice.h"
@@ -338,7 +339,8 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
         {"marks", changeData(run, rounds)}, {"length", rounds.units(run.length())},
         {"learning", learningData(run, rounds)}, {"accuracy", !isRegression(run.scenario())},
         {"epochs", secondsData(run.epochStates)}, {"totals", totalsData(run)},
-        {"stopped", run.unfinished.has_value()}, {"script", scriptOf(run.scenario()) != nullptr},
+        {"stopped", run.unfinished.has_value()},
+        {"script", !supports(run.scenario(), Capability::Epochs)},
         {"predicted", model.epoch.epochSeconds},
         {"predictedBy", sourceText(model.source).toStdString()}};
 }

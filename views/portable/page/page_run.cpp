@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/page/page_run.h"
 
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/epoch_starts.h"
 #include "views/portable/page/page_request.h"
 
@@ -82,15 +83,16 @@ void addUnfinishedStep(PageRun& run) {
 
 PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn) {
     RunReader reader(file,
-        RunReader(file, RowsRead::AllButMessages).scenario().python ? RowsRead::All
-                                                                    : RowsRead::AllButMessages);
+        !supports(RunReader(file, RowsRead::AllButMessages).scenario(), Capability::BuiltInMessages)
+            ? RowsRead::All
+            : RowsRead::AllButMessages);
     PageRun run;
     run.file = file;
     run.store.begin(reader.scenario());
     run.store.setHead(reader.scenario(), reader.host());
     run.annotator = FrameAnnotator(reader.scenario());
     run.contributions.begin(reader.scenario());
-    if (!run.scenario().python)
+    if (supports(run.scenario(), Capability::BuiltInMessages))
         for (const Link& link : linksOf(run.scenario()))
             run.links.insert(link);
     EpochStates states(run.workers());

@@ -4,6 +4,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/editor_words.h"
 
 #include <QCoreApplication>
@@ -96,7 +97,7 @@ std::vector<ArchitectureOption> splitOptions(const Scenario& scenario) {
 
 std::vector<ArchitectureOption> mainOptions(const Scenario& scenario) {
     const ArchitectureKind kind = scenario.architecture.kind;
-    if (scenario.python)
+    if (!supports(scenario, Capability::BuiltInMessages))
         return {};
     if (hasServers(kind))
         return {{"architecture.servers",

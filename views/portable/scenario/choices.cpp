@@ -8,10 +8,11 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/presets.h"
 #include "engine/scenario/presets/transformer_presets.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 
@@ -61,11 +62,11 @@ Choice slowWorker(double factor) {
 /// A delay that is felt next to the compute time of one batch.
 double feltDelay(const Scenario& scenario) {
     const ComputeSettings& compute = scenario.cluster.compute;
-    if (scenario.model.transformer)
+    if (supports(scenario, Capability::GpuCosts))
         return 1; // a step takes seconds in any layout
     if (compute.kind == ComputeKind::Fixed && compute.seconds > 0)
         return compute.seconds;
-    return isTimingStudy(scenario) && compute.kind == ComputeKind::PerSample
+    return !supports(scenario, Capability::Training) && compute.kind == ComputeKind::PerSample
         ? compute.seconds * scenario.training.batch
         : 0.02;
 }
@@ -90,9 +91,9 @@ std::vector<Choice> presetChoices(
 }
 
 /// Those that are not listed as a transformer.
-std::span<const Workload> listedWorkloads() {
-    const auto all = workloads();
-    const auto isTransformer = [](const Workload& one) { return !one.transformer.empty(); };
+std::span<const WorkloadPreset> listedWorkloads() {
+    const auto all = workloadPresets();
+    const auto isTransformer = [](const WorkloadPreset& one) { return !one.transformer.empty(); };
     return {all.begin(), std::ranges::find_if(all, isTransformer)};
 }
 
@@ -135,8 +136,9 @@ int workloadIndex(const Scenario& scenario) {
         return preset ? int(std::ssize(listedWorkloads()) + (preset - transformerPresets().data()))
                       : -1;
     }
-    const Workload* workload = workloadOf(scenario);
-    return workload && workload->transformer.empty() ? int(workload - workloads().data()) : -1;
+    const WorkloadPreset* workload = workloadPresetOf(scenario);
+    return workload && workload->transformer.empty() ? int(workload - workloadPresets().data())
+                                                     : -1;
 }
 
 std::vector<Choice> gpuChoices() {
@@ -237,7 +239,7 @@ static std::vector<Choice> shallowModels(const Scenario& scenario) {
 }
 
 std::vector<Choice> modelChoices(const Scenario& scenario) {
-    if (isTimingStudy(scenario))
+    if (!supports(scenario, Capability::Training))
         return timingStudyModels();
     std::vector<Choice> models = shallowModels(scenario);
     models.push_back(
@@ -289,14 +291,22 @@ QString deviceFact(const Scenario& scenario) {
 }
 
 QString modelText(const Scenario& scenario) {
-    if (scriptOf(scenario))
+    switch (workloadOf(scenario)) {
+    case Workload::Script:
         return architectureShortName(scenario);
-    if (const std::optional<TransformerSettings>& model = scenario.model.transformer)
-        return transformerPresetOf(*model)
-            ? QString::fromStdString(transformerName(*model))
+    case Workload::Transformer: {
+        const TransformerSettings& model = transformerOf(scenario);
+        return transformerPresetOf(model)
+            ? QString::fromStdString(transformerName(model))
             : QCoreApplication::translate("Choices", "%1 transformer")
-                  .arg(readerText(parameterText(parameterCount(*model))));
-    if (const Workload* workload = workloadOf(scenario))
+                  .arg(readerText(parameterText(parameterCount(model))));
+    }
+    case Workload::Mlp:
+    case Workload::CustomCode:
+    case Workload::SizedModel:
+        break;
+    }
+    if (const WorkloadPreset* workload = workloadPresetOf(scenario))
         return QString::fromUtf8(workload->name);
     return scenario.cluster.gradientBytes ? QCoreApplication::translate("Choices", "%1 gradient")
                                                 .arg(bytesText(gradientBytes(scenario)))
@@ -374,6 +384,8 @@ QString ownDataText(const DataSettings& data) {
 } // namespace
 
 QString dataText(const Scenario& scenario) {
+    if (!supports(scenario, Capability::Epochs))
+        return QCoreApplication::translate("Choices", "timing only");
     if (scenario.data.samples)
         return QCoreApplication::translate("Choices", "%1 samples, timing only")
             .arg(countText(*scenario.data.samples));

@@ -110,6 +110,12 @@ constexpr ChoiceText choices[]{
     {"model.transformer.biases", "none", QT_TRANSLATE_NOOP("ScenarioField", "none")},
     {"model.transformer.biases", "qkv", QT_TRANSLATE_NOOP("ScenarioField", "query, key and value")},
     {"model.transformer.biases", "all", QT_TRANSLATE_NOOP("ScenarioField", "all")},
+    {"model.transformer.precision", "mixed",
+        QT_TRANSLATE_NOOP("ScenarioField", "mixed, 32-bit gradients")},
+    {"model.transformer.precision", "mixed-16",
+        QT_TRANSLATE_NOOP("ScenarioField", "mixed, 16-bit gradients")},
+    {"model.transformer.precision", "fp32", QT_TRANSLATE_NOOP("ScenarioField", "fp32")},
+    {"model.transformer.precision", "bf16", QT_TRANSLATE_NOOP("ScenarioField", "bf16")},
     {"training.epoch_by", "rounds", QT_TRANSLATE_NOOP("ScenarioField", "rounds")},
     {"training.epoch_by", "samples", QT_TRANSLATE_NOOP("ScenarioField", "samples")},
 };

@@ -4,6 +4,7 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
@@ -187,7 +188,7 @@ std::vector<LayoutBarPart> memoryBarParts(const LayoutReport& report) {
         {LayoutText::tr("gradients"), QStringLiteral("G")},
         {LayoutText::tr("optimizer state"), QStringLiteral("O")},
         {LayoutText::tr("activations"), QStringLiteral("A")}};
-    if (report.scenario.model.transformer)
+    if (supports(report.scenario, Capability::GpuCosts))
         parts.push_back({LayoutText::tr("more without fused kernels"), QStringLiteral("?")});
     return parts;
 }
@@ -213,7 +214,7 @@ LayoutTable layoutTable(const LayoutReport& report) {
             most = std::max(most, layout.memory.highBytes);
             slowest = std::max(slowest, layout.stepSeconds);
         }
-    const bool isTransformer = report.scenario.model.transformer.has_value();
+    const bool isTransformer = supports(report.scenario, Capability::GpuCosts);
     if (const Layout* plain = plainRowTooBig(report);
         plain && report.rows.front().verdict != MemoryVerdict::TooBig) {
         const auto index = static_cast<std::size_t>(plain - report.rows.data());
@@ -240,6 +241,10 @@ QString layoutLabel(const Scenario& scenario) {
         label += QStringLiteral(", ZeRO-%1").arg(stage);
     if (scenario.training.recompute == Recompute::None)
         return label;
+    if (const double fraction = recomputedLayerFraction(scenario); fraction > 0 && fraction < 1)
+        return LayoutText::tr("%1, recompute %2 of the layers").arg(label, shareText(fraction));
+    if (recomputesInVain(scenario))
+        return LayoutText::tr("%1, selective (saves no memory)").arg(label);
     return label + QStringLiteral(", ")
         + (scenario.training.recompute == Recompute::Full ? LayoutText::tr("recompute")
                                                           : LayoutText::tr("selective"));
@@ -255,7 +260,19 @@ QString transformerCaveatText(const Scenario& scenario) {
                    ? LayoutText::tr("9 of 10 published runs took 0.94 to 1.74 times the estimate.")
                    : LayoutText::tr("All times are calibrated by the factor %1.")
                          .arg(QLocale().toString(slowdown, 'f', 2)))
-        + u' ' + LayoutText::tr("Experts, context parallelism and FP8 are not modelled.");
+        + u' '
+        + LayoutText::tr("Assumes %1. Not modelled: LoRA, offloading, quantization, hybrid "
+                         "sharding, experts and context parallelism.")
+              .arg(precisionText(scenario));
+}
+
+QString precisionText(const Scenario& scenario) {
+    return LayoutText::tr("%1 bytes per parameter")
+        .arg(parameterBytes(transformerOf(scenario).precision).total());
+}
+
+QString doesNotFitText() {
+    return LayoutText::tr("does not fit into GPU memory");
 }
 
 QString memoryWarningText(const Scenario& scenario) {

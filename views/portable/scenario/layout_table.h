@@ -44,6 +44,9 @@ QString layoutLabel(const Scenario&);
 QString gibibyteText(double bytes);
 /// How far a transformer's times can be trusted.
 QString transformerCaveatText(const Scenario&);
+/// Of a transformer: "18 bytes per parameter".
+QString precisionText(const Scenario&);
+QString doesNotFitText();
 /// Empty unless the scenario is known to need more memory than its GPU has.
 QString memoryWarningText(const Scenario&);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/scenario_field.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/choices.h"
 
 #include <QCoreApplication>
@@ -98,7 +98,7 @@ QString ScenarioField::reasonText() const {
 }
 
 bool ScenarioField::isFor(const Scenario& scenario) const {
-    return setting.acts(scenario) && !isIrrelevantToTiming(path(), scenario);
+    return setting.acts(scenario) && whyWorkloadIgnores(scenario, path()).empty();
 }
 
 QString ScenarioField::valueText(const Scenario& scenario) const {

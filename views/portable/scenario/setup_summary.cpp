@@ -4,9 +4,10 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/parallel_grid.h"
-#include "engine/scenario/presets/workloads.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/layout_table.h"
@@ -114,10 +115,10 @@ QStringList setupFacts(const Scenario& scenario) {
             facts << racks;
         return facts + otherSettingTexts(scenario);
     }
-    if (scenario.model.transformer)
+    if (supports(scenario, Capability::GpuCosts))
         return QStringList{modelText(scenario), layoutLabel(scenario), gpusText(scenario.cluster),
             SetupSummaryText::tr("global batch %1").arg(countText(globalBatch(scenario))),
-            sequenceText(scenario), SetupSummaryText::tr("timing only")};
+            sequenceText(scenario), precisionText(scenario), SetupSummaryText::tr("timing only")};
     QStringList facts{SetupSummaryText::tr("Model %1").arg(briefModelText(scenario))};
     if (ParallelGrid grid = gridOf(scenario);
         splitsModel(scenario.architecture.kind) && hasValidSplit(scenario)) {
@@ -127,9 +128,9 @@ QStringList setupFacts(const Scenario& scenario) {
     facts << rackText(scenario.cluster)
           << SetupSummaryText::tr("global batch %1").arg(countText(globalBatch(scenario)))
           << computeText(scenario);
-    if (const Workload* workload = workloadOf(scenario))
+    if (const WorkloadPreset* workload = workloadPresetOf(scenario))
         facts << QString::fromUtf8(workload->gpu);
-    if (isTimingStudy(scenario))
+    if (!supports(scenario, Capability::Training))
         facts << SetupSummaryText::tr("timing only");
     else if (scenario.data.source != DataSource::FashionMini)
         facts << dataText(scenario);

@@ -2,6 +2,7 @@
 #include "views/portable/stage/grid_layout.h"
 
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/stage/stage_captions.h"
@@ -69,8 +70,9 @@ Arrangement arranged(const Scenario& scenario, int folds, int blockRows) {
     const int perRow = ceilDiv(lineLength(grid), folds);
     const int height = ceilDiv(lineLength(grid), perRow) * (grid.stages > 1 ? grid.tensorRanks : 1);
     Arrangement result;
-    result.extra = grid.stages > 1 || scenario.model.transformer ? CardExtra::PipelineStage
-                                                                 : CardExtra::TensorRank;
+    result.extra = grid.stages > 1 || supports(scenario, Capability::GpuCosts)
+        ? CardExtra::PipelineStage
+        : CardExtra::TensorRank;
     const int rack = rackSize(scenario);
     for (Rank rank = 0; rank < grid.workers(); ++rank) {
         const auto [stage, replica, tensorRank] = grid.positionOf(rank);
@@ -112,7 +114,8 @@ std::vector<Arrangement> arrangementsOf(const Scenario& scenario) {
     for (const int count : folds)
         for (const int rows : blockRows)
             all.push_back(arranged(scenario, count, rows));
-    if (scenario.model.transformer && std::ranges::any_of(all, &Arrangement::groupsAreRacks))
+    if (supports(scenario, Capability::GpuCosts)
+        && std::ranges::any_of(all, &Arrangement::groupsAreRacks))
         std::erase_if(all, [](const Arrangement& cells) { return !cells.groupsAreRacks; });
     return all;
 }

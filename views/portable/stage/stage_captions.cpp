@@ -4,6 +4,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/uplink_sharers.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"
@@ -23,7 +24,7 @@ double flatRingSeconds(Scenario scenario) {
 /// The most workers of a rack that use its shared uplink together.
 int maxUplinkSharers(const Scenario& scenario) {
     const int size = rackSize(scenario);
-    if (!splitsModel(executedKind(scenario)) || scenario.python)
+    if (!splitsModel(executedKind(scenario)) || !supports(scenario, Capability::BuiltInMessages))
         return hasFeature(scenario.architecture.kind, AllCrossRacks) ? size : 1;
     const UplinkSharers sharers = uplinkSharers(gridOf(scenario), size);
     return std::max({1, sharers.tensorRings, sharers.replicaRings, sharers.stageMessages});

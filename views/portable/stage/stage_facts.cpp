@@ -3,6 +3,7 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
 #include "views/portable/moment/holdings.h"
 #include "views/portable/moment/left_overs.h"
@@ -84,7 +85,7 @@ static TrafficSentence splitTraffic(const Scenario& scenario) {
 TrafficSentence trafficSentence(const Scenario& scenario) {
     const double whole = gradientBytes(scenario);
     // A worker alone moves nothing, and Python code has no formula.
-    if (whole <= 0 || scenario.python || linksOf(scenario).empty())
+    if (whole <= 0 || !supports(scenario, Capability::BuiltInMessages) || linksOf(scenario).empty())
         return {};
     const Architecture& info = architecture(executedKind(scenario));
     if (splitsModel(info.kind))

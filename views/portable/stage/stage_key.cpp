@@ -4,6 +4,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/script_presenter.h"
 #include "views/portable/moment/stage_words.h"
@@ -27,12 +28,13 @@ KeyEntry slotEntry(Ink fill, const QString& text) {
 
 KeyEntries splitModelKey(const Scenario& scenario, bool hasDiagrams) {
     const ParallelGrid grid = gridOf(scenario);
-    const bool builtIn = !scenario.python; // what other code sends is not known
+    const bool builtIn
+        = !!supports(scenario, Capability::BuiltInMessages); // what other code sends is not known
     KeyEntries key;
     if (builtIn && grid.stages > 1)
         key = {plainMessageEntry(StageText::tr("activations"), "F"),
             plainMessageEntry(StageText::tr("gradients"), "B")};
-    const bool isTransformer = scenario.model.transformer.has_value();
+    const bool isTransformer = supports(scenario, Capability::GpuCosts);
     if (hasDiagrams && (grid.stages > 1 || isTransformer))
         key.push_back(slotEntry(Ink::Paper, StageText::tr("stored micro-batch")));
     if (hasDiagrams && grid.stages > 1 && grid.schedule == PipelineSchedule::ZeroBubbleH1)
@@ -78,7 +80,7 @@ KeyEntries insetKey(const Scenario& scenario) {
     if (isEager(scenario.architecture.kind))
         return {keyEntry(Contribution::Fresh), keyEntry(Contribution::Stale),
             keyEntry(Contribution::Skipped), keyEntry(Contribution::Pending)};
-    if (shardsState(executedKind(scenario)) && !scenario.python)
+    if (shardsState(executedKind(scenario)) && supports(scenario, Capability::BuiltInMessages))
         return {{cardPartSymbol(Ink::OnComputing), StageText::tr("own shard")},
             {cardPartSymbol(Ink::PaleSlice), StageText::tr("other memory")}};
     return {};
@@ -164,7 +166,7 @@ std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
         append(splitModelKey(scenario, hasDiagrams));
     if (const ScriptTrace* script = scriptOf(scenario))
         append(scriptKey(*script));
-    else if (scenario.python)
+    else if (!supports(scenario, Capability::BuiltInMessages))
         append({plainMessageEntry(StageText::tr("message, with its tag"), "m"),
             plainMessageEntry(StageText::tr("chunk of a collective"), "c")});
     else if (!splitsModel(executedKind(scenario))

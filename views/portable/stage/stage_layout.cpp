@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/stage/stage_layout.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/stage/grid_layout.h"
 #include "views/portable/stage/rack_grid.h"
 #include "views/portable/stage/stage_key.h"
@@ -226,7 +227,7 @@ void placeFrame(StageLayout& layout, const Scenario& scenario, double words) {
     layout.body = QRectF(QPointF(area.left() + margin, layout.header.bottom()),
         QPointF(area.right() - margin, layout.legend.top()));
     const ArchitectureKind kind = executedKind(scenario);
-    if (scenario.python || !(isEager(kind) || shardsState(kind)))
+    if (!supports(scenario, Capability::BuiltInMessages) || !(isEager(kind) || shardsState(kind)))
         return;
     const QRectF body = layout.body;
     if (body.width() > 1.9 * body.height()) {
@@ -292,12 +293,13 @@ StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double wor
     layout.area = area;
     placeFrame(layout, scenario, words);
     layout.topology = topologyOf(executedKind(scenario));
-    if (scenario.python && layout.topology != Topology::Grid)
+    if (!supports(scenario, Capability::BuiltInMessages) && layout.topology != Topology::Grid)
         layout.topology = Topology::Mesh;
     layout.workers = scenario.cluster.workers;
     layout.rackSize = rackSize(scenario);
-    layout.labelsMessages = scenario.python || stepsOverlap(scenario.architecture)
-        || hasFeature(scenario.architecture.kind, HasStages) || scenario.model.transformer;
+    layout.labelsMessages = !supports(scenario, Capability::BuiltInMessages)
+        || stepsOverlap(scenario.architecture) || hasFeature(scenario.architecture.kind, HasStages)
+        || supports(scenario, Capability::GpuCosts);
     const bool pair = (layout.topology == Topology::Ring || layout.topology == Topology::Racks)
         && layout.rackSize == 2;
     const bool oneWay = layout.topology == Topology::Ring || layout.topology == Topology::Racks;

@@ -3,6 +3,7 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/workload.h"
 
 #include <QCoreApplication>
 
@@ -76,8 +77,9 @@ QString architectureName(const Scenario& scenario) {
 }
 
 QString architectureNameInSentence(const Scenario& scenario) {
-    return scenario.python ? architectureName(scenario)
-                           : architectureNameInSentence(scenario.architecture.kind);
+    return !supports(scenario, Capability::BuiltInMessages)
+        ? architectureName(scenario)
+        : architectureNameInSentence(scenario.architecture.kind);
 }
 
 QString architectureShortName(const Scenario& scenario) {

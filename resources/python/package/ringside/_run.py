@@ -43,9 +43,7 @@ class Run(Result):
     @property
     def mean_step_s(self) -> float | None:
         """The mean step time. For a script, it omits the first step, which includes the start-up."""
-        if "mean_step_s" in self.json:
-            return float(self.json["mean_step_s"]) if self.json["mean_step_s"] else None
-        return self.cluster_s / self.steps if self.ok and self.steps else None
+        return float(self.json["mean_step_s"]) or None
 
     @property
     def path(self) -> Path:

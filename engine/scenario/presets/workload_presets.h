@@ -10,7 +10,7 @@
 namespace ringside {
 
 /// A real model, described by published sizes and times. Ringside never trains it.
-struct Workload {
+struct WorkloadPreset {
     std::string_view id, name;
     std::int64_t parameters = 0;
     int batch = 0; ///< per GPU
@@ -24,20 +24,16 @@ struct Workload {
 };
 
 /// Those that also exist as a transformer come last.
-std::span<const Workload> workloads();
+std::span<const WorkloadPreset> workloadPresets();
 /// Throws ScenarioError if there is none.
-const Workload& workloadNamed(std::string_view id);
+const WorkloadPreset& workloadNamed(std::string_view id);
 
 /// A timing study of the workload, with the scenario's cluster and architecture.
-Scenario withWorkload(Scenario scenario, const Workload& workload);
+Scenario withWorkload(Scenario scenario, const WorkloadPreset& workload);
 /// The workload whose gradient size and compute time the scenario has, or null.
-const Workload* workloadOf(const Scenario& scenario);
+const WorkloadPreset* workloadPresetOf(const Scenario& scenario);
 /// The built-in scenario of the same name: the workload on 64 GPUs.
-Scenario workloadScenario(const Workload& workload);
-
-/// Whether the field describes the MLP, its data or its optimizer, while the scenario is a timing
-/// study of another model.
-bool isIrrelevantToTiming(std::string_view path, const Scenario& scenario);
+Scenario workloadScenario(const WorkloadPreset& workload);
 
 /// A chunk size that fills the trees' pipelines, with few enough messages to simulate.
 double treeChunkBytes(double gradientSize);

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Views and programs ask a workload for its capabilities. Only files that read, edit or draw one
+// kind look at its fields.
+#include "tests/house/source_text.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace ringside::house;
+
+class WorkloadQueries : public QObject {
+    Q_OBJECT
+private slots:
+    void onlyListedFilesLookAtTheFields() {
+        const QRegularExpression field(
+            R"(\bscriptOf\(|model\.transformer|data\.samples|\.python\b)");
+        QStringList found;
+        for (const SourceFile& file : sourceFiles({"views", "app"}, {".h", ".cpp"}))
+            if (withoutCommentsAndLiterals(file.text).contains(field))
+                found << QFileInfo(file.path).baseName();
+        found.sort();
+        QCOMPARE(found.join(u' '),
+            "catalog_words choices compare_page compute_history explore_controls main page_form "
+            "page_writer playground_controls presenters python_arguments python_presenter "
+            "python_runs report_writer run_command run_page run_queue scenario_argument "
+            "scenario_command script_runs script_summary session session_process setup_edits "
+            "setup_summary simulate_command stage_key stage_view summary variant_bar");
+    }
+};
+
+QTEST_GUILESS_MAIN(WorkloadQueries)
+#include "tst_workload_queries.moc"
