@@ -4,10 +4,10 @@
 #include "engine/base/error.h"
 #include "engine/base/input_guard.h"
 #include "engine/base/temporary_path.h"
+#include "engine/base/unique_fd.h"
 
 #include <fcntl.h>
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -94,12 +94,16 @@ void ExportFile::write(std::string_view text) {
 }
 
 void ExportFile::copyFrom(const std::string& path) {
-    std::ifstream source(path, std::ios::binary);
-    std::string buffer(bufferBytes, '\0');
-    while (source.read(buffer.data(), std::ssize(buffer)).gcount() > 0)
-        write({buffer.data(), static_cast<std::size_t>(source.gcount())});
-    if (!source.eof())
+    const UniqueFd source(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+    if (source.get() < 0)
         fail(errno);
+    std::string buffer(bufferBytes, '\0');
+    while (const ssize_t count = ::read(source.get(), buffer.data(), buffer.size())) {
+        if (count > 0)
+            write({buffer.data(), static_cast<std::size_t>(count)});
+        else if (errno != EINTR)
+            fail(errno);
+    }
 }
 
 void ExportFile::flush() {

@@ -99,8 +99,8 @@ void Result::hasTheKeysOfTheContract() {
     const auto json = resultToJson(resultFromRecord(path("keys")));
     QCOMPARE(keysOf(json).join(' '),
         "kind version scenario steps_per_epoch cluster_s wall_s epoch_s mean_epoch_s whole_epoch_s "
-        "steps gradients samples_processed samples_per_s totals_complete verdict nodes evaluations "
-        "ledger "
+        "mean_step_s samples_per_s tokens_per_s samples_processed steps gradients totals_complete "
+        "memory_verdict verdict nodes evaluations ledger "
         "processor_load replicas_identical weights_sha256 maths_variant calibration policy "
         "outcome time_dilation fidelity");
     QCOMPARE(keysOf(json["nodes"][0]).join(' '),

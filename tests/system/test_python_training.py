@@ -314,7 +314,7 @@ class ConsentTest(InFolder):
             with self.subTest(command):
                 done = self.spied(*command)
                 self.assertEqual(done.returncode, 2, done.stderr + done.stdout)
-                self.assertIn("--trust", done.stderr)
+                self.assertIn("cannot be forked" if command[0] == "fork" else "--trust", done.stderr)
 
     def test_commands_that_only_read_it_work(self):
         commands = [(name, "shared.json") for name in ("predict", "advise", "layouts", "calibrate")]

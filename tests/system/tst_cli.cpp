@@ -182,7 +182,8 @@ void Cli::resultHasItsKeys() {
         = words("kind version scenario steps_per_epoch cluster_s wall_s epoch_s mean_epoch_s "
                 "whole_epoch_s steps gradients samples_processed samples_per_s totals_complete "
                 "nodes evaluations ledger processor_load replicas_identical weights_sha256 "
-                "maths_variant calibration policy outcome time_dilation fidelity model verdict");
+                "maths_variant calibration policy outcome time_dilation fidelity model verdict "
+                "mean_step_s tokens_per_s memory_verdict");
     expected.sort();
     QCOMPARE(json.keys(), expected);
     QCOMPARE(json.value("epoch_s").toArray().size(), 20);

@@ -37,7 +37,8 @@ def record_commands(with_script):
         "mlp": "simulate first-run --train --set batch=250 --record RECORD",
         "code": "simulate first-run --python exchange.py --set workers=2 --set batch=500 --record RECORD",
         "sized": "simulate resnet-50 --set workers=4 --gpus-per-node 2 --record RECORD",
-        "transformer": "simulate gpt-2-transformer --set workers=4 --gpus-per-node 2 --record RECORD",
+        "transformer": "simulate gpt-2-transformer --set data.samples=null --set workers=4 --gpus-per-node 2 "
+                       "--record RECORD",
     }
     return commands | ({"script": "torchrun --nproc-per-node 4 --record RECORD train.py"} if with_script else {})
 

@@ -31,6 +31,8 @@ bool hasDefaultValue(const Setting& field, const Scenario& scenario) {
 bool isTurnedOff(const Setting& field, const Scenario& scenario) {
     if (field.path == "cluster.gpu.slowdown")
         return scenario.cluster.gpu.value_or(GpuSettings()).slowdown == 1;
+    if (field.path == "model.transformer.recompute_fraction")
+        return scenario.model.transformer.value_or(TransformerSettings()).recomputeFraction == 1;
     return hasDefaultValue(field, scenario)
         && (field.mayBeMissing || field.type == SettingType::List || field.type == SettingType::Text
             || isListedIn(field.path,

@@ -244,7 +244,7 @@ void ExplainViews::anyResultStandsAgainstAnyField() {
             const Figure figure = sweepChart(results, result, against);
             const bool trained = result.find("loss") == result.npos && result != "test_accuracy";
             const bool needsEager = result == lateStreakColumn || result == stalenessColumn;
-            QCOMPARE(!figure.isEmpty(), trained && !needsEager);
+            QCOMPARE(!figure.isEmpty(), trained && !needsEager && result != "tokens_per_s");
             QCOMPARE(figure.emptyText.contains("eager-SGD"), needsEager);
             QVERIFY(figure.isEmpty() || !figure.y.title.isEmpty());
         }
@@ -313,7 +313,7 @@ void ExplainViews::reportHoldsFiguresDataAndCommands() {
                 qPrintable(name));
     const QByteArray text = contentsOf(folder + "/REPORT.md");
     for (const char* wanted :
-        {"Seed 1", "ringside-cli run data/scenario.json", "accuracy.svg", "batch 100", "95 %",
+        {"Seed 1", "ringside-cli simulate data/scenario.json", "accuracy.svg", "batch 100", "95 %",
             "Written by Ringside 1.0", R"(# Report: \<img src=x\> \& \[a\](b))"})
         QVERIFY2(text.contains(wanted), wanted);
     const QByteArray page = contentsOf(folder + "/report.html");
@@ -354,7 +354,7 @@ void ExplainViews::reportOfSeveralRuns() {
     const QByteArray text = contentsOf(folder + "/REPORT.md");
     for (const char* wanted :
         {"[Ring allreduce, 4 workers, seed 1](runs/02-ring-4-workers/REPORT.md)",
-            "run runs/02-ring-4-workers/data/scenario.json --record run-2.ringside",
+            "simulate runs/02-ring-4-workers/data/scenario.json --record run-2.ringside",
             "report run-1.ringside run-2.ringside --to again"})
         QVERIFY2(text.contains(wanted), wanted);
     QVERIFY(contentsOf(folder + "/report.html")
