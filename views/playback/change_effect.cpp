@@ -55,10 +55,10 @@ std::optional<ChangeEffect> firstEffectOf(const ChangeEvent& change, const RunSt
     GradientSteps pending;
     if (affectsComputeTimes(change) && splitsModel(executedKind(store.scenario()))) {
         // A later stage gets its compute time before the step's first pass, so that step may still
-        // have the old one.
+        // have the old one. As the next step begins, that stage is still shown with it.
         while (first < rounds.size() && rounds[first].begin < change.at)
             ++first;
-        first = store.end() && !rounds.empty() ? std::min(first + 1, rounds.size() - 1) : first + 1;
+        first = store.end() && !rounds.empty() ? std::min(first + 2, rounds.size() - 1) : first + 2;
     } else if (affectsComputeTimes(change)) {
         pending = affectedWorkers(change, store);
     }
