@@ -69,8 +69,7 @@ SubmissionCheck checkWithTorch(const python::Assignment& assignment, const pytho
     const std::function<bool()>& keepGoing) {
     const python::TorchLauncher launcher(keepGoing);
     const python::TorchReport report
-        = python::TorchGrader(assignment, launcher, python::TorchGrader::Ranks::Forked, keepGoing)
-              .grade(program);
+        = python::TorchGrader(assignment, launcher, keepGoing).grade(program);
     const auto failed = std::ranges::find_if(
         report.cases, [](const python::TorchCaseResult& one) { return one.failure.has_value(); });
     const python::TorchCaseResult& shown
@@ -91,13 +90,10 @@ SubmissionCheck checkWithTorch(const python::Assignment& assignment, const pytho
     return check;
 }
 
-} // namespace
-
-int checkSubmission(const python::Assignment& assignment, const std::string& file, bool json) {
-    const python::Program program = submissions::readProgramFile(file, assignment.entryPoint);
-    Interruption interruption;
-    SubmissionCheck check = (assignment.usesTorch() ? checkWithTorch : checkWithComm)(
-        assignment, program, [&] { return !interruption.arrived(); });
+ProgramCheck checkForAssignment(const python::Assignment& assignment,
+    const python::Program& program, bool json, const std::function<bool()>& keepGoing) {
+    SubmissionCheck check
+        = (assignment.usesTorch() ? checkWithTorch : checkWithComm)(assignment, program, keepGoing);
     const bool isCorrect = check.json["correct"].get<bool>();
     check.json.update({{"assignment", assignment.name}, {"points", check.grade.points},
         {"max_points", assignment.totalPoints()}});
@@ -112,9 +108,40 @@ int checkSubmission(const python::Assignment& assignment, const std::string& fil
             {{"id", criterion.id}, {"title", criterion.title}, {"points", criterion.points},
                 {"max_points", criterion.maxPoints}, {"reason", criterion.reason}});
     }
-    std::cout << (json ? jsonText(check.json, 2) + '\n' : shownText(text + check.details))
-              << std::flush;
-    return isCorrect ? exitCode::done : exitCode::failed;
+    return {json ? jsonText(check.json, 2) + '\n' : shownText(text + check.details), isCorrect,
+        check.grade.points, assignment.totalPoints()};
+}
+
+} // namespace
+
+ProgramCheck bestCheck(const std::vector<python::Program>& programs,
+    const std::function<ProgramCheck(const python::Program&)>& check) {
+    ProgramCheck best{.points = -1};
+    std::string doubt;
+    for (const python::Program& program : programs) {
+        try {
+            if (ProgramCheck own = check(program); own.points > best.points)
+                best = std::move(own);
+        } catch (const python::Undecided& cause) {
+            doubt = submissions::withCellLocations(cause.what(), program.code);
+        }
+        if (best.isCorrect && best.points == best.maxPoints)
+            return best;
+    }
+    if (!doubt.empty())
+        throw ScenarioError("", "Not graded: " + doubt);
+    return best;
+}
+
+int checkSubmission(const python::Assignment& assignment, const std::string& file, bool json) {
+    const auto programs = submissions::readPrograms(file, assignment.entryPoint);
+    Interruption interruption;
+    const ProgramCheck best = bestCheck(programs, [&](const python::Program& program) {
+        return checkForAssignment(
+            assignment, program, json, [&] { return !interruption.arrived(); });
+    });
+    std::cout << best.output << std::flush;
+    return best.isCorrect ? exitCode::done : exitCode::failed;
 }
 
 std::optional<int> checkIfTorchSubmission(const std::string& file, bool json) {
@@ -122,7 +149,7 @@ std::optional<int> checkIfTorchSubmission(const std::string& file, bool json) {
         if (!assignment.usesTorch())
             continue;
         const std::string source
-            = submissions::readProgramFile(file, assignment.entryPoint).code.source;
+            = submissions::readPrograms(file, assignment.entryPoint).front().code.source;
         const auto defines
             = [&](const std::string& name) { return submissions::definesFunction(source, name); };
         if (defines(assignment.entryPoint) && !defines("allreduce") && !defines("step"))

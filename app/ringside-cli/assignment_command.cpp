@@ -98,13 +98,15 @@ void addAssignmentCommand(CLI::App& program, Chosen& chosen) {
     addAssignmentName(grade, toGrade);
     AssignmentGradingOptions& options = toGrade.grading;
     addValue(grade, "FOLDER", options.source,
-        "A folder or zip file from Canvas, Moodle, Gradescope or GitHub Classroom, or one with "
-        "STUDENT.py or a folder STUDENT for each student")
+        "A folder or zip file from Canvas, Moodle or Gradescope, or one with "
+        "STUDENT.py, a folder STUDENT or a repository for each student")
         ->required();
     addValue(grade, "--to", options.table,
         "The CSV file to write; required without --gradebook-to or --gradescope", "FILE");
     grade.add_flag("--run-code", options.runCode,
         "Agree to run the submissions. They are isolated only if bubblewrap works");
+    grade.add_flag("--require-sandbox", options.requireSandbox,
+        "Run nothing and exit with 2 unless bubblewrap isolates the submissions");
     addGradeExportOptions(grade, options.exports);
 }
 

@@ -3,23 +3,23 @@
 
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
-#include "engine/assignment/torch_grader.h"
+#include "app/ringside-cli/program_grader.h"
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/base/shown_text.h"
 #include "engine/export/export_table.h"
 #include "engine/node/node.h"
-#include "engine/python/python_launcher.h"
-#include "engine/scenario/code/python_code.h"
 #include "engine/submissions/file_backup.h"
-#include "engine/submissions/notebook.h"
-#include "engine/submissions/program_choice.h"
+
+#include <poll.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <array>
+#include <chrono>
 #include <filesystem>
 #include <iostream>
 #include <iterator>
-#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -27,97 +27,6 @@
 namespace ringside {
 
 namespace {
-
-struct GradedSubmission {
-    std::string path;
-    ExportedGrade grade;
-    std::string feedback;
-    std::string choice; ///< which file was graded, if there were several
-};
-
-/// The submission needs a library that this machine lacks, which is not the student's mistake.
-struct MissingLibrary : Error {
-    using Error::Error;
-};
-
-/// Grades each distinct program once.
-class ProgramGrader {
-public:
-    /// Throws ScenarioError if the assignment's Python or PyTorch is missing.
-    ProgramGrader(const python::Assignment& assignment, const std::function<bool()>& keepGoing)
-        : m_assignment(assignment) {
-        if (!assignment.usesTorch()) {
-            m_launcher = std::make_unique<python::PythonLauncher>(keepGoing);
-            return;
-        }
-        m_torchLauncher = std::make_unique<python::TorchLauncher>(keepGoing);
-        m_torchGrader = std::make_unique<python::TorchGrader>(
-            assignment, *m_torchLauncher, python::TorchGrader::Ranks::Separate, keepGoing);
-    }
-
-    bool usesTorch() const { return m_assignment.usesTorch(); }
-
-    std::optional<std::string> isolate(const std::vector<std::filesystem::path>& hidden) {
-        return m_launcher ? m_launcher->isolate(hidden) : m_torchLauncher->isolate(hidden);
-    }
-
-    python::Grade grade(const python::Program& program) {
-        for (const auto& [known, grade] : m_grades) // another name matters only if it is mentioned
-            if (known == program
-                || (known.code.source == program.code.source && known.modules.empty()
-                    && program.modules.empty()
-                    && python::feedbackText(grade).find(known.code.fileName) == std::string::npos))
-                return grade;
-        const PythonCode& code = program.code;
-        python::Grade grade = m_launcher ? m_assignment.grade(checked(program))
-                                         : m_torchGrader->grade(program).grade;
-        if (const python::Assignment* other = python::assignmentOf(code);
-            grade.points == 0 && other && other->check != m_assignment.check && definesStep(code))
-            grade.deductions.push_back(std::string("The file looks like one for ") + other->name);
-        return m_grades.emplace_back(program, std::move(grade)).second;
-    }
-
-private:
-    python::CheckResult checked(const python::Program& program) const {
-        python::CheckResult result = m_assignment.check(*m_launcher, program);
-        if (result.failure && result.failure->kind == python::missingLibraryKind)
-            throw MissingLibrary(result.failure->text);
-        return result;
-    }
-
-    const python::Assignment& m_assignment;
-    std::unique_ptr<python::PythonLauncher> m_launcher;
-    std::unique_ptr<python::TorchLauncher> m_torchLauncher;
-    std::unique_ptr<python::TorchGrader> m_torchGrader;
-    std::vector<std::pair<python::Program, python::Grade>> m_grades;
-};
-
-GradedSubmission gradeOneSubmission(const submissions::Submission& submission,
-    const submissions::ExpectedFile& expected, ProgramGrader& grader) {
-    const submissions::ProgramChoice choice = submissions::chooseProgram(submission, expected);
-    if (!choice.program)
-        return {choice.path, {std::nullopt, choice.remark, {}}, choice.remark, {}};
-    python::Grade grade;
-    try {
-        grade = grader.grade(*choice.program);
-    } catch (const MissingLibrary& error) {
-        const std::string remark = std::string("Not graded. ") + error.what();
-        return {choice.path, {std::nullopt, remark, {}}, remark, {}};
-    }
-    if (const std::string name = python::mentionedInternals(*choice.program);
-        grader.usesTorch() && !name.empty() && grade.points > 0)
-        say("warning: read " + choice.path + ". It mentions " + name
-            + ", with which code could alter its own measurements.");
-    for (python::Criterion& criterion : grade.criteria)
-        criterion.reason = submissions::withCellLocations(criterion.reason, choice.program->code);
-    for (std::string& deduction : grade.deductions)
-        deduction = submissions::withCellLocations(deduction, choice.program->code);
-    if (!choice.remark.empty())
-        grade.deductions.push_back(choice.remark);
-    return {choice.path,
-        {grade.points, python::feedbackText({0, grade.deductions, {}}), grade.criteria},
-        python::feedbackText(grade), choice.remark};
-}
 
 void requireGradingOptions(const AssignmentGradingOptions& options) {
     if (!options.runCode)
@@ -141,8 +50,24 @@ void requireGradingOptions(const AssignmentGradingOptions& options) {
             throw ScenarioError("--to", "names the same file as another output: " + options.table);
 }
 
+/// Agreement is assumed if nobody can be asked.
+bool userAgrees(const char* question, Interruption& interruption) {
+    if (isatty(STDIN_FILENO) == 0 || isatty(STDERR_FILENO) == 0)
+        return true;
+    std::cerr << question << " [y/N] " << std::flush;
+    std::array<pollfd, 2> watched{
+        {{STDIN_FILENO, POLLIN, 0}, {interruption.descriptor(), POLLIN, 0}}};
+    poll(watched.data(), watched.size(), -1);
+    if (interruption.arrived())
+        throw RunStopped();
+    std::string answer;
+    std::getline(std::cin, answer);
+    return answer == "y" || answer == "Y" || answer == "yes";
+}
+
 /// Whether the submissions will be isolated. Says so in either case.
-bool isolateSubmissions(ProgramGrader& grader, const AssignmentGradingOptions& options) {
+bool isolateSubmissions(
+    ProgramGrader& grader, const AssignmentGradingOptions& options, Interruption& interruption) {
     std::vector<std::filesystem::path> hidden;
     for (const std::string& path :
         {options.source, options.table, options.exports.gradebook, options.exports.gradebookTo}) {
@@ -150,15 +75,21 @@ bool isolateSubmissions(ProgramGrader& grader, const AssignmentGradingOptions& o
         if (std::filesystem::path real = std::filesystem::canonical(path, error); !error)
             hidden.push_back(std::move(real));
     }
-    const std::optional<std::string> reason = grader.isolate(hidden);
-    if (reason)
-        say("warning: submissions are not isolated, because " + *reason
-            + ". They run with your permissions, and can use the network and read or change your "
-              "files and each other's. All have been read already; those that change will be "
-              "reported and restored.");
-    else
+    const std::optional<python::SandboxProblem> problem = grader.isolate(hidden);
+    if (!problem) {
         say("Submissions are isolated with bubblewrap.");
-    return !reason;
+        return true;
+    }
+    const std::string explanation = problem->cause + ". " + problem->remedy;
+    if (options.requireSandbox)
+        throw ScenarioError("--require-sandbox", "nothing was run, because " + explanation);
+    say("warning: submissions are not isolated, because " + explanation
+        + ". Without it, they run with your permissions, and can use the network and read or "
+          "change your files and each other's. All have been read already; those that change will "
+          "be reported and restored.");
+    if (problem->isInstalled && !userAgrees("Run them without a sandbox?", interruption))
+        throw ScenarioError("", "Nothing was run");
+    return false;
 }
 
 void restoreSubmissions(const std::optional<submissions::FileBackup>& backup) {
@@ -186,6 +117,74 @@ void writeGradeTable(const std::string& path, std::span<const submissions::Submi
     target.commit();
 }
 
+/// The results so far. They are saved after every submission, so that an interruption or a crash
+/// loses none.
+class GradingProgress {
+public:
+    GradingProgress(const AssignmentGradingOptions& options, const GradeExport& exports,
+        std::span<const submissions::Submission> students, int maxPoints)
+        : m_options(options)
+        , m_exports(exports)
+        , m_students(students)
+        , m_maxPoints(maxPoints) {
+        for (const submissions::Submission& student : students)
+            m_results.push_back(
+                ungradedSubmission(student.path, "grading stopped before this submission"));
+    }
+
+    void add(const GradedSubmission& result) {
+        const std::string& student = m_students[m_finished].student;
+        if (result.isUndecided && !m_options.exports.gradescope.empty())
+            throw Error(result.feedback
+                + " No score was written, because this may not be the student's mistake");
+        m_results[m_finished++] = result;
+        if (!result.grade.points)
+            m_ungraded.push_back(student);
+        // Cached results of a large class come faster than the files can be written.
+        if (const auto now = std::chrono::steady_clock::now(); now >= m_nextSave) {
+            save();
+            m_nextSave = now + 10 * (std::chrono::steady_clock::now() - now);
+        }
+        std::cout << shownText(student + ": "
+            + (result.grade.points
+                    ? std::to_string(*result.grade.points) + " of " + std::to_string(m_maxPoints)
+                    : result.feedback)
+            + (result.choice.empty() ? "" : ". " + result.choice))
+                  << std::endl;
+    }
+
+    void finish() const {
+        if (m_finished == 0)
+            return;
+        for (const std::string& message : save())
+            say(message);
+        if (!m_ungraded.empty())
+            say("Not graded (" + std::to_string(m_ungraded.size())
+                + "): " + submissions::shortList(m_ungraded, 20));
+        if (m_finished < m_results.size())
+            say("The results of the first " + std::to_string(m_finished) + " of "
+                + std::to_string(m_results.size()) + " submissions are saved.");
+    }
+
+private:
+    std::vector<std::string> save() const {
+        if (!m_options.table.empty())
+            writeGradeTable(m_options.table, m_students, m_results, m_maxPoints);
+        std::vector<ExportedGrade> grades(m_results.size());
+        std::ranges::transform(m_results, grades.begin(), &GradedSubmission::grade);
+        return m_exports.write(grades, m_maxPoints);
+    }
+
+    const AssignmentGradingOptions& m_options;
+    const GradeExport& m_exports;
+    std::span<const submissions::Submission> m_students;
+    int m_maxPoints;
+    std::vector<GradedSubmission> m_results;
+    std::vector<std::string> m_ungraded;
+    std::size_t m_finished = 0;
+    std::chrono::steady_clock::time_point m_nextSave;
+};
+
 } // namespace
 
 int gradeSubmissions(
@@ -193,7 +192,6 @@ int gradeSubmissions(
     requireGradingOptions(options);
     const submissions::ExpectedFile expected{
         assignment.fileName, assignment.entryPoint, assignment.starter()};
-    const int maxPoints = assignment.totalPoints();
     submissions::Download download = loadDownload(options.source, expected, options.exports);
     if (download.submissions.empty())
         throw FileError(options.source + " contains no .py files, notebooks, archives or folders.");
@@ -203,33 +201,24 @@ int gradeSubmissions(
     Interruption interruption;
     ProgramGrader grader(assignment, [&] { return !interruption.arrived(); });
     std::optional<submissions::FileBackup> backup;
-    if (!isolateSubmissions(grader, options)) {
+    if (!isolateSubmissions(grader, options, interruption)) {
         download.diskFiles.push_back(options.exports.gradebook);
         backup.emplace(download.diskFiles);
     }
-    std::vector<GradedSubmission> results;
-    std::vector<ExportedGrade> grades;
+    GradingProgress progress(options, exports, download.submissions, assignment.totalPoints());
     try {
         for (const submissions::Submission& submission : download.submissions) {
             if (interruption.arrived())
                 throw RunStopped();
-            const GradedSubmission& result
-                = results.emplace_back(gradeOneSubmission(submission, expected, grader));
-            const std::optional<int> points = grades.emplace_back(result.grade).points;
-            std::cout << shownText(submission.student + ": "
-                + (points ? std::to_string(*points) + " of " + std::to_string(maxPoints)
-                          : result.feedback)
-                + (result.choice.empty() ? "" : ". " + result.choice))
-                      << std::endl;
+            progress.add(grader.grade(submission, expected));
         }
     } catch (...) {
         restoreSubmissions(backup);
+        progress.finish();
         throw;
     }
     restoreSubmissions(backup);
-    if (!options.table.empty())
-        writeGradeTable(options.table, download.submissions, results, maxPoints);
-    exports.write(grades, maxPoints);
+    progress.finish();
     return exitCode::done;
 }
 

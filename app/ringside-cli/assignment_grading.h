@@ -10,7 +10,7 @@ namespace ringside {
 
 struct AssignmentGradingOptions {
     std::string source, table;
-    bool runCode = false;
+    bool runCode = false, requireSandbox = false;
     GradeExportArguments exports;
 };
 

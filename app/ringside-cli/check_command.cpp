@@ -102,25 +102,17 @@ std::string pythonCheckText(
     return text + printedOutputText(result);
 }
 
-int checkPythonFile(const PythonCheckArguments& arguments) {
-    if (const std::optional<int> status = checkIfTorchSubmission(arguments.file, arguments.json))
-        return *status;
-    python::Program program = submissions::readProgramFile(arguments.file);
+ProgramCheck checkPythonProgram(python::Program program, const PythonCheckArguments& arguments,
+    const python::PythonLauncher& launcher) {
     program.function = arguments.function;
     const PythonCode& code = program.code;
     if (!program.function.empty() && definesStep(code))
         throw ScenarioError("--function",
             "names an allreduce, but " + code.fileName + " defines step(comm, model)");
-    Interruption interruption;
-    const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
     const python::Assignment* assignment = python::assignmentOf(code);
     python::CheckResult result = assignment
         ? assignment->check(launcher, program)
         : python::checkStep(launcher, program, parallelismOf(code));
-    if (result.failure && result.failure->kind == python::missingLibraryKind) {
-        say(result.failure->text);
-        return exitCode::wrongArguments;
-    }
     if (result.failure)
         result.failure->text = submissions::withCellLocations(result.failure->text, code);
     for (python::Finding& warning : result.warnings)
@@ -137,10 +129,23 @@ int checkPythonFile(const PythonCheckArguments& arguments) {
                 {{"id", criterion.id}, {"title", criterion.title}, {"points", criterion.points},
                     {"max_points", criterion.maxPoints}, {"reason", criterion.reason}});
     }
-    std::cout << (arguments.json ? jsonText(json, 2) + '\n'
-                                 : shownText(pythonCheckText(result, assignment)))
-              << std::flush;
-    return result.failure ? exitCode::failed : exitCode::done;
+    return {
+        arguments.json ? jsonText(json, 2) + '\n' : shownText(pythonCheckText(result, assignment)),
+        !result.failure, assignment ? json["points"].get<int>() : int{!result.failure},
+        assignment ? python::maxPoints : 1};
+}
+
+int checkPythonFile(const PythonCheckArguments& arguments) {
+    if (const std::optional<int> status = checkIfTorchSubmission(arguments.file, arguments.json))
+        return *status;
+    const std::vector<python::Program> programs = submissions::readPrograms(arguments.file);
+    Interruption interruption;
+    const python::PythonLauncher launcher([&] { return !interruption.arrived(); });
+    const ProgramCheck best = bestCheck(programs, [&](const python::Program& program) {
+        return checkPythonProgram(program, arguments, launcher);
+    });
+    std::cout << best.output << std::flush;
+    return best.isCorrect ? exitCode::done : exitCode::failed;
 }
 
 } // namespace

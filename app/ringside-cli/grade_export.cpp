@@ -29,7 +29,7 @@ submissions::Gradebook loadGradebook(
     }
 }
 
-/// Gradescope requires a score, so a submission that was not graded gets 0 and the reason.
+/// Gradescope requires a score, so a submission without readable code gets 0 and the reason.
 std::string gradescopeResults(const ExportedGrade& grade) {
     auto tests = nlohmann::ordered_json::array();
     for (const python::Criterion& criterion : grade.criteria)
@@ -49,7 +49,7 @@ void addGradeExportOptions(CLI::App& command, GradeExportArguments& arguments) {
         "Write a copy of the gradebook with the points filled in", "FILE")
         ->needs(input);
     addValue(command, "--gradebook-column", arguments.gradebookColumn,
-        "The title or ID of the assignment, if the gradebook has several", "NAME")
+        "The title or ID of the gradebook's column to fill", "NAME")
         ->needs(input);
     input->needs("--gradebook-to");
     addValue(command, "--gradescope", arguments.gradescope,
@@ -68,7 +68,7 @@ submissions::Download loadDownload(const std::string& source,
         protectInput(path);
     if (!download.system.empty())
         say(source + " is a " + download.system
-            + " download. Students: " + std::to_string(download.submissions.size()) + '.');
+            + ". Students: " + std::to_string(download.submissions.size()) + '.');
     for (const std::string& warning : download.warnings)
         say("warning: " + warning);
     return download;
@@ -100,6 +100,13 @@ GradeExport::GradeExport(GradeExportArguments arguments,
         throw ScenarioError("--gradebook-to", "must end with .csv, got " + m_arguments.gradebookTo);
     m_gradebook = loadGradebook(m_arguments, assignment);
     requireWritable(m_arguments.gradebookTo);
+    if (std::ranges::all_of(students, [](const submissions::Submission& student) {
+            return student.identity.lms == "canvas" && student.identity.id.starts_with("anon_");
+        }))
+        throw FileError(
+            "The assignment is graded anonymously, so Canvas's download does not say "
+            "whose each file is, and no gradebook can be filled. Enter the points of "
+            "the table in SpeedGrader, or turn off anonymous grading and download again.");
     m_match = submissions::matchGradebook(*m_gradebook, students);
     for (const std::string& warning : m_match.warnings)
         say("warning: " + warning);
@@ -108,18 +115,18 @@ GradeExport::GradeExport(GradeExportArguments arguments,
             + ". Is it the gradebook of this course and assignment?");
 }
 
-void GradeExport::write(std::span<const ExportedGrade> grades, int maxPoints) const {
+std::vector<std::string> GradeExport::write(
+    std::span<const ExportedGrade> grades, int maxPoints) const {
     if (!m_arguments.gradescope.empty())
         writeFile(m_arguments.gradescope, gradescopeResults(grades.front()));
     if (!m_gradebook)
-        return;
+        return {};
     std::vector<std::optional<int>> points(grades.size());
     std::ranges::transform(grades, points.begin(), &ExportedGrade::points);
     const submissions::FilledGradebook filled
         = submissions::fillGradebook(*m_gradebook, m_match, points, maxPoints);
     writeFile(m_arguments.gradebookTo, filled.text);
-    for (const std::string& message : filled.messages)
-        say(message);
+    return filled.messages;
 }
 
 } // namespace ringside

@@ -45,8 +45,8 @@ public:
     /// Checks all that it can before grading starts. Throws FileError and ScenarioError.
     GradeExport(GradeExportArguments, std::span<const submissions::Submission>,
         const std::string& assignment);
-    /// One grade per submission.
-    void write(std::span<const ExportedGrade>, int maxPoints) const;
+    /// One grade per submission. Returns the messages for the lecturer.
+    std::vector<std::string> write(std::span<const ExportedGrade>, int maxPoints) const;
 
 private:
     GradeExportArguments m_arguments;

@@ -200,7 +200,9 @@ int gradeFiles(const GradeArguments& arguments) {
     grades.reserve(book.students.size());
     for (const StudentGrade& student : book.students)
         grades.push_back(exportedLessonGrade(book, student));
-    exports.write(grades, int(book.lessons.size()) * lessonPoints);
+    for (const std::string& message :
+        exports.write(grades, int(book.lessons.size()) * lessonPoints))
+        say(message);
     return arguments.feedback.empty() ? exitCode::done
                                       : writeFeedback(arguments.feedback, book, facts);
 }

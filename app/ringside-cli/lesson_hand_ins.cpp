@@ -39,16 +39,12 @@ std::vector<ParsedHandIn> parseHandIns(
     return parsed;
 }
 
-/// Each lesson page saves a file of its own, so files with the newest one's student ID are merged.
+/// Each lesson page saves a file of its own, so the files are merged.
 std::string mergedHandIn(
     const std::vector<ParsedHandIn>& parsed, std::vector<std::string>& remarks) {
     HandIn merged = parsed[0].handIn;
     std::vector<std::string> used{parsed[0].file->name};
     for (const auto& [file, handIn] : std::span(parsed).subspan(1)) {
-        if (handIn.student != merged.student) {
-            remarks.push_back(file->name + " has another student ID and was not graded");
-            continue;
-        }
         used.push_back(file->name);
         merged.entries.insert(merged.entries.begin(), handIn.entries.begin(), handIn.entries.end());
     }
@@ -76,14 +72,19 @@ void addLessonSubmission(
         file.error
             = remarks.empty() ? "no .answers file was found" : submissions::shortList(remarks);
         remarks.clear();
+    } else if (const auto other = std::ranges::find_if(parsed,
+                   [&](const ParsedHandIn& one) {
+                       return one.handIn.student != parsed[0].handIn.student;
+                   });
+               other != parsed.end()) {
+        file.error = parsed[0].file->name + " and " + other->file->name
+            + " have different student IDs, so neither was graded";
     } else {
         file.text = mergedHandIn(parsed, remarks);
         submission.path = parsed[0].file->path;
     }
     if (!source.empty())
         submission.path = source + (source.ends_with('/') ? "" : "/") + submission.path;
-    if (submission.identity.lms.empty())
-        submission.identity = submissions::identityInPath(submission.path);
     addLessonRow(rows, std::move(file), std::move(submission), std::move(remarks), false);
 }
 

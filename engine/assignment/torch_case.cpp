@@ -2,6 +2,7 @@
 #include "engine/assignment/torch_case.h"
 
 #include "engine/node/node.h"
+#include "engine/python/rank_process.h"
 #include "engine/script/diagnosis.h"
 
 #include <algorithm>
@@ -77,8 +78,8 @@ private:
     void receive(ServedRank& one) {
         std::optional<script::ScriptFrame> frame = one.interpreter->read();
         if (!frame)
-            return m_exchange.fail(
-                one.rank, "exited, crashed or was killed, for example for lack of memory");
+            throw MachineFailure("rank " + std::to_string(one.rank)
+                + " crashed or was killed, for example for lack of memory");
         ++one.frames;
         one.bytes += frame->data.size();
         nlohmann::json& fields = frame->fields;
@@ -88,6 +89,10 @@ private:
             return storeResult(one, *frame);
         if (fields["op"] == "step") // only a request for the next batch ends one
             return;
+        if (fields["op"] == "doubt") {
+            m_outcomes.doubt = fields["text"].is_string() ? fields["text"].get<std::string>() : "";
+            return;
+        }
         if (fields["op"] == "caller")
             return checkCaller(one, fields);
         for (const script::Reply& reply : m_exchange.handle(one.rank, std::move(*frame)))

@@ -14,11 +14,12 @@ struct RankOutcomes {
     std::vector<std::string> results; ///< by rank, as the judge reads them
     std::map<std::string, double> reported; ///< the largest value of any rank
     std::string forbiddenUse; ///< where a forbidden module communicated
+    std::string doubt; ///< why a failure may be this machine's fault
     bool haveAllFinished = false; ///< otherwise the interpreters cannot be used again
 };
 
 /// Serves ranks that have got their command until they finish, fail or deadlock. `batches` are by
-/// rank and step. Throws RunStopped.
+/// rank and step. Throws RunStopped, and MachineFailure if a rank ends without a word.
 RankOutcomes serveRanks(std::span<const std::unique_ptr<TorchInterpreter>>,
     const std::vector<std::vector<std::string_view>>& batches,
     const std::vector<std::string>& forbiddenModules, const std::function<bool()>& keepGoing);

@@ -29,7 +29,10 @@ nlohmann::json caseCommand(
         {"workers", test.workers}, {"options", parsedJson(test.options)}};
 }
 
-void addProgram(nlohmann::json& command, const Program& program) {
+void addProgram(nlohmann::json& command, const Assignment& assignment, const Program& program) {
+    command["defines"] = assignment.entryPoint;
+    if (!program.notebookPlan.empty())
+        command["notebook_plan"] = parsedJson(program.notebookPlan);
     command["file"] = program.code.fileName;
     for (const PythonCode& module : program.modules)
         command["files"][module.fileName] = module.source;
@@ -123,14 +126,52 @@ std::string TorchCaseResult::description() const {
     return countText(test.workers, "worker", "workers") + " and " + test.title;
 }
 
-TorchGrader::TorchGrader(const Assignment& assignment, const TorchLauncher& launcher, Ranks ranks,
-    std::function<bool()> keepGoing)
+TorchGrader::TorchGrader(
+    const Assignment& assignment, const TorchLauncher& launcher, std::function<bool()> keepGoing)
     : m_assignment(assignment)
     , m_launcher(launcher)
-    , m_forks(ranks == Ranks::Forked)
     , m_keepGoing(std::move(keepGoing)) { }
 
 TorchReport TorchGrader::grade(const Program& program) {
+    const auto orRestart = [&](const auto& work) {
+        try {
+            return work();
+        } catch (const MachineFailure&) {
+            m_interpreters.clear();
+            throw;
+        }
+    };
+    TorchReport report;
+    decide(
+        program, [&] { return orRestart([&] { return notebookPlansOf(program); }); },
+        [&](const Program& planned) {
+            report = orRestart([&] { return gradeOnce(planned); });
+            Attempt attempt;
+            for (const TorchCaseResult& result : report.cases) {
+                attempt.hasFailed = attempt.hasFailed || result.failure;
+                if (attempt.doubt.empty())
+                    attempt.doubt = result.doubt;
+            }
+            return attempt;
+        });
+    return report;
+}
+
+std::string TorchGrader::notebookPlansOf(const Program& program) {
+    const TorchCase& test = m_assignment.cases.front();
+    startInterpreters(test.workers);
+    nlohmann::json command = caseCommand("trial", m_assignment, test);
+    command["rank"] = 0;
+    addProgram(command, m_assignment, program);
+    TorchInterpreter& rank = *m_interpreters[1];
+    rank.command(command);
+    while (std::optional<script::ScriptFrame> frame = rank.read())
+        if (frame->fields["op"] == "plans")
+            return jsonText(frame->fields["plans"]);
+    throw MachineFailure("Python crashed or was killed while it ran the notebook's cells");
+}
+
+TorchReport TorchGrader::gradeOnce(const Program& program) {
     TorchReport report;
     const auto resultOf = [&](const std::string& id) -> const TorchCaseResult& {
         for (const TorchCaseResult& result : report.cases)
@@ -155,14 +196,14 @@ TorchReport TorchGrader::grade(const Program& program) {
 
 /// Separate ranks start only when a case needs them, because most wrong code fails in the first.
 void TorchGrader::startInterpreters(int workers) {
-    if (m_forks)
+    if (m_launcher.forks())
         workers = std::ranges::max(m_assignment.cases, {}, &TorchCase::workers).workers;
     if (const int missing = 1 + workers - static_cast<int>(m_interpreters.size()); missing > 0)
-        std::ranges::move(m_launcher.start(missing, m_forks), std::back_inserter(m_interpreters));
+        std::ranges::move(m_launcher.start(missing), std::back_inserter(m_interpreters));
 }
 
 void TorchGrader::stopRanks() {
-    m_interpreters.resize(m_forks ? 0 : std::min<std::size_t>(m_interpreters.size(), 1));
+    m_interpreters.resize(m_launcher.forks() ? 0 : std::min<std::size_t>(m_interpreters.size(), 1));
 }
 
 script::ScriptFrame TorchGrader::askJudge(const nlohmann::json& command, std::string_view data) {
@@ -170,8 +211,7 @@ script::ScriptFrame TorchGrader::askJudge(const nlohmann::json& command, std::st
     judge.command(command, data);
     std::optional<script::ScriptFrame> answer = judge.read();
     if (!answer)
-        throw ScenarioError(
-            casesFileName, "it crashed or took too long (" + judge.lastOutputLine() + ')');
+        throw MachineFailure(std::string(casesFileName) + " crashed, was killed or took too long");
     if (answer->fields["op"] == "error")
         throw ScenarioError(casesFileName, answer->fields.value("text", ""));
     return std::move(*answer);
@@ -183,8 +223,7 @@ TorchCaseResult TorchGrader::runCase(const TorchCase& test, const Program& progr
     std::vector<std::vector<std::string_view>> batches = inputsIn(prepared);
     const auto ranks = std::span(m_interpreters).subspan(1, batches.size());
     nlohmann::json command = caseCommand("run", m_assignment, test);
-    command["defines"] = m_assignment.entryPoint;
-    addProgram(command, program);
+    addProgram(command, m_assignment, program);
     for (std::size_t rank = 0; rank < ranks.size(); ++rank) {
         command["rank"] = rank;
         ranks[rank]->command(command, batches[rank].front());
@@ -194,6 +233,7 @@ TorchCaseResult TorchGrader::runCase(const TorchCase& test, const Program& progr
         = serveRanks(ranks, batches, m_assignment.forbiddenModules, m_keepGoing);
     TorchCaseResult result{.test = test,
         .failure = verdictOn(outcomes),
+        .doubt = outcomes.doubt,
         .traceback = outcomes.script.traceback,
         .warnings = outcomes.script.warnings,
         .reported = outcomes.reported};

@@ -12,6 +12,7 @@ namespace ringside::python {
 struct TorchCaseResult {
     TorchCase test;
     std::optional<Finding> failure;
+    std::string doubt; ///< why a failure may be this machine's fault
     std::string traceback;
     std::vector<std::string> output; ///< by rank
     std::vector<std::string> warnings;
@@ -35,17 +36,16 @@ std::string mentionedInternals(const Program&);
 /// and the judge for all.
 class TorchGrader {
 public:
-    enum class Ranks : std::uint8_t {
-        Separate, ///< one process, and so one sandbox, each
-        Forked, ///< faster, for a student's own check
-    };
     /// The assignment and the launcher must outlive the grader.
-    TorchGrader(const Assignment&, const TorchLauncher&, Ranks, std::function<bool()> keepGoing);
+    TorchGrader(const Assignment&, const TorchLauncher&, std::function<bool()> keepGoing);
 
-    /// Throws ScenarioError if PyTorch or the assignment's cases.py does not work, and RunStopped.
+    /// Throws ScenarioError if PyTorch or the assignment's cases.py does not work, Undecided and
+    /// RunStopped.
     TorchReport grade(const Program&);
 
 private:
+    TorchReport gradeOnce(const Program&);
+    std::string notebookPlansOf(const Program&);
     void startInterpreters(int workers);
     void stopRanks();
     script::ScriptFrame askJudge(const nlohmann::json& command, std::string_view data = {});
@@ -56,7 +56,6 @@ private:
 
     const Assignment& m_assignment;
     const TorchLauncher& m_launcher;
-    bool m_forks;
     std::function<bool()> m_keepGoing;
     TorchInterpreters m_interpreters; ///< the judge, then the ranks
 };

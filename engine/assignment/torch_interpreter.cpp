@@ -26,11 +26,12 @@ constexpr rlim_t maxDataBytes = 4ULL << 30, maxFileBytes = 64 << 20;
 constexpr std::size_t shownOutputBytes = 1000;
 
 constexpr const char* installationProbe = R"(
-import importlib.util, os, socket, sys
+import importlib.util, os, site, socket, sys
 from ringside_script.channel import Channel
 channel = Channel(socket.socket(fileno=4))
 folder = os.path.dirname(os.path.dirname(importlib.util.find_spec("torch").origin))
-channel.send({"op": "ready", "executable": sys.executable, "folder": folder, "prefixes": [sys.prefix, sys.base_prefix]})
+channel.send({"op": "ready", "executable": sys.executable, "folder": folder, "prefixes": [sys.prefix, sys.base_prefix],
+              "user_site": site.getusersitepackages() if site.ENABLE_USER_SITE else ""})
 channel.flush()
 )";
 
@@ -70,7 +71,8 @@ TorchInterpreters startProcessGroup(InterpreterCommand command, const std::strin
     const std::function<bool()>& keepGoing) {
     const auto group = std::make_shared<TorchInterpreter::ProcessGroup>();
     const UniqueFd input = nullDevice(),
-                   program = embeddedProgram({"ringside_script", "ringside_grading"}, code);
+                   program
+        = embeddedProgram({"ringside_script", "ringside_source", "ringside_grading"}, code);
     std::vector<int> inherited{input.get(), -1, -1, program.get()};
     std::vector<UniqueFd> childEnds;
     TorchInterpreters interpreters;
@@ -153,18 +155,15 @@ std::string TorchInterpreter::lastOutputLine() const {
     std::string text = textAt(
         m_output, std::max<off_t>(lseek(m_output, 0, SEEK_END) - off_t{shownOutputBytes}, 0));
     text.erase(text.find_last_not_of('\n') + 1);
-    return text.empty() ? "no output" : text.substr(text.rfind('\n') + 1);
+    return text.substr(text.rfind('\n') + 1);
 }
 
 TorchLauncher::TorchLauncher(std::function<bool()> keepGoing)
     : m_keepGoing(std::move(keepGoing))
     , m_command(plainCommand(pythonWithTorch())) { }
 
-std::optional<std::string> TorchLauncher::isolate(
+std::optional<SandboxProblem> TorchLauncher::isolate(
     const std::vector<std::filesystem::path>& hidden) {
-    const std::vector<std::string> bubblewrap = programsNamed("bwrap");
-    if (bubblewrap.empty())
-        return "bubblewrap is not installed (on Debian: apt install bubblewrap)";
     std::string reason;
     const auto probe = [&](const InterpreterCommand& command) {
         const TorchInterpreters started
@@ -178,25 +177,29 @@ std::optional<std::string> TorchLauncher::isolate(
         throw ScenarioError("PyTorch", m_command.arguments.front() + " does not start: " + reason);
     const nlohmann::json& fields = plain->fields;
     const PythonInstallation installation{fields.value("executable", ""),
-        fields.value("folder", ""), fields.value("prefixes", std::vector<std::string>())};
-    for (const InterpreterCommand& command :
-        sandboxedCommands(bubblewrap.front(), installation, hidden))
-        if (probe(command)) {
+        fields.value("folder", ""), fields.value("prefixes", std::vector<std::string>()), {},
+        fields.value("user_site", "")};
+    return findSandbox(
+        installation, hidden, [&](const InterpreterCommand& command) -> std::optional<std::string> {
+            if (!probe(command))
+                return reason;
             m_command = command;
             return std::nullopt;
-        }
-    return "Python does not start under bubblewrap here (" + reason + ')';
+        });
 }
 
-TorchInterpreters TorchLauncher::start(int count, bool forks) const {
+TorchInterpreters TorchLauncher::start(int count) const {
     TorchInterpreters interpreters;
-    const int perProcess = forks ? count : 1;
+    const int perProcess = forks() ? count : 1;
     while (std::ssize(interpreters) < count) // they import PyTorch in parallel
         std::ranges::move(
             startProcessGroup(m_command, gradingCode(perProcess), perProcess, m_keepGoing),
             std::back_inserter(interpreters));
     for (const auto& interpreter : interpreters) {
-        if (!interpreter->awaitReady())
+        const bool isReady = interpreter->awaitReady().has_value();
+        if (!isReady && interpreter->lastOutputLine().empty())
+            throw MachineFailure("Python was killed as it started, for example for lack of memory");
+        if (!isReady)
             throw ScenarioError("PyTorch",
                 "it cannot be used for grading (" + interpreter->lastOutputLine()
                     + "). Install a current version (pip install torch), or set RINGSIDE_PYTHON to "

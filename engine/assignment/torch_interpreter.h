@@ -33,7 +33,7 @@ public:
     double processorSeconds() const;
     /// The start of what it printed since the last call.
     std::string takeOutput();
-    /// The last line that it printed.
+    /// The last line that it printed; empty if there is none.
     std::string lastOutputLine() const;
 
 private:
@@ -54,10 +54,12 @@ public:
     explicit TorchLauncher(std::function<bool()> keepGoing);
 
     /// As PythonLauncher::isolate().
-    std::optional<std::string> isolate(const std::vector<std::filesystem::path>& hidden);
-    /// With `forks`, they come from one interpreter and so import PyTorch once, but share a
-    /// sandbox. Throws ScenarioError if PyTorch cannot be used.
-    TorchInterpreters start(int count, bool forks) const;
+    std::optional<SandboxProblem> isolate(const std::vector<std::filesystem::path>& hidden);
+    /// Each interpreter has its own sandbox. Without sandboxes, those of one start() are forked
+    /// from one process, and so share the time and memory of importing PyTorch.
+    bool forks() const { return !m_command.isSandboxed; }
+    /// Throws ScenarioError if PyTorch cannot be used, and MachineFailure.
+    TorchInterpreters start(int count) const;
 
 private:
     std::function<bool()> m_keepGoing;

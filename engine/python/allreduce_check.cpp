@@ -176,18 +176,15 @@ private:
 } // namespace
 
 CheckResult checkAllreduce(const PythonLauncher& launcher, const Program& program) {
-    Checker checker(launcher, program);
-    checker.result().workload = byteText(4.0 * costLength);
-    try {
+    CheckResult result = checkProgram(launcher, program, [](Checker& checker) {
         for (int workers = 1; workers <= maxCheckedWorkers; ++workers)
             AllreduceTests(checker, workers).runAll();
-    } catch (const RankFailed& failed) {
-        Finding& failure = checker.result().failure.emplace(failed.finding);
-        if (checker.result().averages && failure.text.starts_with("wrong sum"))
-            failure.text += ". The function averages, so its results are shown multiplied by the "
-                            "number of workers";
-    }
-    return checker.result();
+    });
+    result.workload = byteText(4.0 * costLength);
+    if (result.averages && result.failure && result.failure->text.starts_with("wrong sum"))
+        result.failure->text += ". The function averages, so its results are shown multiplied by "
+                                "the number of workers";
+    return result;
 }
 
 } // namespace ringside::python

@@ -61,7 +61,10 @@ struct CallLog {
     std::vector<Finding> warnings;
     std::vector<ReleasedSend> releases;
     std::string function; ///< with a Library, as Operation::Function reports it
+    std::string doubt; ///< as Operation::Doubt reports it
 };
+
+inline constexpr const char* machineFailureKind = "machine-failure";
 
 /// Why the ranks that have not returned wait forever: a cycle, or a chain to a rank that returned.
 Finding explainDeadlock(const std::vector<CallLog>&, const std::string& file);

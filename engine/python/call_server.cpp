@@ -172,6 +172,8 @@ private:
             startCollective(frame);
         } else if (header.operation == Operation::Function) {
             m_log.function = frame.payload;
+        } else if (header.operation == Operation::Doubt) {
+            m_log.doubt = frame.payload;
         } else if (header.operation == Operation::Release) {
             if (m_log.releases.size() < maxCheckedReleases)
                 m_log.releases.push_back(
@@ -366,7 +368,9 @@ Task<> serveCalls(UserCall call) {
         co_await server.serve();
     } catch (const CodeError& error) {
         server.record(CallKind::Error, error.line);
-        throw RankFailed(server.findingAt("error", error.line, error.what()), call.step);
+        const char* const kind
+            = dynamic_cast<const MachineFailure*>(&error) ? machineFailureKind : "error";
+        throw RankFailed(server.findingAt(kind, error.line, error.what()), call.step);
     }
 }
 

@@ -19,8 +19,6 @@ nlohmann::ordered_json findingToJson(const Finding& finding) {
 std::string failureText(const CheckResult& result) {
     if (!result.failure)
         return {};
-    if (result.failure->kind == missingLibraryKind)
-        return "The file could not be tested. " + result.failure->text;
     return "With " + result.test + ": " + result.failure->text;
 }
 

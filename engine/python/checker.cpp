@@ -7,6 +7,7 @@
 #include "engine/strategies/run_plan.h"
 
 #include <algorithm>
+#include <chrono>
 
 namespace ringside::python {
 
@@ -18,6 +19,33 @@ public:
     void step(const StepEvent&) override { }
     void snapshot(const Snapshot&) override { }
 };
+
+std::vector<std::unique_ptr<RankProcess>> startedRanks(
+    const PythonLauncher& launcher, int count, const Program& program) {
+    try {
+        return launcher.start(count, program, TypePromotion::NumPy2);
+    } catch (const ScenarioError& error) { // one such file must not end the grading of a class
+        throw Undecided(error.what());
+    } catch (const CodeError& error) { // before the interpreter has seen the program
+        throw MachineFailure(error.what());
+    }
+}
+
+std::string notebookPlansOf(const PythonLauncher& launcher, const Program& program) {
+    const auto ranks = startedRanks(launcher, 1, program);
+    try {
+        ranks.front()->write({.operation = Operation::Trial}, {});
+        for (const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(5);
+             std::chrono::steady_clock::now() < end;)
+            if (const Frame frame = ranks.front()->read();
+                frame.header.operation == Operation::Done)
+                return frame.payload;
+    } catch (const CodeError& error) {
+        throw MachineFailure(error.what());
+    }
+    return {};
+}
+
 } // namespace
 
 Traffic simulateOnce(const Scenario& scenario, const NodeProgram& program) {
@@ -51,12 +79,7 @@ void Checker::startRanks(int workers) {
     const int wanted = workers <= 2                        ? 2
         : m_program.library() == Library::TorchDistributed ? workers + workers % 2
                                                            : maxCheckedWorkers;
-    try {
-        m_program.addRanks(
-            m_launcher.start(wanted - m_program.ranks(), m_source, TypePromotion::NumPy2));
-    } catch (const ScenarioError& error) { // one such file must not end the grading of a class
-        throw RankFailed({missingLibraryKind, error.what()});
-    }
+    m_program.addRanks(startedRanks(m_launcher, wanted - m_program.ranks(), m_source));
 }
 
 Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
@@ -78,6 +101,11 @@ Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
                 + ": the loss or gradient is not finite. Was a buffer used before it was filled?",
             diverged.why.node};
     }
+    if (failure && failure->kind == machineFailureKind)
+        throw MachineFailure(failure->text);
+    for (const CallLog& log : logs)
+        if (m_doubt.empty())
+            m_doubt = log.doubt;
     m_result.output.clear();
     for (Rank rank = 0; rank < m_result.workers; ++rank)
         m_result.output.push_back(m_program.takeOutput(rank));
@@ -101,6 +129,26 @@ Traffic Checker::run(const Scenario& scenario, const NodeProgram& program) {
 void Checker::warn(const Finding& finding) {
     if (std::ranges::count(m_result.warnings, finding.kind, &Finding::kind) == 0)
         m_result.warnings.push_back(finding);
+}
+
+CheckResult checkProgram(const PythonLauncher& launcher, const Program& program,
+    const std::function<void(Checker&)>& tests) {
+    std::function<std::string()> tryNotebook;
+    // With another library, the cells are written for a cluster, and only those needed run.
+    if (libraryOf(program) == Library::Comm)
+        tryNotebook = [&] { return notebookPlansOf(launcher, program); };
+    CheckResult result;
+    decide(program, tryNotebook, [&](const Program& planned) {
+        Checker checker(launcher, planned);
+        try {
+            tests(checker);
+        } catch (const RankFailed& failed) {
+            checker.result().failure = failed.finding;
+        }
+        result = checker.result();
+        return Attempt{result.failure.has_value(), checker.doubt()};
+    });
+    return result;
 }
 
 Finding secretInputFailure(const std::string& kind) {

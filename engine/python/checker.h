@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/python/decision.h"
 #include "engine/python/python_program.h"
 
 #include <set>
@@ -14,9 +15,6 @@ inline constexpr double checkBandwidthBitsPerS = 1e8, checkLatencyS = 1e-4;
 /// Tests with secret inputs are this much more tolerant than the seeded ones before them, so that
 /// the verdict on a small error does not vary.
 inline constexpr double secretToleranceFactor = 30;
-
-/// The kind of failure of a file that needs PyTorch where there is none.
-inline constexpr const char* missingLibraryKind = "missing-library";
 
 struct BuiltInTime {
     std::string_view architecture;
@@ -69,6 +67,8 @@ public:
     CheckResult& result() { return m_result; }
     /// Runs one test and collects its output and warnings. Throws RankFailed.
     Traffic run(const Scenario&, const NodeProgram&);
+    /// Why a failure may be this machine's fault; empty if it cannot be.
+    const std::string& doubt() const { return m_doubt; }
     /// The first of each kind stands for the others.
     void warn(const Finding&);
 
@@ -79,7 +79,13 @@ private:
     const Program& m_source;
     PythonProgram m_program;
     CheckResult m_result;
+    std::string m_doubt;
 };
+
+/// Runs `tests`, which throw RankFailed for a wrong program, on a new Checker for each attempt of
+/// decide(). Throws Undecided.
+CheckResult checkProgram(
+    const PythonLauncher&, const Program&, const std::function<void(Checker&)>& tests);
 
 /// The failure of code that passed a test with seeded inputs, but not with secret ones. Its text
 /// has no values, so that the feedback is the same each time.

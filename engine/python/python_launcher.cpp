@@ -19,7 +19,8 @@ PythonInstallation installationOf(const Frame& ready) {
     if (!json.is_object())
         return {};
     return {json.value("executable", ""), json.value("numpy_folder", ""),
-        json.value("prefixes", std::vector<std::string>()), json.value("torch_folder", "")};
+        json.value("prefixes", std::vector<std::string>()), json.value("torch_folder", ""),
+        json.value("user_site", "")};
 }
 
 std::string programJson(const Program& program, TypePromotion promotion) {
@@ -28,7 +29,7 @@ std::string programJson(const Program& program, TypePromotion promotion) {
         modules[module.fileName] = module.source;
     return nlohmann::json{{"file", program.code.fileName}, {"source", program.code.source},
         {"modules", modules}, {"function", program.function},
-        {"library", libraryName(libraryOf(program))},
+        {"notebook_plan", program.notebookPlan}, {"library", libraryName(libraryOf(program))},
         {"numpy2_promotion", promotion == TypePromotion::NumPy2}}
         .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
@@ -39,27 +40,22 @@ std::string lastLine(std::string text) {
 }
 
 /// Changes the command of `setup` to the strictest sandbox that works, or returns why none does.
-std::optional<std::string> moveIntoSandbox(InterpreterSetup& setup,
+std::optional<SandboxProblem> moveIntoSandbox(InterpreterSetup& setup,
     const PythonInstallation& installation, const std::vector<std::filesystem::path>& hidden) {
-    const std::vector<std::string> bubblewrap = programsNamed("bwrap");
-    if (bubblewrap.empty())
-        return "bubblewrap is not installed (on Debian: apt install bubblewrap)";
-    std::string reason;
-    InterpreterSetup tried = setup;
-    for (const InterpreterCommand& command :
-        sandboxedCommands(bubblewrap.front(), installation, hidden)) {
-        tried.command = command;
-        RankProcess probe(tried);
-        try {
-            probe.awaitReady();
-            setup = tried;
-            return std::nullopt;
-        } catch (const CodeError& error) {
-            const std::string output = lastLine(probe.takeOutput());
-            reason = output.empty() ? error.what() : output;
-        }
-    }
-    return "Python does not start under bubblewrap here (" + reason + ')';
+    return findSandbox(
+        installation, hidden, [&](const InterpreterCommand& command) -> std::optional<std::string> {
+            InterpreterSetup tried = setup;
+            tried.command = command;
+            RankProcess probe(tried);
+            try {
+                probe.awaitReady();
+                setup = tried;
+                return std::nullopt;
+            } catch (const CodeError& error) {
+                const std::string output = lastLine(probe.takeOutput());
+                return output.empty() ? error.what() : output;
+            }
+        });
 }
 
 /// Makes `setup` fork its ranks from this interpreter, where that is possible.
@@ -77,6 +73,8 @@ void forkFrom(
 Frame awaitTorchReady(RankProcess& process) {
     try {
         return process.awaitReady();
+    } catch (const MachineFailure&) {
+        throw;
     } catch (const CodeError& error) {
         const std::string output = lastLine(process.takeOutput());
         throw ScenarioError("PyTorch",
@@ -116,7 +114,7 @@ PythonLauncher::PythonLauncher(std::string program, std::filesystem::path folder
     : m_program(std::move(program))
     , m_setup{plainCommand(m_program), std::move(folder), false} { }
 
-std::optional<std::string> PythonLauncher::isolate(
+std::optional<SandboxProblem> PythonLauncher::isolate(
     const std::vector<std::filesystem::path>& hidden) {
     m_hidden = hidden;
     m_torchSetup.reset();
@@ -132,9 +130,9 @@ const InterpreterSetup& PythonLauncher::torchSetup() const {
     setup.command = plainCommand(pythonWithTorch());
     if (m_setup.command.isSandboxed) {
         RankProcess probe(setup);
-        if (const auto reason
+        if (const auto problem
             = moveIntoSandbox(setup, installationOf(awaitTorchReady(probe)), m_hidden))
-            throw ScenarioError("PyTorch", *reason);
+            throw ScenarioError("PyTorch", problem->cause);
     }
     setup.importsTorch = true;
     if (m_setup.forkServer) {

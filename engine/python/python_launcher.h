@@ -26,7 +26,7 @@ public:
 
     /// Starts all later interpreters in a sandbox each, in which the `hidden` paths cannot be read.
     /// If that does not work here, returns the reason and changes nothing.
-    std::optional<std::string> isolate(const std::vector<std::filesystem::path>& hidden);
+    std::optional<SandboxProblem> isolate(const std::vector<std::filesystem::path>& hidden);
 
     /// Interpreters that have received the source and wait for their first call. They have PyTorch
     /// if the program needs it; if none has, this throws ScenarioError.

@@ -28,6 +28,11 @@ enum class Operation : std::int32_t {
     /// To an interpreter that has no Program yet, after the new rank's descriptors; payload: its
     /// folder. Reply: Done, with ForkArguments.
     Fork,
+    /// Payload: why a failure may be this machine's fault, such as a library that it lacks.
+    Doubt,
+    /// To an idle rank, which runs its notebook once and sends such frames meanwhile. Reply: Done,
+    /// with the plans of ringside_source/trial.py as JSON.
+    Trial,
 };
 
 enum class ModelCall : std::int32_t {

@@ -57,7 +57,7 @@ SubprocessSetup interpreterProcess(const InterpreterSetup& setup,
 
 /// main() enables the garbage collector after the imports, which leave no garbage.
 UniqueFd workerProgram(bool importsTorch) {
-    return embeddedProgram({"ringside_worker"},
+    return embeddedProgram({"ringside_source", "ringside_worker"},
         std::string("import gc; gc.disable(); from ringside_worker.main import main; main(")
             + (importsTorch ? "True)" : "False)"));
 }
@@ -283,7 +283,10 @@ void RankProcess::failAfterExit() const {
         fail("Python exited with code " + std::to_string(end.si_status)
             + " before the function returned");
     const int signal = exited ? end.si_status - signalOffset : end.si_status;
-    fail("Python crashed with signal " + std::to_string(signal) + " (" + strsignal(signal) + ')');
+    const std::string name = "signal " + std::to_string(signal) + " (" + strsignal(signal) + ')';
+    if (signal == SIGKILL || signal == SIGTERM || signal == SIGHUP)
+        throw MachineFailure("Python was stopped by " + name + ", for example for lack of memory");
+    fail("Python crashed with " + name);
 }
 
 } // namespace ringside::python

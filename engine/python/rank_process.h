@@ -25,6 +25,13 @@ public:
     int line;
 };
 
+/// An interpreter was killed or did not start, which says nothing about the user's code.
+class MachineFailure : public CodeError {
+public:
+    explicit MachineFailure(const std::string& text, int sourceLine = 0)
+        : CodeError(text, sourceLine) { }
+};
+
 /// Throws CodeError unless a frame is `valid`. The interpreter is not trusted.
 void requireValid(bool valid, const FrameHeader&);
 std::vector<float> floatsOf(std::string_view payload);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/python/sandbox.h"
 
+#include "engine/python/interpreters.h"
+
 #include <algorithm>
 #include <cstdlib>
 #include <sstream>
@@ -44,6 +46,7 @@ std::vector<fs::path> visiblePaths(const PythonInstallation& python) {
             candidates.push_back(fs::path(prefix) / part);
     candidates.emplace_back(python.numpyFolder);
     candidates.emplace_back(python.torchFolder);
+    candidates.emplace_back(python.userSite);
     candidates.emplace_back(python.executable);
     std::istringstream libraries(librarySearchPath());
     for (std::string folder; std::getline(libraries, folder, ':');)
@@ -101,7 +104,8 @@ std::vector<InterpreterCommand> sandboxedCommands(const std::string& bubblewrap,
     Words variables = fixedVariables();
     append(variables,
         {"PATH=/usr/bin:/bin", "HOME=/tmp", "LC_ALL=C.UTF-8",
-            "PYTHONPATH=" + python.numpyFolder
+            "PYTHONPATH=" + (python.userSite.empty() ? "" : python.userSite + ':')
+                + python.numpyFolder
                 + (python.torchFolder.empty() ? "" : ':' + python.torchFolder)});
     if (!librarySearchPath().empty())
         variables.push_back("LD_LIBRARY_PATH=" + librarySearchPath());
@@ -122,6 +126,23 @@ std::vector<InterpreterCommand> sandboxedCommands(const std::string& bubblewrap,
             commands.push_back({words, variables, true});
         }
     return commands;
+}
+
+std::optional<SandboxProblem> findSandbox(const PythonInstallation& python,
+    const std::vector<fs::path>& hidden,
+    const std::function<std::optional<std::string>(const InterpreterCommand&)>& failureOf) {
+    const std::vector<std::string> bubblewrap = programsNamed("bwrap");
+    if (bubblewrap.empty())
+        return SandboxProblem{
+            false, "bubblewrap is not installed", "On Debian and Ubuntu: apt install bubblewrap"};
+    std::optional<std::string> failure;
+    for (const InterpreterCommand& command : sandboxedCommands(bubblewrap.front(), python, hidden))
+        if (failure = failureOf(command); !failure)
+            return std::nullopt;
+    return SandboxProblem{true,
+        "Python does not start under bubblewrap here (" + failure.value_or("") + ')',
+        "bubblewrap needs user namespaces. On Ubuntu 24.04 and later, allow them with the AppArmor "
+        "profile in the manual's page on grading. A container must be started with them allowed"};
 }
 
 } // namespace ringside::python

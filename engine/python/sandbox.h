@@ -2,6 +2,8 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,6 +15,7 @@ struct PythonInstallation {
     std::string numpyFolder; ///< the entry of sys.path that contains NumPy
     std::vector<std::string> prefixes; ///< sys.prefix, and that of a virtual environment's base
     std::string torchFolder; ///< like numpyFolder; empty unless PyTorch is needed
+    std::string userSite; ///< where pip install --user puts packages
 };
 
 /// How to start an interpreter.
@@ -33,5 +36,16 @@ InterpreterCommand plainCommand(const std::string& python);
 /// versions of bubblewrap, or containers, refuse.
 std::vector<InterpreterCommand> sandboxedCommands(const std::string& bubblewrap,
     const PythonInstallation&, const std::vector<std::filesystem::path>& hidden);
+
+/// Why interpreters cannot be isolated.
+struct SandboxProblem {
+    bool isInstalled = false; ///< bubblewrap is, but it fails
+    std::string cause, remedy;
+};
+
+/// Tries the sandboxedCommands() until `failureOf` returns nothing for one.
+std::optional<SandboxProblem> findSandbox(const PythonInstallation&,
+    const std::vector<std::filesystem::path>& hidden,
+    const std::function<std::optional<std::string>(const InterpreterCommand&)>& failureOf);
 
 } // namespace ringside::python

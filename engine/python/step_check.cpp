@@ -265,24 +265,21 @@ void checkWorkers(Checker& checker, int workers, Parallelism supported) {
 
 CheckResult checkStep(
     const PythonLauncher& launcher, const Program& program, Parallelism supported) {
-    Checker checker(launcher, program);
-    checker.result().workload = std::string("one step of an 8-layer MLP ")
-        + (supported.pipeline      ? "in a pipeline with 12 micro-batches"
-                : supported.tensor ? "under tensor parallelism"
-                                   : "under data parallelism");
     const ParallelGrid combined{.replicas = supported.data ? 2 : 1,
         .stages = supported.pipeline ? 2 : 1,
         .tensorRanks = supported.tensor ? 2 : 1,
         .microbatches = supported.pipeline ? 3 : 1};
-    try {
+    CheckResult result = checkProgram(launcher, program, [&](Checker& checker) {
         for (int workers = 1; workers <= maxCheckedWorkers; ++workers)
             checkWorkers(checker, workers, supported);
         if (combined.workers() > 2)
             checkLayout(checker, {combined, supported.pipeline}, TestInput::Seeded);
-    } catch (const RankFailed& failed) {
-        checker.result().failure = failed.finding;
-    }
-    return checker.result();
+    });
+    result.workload = std::string("one step of an 8-layer MLP ")
+        + (supported.pipeline      ? "in a pipeline with 12 micro-batches"
+                : supported.tensor ? "under tensor parallelism"
+                                   : "under data parallelism");
+    return result;
 }
 
 } // namespace ringside::python

@@ -83,6 +83,9 @@ void ArchiveReader::fail() const {
     const char* const reason = archive_error_string(m_archive.get());
     std::string text = reason ? reason : "";
     text.erase(text.find_last_not_of(" .\n") + 1);
+    if (text.starts_with("Unsupported ZIP compression"))
+        throw FileError("the archive uses a compression method that Ringside cannot read, such as "
+                        "Deflate64; unpack it first");
     throw FileError(
         "the archive is damaged or incomplete" + (text.empty() ? "" : " (" + text + ')'));
 }

@@ -31,7 +31,7 @@ bool addLmsSubmissions(const Entry& root, const ExpectedFile& expected, Download
             download.submissions = std::move(layout->submissions);
             for (Submission& other : plainSubmissions(layout->unclaimed, path, expected, ignored)) {
                 download.warnings.push_back(other.path + " is not part of the " + layout->system
-                    + " download, so its row has no LMS identity");
+                    + ", so its row has no LMS identity");
                 download.submissions.push_back(std::move(other));
             }
             return true;

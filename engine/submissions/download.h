@@ -10,7 +10,7 @@
 namespace ringside::submissions {
 
 struct Download {
-    std::string system; ///< "Canvas"; empty for a plain folder
+    std::string system; ///< "Canvas download"; empty for a plain folder
     std::vector<Submission> submissions; ///< one per student
     std::vector<std::string> warnings; ///< for the lecturer
     std::vector<std::string> diskFiles; ///< the files that were read

@@ -8,6 +8,7 @@
 #include "engine/table/table_cell.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <initializer_list>
 #include <utility>
@@ -133,20 +134,34 @@ Column worksheetGradeColumn(const Sheet& sheet) {
 }
 
 /// Canvas appends the assignment's ID to its title, and Moodle the display type.
-std::vector<std::size_t> assignmentColumns(const Sheet& sheet) {
-    std::vector<std::size_t> columns;
-    for (std::size_t i = 0; i < sheet.header.size(); ++i) {
-        const std::vector<std::string> words = wordsOf(sheet.header[i]);
-        const auto has = [&](const char* word) { return std::ranges::count(words, word) > 0; };
-        if (words.size() > 1 && sheet.header[i].ends_with(')')
-            && (sheet.kind == SheetKind::Canvas
-                    ? isDigits(words.back())
-                        && !((has("current") || has("final")) && (has("score") || has("points")))
-                    : (words.back() == "real" || words.back() == "punkte") && !has("total")
-                        && !has("gesamt")))
-            columns.push_back(i);
+struct ColumnTitle {
+    std::string title, suffix;
+
+    explicit ColumnTitle(const std::string& header)
+        : title(header) {
+        if (const std::size_t open = header.rfind('(');
+            open != header.npos && header.ends_with(')')) {
+            suffix = foldedText(header.substr(open + 1, header.size() - open - 2));
+            title.erase(open);
+        }
     }
-    return columns;
+    bool isAssignment(SheetKind kind) const {
+        return kind == SheetKind::Canvas ? isDigits(suffix)
+                                         : suffix == "real" || suffix == "punkte";
+    }
+    bool isTotal() const {
+        return std::ranges::any_of(std::array{"currentscore", "finalscore", "currentpoints",
+                                       "finalpoints", "total", "gesamt"},
+            [key = headerKey(title)](const char* end) { return key.ends_with(end); });
+    }
+};
+
+bool hasNoGrades(const Sheet& sheet, std::size_t column) {
+    return std::ranges::all_of(sheet.records, [&](const TableRecord& record) {
+        const std::string cell = foldedText(cellAt(record, column));
+        return cell.empty() || cell == "-" || cell == "ex" || cell == "n/a"
+            || (sheet.kind == SheetKind::Canvas && cellAt(record, identifierColumn(sheet)).empty());
+    });
 }
 
 std::size_t chooseColumn(
@@ -158,23 +173,29 @@ std::size_t chooseColumn(
         throw ScenarioError("--gradebook-column",
             "must name the worksheet's grade column, one of: " + shortList(sheet.header, 30));
     }
-    const std::vector<std::size_t> columns = assignmentColumns(sheet);
-    if (choice.empty() && columns.size() == 1)
-        return columns[0];
     const std::vector<std::string> wanted = wordsOf(choice.empty() ? assignment : choice);
-    std::vector<std::size_t> exact, partial;
+    std::vector<std::size_t> columns, byHeader, byTitle, byPart;
     std::vector<std::string> titles;
-    for (const std::size_t column : columns) {
+    for (std::size_t column = 0; column < sheet.header.size(); ++column) {
+        const ColumnTitle name(sheet.header[column]);
+        if (!choice.empty() && (name.isAssignment(sheet.kind) || sheet.kind != SheetKind::Canvas)
+            && (sheet.header[column] == choice || name.suffix == choice))
+            byHeader.push_back(column);
+        if (!name.isAssignment(sheet.kind) || (choice.empty() && name.isTotal()))
+            continue;
         const std::vector<std::string> words = wordsOf(sheet.header[column]);
-        if (words == wanted
-            || std::equal(words.begin(), words.end() - 1, wanted.begin(), wanted.end()))
-            exact.push_back(column);
-        else if (!wanted.empty() && !std::ranges::search(words, wanted).empty())
-            partial.push_back(column);
+        if (!wanted.empty() && !std::ranges::search(words, wanted).empty())
+            (wordsOf(name.title) == wanted ? byTitle : byPart).push_back(column);
+        columns.push_back(column);
         titles.push_back('"' + sheet.header[column] + '"');
     }
-    if (const auto& matches = exact.empty() ? partial : exact; matches.size() == 1)
+    if (const auto& matches = !byHeader.empty() ? byHeader
+            : !byTitle.empty()                  ? byTitle
+                                                : byPart;
+        matches.size() == 1)
         return matches[0];
+    if (choice.empty() && columns.size() == 1 && hasNoGrades(sheet, columns[0]))
+        return columns[0];
     if (columns.empty())
         throw FileError("it has no column for an assignment. Create and publish the assignment, "
                         "and export the gradebook again");
@@ -214,25 +235,57 @@ void locateCell(
         row.cellStart = row.cellEnd;
 }
 
+/// In a language without known headers, an unknown word allows a change only if all rows have it.
+bool isChangeable(const Sheet& sheet, std::size_t column, const std::string& cell) {
+    const auto isOneOf = [word = foldedText(cell)](std::string_view words) {
+        return std::ranges::count(splitAt(words, ' '), word) > 0;
+    };
+    if (cell.empty() || cell == "-" || cell.find_first_of("0123456789") != cell.npos // a date
+        || isOneOf("yes ja oui sí sì sim tak да"))
+        return true;
+    return !isOneOf("no nein non nee nej não nie нет")
+        && std::ranges::all_of(sheet.records,
+            [&](const TableRecord& record) { return cellAt(record, column) == cell; });
+}
+
 /// The columns that identify a student.
 struct StudentColumns {
     Column id, name, firstName, lastName, canChange;
-    std::vector<std::size_t> otherIds;
+    std::vector<std::size_t> otherIds, groups;
 
-    explicit StudentColumns(const Sheet& sheet)
+    StudentColumns(const Sheet& sheet, std::size_t grade)
         : name(findColumn(sheet, {"Student", "Full name", "Vollständiger Name"}))
         , firstName(findColumn(sheet, {"First name", "Vorname"}))
         , lastName(findColumn(sheet, {"Last name", "Surname", "Nachname"}))
         , canChange(findColumn(sheet, {"Grade can be changed", "Bewertung kann geändert werden"})) {
         if (sheet.kind != SheetKind::MoodleExport)
             id = identifierColumn(sheet);
-        if (sheet.kind == SheetKind::MoodleWorksheet && !name
-            && findColumn(sheet, {"Status"}) != 1U)
-            name = 1;
         for (const char* title : {"SIS User ID", "SIS Login ID", "ID number", "ID-Nummer",
                  "Matrikelnummer", "Username", "Anmeldename", "Email address", "E-Mail-Adresse"})
             if (const Column column = findColumn(sheet, {title}))
                 otherIds.push_back(*column);
+        if (sheet.kind == SheetKind::MoodleWorksheet)
+            addWorksheetColumns(sheet, grade);
+    }
+
+    /// In an unknown language, they are found by their position and contents.
+    void addWorksheetColumns(const Sheet& sheet, std::size_t grade) {
+        if (!name)
+            name = findColumn(sheet, {"Status"}) == 1U ? id : 1;
+        const Column group = findColumn(sheet, {"Group", "Gruppe", "Groupe", "Grupo", "Gruppo"});
+        if (group)
+            groups.push_back(*group);
+        if (findColumn(sheet, {"Grade", "Bewertung"}))
+            return;
+        canChange = canChange.value_or(grade + 2);
+        for (std::size_t column = 2; column < grade; ++column) {
+            const bool hasAddresses = std::ranges::all_of(sheet.records, [&](const auto& record) {
+                const std::string cell = cellAt(record, column);
+                return cell.find('.', cell.find('@')) != cell.npos;
+            });
+            if (column != group && (hasAddresses || !group))
+                (hasAddresses ? otherIds : groups).push_back(column);
+        }
     }
 };
 
@@ -247,24 +300,19 @@ GradebookRow rowOf(const Sheet& sheet, const StudentColumns& columns, const Tabl
     row.id = isWorksheet ? participantId(id) : plainId(id);
     for (const std::size_t column : columns.otherIds)
         row.otherIds.push_back(plainId(cellAt(record, column)));
-    for (std::size_t column = 2; isWorksheet && column < gradeColumn; ++column) {
-        const std::string cell = cellAt(record, column);
-        (cell.find('@') == cell.npos ? row.groups : row.otherIds).push_back(cell);
-    }
+    for (const std::size_t column : columns.groups)
+        row.groups.push_back(cellAt(record, column));
     row.grade = cellAt(record, gradeColumn);
-    const std::string grade = foldedText(row.grade),
-                      canChange = foldedText(cellAt(record, columns.canChange));
-    row.isLocked = grade == "ex" || grade == "n/a" || canChange == "no" || canChange == "nein";
+    const std::string grade = foldedText(row.grade);
+    row.isLocked = grade == "ex" || grade == "n/a"
+        || !isChangeable(sheet, columns.canChange.value_or(0), cellAt(record, columns.canChange));
     return row;
 }
 
 void readRows(const Sheet& sheet, std::size_t column, Gradebook& book) {
-    const StudentColumns columns(sheet);
+    const StudentColumns columns(sheet, column);
     const Column maxColumn = findColumn(sheet, {"Maximum grade", "Bestwertung"});
     for (const TableRecord& record : sheet.records) {
-        if (record.cells.size() > sheet.header.size() && !record.cells.back().empty())
-            throw FileError("line " + std::to_string(record.line)
-                + " has more cells than the header; is a name with a comma missing its quotes?");
         GradebookRow row = rowOf(sheet, columns, record, column);
         // Canvas's row "Points Possible", whatever its label has become.
         const bool isMaximum = sheet.kind == SheetKind::Canvas && row.id.empty()
@@ -296,6 +344,10 @@ Gradebook parseGradebook(
     const std::string prefix = hasMark || decoded.encoding != "UTF-8" ? byteOrderMark : "";
     Gradebook book{.text = prefix + decoded.text};
     const Sheet sheet = findSheet(std::string_view(book.text).substr(prefix.size()));
+    for (const TableRecord& record : sheet.records)
+        if (record.cells.size() > sheet.header.size() && !record.cells.back().empty())
+            throw FileError("line " + std::to_string(record.line)
+                + " has more cells than the header; is a name with a comma missing its quotes?");
     const std::size_t gradeColumn = chooseColumn(sheet, column, assignment);
     book.lms = sheet.kind == SheetKind::Canvas ? "canvas" : "moodle";
     book.column = sheet.header[gradeColumn];

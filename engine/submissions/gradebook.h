@@ -13,7 +13,7 @@ inline constexpr std::size_t maxGradebookBytes = 64 << 20;
 
 struct GradebookRow {
     std::int64_t line = 0;
-    std::string name;
+    std::string name; ///< with anonymous grading, "Participant 12"
     std::string id; ///< the one that the system's download of submissions uses; may be empty
     std::vector<std::string> otherIds; ///< student number, login, email address
     std::vector<std::string> groups; ///< Moodle: the cells that may name the student's group
@@ -35,9 +35,9 @@ struct Gradebook {
     char separator = ',', decimalMark = '.';
 };
 
-/// `column` is the user's choice, if any. Without one, a Canvas gradebook must have a single
-/// assignment, or a single one whose title has the words of `assignment`. Throws FileError with
-/// only the cause, or ScenarioError if the column is the problem.
+/// `column` is the user's choice, if any. Without one, it takes a worksheet's grade column, the one
+/// whose title has the words of `assignment`, or a sole assignment without grades. Throws FileError
+/// with only the cause, or ScenarioError if the column is the problem.
 Gradebook parseGradebook(
     std::string bytes, const std::string& column, const std::string& assignment);
 

@@ -21,24 +21,63 @@ std::string idKey(const std::string& id) {
                         : foldedText(id);
 }
 
-std::string joinedWords(const std::vector<std::string>& words) {
-    std::string text;
-    for (const std::string& word : words)
-        text += word;
-    return text;
-}
-
-/// The same for "Doe, Jane" and "Jane Doe".
+/// The same for "Doe, Jane" and "Jane Doe". Numbers keep their order.
 std::string nameKey(std::string_view name) {
     std::vector<std::string> words = wordsOf(name);
-    std::ranges::sort(words);
-    return joinedWords(words);
+    const auto numbers = std::ranges::stable_partition(
+        words, [](const std::string& word) { return !isDigits(word); });
+    std::sort(words.begin(), numbers.begin());
+    std::string key;
+    for (const std::string& word : words)
+        key += word + ' ';
+    return key;
 }
 
-bool containsName(const std::string& text, const std::string& name) {
-    const std::string joined = joinedWords(wordsOf(text));
-    return std::ranges::all_of(
-        wordsOf(name), [&](const std::string& word) { return joined.find(word) != joined.npos; });
+/// As in the names of a download. See clean_filename() in Moodle.
+std::string asMoodleWrites(std::string name) {
+    std::erase_if(name,
+        [](char c) { return std::string_view("&<>\"`|':\\/").find(c) != std::string_view::npos; });
+    std::ranges::replace(name, '_', ' ');
+    return normalizedText(cellText(name));
+}
+
+/// Canvas joins the words of a name, the last name first. Old versions kept only ASCII letters.
+bool isCanvasName(std::string_view written, const std::string& name, bool onlyAscii) {
+    const auto letters = [&](std::string_view text) {
+        std::string joined;
+        for (const std::string& word : wordsOf(text))
+            joined += word;
+        std::erase_if(joined, [&](char c) { return onlyAscii && (c & 0x80) != 0; });
+        return joined;
+    };
+    std::vector<std::string> words = wordsOf(name);
+    std::ranges::transform(words, words.begin(), letters);
+    std::ranges::sort(words, std::greater(), &std::string::size);
+    std::string rest = letters(written);
+    for (const std::string& word : words) {
+        const std::size_t at = rest.find(word);
+        if (at == rest.npos)
+            return false;
+        rest.erase(at, word.size());
+    }
+    return rest.empty();
+}
+
+bool namesAgree(const Identity& identity, const GradebookRow& row) {
+    if (identity.lms == "canvas")
+        return isCanvasName(identity.name, row.name, false)
+            || (std::ranges::none_of(identity.name, [](char c) { return (c & 0x80) != 0; })
+                && isCanvasName(identity.name, row.name, true));
+    if (identity.lms != "moodle")
+        return nameKey(identity.name) == nameKey(row.name);
+    // With anonymous grading, the name is part of the identifier. Before version 4.1, a group had a
+    // folder GROUP-NAME for each member.
+    const std::string name = nameKey(asMoodleWrites(row.name)), written = nameKey(identity.name);
+    return written == name || nameKey(identity.name + ' ' + identity.id) == name
+        || nameKey(identity.name + identity.id) == name
+        || std::ranges::any_of(row.groups, [&](const std::string& group) {
+               return asMoodleWrites(group + '-' + row.name) == asMoodleWrites(identity.name);
+           });
 }
 
 std::string rowLabel(const GradebookRow& row) {
@@ -56,78 +95,96 @@ void addListing(
 
 class RowFinder {
 public:
-    std::vector<std::string> byNameOnly, otherName, ambiguous;
+    std::vector<std::string> withoutRow, byNameOnly, otherName, ambiguous;
 
     explicit RowFinder(const Gradebook& book)
         : m_book(book) {
         for (std::size_t i = 0; i < book.rows.size(); ++i) {
             const GradebookRow& row = book.rows[i];
-            m_byId[idKey(row.id)].push_back(i);
-            m_byName[nameKey(row.name)].push_back(i);
+            m_byId[idKey(row.id)].insert(i);
+            for (const std::string& name : {row.name, asMoodleWrites(row.name)})
+                m_byName[nameKey(name)].insert(i);
             for (const std::string& id : row.otherIds) {
-                m_byOtherId[idKey(id)].push_back(i);
-                if (id.find('@') != id.npos)
-                    m_byOtherId[idKey(id.substr(0, id.find('@')))].push_back(i);
+                m_byOtherId[idKey(id)].insert(i);
+                m_byOtherId[idKey(id.substr(0, id.find('@')))].insert(i);
             }
-            for (const std::string& group : row.groups)
-                m_byGroup[joinedWords(wordsOf(group))].push_back(i);
+            for (const std::string& group : row.groups) {
+                m_byGroup[asMoodleWrites(group)].insert(i);
+                m_groupNames[asMoodleWrites(group)].insert(group);
+            }
         }
     }
 
     RowIndices find(const Submission& submission) {
         const Identity& identity = submission.identity;
-        if (identity.lms == m_book.lms && !m_book.rows[0].id.empty())
-            return findByLmsId(submission);
-        // Another system's internal ID could equal a student number by chance.
-        const bool hasInternalId = identity.lms == "canvas" || identity.lms == "moodle";
-        const std::string name(identity.lms.empty() ? baseName(submission.student) : identity.name);
-        std::set<std::size_t> found;
-        for (const std::string& key :
-            {hasInternalId ? "" : identity.id, identity.email, identity.lms.empty() ? name : ""})
-            for (const std::size_t row : lookUp(m_byOtherId, idKey(key)))
-                found.insert(row);
-        RowIndices rows(found.begin(), found.end());
-        const bool usesName = rows.empty();
-        if (usesName)
-            rows = lookUp(m_byName, nameKey(name));
-        if (std::ranges::any_of(
-                rows, [&](std::size_t row) { return !isSameStudent(row, rows[0]); })) {
-            ambiguous.push_back(submission.student);
-            return {};
+        const bool hasLmsId = identity.lms == m_book.lms && !m_book.rows[0].id.empty();
+        Rows rows = hasLmsId ? lookUp(m_byId, idKey(identity.id)) : byOtherIds(submission);
+        const bool disagrees = !identity.name.empty()
+            && std::ranges::any_of(
+                rows, [&](std::size_t row) { return !namesAgree(identity, m_book.rows[row]); });
+        const std::string group = asMoodleWrites(identity.name);
+        if (const Rows members = lookUp(m_byGroup, group); hasLmsId && !members.empty()) {
+            // The ID of a group can equal that of an unrelated participant.
+            if (m_groupNames[group].size() > 1 || (!rows.empty() && !disagrees && rows != members))
+                return list(ambiguous, submission.student);
+            return {members.begin(), members.end()};
         }
-        if (usesName && !rows.empty())
+        if (disagrees)
+            return list(otherName,
+                submission.student + " has the ID of " + m_book.rows[*rows.begin()].name);
+        const bool usesName = rows.empty() && !hasLmsId;
+        if (usesName || identity.lms.empty())
+            rows.merge(byName(submission));
+        if (rows.empty())
+            return list(withoutRow, submission.student);
+        const GradebookRow& first = m_book.rows[*rows.begin()];
+        if (rows.size() > 1 && std::ranges::any_of(rows, [&](std::size_t row) {
+                return first.id.empty() || m_book.rows[row].id != first.id;
+            }))
+            return list(ambiguous, submission.student);
+        if (usesName && identity.lms == "gradescope" && !identity.id.empty()
+            && std::ranges::any_of(first.otherIds, isDigits))
+            return list(otherName, submission.student + " has another ID in the gradebook");
+        if (usesName)
             byNameOnly.push_back(submission.student);
-        return rows;
+        return {rows.begin(), rows.end()};
     }
 
 private:
-    using Index = std::map<std::string, RowIndices>;
+    using Rows = std::set<std::size_t>;
+    using Index = std::map<std::string, Rows>;
 
-    static RowIndices lookUp(const Index& index, const std::string& key) {
+    static Rows lookUp(const Index& index, const std::string& key) {
         const auto found = index.find(key);
-        return key.empty() || found == index.end() ? RowIndices() : found->second;
+        return key.empty() || found == index.end() ? Rows() : found->second;
     }
 
-    bool isSameStudent(std::size_t first, std::size_t second) const {
-        return first == second
-            || (!m_book.rows[first].id.empty() && m_book.rows[first].id == m_book.rows[second].id);
+    static RowIndices list(std::vector<std::string>& listing, std::string item) {
+        listing.push_back(std::move(item));
+        return {};
     }
 
-    /// The ID of a Moodle group can equal that of an unrelated participant.
-    RowIndices findByLmsId(const Submission& submission) {
+    Rows byOtherIds(const Submission& submission) const {
         const Identity& identity = submission.identity;
-        RowIndices rows = lookUp(m_byId, idKey(identity.id));
-        RowIndices members = lookUp(m_byGroup, joinedWords(wordsOf(identity.name)));
-        const std::string name = rows.empty() ? "" : m_book.rows[rows[0]].name;
-        if (!members.empty() && nameKey(name) != nameKey(identity.name))
-            return members;
-        if (!rows.empty() && !identity.name.empty() && !containsName(identity.name, name))
-            otherName.push_back(submission.student + " is " + name);
+        if (identity.lms.empty())
+            return lookUp(m_byOtherId, idKey(std::string(baseName(submission.student))));
+        Rows rows = lookUp(m_byOtherId, idKey(identity.email));
+        // Another system's internal ID could equal a student number by chance.
+        if (identity.lms != "canvas" && identity.lms != "moodle")
+            rows.merge(lookUp(m_byOtherId, idKey(identity.id)));
         return rows;
+    }
+
+    Rows byName(const Submission& submission) const {
+        const Identity& identity = submission.identity;
+        return lookUp(m_byName,
+            nameKey(identity.lms.empty() ? baseName(submission.student)
+                                         : std::string_view(identity.name)));
     }
 
     const Gradebook& m_book;
     Index m_byId, m_byOtherId, m_byName, m_byGroup;
+    std::map<std::string, std::set<std::string>> m_groupNames; ///< by their name in a download
 };
 
 } // namespace
@@ -141,23 +198,20 @@ GradebookMatch matchGradebook(const Gradebook& book, std::span<const Submission>
         for (const std::size_t row : match.rows.back())
             ++claims[row];
     }
-    std::vector<std::string> withoutRow, withoutSubmission, sharingRow;
+    std::vector<std::string> withoutSubmission, sharingRow;
     for (std::size_t i = 0; i < submissions.size(); ++i) {
-        if (match.rows[i].empty()
-            && std::ranges::count(finder.ambiguous, submissions[i].student) == 0)
-            withoutRow.push_back(submissions[i].student);
         if (std::erase_if(match.rows[i], [&](std::size_t row) { return claims[row] > 1; }) > 0)
             sharingRow.push_back(submissions[i].student);
     }
     for (std::size_t row = 0; row < book.rows.size(); ++row)
         if (claims[row] == 0)
             withoutSubmission.push_back(rowLabel(book.rows[row]));
-    addListing("submissions without a gradebook row", withoutRow, match.warnings);
+    addListing("submissions without a gradebook row", finder.withoutRow, match.warnings);
     addListing("gradebook rows without a submission", withoutSubmission, match.warnings);
     addListing("not entered, because several students fit", finder.ambiguous, match.warnings);
     addListing("not entered, because they fit the same row", sharingRow, match.warnings);
+    addListing("not entered, because ID and name disagree", finder.otherName, match.warnings);
     addListing("matched by name only", finder.byNameOnly, match.warnings);
-    addListing("matched by ID, but named differently", finder.otherName, match.warnings);
     return match;
 }
 

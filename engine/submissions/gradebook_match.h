@@ -17,7 +17,8 @@ struct GradebookMatch {
 };
 
 /// Finds each submission's rows by its LMS ID, else by student number, login or email address, else
-/// by name. What fits several students, or shares a row with another submission, gets no row.
+/// by name; a Moodle group's by its exact name. A submission gets no row, and is listed, if its ID
+/// and name disagree, if it fits several students, or if another one fits the same row.
 GradebookMatch matchGradebook(const Gradebook&, std::span<const Submission>);
 
 struct FilledGradebook {

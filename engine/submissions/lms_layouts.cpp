@@ -5,10 +5,12 @@
 #include "engine/submissions/gradescope_metadata.h"
 #include "engine/submissions/lms_names.h"
 #include "engine/submissions/plain_layout.h"
+#include "engine/submissions/program_choice.h"
 
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace ringside::submissions {
@@ -18,18 +20,36 @@ namespace {
 struct Upload {
     const Entry* entry;
     LmsName name;
+    std::string section; ///< the folder that holds it, if the download is in several
 };
 
+/// Those in the folder or, if it has none and they hold nothing else, those in its folders.
 template <typename Parse>
-std::vector<Upload> uploadsIn(const Entry& folder, const Parse& parse, LmsLayout& layout) {
-    std::vector<Upload> uploads;
+std::vector<Upload> uploadsIn(
+    const Entry& folder, const Parse& parse, const ExpectedFile& expected, LmsLayout& layout) {
+    std::vector<Upload> uploads, inSections;
+    std::vector<const Entry*> others;
     for (const Entry* child : childrenOf(folder)) {
-        if (auto name = parse(child->name))
-            uploads.push_back({child, std::move(*name)});
-        else
-            layout.unclaimed.push_back(child);
+        if (auto name = parse(child->name)) {
+            uploads.push_back({child, std::move(*name), {}});
+            continue;
+        }
+        layout.unclaimed.push_back(child);
+        const std::vector<const Entry*> members = childrenOf(*child);
+        const bool isSection = std::ranges::all_of(members, [&](const Entry* member) {
+            return parse(member->name) || !canBeSubmission(*member, expected);
+        });
+        const std::size_t before = inSections.size();
+        for (const Entry* member : members)
+            if (auto name = parse(member->name); name && isSection)
+                inSections.push_back({member, std::move(*name), child->name});
+        if (inSections.size() == before)
+            others.push_back(child);
     }
-    return uploads;
+    if (!uploads.empty() || layout.unclaimed.size() < others.size() + 2)
+        return uploads;
+    layout.unclaimed = others;
+    return inSections;
 }
 
 std::string displayName(const Identity& identity) {
@@ -41,8 +61,8 @@ std::string displayName(const Identity& identity) {
 /// One submission per student, sorted by name, with the files in the order of `uploads`.
 std::vector<Submission> submissionsOf(const std::vector<Upload>& uploads, const std::string& path) {
     std::map<std::pair<std::string, std::string>, Submission> byStudent;
-    for (const auto& [entry, name] : uploads) {
-        const std::string entryPath = childPath(path, entry->name);
+    for (const auto& [entry, name, section] : uploads) {
+        const std::string entryPath = childPath(path, childPath(section, entry->name));
         Submission& submission = byStudent[{name.identity.name, name.identity.id}];
         if (submission.path.empty())
             submission = {displayName(name.identity), name.identity, entryPath, {}};
@@ -55,9 +75,10 @@ std::vector<Submission> submissionsOf(const std::vector<Upload>& uploads, const 
     return submissions;
 }
 
-std::optional<LmsLayout> moodleLayout(const Entry& folder, const std::string& path) {
-    LmsLayout layout{"Moodle"};
-    layout.submissions = submissionsOf(uploadsIn(folder, parseMoodleName, layout), path);
+std::optional<LmsLayout> moodleLayout(
+    const Entry& folder, const std::string& path, const ExpectedFile& expected) {
+    LmsLayout layout{"Moodle download"};
+    layout.submissions = submissionsOf(uploadsIn(folder, parseMoodleName, expected, layout), path);
     return layout.submissions.empty() ? std::nullopt : std::optional(std::move(layout));
 }
 
@@ -76,13 +97,28 @@ bool hasConsistentIds(const std::vector<Upload>& uploads) {
     });
 }
 
+/// So does hw_3_NUMBER_NAME.py, as the uploads of one user "hw". Several answers are taken for one
+/// user's only if they are few, and if other names in the download confirm the pattern.
+bool mayMergeStudents(const std::vector<Upload>& uploads, const ExpectedFile& expected) {
+    std::map<std::string, std::vector<const Entry*>> filesByUser;
+    std::set<std::string> names;
+    for (const Upload& upload : uploads) {
+        filesByUser[upload.name.identity.id].push_back(upload.entry);
+        names.insert(displayName(upload.name.identity));
+    }
+    return std::ranges::any_of(filesByUser, [&](const auto& user) {
+        return countAnswers(user.second, expected) > (names.size() > 1 ? maxCheckedFiles : 1);
+    });
+}
+
 std::optional<LmsLayout> canvasLayout(
     const Entry& folder, const std::string& path, const ExpectedFile& expected) {
-    LmsLayout layout{"Canvas"};
-    std::vector<Upload> uploads = uploadsIn(folder, parseCanvasName, layout);
+    LmsLayout layout{"Canvas download"};
+    std::vector<Upload> uploads = uploadsIn(folder, parseCanvasName, expected, layout);
     const auto plainCount = std::ranges::count_if(
         layout.unclaimed, [&](const Entry* entry) { return canBeSubmission(*entry, expected); });
-    if (std::ssize(uploads) <= plainCount || !hasConsistentIds(uploads))
+    if (std::ssize(uploads) <= plainCount || !hasConsistentIds(uploads)
+        || mayMergeStudents(uploads, expected))
         return std::nullopt;
     std::ranges::stable_sort(uploads, std::greater(), [](const Upload& upload) {
         return std::pair(upload.name.fileId.size(), upload.name.fileId);
@@ -103,7 +139,7 @@ std::optional<LmsLayout> gradescopeLayout(const Entry& folder, const std::string
     if (!metadata->second->text)
         throw FileError("submission_metadata.yml cannot be read: " + metadata->second->error + '.');
     const auto submitters = readGradescopeMetadata(*metadata->second->text);
-    LmsLayout layout{"Gradescope"};
+    LmsLayout layout{"Gradescope download"};
     for (const auto& [name, identities] : submitters) {
         Submission submission{{}, {}, childPath(path, name), {}};
         if (const auto entry = folder.children.find(name); entry != folder.children.end())
@@ -121,14 +157,14 @@ std::optional<LmsLayout> gradescopeLayout(const Entry& folder, const std::string
     return layout;
 }
 
-/// "gh classroom clone student-repos" writes SLUG-submissions/SLUG-LOGIN.
-std::optional<LmsLayout> githubLayout(const Entry& folder, const std::string& path) {
-    constexpr std::string_view suffix = "submissions";
+/// Tools that clone a class write TASK-submissions/TASK-LOGIN or TASK_submissions_TIME/TASK-LOGIN.
+std::optional<LmsLayout> repositoriesLayout(const Entry& folder, const std::string& path) {
     const std::string name = folder.kind == FileKind::Archive ? stemOf(folder.name) : folder.name;
-    if (!name.ends_with("-" + std::string(suffix)))
+    const std::size_t end = name.rfind(name.ends_with("-submissions") ? "-" : "_submissions_");
+    if (end == name.npos)
         return std::nullopt;
-    const std::string prefix = name.substr(0, name.size() - suffix.size());
-    LmsLayout layout{"GitHub Classroom"};
+    const std::string prefix = name.substr(0, end) + '-';
+    LmsLayout layout{"folder of repositories"};
     std::vector<Upload> uploads;
     for (const Entry* child : childrenOf(folder)) {
         const std::size_t start = child->name.find(prefix); // may follow the classroom's name
@@ -136,7 +172,7 @@ std::optional<LmsLayout> githubLayout(const Entry& folder, const std::string& pa
         const std::string login = child->name.substr(hasSlug ? start + prefix.size() : 0);
         if (child->kind == FileKind::Folder && child->name != name && !login.empty()
             && (hasSlug || child->isRepository))
-            uploads.push_back({child, {{"github", login}}});
+            uploads.push_back({child, {{"github", login}}, {}});
         else
             layout.unclaimed.push_back(child);
     }
@@ -148,13 +184,13 @@ std::optional<LmsLayout> githubLayout(const Entry& folder, const std::string& pa
 
 std::optional<LmsLayout> detectLmsLayout(
     const Entry& folder, const std::string& path, const ExpectedFile& expected) {
-    if (auto layout = moodleLayout(folder, path))
+    if (auto layout = moodleLayout(folder, path, expected))
         return layout;
     if (auto layout = gradescopeLayout(folder, path))
         return layout;
     if (auto layout = canvasLayout(folder, path, expected))
         return layout;
-    return githubLayout(folder, path);
+    return repositoriesLayout(folder, path);
 }
 
 } // namespace ringside::submissions

@@ -10,13 +10,14 @@
 namespace ringside::submissions {
 
 struct LmsLayout {
-    std::string system; ///< for people: "GitHub Classroom"
+    std::string system; ///< for people: "Canvas download"
     std::vector<Submission> submissions;
     std::vector<const Entry*> unclaimed; ///< entries that the system did not put there
 };
 
-/// Recognizes the folder at `path` as a download of Moodle, Gradescope, Canvas or GitHub Classroom.
-/// Throws FileError if Gradescope's metadata cannot be read.
+/// Recognizes the folder at `path` as a download of Moodle, Gradescope or Canvas, as folders of
+/// Moodle or Canvas downloads, or as a folder of repositories. Throws FileError if Gradescope's
+/// metadata cannot be read.
 std::optional<LmsLayout> detectLmsLayout(
     const Entry& folder, const std::string& path, const ExpectedFile&);
 

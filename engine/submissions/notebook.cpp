@@ -3,11 +3,11 @@
 
 #include "engine/base/error.h"
 #include "engine/base/text_encoding.h"
+#include "engine/python/program.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/submissions/names.h"
 #include "engine/submissions/python_lines.h"
-#include "engine/submissions/required_code.h"
 
 #include <algorithm>
 #include <optional>
@@ -18,8 +18,8 @@ namespace ringside::submissions {
 namespace {
 
 using nlohmann::json;
+using python::cellMarker;
 
-constexpr std::string_view cellMarker = "# %% cell ";
 constexpr std::string_view whitespace = " \t\r\n";
 
 std::string_view withoutLeadingSpace(std::string_view text) {
@@ -77,9 +77,10 @@ json parseNotebook(std::string_view text) {
     }
 }
 
+/// Minor versions of the format may add types.
 bool isCodeCell(const json& cell) {
     const json type = cell.is_object() ? cell.value("cell_type", json()) : json();
-    if (type != "code" && type != "markdown" && type != "raw" && type != "heading")
+    if (!type.is_string())
         throw FileError("the notebook is damaged (a cell has no valid cell_type)");
     return type == "code";
 }
@@ -184,19 +185,17 @@ std::string withOnlyCode(std::string bytes) {
     return text;
 }
 
-std::vector<PythonCode> pythonFilesIn(
-    const std::string& name, std::string bytes, const std::string& entryPoint) {
+std::vector<PythonCode> pythonFilesIn(const std::string& name, std::string bytes) {
     const std::string text = decodeText(std::move(bytes)).text;
     auto cells = codeCellsOf(text);
     if (!cells)
         return {{name, withoutMagics(withUnixLineEnds(text))}};
     std::vector<PythonCode> files;
-    for (std::string& cell : *cells)
-        cell = pythonOfCell(cell, files);
     PythonCode notebook{name, {}};
     int number = 0;
-    for (const std::string& cell : withOnlyRequiredCode(*cells, entryPoint))
-        notebook.source += std::string(cellMarker) + std::to_string(++number) + '\n' + cell + '\n';
+    for (const std::string& cell : *cells)
+        notebook.source += std::string(cellMarker) + std::to_string(++number) + '\n'
+            + pythonOfCell(cell, files) + '\n';
     files.insert(files.begin(), std::move(notebook));
     return files;
 }

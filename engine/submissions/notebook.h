@@ -19,9 +19,7 @@ std::string withOnlyCode(std::string bytes);
 /// The code in a Python file or a notebook, which are told apart by their contents. The first is
 /// named `name`: the file without magics, or the code cells, each after a line "# %% cell N". The
 /// others are what the notebook's %%writefile cells write. Throws FileError with only the cause.
-/// `entryPoint` is as for withOnlyRequiredCode().
-std::vector<PythonCode> pythonFilesIn(
-    const std::string& name, std::string bytes, const std::string& entryPoint = {});
+std::vector<PythonCode> pythonFilesIn(const std::string& name, std::string bytes);
 
 /// In a message about code from a notebook, turns "ring.ipynb:12" into "ring.ipynb (cell 3, line
 /// 4)". Only code cells are counted.

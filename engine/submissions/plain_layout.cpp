@@ -142,9 +142,10 @@ bool isGroupOfPrograms(const Entry& folder, const ExpectedFile& expected) {
 }
 
 /// A hand-in without a readable student ID counts as another student's.
-bool isGroupOfAnswers(const Entry& folder) {
+std::size_t countStudents(std::span<const Entry* const> entries) {
     std::vector<SubmittedFile> files;
-    collectFiles(folder, {}, {}, files);
+    for (const Entry* entry : entries)
+        collectFiles(*entry, entry->name, entry->name, files);
     std::set<std::string> students;
     for (const SubmittedFile& file : files) {
         if (file.kind != FileKind::Answers)
@@ -152,7 +153,7 @@ bool isGroupOfAnswers(const Entry& folder) {
         const auto handIn = parsedJsonIfAny(file.text ? decodeText(*file.text).text : "");
         students.insert(handIn.contains("student") ? jsonText(handIn["student"]) : file.path);
     }
-    return students.size() > 1;
+    return students.size();
 }
 
 Submission submissionOf(const Branch& branch, const std::string& path) {
@@ -179,7 +180,16 @@ bool canBeSubmission(const Entry& entry, const ExpectedFile& expected) {
 }
 
 bool isGroupFolder(const Entry& folder, const ExpectedFile& expected) {
-    return expected.name.empty() ? isGroupOfAnswers(folder) : isGroupOfPrograms(folder, expected);
+    return expected.name.empty() ? countStudents(childrenOf(folder)) > 1
+                                 : isGroupOfPrograms(folder, expected);
+}
+
+std::size_t countAnswers(std::span<const Entry* const> entries, const ExpectedFile& expected) {
+    if (expected.name.empty())
+        return countStudents(entries);
+    return std::ranges::count_if(entries, [&](const Entry* entry) {
+        return holdsAnswer({{}, {entry}}, expected);
+    });
 }
 
 std::vector<Submission> plainSubmissions(std::span<const Entry* const> entries,

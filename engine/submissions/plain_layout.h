@@ -17,6 +17,8 @@ std::vector<Submission> plainSubmissions(std::span<const Entry* const> entries,
 
 /// Whether a folder holds the work of several students.
 bool isGroupFolder(const Entry&, const ExpectedFile&);
+/// How many answers the entries hold: programs, or the hand-ins of different students.
+std::size_t countAnswers(std::span<const Entry* const>, const ExpectedFile&);
 /// Whether the entry can be a student's work in a plain folder.
 bool canBeSubmission(const Entry&, const ExpectedFile&);
 std::vector<const Entry*> childrenOf(const Entry&);

@@ -57,8 +57,7 @@ Match matchOf(const Candidate& candidate, const ExpectedFile& expected) {
     return name.starts_with("test") ? Match::TestWithFunction : Match::Function;
 }
 
-void addCandidates(
-    const SubmittedFile& file, const ExpectedFile& expected, std::vector<Candidate>& candidates) {
+void addCandidates(const SubmittedFile& file, std::vector<Candidate>& candidates) {
     if (!file.text) {
         if (!file.error.empty() && file.kind != FileKind::Other)
             candidates.push_back({&file, file.name, {}, file.errorMessage()});
@@ -67,8 +66,7 @@ void addCandidates(
     try {
         const std::string directory(directoryOf(file.name));
         bool isWritten = false;
-        for (PythonCode& code :
-            pythonFilesIn(std::string(baseName(file.name)), *file.text, expected.function))
+        for (PythonCode& code : pythonFilesIn(std::string(baseName(file.name)), *file.text))
             candidates.push_back({&file, directory + code.fileName, std::move(code.source), {},
                 std::exchange(isWritten, true)});
     } catch (const FileError& error) {
@@ -82,7 +80,7 @@ std::vector<Candidate> rankedCandidates(
     std::vector<Candidate> candidates;
     for (const SubmittedFile& file : submission.files)
         if (file.kind != FileKind::Metadata)
-            addCandidates(file, expected, candidates);
+            addCandidates(file, candidates);
     for (Candidate& candidate : candidates)
         candidate.match = matchOf(candidate, expected);
     std::ranges::stable_sort(candidates, {}, [](const Candidate& candidate) {
@@ -94,8 +92,7 @@ std::vector<Candidate> rankedCandidates(
 
 /// Looks beside the main file and then in the folders above it, from which it may have been run.
 std::optional<std::string> findModule(
-    const std::vector<Candidate>& candidates, const std::string& module) {
-    const Candidate& main = candidates.front();
+    const std::vector<Candidate>& candidates, const Candidate& main, const std::string& module) {
     for (std::string directory(directoryOf(main.name));;) {
         const Candidate* found = nullptr;
         for (const Candidate& candidate : candidates)
@@ -113,30 +110,22 @@ std::optional<std::string> findModule(
     }
 }
 
-/// Empty if there was nothing to choose.
-std::string choiceRemark(const std::vector<Candidate>& candidates, const python::Program& program) {
-    const Candidate& main = candidates.front();
-    std::vector<std::string> others, errors;
-    for (const Candidate& other : candidates) {
-        const bool isRival = other.match < Match::AnyCode || main.match >= Match::Starter;
-        if (!other.error.empty())
-            errors.push_back(other.error);
-        else if (isRival && other.source != main.source
-            && std::ranges::count(program.modules, other.source, &PythonCode::source) == 0)
-            others.push_back(other.name == main.name && other.file != main.file && !other.isWritten
-                    ? std::string(baseName(other.file->path))
-                    : other.description());
-    }
-    if (others.empty() && errors.empty() && !main.isWritten)
-        return {};
+PossibleAnswer answerOf(const std::vector<Candidate>& candidates, const Candidate& main) {
     const bool hasNamesake = std::ranges::any_of(candidates, [&](const Candidate& other) {
         return other.name == main.name && other.file != main.file && !other.isWritten;
     });
-    const std::string graded = hasNamesake && !main.isWritten
-        ? std::string(baseName(main.file->path))
-        : main.description();
-    return "Graded " + graded + (others.empty() ? "" : ", not " + shortList(others)) + '.'
-        + (errors.empty() ? "" : ' ' + shortList(errors, 1) + '.');
+    PossibleAnswer answer{std::nullopt, main.file->path,
+        hasNamesake && !main.isWritten ? std::string(baseName(main.file->path))
+                                       : main.description(),
+        main.error};
+    try {
+        if (main.error.empty())
+            answer.program = withImportedModules({std::string(baseName(main.name)), main.source},
+                [&](const std::string& module) { return findModule(candidates, main, module); });
+    } catch (const FileError& error) {
+        answer.error = error.what();
+    }
+    return answer;
 }
 
 } // namespace
@@ -150,29 +139,40 @@ bool isStarter(const std::string& text, const ExpectedFile& expected) {
     return !expected.starter.empty() && compact(text) == compact(expected.starter);
 }
 
-ProgramChoice chooseProgram(const Submission& submission, const ExpectedFile& expected) {
+ProgramChoice choosePrograms(const Submission& submission, const ExpectedFile& expected) {
     const std::vector<Candidate> candidates = rankedCandidates(submission, expected);
     if (candidates.empty()) {
         std::vector<std::string> names;
         names.reserve(submission.files.size());
         for (const SubmittedFile& file : submission.files)
             names.push_back(file.name);
-        return {std::nullopt, submission.path,
-            "Not graded: no Python file or notebook was found"
-                + (names.empty() ? "" : ", only " + shortList(names)) + '.'};
+        return {{{std::nullopt, submission.path, {},
+                    "no Python file or notebook was found"
+                        + (names.empty() ? "" : ", only " + shortList(names))}},
+            {}};
     }
-    const Candidate& main = candidates.front();
-    try {
-        if (!main.error.empty())
-            throw FileError(main.error);
-        python::Program program
-            = withImportedModules({std::string(baseName(main.name)), main.source},
-                [&](const std::string& module) { return findModule(candidates, module); });
-        std::string remark = choiceRemark(candidates, program);
-        return {std::move(program), main.file->path, std::move(remark)};
-    } catch (const FileError& error) {
-        return {std::nullopt, main.file->path, std::string("Not graded: ") + error.what() + '.'};
+    ProgramChoice choice;
+    std::vector<std::string> unchecked, errors;
+    const Match weakest
+        = candidates.front().match < Match::Starter ? Match::TestWithFunction : Match::AnyCode;
+    for (const Candidate& candidate : candidates) {
+        if (candidate.match > weakest)
+            break;
+        if (candidate.match == Match::Unreadable && !choice.answers.empty())
+            errors.push_back(candidate.error);
+        else if (choice.answers.size() == maxCheckedFiles)
+            unchecked.push_back(candidate.description());
+        else if (PossibleAnswer answer = answerOf(candidates, candidate); !answer.program
+                 || std::ranges::count(choice.answers, answer.program, &PossibleAnswer::program)
+                     == 0)
+            choice.answers.push_back(std::move(answer));
     }
+    if (!unchecked.empty())
+        choice.remark = "Only " + std::to_string(maxCheckedFiles) + " files are checked, and not "
+            + shortList(unchecked) + '.';
+    if (!errors.empty())
+        choice.remark += (choice.remark.empty() ? "" : " ") + shortList(errors, 1) + '.';
+    return choice;
 }
 
 } // namespace ringside::submissions

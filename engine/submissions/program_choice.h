@@ -6,18 +6,26 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace ringside::submissions {
 
-struct ProgramChoice {
-    std::optional<python::Program> program; ///< nothing if the submission cannot be graded
+inline constexpr std::size_t maxCheckedFiles = 5;
+
+struct PossibleAnswer {
+    std::optional<python::Program> program; ///< nothing if it cannot be read
     std::string path; ///< of the file within the download, or else of the submission
-    /// Sentences for the feedback: why nothing can be graded, or which of several files was.
-    std::string remark;
+    std::string name; ///< for the feedback
+    std::string error; ///< why there is no program
 };
 
-/// Finds the answer among a student's files, with the helper modules that it imports from them.
-ProgramChoice chooseProgram(const Submission&, const ExpectedFile&);
+struct ProgramChoice {
+    std::vector<PossibleAnswer> answers; ///< one to maxCheckedFiles, the most likely first
+    std::string remark; ///< for the feedback: sentences about files that are not checked
+};
+
+/// Finds the student's files that may be the answer, each with the helper modules that it imports.
+ProgramChoice choosePrograms(const Submission&, const ExpectedFile&);
 
 /// Whether the text is the starter, apart from white space.
 bool isStarter(const std::string& text, const ExpectedFile&);

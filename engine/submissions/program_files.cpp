@@ -39,13 +39,12 @@ std::vector<std::string> modulePaths(std::string_view name, std::string_view imp
     return paths;
 }
 
-std::vector<PythonCode> readPythonFiles(
-    const std::filesystem::path& path, const std::string& entryPoint = {}) {
+std::vector<PythonCode> readPythonFiles(const std::filesystem::path& path) {
     const bool isNotebook = kindOfName(path.filename().string()) == FileKind::Notebook;
     std::string bytes = fileText(path, isNotebook ? maxNotebookBytes : maxPythonSourceBytes);
     try {
-        return pythonFilesIn(path.filename(),
-            isNotebook ? withOnlyCode(std::move(bytes)) : std::move(bytes), entryPoint);
+        return pythonFilesIn(
+            path.filename(), isNotebook ? withOnlyCode(std::move(bytes)) : std::move(bytes));
     } catch (const FileError& error) {
         throw FileError(path.string() + " cannot be read: " + error.what() + '.');
     }
@@ -76,26 +75,31 @@ bool definesFunction(const std::string& source, const std::string& function) {
            });
 }
 
-python::Program readProgramFile(const std::string& path, const std::string& entryPoint) {
-    const std::vector<PythonCode> files = readPythonFiles(path, entryPoint);
-    PythonCode main = files[0];
-    for (const PythonCode& file : files)
-        if (entryPoint.empty()
-                ? definesFunction(file.source, "allreduce") || definesFunction(file.source, "step")
-                : definesFunction(file.source, entryPoint))
-            main = file;
-    const std::string directory(directoryOf(main.fileName));
-    main.fileName.erase(0, directory.size());
-    return withImportedModules(main, [&](const std::string& module) -> std::optional<std::string> {
-        if (const auto written
-            = std::ranges::find(files, directory + module, &PythonCode::fileName);
-            written != files.end())
-            return written->source;
-        const auto file = std::filesystem::path(path).parent_path() / directory / module;
-        if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
-            return std::nullopt;
-        return readPythonFiles(file)[0].source;
+std::vector<python::Program> readPrograms(const std::string& path, const std::string& entryPoint) {
+    const std::vector<PythonCode> files = readPythonFiles(path);
+    std::vector<PythonCode> answers(files.rbegin(), files.rend());
+    std::erase_if(answers, [&](const PythonCode& file) {
+        return entryPoint.empty()
+            ? !definesFunction(file.source, "allreduce") && !definesFunction(file.source, "step")
+            : !definesFunction(file.source, entryPoint);
     });
+    std::vector<python::Program> programs;
+    for (PythonCode main : answers.empty() ? std::vector{files[0]} : answers) {
+        const std::string directory(directoryOf(main.fileName));
+        const auto findModule = [&](const std::string& module) -> std::optional<std::string> {
+            if (const auto written
+                = std::ranges::find(files, directory + module, &PythonCode::fileName);
+                written != files.end())
+                return written->source;
+            const auto file = std::filesystem::path(path).parent_path() / directory / module;
+            if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
+                return std::nullopt;
+            return readPythonFiles(file)[0].source;
+        };
+        main.fileName.erase(0, directory.size());
+        programs.push_back(withImportedModules(std::move(main), findModule));
+    }
+    return programs;
 }
 
 } // namespace ringside::submissions

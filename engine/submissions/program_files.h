@@ -18,9 +18,10 @@ python::Program withImportedModules(PythonCode, const ModuleFinder&);
 /// Whether the source has a line that starts with "def FUNCTION" or "class FUNCTION".
 bool definesFunction(const std::string& source, const std::string& function);
 
-/// Reads a .py or .ipynb file, and the modules beside it that it imports. Of a notebook, the main
-/// code is the last %%writefile cell that defines `entryPoint`, by default allreduce() or step(),
-/// or else the code cells. Throws FileError.
-python::Program readProgramFile(const std::string& path, const std::string& entryPoint = {});
+/// Reads a .py or .ipynb file, and the modules beside it that it imports. A notebook gives one
+/// program for each %%writefile file that defines `entryPoint`, by default allreduce() or step(),
+/// and for its code cells if they do or if nothing does. Throws FileError.
+std::vector<python::Program> readPrograms(
+    const std::string& path, const std::string& entryPoint = {});
 
 } // namespace ringside::submissions

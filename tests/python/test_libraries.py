@@ -99,7 +99,7 @@ class TorchTest(LibraryTest):
         python.chmod(0o755)
         points, feedback = self.grade({"ada": TORCH_RING}, RINGSIDE_PYTHON=str(python))["ada"]
         self.assertIsNone(points)
-        self.assertIn("Not graded. PyTorch: no Python with PyTorch was found", feedback)
+        self.assertIn("Not graded: PyTorch: no Python with PyTorch was found", feedback)
         done = cli("check", "class/ada.py", RINGSIDE_PYTHON=str(python))
         self.assertEqual(done.returncode, 2)
         self.assertIn("pip install torch", done.stderr)

@@ -2,4 +2,6 @@ ringside_test(submissions)
 ringside_test(notebook)
 ringside_test(gradebook)
 
-ringside_python_test(torch_assignments TIMEOUT 900 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/system)
+foreach(name torch_assignments certain_grades)
+  ringside_python_test(${name} TIMEOUT 900 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/system)
+endforeach()

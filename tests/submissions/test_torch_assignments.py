@@ -141,17 +141,43 @@ class TorchTest(InScratchFolder):
             "uncounted-work": (DDP + UNCOUNTED, 9, {"time": "counted operations are fewer"}),
             "wrapped": (WRAPPED_DDP, 0, {"correctness": "does not allow"})})
 
+    def test_futures_polls_and_coalesced_calls_are_judged_as_under_gloo(self):
+        start = "self.work = dist.all_reduce(self.flat, async_op=True)"
+        future = edited(DDP, start, start + ".get_future()")
+        coalesced = edited(DDP, start, "self.work = dist.all_reduce_coalesced(list(self.flat.tensor_split(8)), "
+                                       "async_op=True)")
+        self.expect("ddp-overlap", {
+            "never-waits": (edited(future, "self.work.wait()", "pass"), 0, {"correctness": "differs"}),
+            "future": (future, 20, {}),
+            "coalesced": (coalesced, 20, {}),
+            "polls": (edited(DDP, start, start + "; self.work.is_completed()", "self.work.wait()",
+                             "while not self.work.is_completed(): pass"), 20, {})})
+
+    def test_a_killed_rank_is_tried_again(self):
+        mark = Path("killed").absolute()
+        kill = "import os\nif dist.get_rank() == 1 and not os.path.exists(MARK):\n    {}\n    os.kill(os.getpid(), 9)\n"
+        kill = kill.replace("MARK", repr(str(mark)))
+        self.expect("ddp-overlap", {"once": (DDP + kill.format(f"os.mkdir({str(mark)!r})"), 20, {})})
+        mark.rmdir()
+        write("always.py", DDP + kill.format("pass"))
+        done = cli("assignment", "check", "ddp-overlap", "always.py", **TORCH)
+        self.assertEqual((done.returncode, done.stdout), (2, ""))
+        self.assertIn("Not graded: rank 1 crashed or was killed", done.stderr)
+
     def test_partial_sharded_optimizer(self):
         self.expect("sharded-optimizer", {
             "starter": ((RESOURCES / "assignments/sharded-optimizer/sharded_optimizer.py").read_text(), 0,
                         {"correctness": "NotImplementedError"}),
             "solution": (ZERO, 20, {}),
-            "unsharded": (UNSHARDED, 8, {"state": "state fraction of any rank is 1,", "bytes": "requires"}),
+            "unsharded": (UNSHARDED, 12, {"state": "state fraction of any rank is 1,"}),
+            "keeps-a-buffer": (edited(ZERO, "del self.flat", "pass"), 15, {"state": "free all buffers"}),
             "wrapped": (WRAPPED_ZERO, 0, {"correctness": "torch.distributed.optim, which .* does not allow"})})
 
     def test_a_class_is_graded_with_one_interpreter_per_rank(self):
         alone = "import os  # not sys.modules\nassert 'python' not in os.path.realpath(f'/proc/{os.getppid()}/exe')\n"
-        cells = [{"cell_type": "code", "source": source} for source in (DDP + "from answer import *", "1 / 0")]
+        cells = [{"cell_type": "code", "source": source} for source in (
+            "import no_such_plots\n" + DDP + "from answer import *", "1 / 0", "import time\ntime.sleep(0.5)",
+            "dist.barrier()\ndist.destroy_process_group()")]
         write("class/ada/homework.ipynb", json.dumps({"cells": cells}))
         write("class/ada/answer.py", alone)
         write("class/ada/train.py", (RESOURCES / "assignments/ddp-overlap/train.py").read_text())

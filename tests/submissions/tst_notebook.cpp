@@ -43,16 +43,9 @@ private slots:
             "\n\nif a:\n  pass\n\n\n" + kept);
     }
 
-    void onlyRequiredStatementsRun() {
-        const QStringList required{"import numpy as np", "TAG, (A, B) = 1, (2, 3)", "table = {}",
-            "table[0] = A", "def init():", "    global late", "    late = 1", "init()", "@wrap",
-            "def allreduce(comm, grad, n=B):", "    for i in np.arange(late):",
-            "        size = f'{TAG}'", "        print(table, size, comm, grad, i)"};
-        QCOMPARE(codeLinesOf({"import matplotlib.pyplot as plt\npip install x",
-                     required.join('\n').toStdString(), "comm = Fake(\nsize = 1/0",
-                     "grad = load()\nnp.testing.assert_equal(1, 2)\nallreduce(comm, grad)",
-                     "for i in range(9):\n    fail()\nelse:\n    step = 1", "%%bash\nTAG=2"}),
-            required);
+    void cellMagicsAndIndentationFollowIPython() {
+        QCOMPARE(
+            codeLinesOf({"a = 1", "%%bash\nb=2", "!ls\nc = 3"}), (QStringList{"a = 1", "c = 3"}));
         QCOMPARE(codeLinesOf({"%%time\nPARALLELISM = 'tensor'", "  def step(c, m):\n    pass"}),
             (QStringList{"PARALLELISM = 'tensor'", "def step(c, m):", "  pass"}));
     }
@@ -77,7 +70,7 @@ private slots:
                     "!ringside-cli check ring.py"}));
         const python::Program expected{{"ring.py", "import a\ndef allreduce(c, g): pass\n"},
             {{"a.py", "from b import n\n"}, {"b.py", "n = 1"}}};
-        QVERIFY(readProgramFile(root + "n.ipynb") == expected);
+        QVERIFY(readPrograms(root + "n.ipynb") == std::vector{expected});
     }
 
     void otherFormsAreReadOrRefused() {
@@ -88,8 +81,10 @@ private slots:
                     .source,
             "# %% cell 1\nallreduce = 1\n");
         QCOMPARE(withOnlyCode("x = 1"), "x = 1");
+        QCOMPARE(
+            withOnlyCode(R"({"cells": [{"cell_type": "sql", "source": "x"}]})"), R"({"cells":[]})");
         for (const char* text : {"", "{\"cells\": [", "{}", "// x\n{\"cell_type\": 1}",
-                 R"({"cells": [{"cell_type": "Code"}]})", "\n<!DOCTYPE html>",
+                 R"({"cells": [{"cell_type": 3}]})", "\n<!DOCTYPE html>",
                  R"({"cells": [{"cell_type": "code", "source": 1}]})"})
             QVERIFY_THROWS_EXCEPTION(FileError, withOnlyCode(text));
     }

@@ -40,7 +40,7 @@ struct Folder {
     QStringList rows() const {
         QStringList rows;
         for (const Submission& submission : readDownload(path, ring).submissions) {
-            const ProgramChoice choice = chooseProgram(submission, ring);
+            const PossibleAnswer choice = choosePrograms(submission, ring).answers.at(0);
             const std::string& id = submission.identity.id;
             std::string row = submission.student + (id.empty() ? "" : '#' + id) + '='
                 + (choice.program ? choice.path : "-");
@@ -51,9 +51,14 @@ struct Folder {
         return rows;
     }
 
+    /// The first student's possible answers or their errors, and the remark.
     QString remark() const {
-        return QString::fromStdString(
-            chooseProgram(readDownload(path, ring).submissions.at(0), ring).remark);
+        const ProgramChoice choice
+            = choosePrograms(readDownload(path, ring).submissions.at(0), ring);
+        std::string text;
+        for (const PossibleAnswer& possible : choice.answers)
+            text += (possible.program ? possible.name : possible.error) + ';';
+        return QString::fromStdString(text + choice.remark);
     }
 };
 
@@ -115,6 +120,22 @@ private slots:
             QString("bob_2024_12_a=bob_2024_12_a.py"));
     }
 
+    void aGuessedLayoutMergesNoStudents() {
+        for (const char* second : {"hw_3_4411001_b.py", "hw_3_4411001_a.py"})
+            QCOMPARE(Folder({{"hw_3_4411000_a.py", answer}, {second, answer}}).rows().size(), 2);
+        QCOMPARE(Folder({{"Ada/hw_3_1_ring.py", answer}, {"Bob/hw_3_1_ring.py", answer}}).rows(),
+            (QStringList{"Ada=Ada/hw_3_1_ring.py", "Bob=Bob/hw_3_1_ring.py"}));
+        QCOMPARE(Folder({{"li_3_7_ring.py", answer}, {"li_3_8_h.py", "x = 1"}}).rows(),
+            QStringList{"li#3=li_3_7_ring.py"});
+    }
+
+    void sectionsAndRepositoriesKeepTheirIdentities() {
+        QCOMPARE(Folder({{"s1/a_11_597_ring.py", answer}, {"s2/b_12_598_ring.py", answer}}).rows(),
+            (QStringList{"a#11=s1/a_11_597_ring.py", "b#12=s2/b_12_598_ring.py"}));
+        QCOMPARE(Folder(Files{{"cs-ring_submissions_2026/cs-ring-a-b/ring.py", answer}}).rows(),
+            QStringList{"a-b#a-b=cs-ring_submissions_2026/cs-ring-a-b/ring.py"});
+    }
+
     void moodleNamesOfEveryVersionAreRead() {
         QCOMPARE(Folder({{"A B_1_assignsubmission_file_/ring.py", answer},
                             {"A B_1_assignsubmission_onlinetext_/onlinetext.html", ""},
@@ -143,18 +164,24 @@ private slots:
 
     void feedbackNamesTheChoiceOrTheCause() {
         QCOMPARE(Folder({{"A/ring.py", starter}, {"A/ring (1).py", answer}}).remark(),
-            QString("Graded ring (1).py, not ring.py."));
-        QCOMPARE(Folder({{"A/ring.py", answer}, {"A/setup.py", "x = 1"}}).remark(), QString());
+            QString("ring (1).py;"));
+        QCOMPARE(
+            Folder({{"A/ring.py", answer}, {"A/setup.py", "x = 1"}}).remark(), QString("ring.py;"));
+        Files many;
+        for (const char* name : {"1", "2", "3", "4", "5", "6"})
+            many[std::string("A_1_assignsubmission_file/") + name + ".py"] = answer + '#' + name;
+        QCOMPARE(Folder(many).remark(),
+            QString("1.py;2.py;3.py;4.py;5.py;Only 5 files are checked, and not 6.py."));
         QCOMPARE(Folder({{"A/ring.py", std::string(2 << 20, '#')}, {"A/old.py", answer}}).remark(),
-            QString("Not graded: ring.py cannot be read: it is larger than 1 MiB."));
+            QString("ring.py cannot be read: it is larger than 1 MiB;old.py;"));
         QCOMPARE(Folder(Files{{"A/report.pdf", ""}}).remark(),
-            QString("Not graded: no Python file or notebook was found, only report.pdf."));
+            QString("no Python file or notebook was found, only report.pdf;"));
         std::string deep = "A/";
         for (int i = 0; i < 40; ++i)
             deep += "d/";
         QVERIFY(Folder(Files{{deep + "ring.py", answer}})
                     .remark()
-                    .endsWith("more than 32 folders deep."));
+                    .endsWith("more than 32 folders deep;"));
     }
 
     void linksAreNotFollowed() {

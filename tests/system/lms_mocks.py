@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Mock downloads of Canvas, Moodle, Gradescope and GitHub Classroom, with broken hand-ins among them."""
+"""Mock downloads of Canvas, Moodle, Gradescope and repositories, with broken hand-ins among them."""
 import io
 import json
 import tarfile

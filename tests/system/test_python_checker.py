@@ -171,9 +171,10 @@ class IsolationTest(InScratchFolder):
                   "system": "import numpy; open(numpy.__file__ + '.new', 'w')",
                   "variable": "import os; os.environ['COURSE_TOKEN']", "crash": "import os; os.abort()"}
         for name, line in others.items():
-            Path(f"class/{name}.py").write_text(line + "\n" + RING)
+            Path(f"class/{name}.py").write_text(f"{RING}    {line}\n")
         rows, _ = self.grade(COURSE_TOKEN="secret")
-        self.assertEqual({name for name, row in rows.items() if row["points"] != "0"}, {"zoe"})
+        self.assertEqual({name: row["points"] for name, row in rows.items() if row["points"] != "0"},
+                         {"zoe": "10", "reads": "", "writes": ""})
         causes = {"writes": "FileNotFoundError", "reads": "FileNotFoundError", "files": "Read-only file system",
                   "network": "ConnectionRefusedError", "system": "Read-only file system", "variable": "KeyError",
                   "crash": "crashed with signal 6"}

@@ -48,5 +48,5 @@ def main(count: int) -> None:
     while True:
         text, _, data = channel.receive().partition(b"\n")
         command = json.loads(text)
-        role = role or (Rank(channel, command) if command["op"] == "run" else Judge(channel))
+        role = role or (Judge(channel) if command["op"] == "prepare" else Rank(channel, command))
         role.handle(command, data)

@@ -32,7 +32,7 @@ class Meter(TorchDispatchMode):
 
     def reset(self) -> None:
         self.phase = "compute"
-        self.optimizer_depth = 0
+        self.optimizer_depth = self.operations = 0
         self.uncounted: Counter[str] = Counter()
         self._flops = self._bytes = self._largest = 0.0
         self._line = 0
@@ -64,6 +64,7 @@ class Meter(TorchDispatchMode):
         flops = cost.flops(args, kwargs, result) if cost.flops else 0
         written = tensor_bytes(args[:1] if result is None else result)
         moved = written + (tensor_bytes(args) if cost.reads_inputs else written)
+        self.operations += 1
         self._flops += flops
         self._bytes += moved
         if flops + FLOPS_PER_BYTE * moved > self._largest:

@@ -2,6 +2,7 @@
 """A torch.distributed backend that hands every call to Ringside."""
 import ctypes
 import math
+import sys
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
@@ -15,6 +16,7 @@ from .session import Session, Unsupported
 TYPES = {"float32", "float64", "float16", "bfloat16", "int8", "uint8", "int16", "int32", "int64", "bool", "complex64",
          "complex128"}
 REDUCTIONS = ("SUM", "AVG", "PRODUCT", "MIN", "MAX", "BAND", "BOR", "BXOR")
+MAX_POLLS, MAX_IDLE_POLLS = 200, 20
 Tensors = Sequence[Tensor]
 
 
@@ -59,6 +61,8 @@ class Work(dist.Work):
         self._session, self._result, self._parts = session, list(result), parts
         self._future: Any = torch.futures.Future()
         self._waited = False
+        self._polls = self._idle_polls = 0
+        self._progress, self._sleeps = session.progress(), session.sleeps
         self.request: int | None = None
         self.outputs: Tensors = ()
         self.watched: list[tuple[Tensor, int]] = []  # with their versions
@@ -87,19 +91,34 @@ class Work(dist.Work):
                     tensor.data.copy_(copy)
 
     def is_completed(self) -> bool:
-        return self.wait()  # the answer of a poll would depend on the machine
+        """With gloo, the answer depends on timing. Here it is False until the script evidently waits for it: it has
+        slept, it polls without doing anything else, or it has polled very often."""
+        progress = self._session.progress()
+        self._polls += 1
+        self._idle_polls = self._idle_polls + 1 if progress == self._progress else 0
+        self._progress = progress
+        if self._polls == MAX_POLLS and not self._waited:
+            self._session.warn(f"this request was polled {MAX_POLLS} times, and Ringside then waited for it. On a "
+                               "cluster, the amount of work between the polls depends on timing")
+        if self._session.sleeps > self._sleeps or self._idle_polls >= MAX_IDLE_POLLS or self._polls >= MAX_POLLS:
+            self.wait()
+        return self._waited
 
     def result(self) -> list[Tensor]:
         self.wait()
         return self._result
 
     def get_future(self) -> Any:
-        """DDP waits for this in C++, from an autograd callback that is queued after this one."""
-        if torch._C._current_autograd_node() is None:
+        """A wait for the future completes the request, unless that wait is in C++. DDP's is in an autograd callback
+        that is queued after this one."""
+        is_direct = self._session.places.is_own(sys._getframe(1).f_code.co_filename)
+        in_backward = torch._C._current_autograd_node() is not None
+        if not is_direct and not in_backward:
             self.wait()
         elif not self._waited:
             self._session.promised[self] = None
-            torch.autograd.Variable._execution_engine.queue_callback(self.wait)
+            if in_backward and (self._session.has_ddp or not is_direct):
+                torch.autograd.Variable._execution_engine.queue_callback(self.wait)
         return self._future
 
 
@@ -146,6 +165,22 @@ class ProcessGroup(dist.ProcessGroup):
 
     def _all(self, result: Tensors, parts: Sequence[Work]) -> Work:
         return parts[0] if len(parts) == 1 else Work(self._session, result, parts)
+
+    def _coalesced(self, kind: str, items: Sequence[tuple[Tensors, Tensors]], result: Tensors = (),
+                   **fields: Any) -> Work:
+        """One request for all items of an element type. Each item has its inputs and its outputs, by rank."""
+        works = []
+        for dtype in dict.fromkeys(inputs[0].dtype for inputs, _ in items):
+            inputs, outputs = ([tensor for of_rank in zip(*side) for tensor in of_rank]
+                               for side in zip(*(item for item in items if item[0][0].dtype == dtype)))
+            total = sum(tensor.numel() for tensor in inputs)
+            works.append(self._start(kind, inputs[0], inputs, outputs, shape=[total], elements=total, **fields))
+        return Work(self._session, result or [outputs[0] for _, outputs in items], works)
+
+    def _parts(self, kind: str, whole: Tensor, like: Tensor) -> list[Tensor]:
+        self._require_parts(kind, [whole], like)
+        with _disable_current_modes():
+            return list(plain(whole).data.view(len(self._ranks), like.numel()))
 
     def _require_parts(self, kind: str, tensors: Tensors, like: Tensor) -> None:
         sizes = [tensor.numel() for tensor in tensors]
@@ -197,6 +232,9 @@ class ProcessGroup(dist.ProcessGroup):
         return self._all(tensors, [self._start("all_reduce", tensor, [tensor], [tensor], reduction=reduction_of(opts))
                                    for tensor in tensors])
 
+    def allreduce_coalesced(self, tensors: Tensors, opts: Any = None) -> Work:
+        return self._coalesced("all_reduce", [([tensor], [tensor]) for tensor in tensors], reduction=reduction_of(opts))
+
     def reduce(self, tensors: Tensors, opts: Any) -> Work:
         return self._start("reduce", tensors[0], tensors, tensors if opts.rootRank == self._index else [],
                            peer=self._root(opts), reduction=reduction_of(opts))
@@ -209,7 +247,8 @@ class ProcessGroup(dist.ProcessGroup):
         return self.allgather([[output]], [source])
 
     def all_gather_single_coalesced(self, outputs: Tensors, inputs: Tensors, opts: Any = None) -> Work:
-        return self._all(outputs, [self.all_gather_single(*pair) for pair in zip(outputs, inputs)])
+        return self._coalesced("all_gather", [([source], self._parts("all_gather", output, source))
+                                              for output, source in zip(outputs, inputs)], outputs)
 
     def reduce_scatter(self, outputs: Tensors, inputs: Sequence[Tensors], opts: Any = None) -> Work:
         self._require_parts("reduce_scatter", inputs[0], outputs[0])
@@ -220,7 +259,9 @@ class ProcessGroup(dist.ProcessGroup):
         return self.reduce_scatter([output], [[source]], opts)
 
     def reduce_scatter_single_coalesced(self, outputs: Tensors, inputs: Tensors, opts: Any = None) -> Work:
-        return self._all(outputs, [self.reduce_scatter_single(*pair, opts) for pair in zip(outputs, inputs)])
+        return self._coalesced("reduce_scatter", [(self._parts("reduce_scatter", source, output), [output])
+                                                  for output, source in zip(outputs, inputs)],
+                               reduction=reduction_of(opts))
 
     def gather(self, outputs: Sequence[Tensors], inputs: Tensors, opts: Any) -> Work:
         parts = outputs[0] if opts.rootRank == self._index else []
@@ -257,7 +298,6 @@ class ProcessGroup(dist.ProcessGroup):
                            output_splits=received)
 
     # Other names, most of them those of earlier PyTorch versions.
-    allreduce_coalesced = allreduce
     _allgather_base = all_gather_single
     allgather_into_tensor_coalesced = all_gather_single_coalesced
     _reduce_scatter_base = reduce_scatter_single

@@ -48,6 +48,8 @@ class Session:
         self._requests = self._steps = 0
         self._stepped: dict[int, Any] = {}  # the first parameter of each optimizer in the latest step, by its id
         self._marks_steps = False
+        self.sleeps = 0
+        self.has_ddp = False
         self.meter.reset()
 
     def send(self, message: dict[str, Any], data: Sequence[memoryview] = ()) -> None:
@@ -86,11 +88,16 @@ class Session:
         channel.receive(targets)
         self.pending.pop(request, None)
 
+    def progress(self) -> tuple[int, int]:
+        """Changes whenever the rank computes or starts a request."""
+        return self.meter.operations, self._requests
+
     def warn(self, text: str) -> None:
         self.send({"op": "warning", "text": text, "place": self.places.current().text})
 
     def sleep(self, seconds: float) -> None:
         if threading.get_ident() == self._thread and seconds > 0:
+            self.sleeps += 1
             self.meter.flush()
             self.send({"op": "compute", "kind": "sleep", "line": self.places.script_line(), "sleep_s": float(seconds)})
 

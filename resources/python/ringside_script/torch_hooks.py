@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connects PyTorch to a session, whichever backend and rendezvous a script names."""
+import functools
 import os
 import sys
 import time
@@ -14,6 +15,7 @@ import torch._dynamo  # every optimizer imports it, so the ranks should share it
 import torch.distributed as dist
 import torch.distributed.distributed_c10d as c10d
 import torch.distributed.rpc as rpc
+from torch.nn.parallel import DistributedDataParallel
 from torch.optim.optimizer import register_optimizer_step_post_hook, register_optimizer_step_pre_hook
 from torch.utils._python_dispatch import _disable_current_modes
 from torch.utils.data.dataloader import _BaseDataLoaderIter
@@ -64,15 +66,27 @@ def replace_backends(session: Session) -> None:
 
 def complete_futures_on_demand(session: Session) -> None:
     """Nothing completes a request in the background, so a wait for any future does it."""
-    original = torch._C.Future.wait
+    original_wait, original_done = torch._C.Future.wait, torch._C.Future.done
+    original_init = DistributedDataParallel.__init__
 
     def wait(future: Any) -> Any:
-        while session.promised and not future.done():
+        while session.promised and not original_done(future):
             work = next(iter(session.promised))
             del session.promised[work]
             work.wait()
-        return original(future)
-    torch._C.Future.wait = wait
+        return original_wait(future)
+
+    def done(future: Any) -> Any:
+        if session.promised and not original_done(future):
+            next(iter(session.promised)).is_completed()
+        return original_done(future)
+
+    @functools.wraps(original_init)
+    def init(*args: Any, **kwargs: Any) -> None:
+        session.has_ddp = True
+        original_init(*args, **kwargs)
+    torch._C.Future.wait, torch._C.Future.done = wait, done
+    DistributedDataParallel.__init__ = init
 
 
 def exclude_data_loading() -> None:

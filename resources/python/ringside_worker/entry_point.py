@@ -1,11 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Finds the allreduce in a file that was not written for Ringside, and the statements that it needs."""
 import ast
-import dis
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass
-from types import CodeType
+
+from ringside_source.statements import Statement, dependencies
 
 from .channel import fail
 
@@ -20,7 +19,6 @@ ROLES = {"comm": r"(mpi)?comm(unicator|world)?|dist", "group": r"(process)?group
 ALLREDUCE = re.compile(r"all_?reduce|ring_?(reduce|sum|avg|average|mean)", re.IGNORECASE)
 DRIVER = re.compile(r"(^|_)(test|run|bench|benchmark|check|verify|demo|main|time|measure|worker|init|plot)(_|$)")
 SENDS = {"send", "isend", "ssend", "issend", "sendrecv", "sendrecv_replace", "batch_isend_irecv"}
-MUTATORS = {"append", "extend", "insert", "add", "update", "setdefault"}
 
 
 def role_of(parameter: str) -> str | None:
@@ -60,16 +58,19 @@ class Function:
         return bool(called_names(self.node) & {".all_reduce", ".Allreduce", ".allreduce"}) and not self.sends()
 
 
-def functions_in(tree: ast.Module) -> list[Function]:
+def functions_in(statements: list[Statement]) -> list[Function]:
     found: dict[tuple[str, str], Function] = {}
-    for statement in tree.body:
+    for statement in (one.node for one in statements):
         owner, nodes = (statement.name, statement.body) if isinstance(statement, ast.ClassDef) else ("", [statement])
         found |= {(owner, node.name): Function(node, owner) for node in nodes if isinstance(node, ast.FunctionDef)}
     return list(found.values())
 
 
-def choose_function(tree: ast.Module, wanted: str) -> Function:
-    functions = functions_in(tree)
+def choose_function(statements: list[Statement], wanted: str) -> Function:
+    functions = functions_in(statements)
+    for one in statements:
+        if one.syntax_error and any(map(ALLREDUCE.search, one.binds - {item.name for item in functions})):
+            raise one.syntax_error
     if wanted:
         chosen = ([item for item in functions if item.name == wanted]
                   or [item for item in functions if item.node.name == wanted])
@@ -92,58 +93,27 @@ def choose_function(tree: ast.Module, wanted: str) -> Function:
     return chosen[0]
 
 
-def instructions_in(code: CodeType) -> Iterator[dis.Instruction]:
-    yield from dis.get_instructions(code)
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from instructions_in(constant)
-
-
-class Statement:
-    """One at the top level, with the global names that it reads and writes."""
-
-    def __init__(self, node: ast.stmt, file: str) -> None:
-        code = compile(ast.Module([node], []), file, "exec", dont_inherit=True)
-        self.node = node
-        self.reads = {item.argval for item in instructions_in(code) if item.opname in ("LOAD_NAME", "LOAD_GLOBAL")}
-        self.writes = {item.argval for item in dis.get_instructions(code)
-                       if item.opname in ("STORE_NAME", "STORE_GLOBAL")}
-        self.sets_when_called = {item.argval for item in instructions_in(code) if item.opname == "STORE_GLOBAL"}
-        self.is_required = isinstance(node, ast.ImportFrom) and (node.module == "__future__"
-                                                                 or node.names[0].name == "*")
-        if isinstance(node, ast.AnnAssign):
-            self.reads.discard("__annotations__")
-        for part in () if isinstance(node, (ast.FunctionDef, ast.ClassDef)) else ast.walk(node):
-            if isinstance(part, (ast.Attribute, ast.Subscript)) and isinstance(part.value, ast.Name) and (
-                    isinstance(part.ctx, ast.Store) or getattr(part, "attr", "") in MUTATORS):
-                self.writes.add(part.value.id)
-
-
 def is_main_block(node: ast.stmt) -> bool:
     return isinstance(node, ast.If) and bool(re.fullmatch(r"__name__ == '__main__'|'__main__' == __name__",
                                                           ast.unparse(node.test)))
 
 
-def required_code(tree: ast.Module, function: Function, file: str) -> CodeType:
+def required_statements(statements: list[Statement], root: str) -> list[Statement]:
     """Leaves out tests, plots and the imports for them. Of a __main__ block, it keeps only assignments and imports of
     global variables that the function needs and that nothing else sets."""
-    statements = {node: Statement(node, file) for node in tree.body if not is_main_block(node)}
-    for statement in statements.values():
-        if isinstance(statement.node, ast.Expr):
-            statement.writes.update(*(other.sets_when_called for other in statements.values()
-                                      if other.writes & statement.reads))
-    defined = set().union(*(statement.writes for statement in statements.values()))
-    for block in tree.body:
-        for node in block.body if isinstance(block, ast.If) and is_main_block(block) else ():
+    writes = {one: set(one.writes) for one in statements if not is_main_block(one.node)}
+    for one, names in writes.items():
+        decorators = getattr(one.node, "decorator_list", [])
+        called = one.reads if isinstance(one.node, ast.Expr) else {
+            part.id for decorator in decorators for part in ast.walk(decorator) if isinstance(part, ast.Name)}
+        names.update(*(other.modifies for other in statements
+                       if other.is_definition and other.binds & called - {root}))
+    defined = set().union(*writes.values())
+    for block in statements:
+        for node in block.node.body if isinstance(block.node, ast.If) and is_main_block(block.node) else ():
             if isinstance(node, (ast.Assign, ast.Import, ast.ImportFrom)):
-                statements[node] = Statement(node, file)
-                statements[node].writes -= defined
-    needed = {function.owner or function.node.name}
-    while added := [item for item in statements.values() if not item.is_required and item.writes & needed]:
-        for statement in added:
-            statement.is_required = True
-            needed |= statement.reads
-    body = sorted((node for node, item in statements.items() if item.is_required),
-                  key=lambda node: (node.lineno, node.col_offset))
-    code: CodeType = compile(ast.Module(body, []), file, "exec", dont_inherit=True)
-    return code
+                inner = Statement(node, block.file, block.cell, block.flags)
+                writes[inner] = inner.writes - defined
+    needed = dependencies(writes, [root]) | {"*"}
+    return sorted((one for one, names in writes.items() if names & needed),
+                  key=lambda one: (one.node.lineno, one.node.col_offset))

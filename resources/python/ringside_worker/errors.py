@@ -5,7 +5,7 @@ import sys
 import traceback
 from typing import NoReturn
 
-from .channel import current_line, fail
+from .channel import DOUBT, current_line, fail, tell
 from .program import Program
 
 KEYWORDS = {"dest": "dst", "source": "src", "root": "src", "tensor": "array", "buf": "array"}  # of mpi4py and PyTorch
@@ -21,6 +21,10 @@ def report(error: BaseException, program: Program) -> NoReturn:
     current_line[0] = next((line for file, line in reversed(places) if file == program.file), 0)
     if places and places[-1][0] != program.file:
         text += " (at {}:{})".format(*places[-1])
+    if cause := program.explanation(error):
+        fail(f"{text}, because the statement that sets it failed ({cause})")
+    if isinstance(error, ModuleNotFoundError):
+        tell(DOUBT, f"{program.file}:{current_line[0]} cannot run here ({text})"[:500].encode(errors="replace"))
     keyword = re.search(r"unexpected keyword argument '(\w+)'", text)
     if program.library != "comm":
         if "process group has not been initialized" in text:

@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Calls an allreduce that was written for torch.distributed or mpi4py, whatever its signature."""
-import ast
 import importlib
 import inspect
 import os
-from types import CodeType
 from typing import Any
 
 import numpy as np
 
 from .channel import FUNCTION, call, current_line, fail, tell
-from .entry_point import Function, choose_function, required_code, role_of
+from .entry_point import Function, choose_function, required_statements, role_of
 from .messages import Transfer
 from .program import Program, seed_generators
 
@@ -50,7 +48,7 @@ class LibraryAllreduce:
         self._program = program
         name = "mpi_library" if program.library == "mpi4py" else "torch_library"
         self._library = importlib.import_module(f".{name}", __package__)
-        self._entry: tuple[Function, CodeType] | None = None
+        self._entry: Function | None = None
         self._function: Any = None
         self._values: dict[str, Any] = {}
 
@@ -71,17 +69,17 @@ class LibraryAllreduce:
     def _load(self, rank: int, size: int, length: int) -> None:
         program = self._program
         if not self._entry:
-            tree = ast.parse(program.source, program.file)
-            chosen = choose_function(tree, program.function)
-            self._entry = chosen, required_code(tree, chosen, program.file)
-        function, code = self._entry
+            source = program.parsed(program.file)
+            self._entry = choose_function(source.statements, program.function)
+            source.statements = required_statements(source.statements, self._entry.owner or self._entry.node.name)
+        function = self._entry
         tell(FUNCTION, f"{function.name}({', '.join(function.parameters)})".encode())
         seed_generators(rank)
         os.environ.update(RANK=str(rank), LOCAL_RANK=str(rank), WORLD_SIZE=str(size))
         self._values = self._library.install(rank, size) | {
             "rank": rank, "size": size, "left": (rank - 1) % size, "right": (rank + 1) % size, "length": length,
             "tag": 0}
-        owner: Any = program.load(code)
+        owner: Any = program.load(function.owner or function.node.name)
         current_line[0] = function.node.lineno
         if function.owner:
             owner, _ = call_with_roles(getattr(owner, function.owner), self._values)

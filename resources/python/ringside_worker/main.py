@@ -5,6 +5,7 @@ import gc
 import importlib.util
 import json
 import os
+import site
 import sys
 from collections.abc import Callable
 from types import ModuleType
@@ -12,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from .channel import DONE, FORK, MODEL, READY, WARNING, call, current_line, fail, listen, tell
+from .channel import DONE, FORK, MODEL, READY, TRIAL, WARNING, call, current_line, fail, listen, outgoing, tell
 from .comm import Comm, PointToPoint, Request
 from .errors import report
 from .fork_server import can_fork, fork_rank
@@ -25,7 +26,7 @@ def user_function(program: Program, rank: int, name: str, parameters: str) -> An
     """Loads the file in step 0, so that state carries over between steps but not between tests."""
     if call.step == 0:
         seed_generators(rank)
-        program.load()
+        program.load(name)
     function = getattr(sys.modules["submission"], name, None)
     if not callable(function):
         current_line[0] = 0
@@ -41,10 +42,17 @@ def comm_allreduce(program: Program, rank: int, size: int, grad: Any) -> Any:
     return grad
 
 
+def keep_alive() -> None:
+    tell(TRIAL)
+    outgoing.flush()
+
+
 def run(program: Program, allreduce: Callable[[int, int, Any], Any]) -> bytes:
     operation, rank, size, call.step, values = listen()
     call.number += 1
     call.requests = call.printed = current_line[0] = 0
+    if operation == TRIAL:
+        return json.dumps(program.notebook_plans(keep_alive)).encode()
     sys.settrace(line_counter(program.file, program.modules))
     if operation == MODEL:
         user_function(program, rank, "step", "comm, model")(Comm(rank, [*range(size)]), Model(json.loads(values)))
@@ -58,6 +66,7 @@ def installation() -> dict[str, Any]:
     return {"executable": sys.executable if sys.prefix != sys.base_prefix else os.path.realpath(sys.executable),
             "numpy_folder": os.path.dirname(os.path.dirname(np.__file__)),
             "torch_folder": os.path.dirname(os.path.dirname(torch and torch.origin or "")),
+            "user_site": site.getusersitepackages() if site.ENABLE_USER_SITE else "",
             "prefixes": [sys.prefix, sys.base_prefix, os.path.realpath(sys.base_prefix)]}
 
 

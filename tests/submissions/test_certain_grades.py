@@ -1,0 +1,192 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A grade depends on what the code means, and is left empty where this machine cannot tell."""
+import csv
+import json
+import os
+import pty
+import random
+import re
+import signal
+import struct
+import subprocess
+import unittest
+from pathlib import Path
+
+from lms_mocks import zipped
+from mutants import python_with_numpy
+from test_python_allreduce import CLI, InScratchFolder, cli
+
+GRADE = "assignment", "grade", "ring-allreduce", "class", "--run-code"
+RING = """def allreduce(comm, grad):
+    me, n = comm.rank, comm.size
+    parts = np.array_split(grad, n)
+    for hop in range(2 * n - 2):
+        target = parts[(me - hop - 1) % n]
+        got = np.empty_like(target)
+        sent = comm.isend(parts[(me - hop) % n], (me + 1) % n)
+        comm.recv(got, (me - 1) % n)
+        sent.wait()
+        target[:] = got + target if hop < n - 1 else got
+"""
+NUMPY = "import numpy as np\n"
+WRONG = RING.replace("got + target", "got - target")
+INNER = RING.replace("def allreduce", "def ring")
+EXPERIMENTS = [
+    "import no_such_plots as plt\nfor n in (2, 4):\n    plt.plot(log)\n    log.clear()",
+    "r = np.loadtxt('missing.txt')\nprint(r.mean())", "import ringside\nr = ringside.simulate('first-run')",
+    "from ringside import simulate, Comm", "assert allreduce(None, None)\nallreduce = None", "this is not Python",
+    "!pip install seaborn\n%matplotlib inline", "import time\ntime.sleep(0.2)", "input()", "exit(1)",
+    "import os\nos._exit(3)", "print('x' * 2_000_000)", "hop = me = got = 'a global of the same name'"]
+
+
+def renamed(cells, _):
+    return [re.sub(r"\bparts\b", "r", re.sub(r"\btarget\b", "x", cell)) for cell in cells]
+
+
+def with_helper(cells, _):
+    return [cells[0], "wrap = lambda r, n: r % n\n", *(c.replace("(me + 1) % n", "wrap(me + 1, n)") for c in cells[1:])]
+
+
+def with_log(cells, _):
+    return [cells[0], "log = []\n", *(c.replace("sent.wait()", "sent.wait(); log.append(hop)") for c in cells[1:])]
+
+
+def with_decorator(cells, rng):
+    register = rng.choice(["TABLE['a'] = f", "TABLE.update(a=f)"])
+    return [cells[0], f"TABLE = {{}}\ndef register(f):\n    {register}\n    return f\n",
+            *(cell.replace("def allreduce", "@register\ndef ring") for cell in cells[1:]),
+            "def allreduce(comm, grad):\n    TABLE['a'](comm, grad)\n"]
+
+
+def with_missing_import(cells, _):
+    return [cells[0].replace("import numpy", "import no_such_library, numpy"), *cells[1:]]
+
+
+def variant(rng, function):
+    """The files of a submission with the same meaning as the function."""
+    cells = [NUMPY, function]
+    for change in rng.sample([renamed, with_helper, with_log, with_decorator, with_missing_import], 3):
+        cells = change(cells, rng)
+    files = rng.choice([{}, {"old/ring.py": NUMPY + WRONG}, {"plot.py": "import no_such_plots"}])
+    if rng.random() < 0.25:
+        return files | {"src/ring.py": "".join(cells)}
+    if rng.random() < 0.5:
+        cells[-1] = "from __future__ import annotations\n" + cells[-1]
+    for experiment in rng.sample(EXPERIMENTS, 4):
+        cells.insert(rng.randint(1, len(cells)), experiment)
+    return files | {"ring.ipynb": notebook(*cells)}
+
+
+def notebook(*cells):
+    return json.dumps({"cells": [{"cell_type": "code", "source": cell} for cell in cells]})
+
+
+def write_class(files):
+    for name, text in files.items():
+        Path("class", name).parent.mkdir(parents=True, exist_ok=True)
+        Path("class", name).write_text(text)
+
+
+def grades():
+    with open("grades.csv", encoding="utf-8-sig", newline="") as table:
+        return {row["student"]: (row["points"], row["feedback"]) for row in csv.DictReader(table)}
+
+
+class CertainGradesTest(InScratchFolder):
+    def unisolated(self):
+        return {"PATH": os.getcwd(), "RINGSIDE_PYTHON": python_with_numpy()}
+
+    def grade(self, files, **variables):
+        write_class(files)
+        done = cli(*GRADE, "--to", "grades.csv", **variables)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return grades()
+
+    def test_changes_that_keep_the_meaning_keep_the_points(self):
+        files, expected = {}, {}
+        for seed in range(int(os.environ.get("RINGSIDE_SEEDS", 5))):
+            for name, function, points in ((f"right{seed}", RING, "10"), (f"wrong{seed}", WRONG, "0")):
+                files |= {f"{name}/{file}": text for file, text in variant(random.Random(seed), function).items()}
+                expected[name] = points
+        rows = self.grade(files)
+        self.assertEqual({name: points for name, (points, _) in rows.items()}, expected, rows)
+
+    def test_a_slow_experiment_runs_once_and_slow_setup_still_counts(self):
+        count = Path("count").absolute()
+        experiment = f"import time\nopen({str(count)!r}, 'a').write(str(time.sleep(0.1)))"
+        setup = "CFG = {}\ndef setup():\n    sum(range(3_000_000))\n    CFG['f'] = ring\nsetup()"
+        rows = self.grade({"a.ipynb": notebook(NUMPY, RING, experiment, "while True: pass"),
+                           "b.ipynb": notebook(NUMPY, INNER, setup, "def allreduce(c, g):\n    CFG['f'](c, g)"),
+                           "c.ipynb": notebook(NUMPY, WRONG, experiment)}, **self.unisolated())
+        self.assertEqual([points for points, _ in rows.values()], ["10", "10", "0"])
+        self.assertEqual(count.read_text(), 2 * "None")
+
+    def test_what_this_machine_lacks_gives_no_number_in_check_and_grade(self):
+        uses = RING.replace("np.array_split", "scipie.split")
+        files = {"a.py": "import scipie\n" + NUMPY + uses, "b.ipynb": notebook("from scipie import *", RING),
+                 "c.py": NUMPY + RING + "    import scipie\n", "d.py": "import os\nos.kill(os.getpid(), 9)"}
+        for name, (points, feedback) in zip(files, self.grade(files).values()):
+            self.assertEqual(points, "")
+            self.assertRegex(feedback, "^Not graded: .*(No module named 'scipie'|signal 9)")
+            for command in (["check"], ["assignment", "check", "ring-allreduce"]):
+                done = cli(*command, f"class/{name}")
+                self.assertEqual((done.returncode, done.stderr), (2, f"ringside-cli: {feedback}\n"))
+        Path("class/d.py").unlink()
+        done = cli(*GRADE, "--gradescope", "results.json")
+        self.assertEqual((done.returncode, Path("results.json").exists()), (1, False))
+
+    def test_the_error_of_a_needed_cell_is_reported(self):
+        rows = self.grade({"a.ipynb": notebook(NUMPY, "def allreduce(comm, grad)\n    pass"),
+                           "b.ipynb": notebook("np = 1 / 0", RING)})
+        self.assertRegex(rows["a"][1], r"a.ipynb \(cell 2, line 1\): SyntaxError")
+        self.assertRegex(rows["b"][1], "'np' is not defined, because .*ZeroDivisionError")
+
+    def test_a_killed_interpreter_is_started_again(self):
+        mark = str(Path("killed").absolute())
+        kill = f"import os\nif not os.path.exists({mark!r}):\n    os.mkdir({mark!r})\n    os.kill(os.getpid(), 9)\n"
+        self.assertEqual(self.grade({"a.py": kill + NUMPY + RING}, **self.unisolated())["a"][0], "10")
+
+    def test_finished_rows_survive(self):
+        write_class({"a.py": NUMPY + WRONG, "b.py": "import time\ntime.sleep(9)"})
+        for number in (signal.SIGINT, signal.SIGKILL):
+            Path("grades.csv").unlink(missing_ok=True)
+            with subprocess.Popen([CLI, *GRADE, "--to", "grades.csv"], stdout=subprocess.PIPE, text=True,
+                                  stderr=subprocess.PIPE, env=os.environ | {"TMPDIR": os.getcwd()}) as process:
+                self.assertEqual(process.stdout.readline(), "a: 0 of 10\n")
+                process.send_signal(number)
+                process.communicate()
+            self.assertEqual([points for points, _ in grades().values()], ["0", ""])
+
+    def test_a_failing_sandbox_is_not_passed_over(self):
+        write_class({"a.py": NUMPY + WRONG})
+        Path("bwrap").write_text("#!/bin/sh\necho 'bwrap: setting up uid map: Permission denied' >&2\nexit 1\n")
+        Path("bwrap").chmod(0o755)
+        done = cli(*GRADE, "--to", "grades.csv", "--require-sandbox", **self.unisolated())
+        self.assertEqual((done.returncode, done.stdout), (2, ""))
+        self.assertRegex(done.stderr, "uid map: Permission denied.*AppArmor")
+        self.assertRegex(cli(*GRADE, "--to", "grades.csv", **self.unisolated()).stderr, "not isolated.*AppArmor")
+        for answer, result in ((b"\n", (2, b"")), (b"y\n", (0, b"a: 0 of 10\n"))):
+            keyboard, terminal = pty.openpty()
+            os.write(keyboard, answer)
+            done = subprocess.run([CLI, *GRADE, "--to", "grades.csv"], stdin=terminal, stderr=terminal,
+                                  stdout=subprocess.PIPE, env=os.environ | self.unisolated(), timeout=100)
+            os.close(keyboard)
+            os.close(terminal)
+            self.assertEqual((done.returncode, done.stdout), result)
+
+    def test_unusable_downloads_name_the_real_cause(self):
+        archive = bytearray(zipped({"ring.py": RING.encode()}))
+        for signature, offset in ((b"PK\3\4", 8), (b"PK\1\2", 10)):
+            struct.pack_into("<H", archive, archive.index(signature) + offset, 9)  # Deflate64
+        Path("class").mkdir()
+        Path("class/anon_x1_5_ring.zip").write_bytes(archive)
+        self.assertIn("unpack it first", self.grade({})["anon_x1"][1])
+        Path("book.csv").write_text("Student,ID,Ring allreduce (1)\nA,1,N/A\n")
+        done = cli(*GRADE, "--gradebook", "book.csv", "--gradebook-to", "filled.csv")
+        self.assertEqual(done.returncode, 3)
+        self.assertIn("graded anonymously", done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
