@@ -40,15 +40,14 @@ void PresetArguments::addTo(CLI::App& command) {
         "before --set; "
         "`catalog --presets` lists them",
         "ID");
-    addValue(command, "--gpu", m_gpu,
-        "The GPU and its link inside a node, such as h100-80. It gives a transformer its memory "
-        "and compute time. Other models keep their compute time, and their ring allreduces follow "
-        "NCCL's cost model",
-        "ID");
-    addNetworkOptions(command);
+    addClusterOptions(command,
+        "It gives a transformer its memory and compute time. Other models keep their compute time, "
+        "and their ring allreduces follow NCCL's cost model");
 }
 
-void PresetArguments::addNetworkOptions(CLI::App& command) {
+void PresetArguments::addClusterOptions(CLI::App& command, const std::string& gpuEffect) {
+    addValue(command, "--gpu", m_gpu,
+        "The GPU and its link inside a node, such as h100-80. " + gpuEffect, "ID");
     constexpr int maxGpusPerNode = 4096;
     addValue(command, "--network", m_network,
         "The network between nodes, such as ethernet-10 or infiniband-100", "ID");

@@ -15,8 +15,11 @@ namespace ringside {
 class PresetArguments {
 public:
     void addTo(CLI::App& command);
-    /// All but --workload and --gpu.
-    void addNetworkOptions(CLI::App& command);
+    /// All but --workload.
+    void addClusterOptions(CLI::App& command, const std::string& gpuEffect);
+    /// 0 if the option is not given.
+    int gpusPerNode() const { return m_gpusPerNode; }
+    void setGpusPerNode(int count) { m_gpusPerNode = count; }
     bool empty() const;
     bool hasWorkload() const { return !m_workload.empty(); }
     /// Does not validate the result, because --set may still change it.

@@ -1,13 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/script_summary.h"
 
+#include "engine/base/shown_text.h"
 #include "engine/record/schema.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/quantity_text.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace ringside {
+
+namespace {
+
+bool mayWaitLongerThan(const RunResult& result, double seconds) {
+    Time longest, previous;
+    for (const Time end : result.stepEnds)
+        longest = std::max(longest, end - std::exchange(previous, end));
+    return std::max(longest, result.end.cluster - previous).seconds() > seconds
+        && std::ranges::any_of(result.accounts, [&](const NodeAccount& account) {
+               return (account.finish - account.compute).seconds() > seconds;
+           });
+}
+
+} // namespace
 
 std::string scriptHeadline(const RunResult& result, const std::string& steps) {
     const PythonCode code = result.scenario.python.value_or(PythonCode());
@@ -28,10 +46,18 @@ std::string scriptLines(const RunResult& result) {
             + (result.stepEnds.size() > 1 ? " (mean, without the first step)" : "") + "; "
             + timeText(scriptStepCompute(*scriptOf(result.scenario), device))
             + " without communication and stragglers\n";
-    return text + "cluster: " + std::to_string(cluster.workers) + " x " + deviceText(device)
+    text += "cluster: " + std::to_string(cluster.workers) + " x " + deviceText(device)
         + (cluster.gpusPerNode && rackCount(cluster) == 1 ? "; all in one node, linked at "
                                                           : "; network ")
         + bitRateText(link.bandwidthBitsPerS) + ", latency " + timeText(link.latencyS) + '\n';
+    const ScriptTrace& trace = *scriptOf(result.scenario);
+    for (const std::string& caveat : scriptCaveats(trace))
+        text += "note: " + shownText(caveat) + '\n';
+    if (const double timeout = trace.timeoutSeconds;
+        timeout > 0 && mayWaitLongerThan(result, timeout))
+        text += "warning: a step and a rank's waiting both exceed the process group's timeout of "
+            + timeText(timeout) + ". On a cluster, a call that waits this long fails.\n";
+    return text;
 }
 
 } // namespace ringside

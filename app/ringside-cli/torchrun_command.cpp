@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/command_runs.h"
 #include "app/ringside-cli/commands.h"
+#include "app/ringside-cli/launcher_options.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/scenario_argument.h"
@@ -11,6 +12,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/script/script_run.h"
 
+#include <algorithm>
 #include <iostream>
 
 namespace ringside {
@@ -24,8 +26,8 @@ struct TorchrunArguments {
     std::string record, measuredStep;
     double timeout = script::ScriptLimits().quietSeconds;
     bool json = false;
-    std::string nodes; ///< like `rendezvous`, accepted so that torchrun's command lines work
-    std::vector<std::string> rendezvous;
+    bool cpuOnly = false;
+    LauncherOptions launcher;
 };
 
 Scenario scenarioOfScript(const TorchrunArguments& arguments, PythonCode code, ScriptTrace trace) {
@@ -34,8 +36,8 @@ Scenario scenarioOfScript(const TorchrunArguments& arguments, PythonCode code, S
         withWrittenSettings(arguments.presets.appliedTo(scriptScenario(code)), arguments.settings));
 }
 
-/// Wrong options should be refused before the script runs.
-void checkTorchrunOptions(const TorchrunArguments& arguments, const PythonCode& code) {
+/// Wrong options should be refused before the script runs. Returns the cluster that they describe.
+ClusterSettings checkTorchrunOptions(const TorchrunArguments& arguments, const PythonCode& code) {
     ScriptTrace empty;
     empty.bodies.resize(1);
     empty.ranks.assign(static_cast<std::size_t>(arguments.command.processes), {{0, 2}});
@@ -47,6 +49,7 @@ void checkTorchrunOptions(const TorchrunArguments& arguments, const PythonCode& 
     printWarnings(unused.warnings());
     if (!arguments.record.empty())
         requireFreePlace(arguments.record);
+    return scenario.cluster;
 }
 
 /// 0 if the option is not given.
@@ -76,12 +79,20 @@ void printScriptNotes(const script::ScriptResult& result) {
         say("warning: the ranks never communicated through torch.distributed.");
 }
 
-int torchrun(const TorchrunArguments& arguments) {
-    const PythonCode code = readPythonFile(arguments.command.path);
-    checkTorchrunOptions(arguments, code);
+int torchrun(const TorchrunArguments& given) {
+    TorchrunArguments arguments = given;
+    script::ScriptCommand& command = arguments.command;
+    const PythonCode code = arguments.launcher.applyTo(command, arguments.presets.gpusPerNode());
+    if (const int ranks = arguments.launcher.ranksPerNode(arguments.presets.gpusPerNode()))
+        arguments.presets.setGpusPerNode(ranks);
+    const int allInOneNode = command.processes > 1 ? command.processes : defaultScriptGpus;
+    command.gpusPerNode = checkTorchrunOptions(arguments, code).gpusPerNode.value_or(allInOneNode);
+    if (command.processes > 1)
+        command.gpusPerNode = std::min(command.gpusPerNode, command.processes);
+    command.emulatesGpus = !arguments.cpuOnly;
+    arguments.launcher.printNote();
     const double measuredStep = measuredStepSeconds(arguments.measuredStep);
     Interruption interruption;
-    script::ScriptCommand command = arguments.command;
     command.keepsStandardOutput = !arguments.json;
     script::ScriptResult run
         = script::runScript(command, {arguments.timeout, [&] { return !interruption.arrived(); }});
@@ -102,13 +113,11 @@ int torchrun(const TorchrunArguments& arguments) {
 
 void addTorchrunCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "torchrun",
-        "Run an unchanged PyTorch script, and simulate it on a cluster", torchrun);
+        "Run a PyTorch script on the CPU, and simulate it on a cluster", torchrun);
     command.positionals_at_end();
-    addValue(command, "--nproc-per-node,--nproc_per_node", arguments.command.processes,
-        "The number of ranks. Not needed if the script spawns its own", "N")
-        ->check(CLI::Range(1, maxPythonWorkers).description(""));
+    arguments.launcher.addTo(command);
     addValue(command, "--record", arguments.record, "The run file to write", "FILE");
-    arguments.presets.addNetworkOptions(command);
+    arguments.presets.addClusterOptions(command, "It sets the speed for each element type");
     addValue(command, "--set", arguments.settings,
         "Set a field of the cluster (cluster.latency_s=1ms, cluster.gpu.flops=1e13); repeatable",
         "PATH=VALUE")
@@ -124,20 +133,8 @@ void addTorchrunCommand(CLI::App& program, Chosen& chosen) {
         ->check(CLI::PositiveNumber.description(""));
     command.add_flag("--json", arguments.json,
         "Print the result as JSON, and the script's output on standard error");
-    command.add_flag("--standalone")->group("");
-    addValue(command, "--nnodes", arguments.nodes, "")
-        ->group("")
-        ->check([](const std::string& nodes) {
-            return nodes == "1" ? ""
-                                : "pass the number of all ranks to --nproc-per-node, and group "
-                                  "them with --gpus-per-node";
-        });
-    addValue(command,
-        "--master-addr,--master_addr,--master-port,--master_port,--node-rank,--node_rank,--rdzv-"
-        "backend,--rdzv_backend,--rdzv-endpoint,--rdzv_endpoint,--rdzv-id,--rdzv_id",
-        arguments.rendezvous, "")
-        ->group("")
-        ->allow_extra_args(false);
+    command.add_flag("--cpu-only", arguments.cpuOnly,
+        "Tell the script that there is no GPU, instead of emulating GPUs on the CPU");
     addValue(command, "SCRIPT", arguments.command.path,
         "A Python file that uses torch.distributed. It runs with your permissions; this is not a "
         "sandbox")

@@ -31,6 +31,8 @@ struct NicSettings {
     std::shared_ptr<const NicSettings> betweenRacks;
     Rank rackSize = 0; ///< then: workers of a rack
     MeasuredHops measured;
+    /// Above 0: this many consecutive nodes share one link, which serves their segments in turn.
+    Rank nodesPerLink = 0;
     /// By message kind: how many times longer a transfer takes than the rates say. At least 1, so
     /// that the rates remain bounds for the lookahead. Empty if it is 1 for all kinds.
     std::vector<double> slowdown{};

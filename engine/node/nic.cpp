@@ -16,7 +16,10 @@ Nic::Nic(Loop& loop, Wire& wire, std::shared_ptr<const NicSettings> settings, Ra
     , m_standstill(standstill)
     , m_conditions(settings, rank)
     , m_queueOf(m_fair ? settings->nodes.size() : 0)
-    , m_destinations(m_queueOf.size()) { }
+    , m_destinations(m_queueOf.size()) {
+    if (settings->nodesPerLink > 0)
+        m_shared = wire.sharedLink(rank / settings->nodesPerLink);
+}
 
 void Nic::send(Packet* packet) {
     packet->event.queued = m_loop.now();
@@ -116,7 +119,7 @@ void Nic::transmitAhead() {
 }
 
 void Nic::transmitNext(Time at) {
-    const Segment segment = takeSegment(at);
+    const Segment segment = takeSegment(m_shared ? std::max(at, m_shared->egressFree) : at);
     const MeasuredHops& measured = m_conditions.measured();
     const MessageEvent& message = segment.packet->event;
     const NicSettings& settings = m_conditions.settings(at);
@@ -128,6 +131,8 @@ void Nic::transmitNext(Time at) {
     if (!segment.packet->dropped)
         m_wire.transmit(segment);
     m_egressFree = segment.start + duration;
+    if (m_shared)
+        m_shared->egressFree = m_egressFree;
 }
 
 /// After cluster time has slipped, what was queued then is later than the end of the transfer
@@ -275,7 +280,8 @@ void Nic::advance(std::size_t place, Time at) {
     Arrival& arrival = m_arrivals[place];
     Packet* packet = arrival.packet;
     if (!arrival.inService && packet->event.start >= m_hears) {
-        m_ingressFree = std::max(at, m_ingressFree) + arrival.service;
+        Time& free = m_shared ? m_shared->ingressFree : m_ingressFree;
+        m_ingressFree = free = std::max(at, free) + arrival.service;
         m_receiveBusy += arrival.service;
         arrival.inService = true;
         m_loop.at(m_ingressFree, Order::Delivery, packet->event.from, this, place + 1);

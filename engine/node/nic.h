@@ -138,6 +138,7 @@ private:
     Standstill& m_standstill; ///< a frozen node's interfaces stand still like all of it
     std::uint16_t m_turn = none, m_lastTurn = none; ///< queues in the order of their turns: a chain
     Time m_egressFree, m_ingressFree;
+    SharedLink* m_shared = nullptr;
     Time m_hears; ///< what set out before was for another process
     std::uint64_t m_pump = 0; ///< argument of the egress's events; of a process before: a lower one
     Time m_sendBusy, m_receiveBusy;

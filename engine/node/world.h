@@ -15,6 +15,11 @@ struct Segment {
     bool last = true; ///< the message ends with it
 };
 
+/// When a link that several nodes share is free again in each direction.
+struct SharedLink {
+    Time egressFree, ingressFree;
+};
+
 /// What a world supplies besides its driver: how a segment gets to the other node's NIC.
 class Wire {
 public:
@@ -30,6 +35,8 @@ public:
     /// Until then nothing can come between the segments that wait at the egress, so those that
     /// start before may be transmitted ahead of their time. Only coupled processes know.
     virtual Time settledUntil() { return {}; }
+    /// Null unless all nodes are in this process.
+    virtual SharedLink* sharedLink(int /*index*/) { return nullptr; }
 };
 
 /// A calculation that the strategy waits for.

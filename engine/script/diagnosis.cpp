@@ -28,14 +28,15 @@ std::string tagSuffix(int tag) {
     return tag == 0 ? "" : " with tag " + to_string(tag);
 }
 
-constexpr const char* unevenBatches
-    = "Every rank needs the same number of batches: use DistributedSampler, or DDP's join()";
+constexpr const char* unevenSteps = "Every rank must run the same steps. Does one stop early, skip "
+                                    "a batch or have fewer batches? "
+                                    "DDP's join() allows that";
 
 std::string orderHint(const Request& first, const Request& second) {
     if (first.step != second.step)
         return "Rank " + to_string(first.rank) + " has finished " + to_string(first.step)
             + " steps and rank " + to_string(second.rank) + " has finished "
-            + to_string(second.step) + ". " + unevenBatches;
+            + to_string(second.step) + ". " + unevenSteps;
     return "All ranks of a group must call the same collectives in the same order";
 }
 
@@ -137,8 +138,8 @@ std::string deadlockHint(const std::vector<BlockedRank>& chain, Requests unmatch
     const Request& last = *chain.back().request;
     if (chain.back().peer != chain.front().request->rank)
         return !isCollective(last.call.kind) ? ""
-            : !last.isDirect && last.step > 0
-            ? unevenBatches
+            : last.isTraining && last.step > 0
+            ? unevenSteps
             : "Every rank of a group must call each of its collectives";
     if (all(CallKind::Send))
         return "A send ends only after the matching recv has started. Use isend and wait for it "

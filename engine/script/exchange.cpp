@@ -12,7 +12,7 @@ namespace ringside::script {
 
 namespace {
 
-constexpr std::size_t maxGroups = 4096, maxWarnings = 20;
+constexpr std::size_t maxGroups = 4096, maxWarnings = 20, maxNoteBytes = 500;
 
 void requireValidFrame(bool valid) {
     if (!valid)
@@ -91,6 +91,15 @@ void Exchange::dispatch(Rank rank, ScriptFrame& frame) {
         m_builder.endStep(rank, fields.at("replaces").get<Step>());
     } else if (operation == "group") {
         addGroup(rank, fields);
+    } else if (operation == "gpus") {
+        m_emulatesGpus = true;
+    } else if (operation == "note") {
+        m_notes.insert(fields.at("text").get<std::string>().substr(0, maxNoteBytes));
+        requireValidFrame(m_notes.size() <= maxWarnings);
+    } else if (operation == "timeout") {
+        if (const double seconds = fields.at("seconds").get<double>();
+            m_timeoutSeconds == 0 || seconds < m_timeoutSeconds)
+            m_timeoutSeconds = seconds;
     } else if (operation == "warning") {
         warn(rank, fields.at("place").get<std::string>(), fields.at("text").get<std::string>());
     } else {
@@ -112,6 +121,13 @@ void Exchange::addGroup(Rank rank, const nlohmann::json& fields) {
         = m_groupIndices.try_emplace({name, members}, static_cast<int>(m_groups.size()));
     if (isNew)
         m_groups.push_back(members);
+    // PyTorch numbers groups in the order of their creation, and finds the members by that name.
+    if (const auto hasName = [&](const auto& other) { return other.first.first == name; };
+        isNew && std::ranges::count_if(m_groupIndices, hasName) > 1)
+        warn(noRank, "",
+            "the ranks create different process groups at the same point. On a cluster, they then "
+            "hang or connect to the wrong ranks. Every rank must call new_group for every group, "
+            "in the same order");
     at(rank).groups[name] = entry->second;
 }
 
@@ -137,7 +153,8 @@ void Exchange::start(Rank rank, ScriptFrame& frame) {
         m_builder.finishedSteps(rank), scriptCallFromJson(fields, workers()), own.place,
         fields.at("direct").get<bool>(), fields.at("shape").get<std::vector<std::int64_t>>(),
         fields.value("output_splits", std::vector<std::int64_t>()),
-        fields.at("output_elements").get<std::int64_t>(), std::move(frame.data), std::nullopt});
+        fields.at("output_elements").get<std::int64_t>(), std::move(frame.data), std::nullopt,
+        fields.value("training", false)});
     ScriptCall& call = request->call;
     const auto group = own.groups.find(fields.at("group_name").get<std::string>());
     requireValidFrame(call.isRequest() && group != own.groups.end());
@@ -324,6 +341,9 @@ ScriptResult Exchange::result() {
                     "rank " + std::to_string(request->call.peer) + " never receives this message");
     ScriptTrace trace = m_builder.build(m_groups, failure);
     trace.torchVersion = m_torchVersion;
+    trace.emulatesGpus = m_emulatesGpus;
+    trace.timeoutSeconds = m_timeoutSeconds;
+    trace.notes.assign(m_notes.begin(), m_notes.end());
     std::vector<std::string> warnings;
     warnings.reserve(m_warnings.size());
     for (const auto& [warning, rank] : m_warnings)

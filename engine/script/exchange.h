@@ -83,6 +83,9 @@ private:
     std::map<std::pair<std::string, std::string>, Rank>
         m_warnings; ///< by place and text: the lowest rank
     std::map<std::string, std::int64_t> m_uncounted;
+    std::set<std::string> m_notes;
+    bool m_emulatesGpus = false;
+    double m_timeoutSeconds = 0;
 };
 
 } // namespace ringside::script

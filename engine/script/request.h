@@ -21,6 +21,7 @@ struct Request {
     std::int64_t outputElements = 0;
     std::string input; ///< until it is complete
     std::optional<Reply> result;
+    bool isTraining = false; ///< made during a forward or backward pass
 };
 
 /// The requests of one message or collective, in the order of the group's members. The sender of a

@@ -17,10 +17,14 @@ namespace ringside::script {
 /// join      rank, size, torch_version: the process has initialized a process group
 /// group     name, ranks
 /// compute   the keys of a ScriptCall
-/// request   the same, and group_name, shape, output_elements, output_splits, place, direct
+/// request   the same, and group_name, shape, output_elements, output_splits, place, direct,
+///           training
 /// wait      awaited, line, place: the only frame that gets a reply, with the request's output
 /// step      replaces: how many earlier steps become part of this one
 /// warning   text, place
+/// note      text: what the recording lacks
+/// gpus      the script has been given emulated GPUs
+/// timeout   seconds: of a process group
 /// error     text, line, place, traceback
 /// exit      stopped, uncounted
 /// parent    the process starts others

@@ -4,6 +4,7 @@
 #include "engine/base/subprocess.h"
 #include "engine/python/embedded_program.h"
 #include "engine/python/interpreters.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <array>
 #include <csignal>
@@ -38,8 +39,11 @@ std::vector<std::string> scriptEnvironment() {
 } // namespace
 
 ScriptLauncher::ScriptLauncher(const ScriptCommand& command) {
-    std::vector<std::string> arguments{python::pythonWithTorch(), "-c", python::bootstrapCode(4),
-        std::to_string(command.processes), std::to_string(command.maxSteps), command.path};
+    const nlohmann::json options{{"processes", command.processes}, {"max_steps", command.maxSteps},
+        {"gpus_per_node", command.gpusPerNode}, {"emulates_gpus", command.emulatesGpus},
+        {"module", command.module}};
+    std::vector<std::string> arguments{
+        python::pythonWithTorch(), "-c", python::bootstrapCode(4), jsonText(options), command.path};
     arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
     const UniqueFd program = python::embeddedProgram(
         {"ringside_script"}, "from ringside_script.launcher import main; main()");

@@ -10,7 +10,10 @@ namespace ringside::script {
 struct ScriptCommand {
     std::string path;
     std::vector<std::string> arguments;
+    std::string module; ///< as for python -m; `path` is then its file, if that is known
     int processes = 1;
+    int gpusPerNode = 1; ///< that the script sees; also the most ranks of a node
+    bool emulatesGpus = true;
     std::int64_t maxSteps = 0; ///< 0: no limit
     bool keepsStandardOutput = true; ///< otherwise the script prints to standard error
 };

@@ -4,6 +4,7 @@
 #include "engine/sim/job_pool.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 
 namespace ringside {
@@ -25,6 +26,7 @@ struct VirtualCluster::VirtualWire final : Wire {
     std::deque<Node>& nodes;
     std::deque<Appearance> all;
     std::vector<Appearance*> free;
+    std::map<int, SharedLink> sharedLinks;
     VirtualWire(Loop& theLoop, std::deque<Node>& theNodes)
         : loop(theLoop)
         , nodes(theNodes) { }
@@ -38,6 +40,7 @@ struct VirtualCluster::VirtualWire final : Wire {
         appearance->packet = packet;
         loop.at(due, Order::Snapshot, packet->event.from, appearance);
     }
+    SharedLink* sharedLink(int index) override { return &sharedLinks[index]; }
     void transmit(const Segment& segment) override {
         nodes[static_cast<std::size_t>(segment.packet->event.to)].arrive(segment.packet, segment);
     }

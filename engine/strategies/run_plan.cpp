@@ -4,9 +4,9 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/cluster/uplink_sharers.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/strategies/live_change.h"
-#include "engine/strategies/script_uplinks.h"
 #include "engine/strategies/transformer_nic.h"
 
 #include <algorithm>
@@ -80,9 +80,8 @@ std::vector<double> sharersByKind(const Scenario& scenario) {
 /// Of the second interfaces: as the first, but for their links.
 std::shared_ptr<const NicSettings> betweenRacks(const Scenario& scenario, NicSettings settings) {
     double bytesPerS = farBandwidth(scenario) / 8;
-    if (const ScriptTrace* script = scriptOf(scenario);
-        script && scenario.cluster.betweenRacks.shared)
-        bytesPerS /= scriptUplinkSharers(*script, rackSize(scenario));
+    if (scriptOf(scenario) && scenario.cluster.betweenRacks.shared)
+        settings.nodesPerLink = rackSize(scenario);
     if (splitsModel(scenario.architecture.kind) && scenario.cluster.betweenRacks.shared) {
         settings.slowdown = sharersByKind(scenario);
         const double fewest = std::ranges::min(settings.slowdown);

@@ -144,6 +144,27 @@ private slots:
             4);
     }
 
+    void anUplinkIsSharedOnlyAtTheSameTimeAndNeverExceedsItsRate() {
+        const auto resultOf = [](const std::vector<Frames>& program) {
+            return simulate(withSettings(scenarioOf(record(program).trace),
+                                {"cluster.racks=2", "cluster.between_racks.shared=true",
+                                    "cluster.between_racks.bandwidth_bits_per_s=8e5"}),
+                {});
+        };
+        const std::vector parts(4, 1'000'000);
+        const Frames withTail{allreduceFrame(400'000), waitFrame(), stepFrame(),
+            requestFrame(
+                "all_to_all", 4'000'000, true, true, {{"splits", parts}, {"output_splits", parts}}),
+            waitFrame()};
+        QCOMPARE(qRound(resultOf(std::vector(4, withTail)).stepEnds.at(0).seconds()), 6);
+        std::vector<Frames> pairs; // ranks 0 and 1 send 300 kB each to the other rack
+        for (const int rank : {0, 1, 2, 3})
+            pairs.push_back({requestFrame(rank < 2 ? "send" : "recv", 300'000, rank < 2, rank >= 2,
+                                 {{"peer", (rank + 2) % 4}}),
+                waitFrame()});
+        QCOMPARE(qRound(resultOf(pairs).end.cluster.seconds()), 6);
+    }
+
     void aLongScriptKeepsItsFirstSteps() {
         Frames frames;
         for (int step = 0; step < 25'000; ++step)

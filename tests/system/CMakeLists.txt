@@ -47,7 +47,7 @@ ringside_test_without_avx512(cli_machines)
 foreach(name real_clusters transformers architectures panel_exports import lms_grading output_paths)
   ringside_python_test(${name} TIMEOUT 600)
 endforeach()
-foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes)
+foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes torchrun_gpus)
   ringside_python_test(${name} TIMEOUT 900)
 endforeach()
 if(NOT RINGSIDE_SANITIZE) # sanitizers do not start under these tests' memory limits

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ringside-cli torchrun against real gloo and closed forms."""
 import json
+import os
 import re
 import signal
 import sqlite3
@@ -56,6 +57,19 @@ class Results(ScriptTest):
         first, second = (json.loads((self.folder / f"{name}.json").read_text()) for name in "ab")
         self.assertEqual({**first, "wall_s": 0}, {**second, "wall_s": 0})
         self.assertNotIn("ringside-cli: warning", outputs[0])
+
+    def test_random_calls_give_the_values_of_gloo_or_an_error(self):
+        script, count = CASES.with_name("random_calls.py"), os.environ.get("RINGSIDE_SEEDS", 600)
+        done = self.cli("torchrun", "--nproc-per-node", 3, script, "ours", count)
+        self.assertEqual(done.returncode, 0, done.stderr[-2000:])
+        self.gloo(3, script, "gloo", count, "ours")
+        compared = 0
+        for rank in range(3):
+            ours, gloo = (json.loads((self.folder / f"{name}-{rank}.json").read_text()) for name in ("ours", "gloo"))
+            both = [label for label in ours if ours[label] is not None and gloo[label] is not None]
+            self.assertEqual([label for label in both if ours[label] != gloo[label]], [])
+            compared += len(both)
+        self.assertGreater(compared, 2 * int(count))
 
     def test_script_gets_arguments_variables_and_its_folder(self):
         self.write("VALUE = 7", head="", name="helper.py")
@@ -265,7 +279,8 @@ class WithoutPyTorch(ScriptTest):
                                   (["--set", "architecture.kind=ps"], 2, "for the script train.py"),
                                   (["--network", "ethernet-3"], 2, "ethernet-"),
                                   (["--measured-step", "soon"], 2, "positive time"),
-                                  (["--nnodes", "2"], 2, "--gpus-per-node"),
+                                  (["--nnodes", "2", "--gpus-per-node", "4"], 2, "--gpus-per-node"),
+                                  (["--nproc-per-node", "many"], 2, "--nproc-per-node: must be"),
                                   (["--record", "old.ringside"], 3, "exists already")):
             done = self.cli("torchrun", *words, script)
             self.assertEqual(done.returncode, code, done.stderr)

@@ -97,10 +97,31 @@ class Mistakes(ScriptTest):
         self.explain("while rank: pass", "raise --timeout", options=["--timeout", 2])
 
     def test_cuda(self):
-        self.explain("torch.ones(1).cuda()", "rank 0 at train.py:3: not supported", "needs a GPU")
+        self.explain("torch.ones(1).cuda()", "rank 0 at train.py:3: not supported", "needs a GPU",
+                     options=["--cpu-only"])
 
     def test_nccl(self):
-        self.explain("dist.init_process_group('nccl')", "train.py:3: not supported", "Use gloo", head=PLAIN)
+        self.explain("dist.init_process_group('nccl')", "train.py:3: not supported", "Use gloo", head=PLAIN,
+                     options=["--cpu-only"])
+
+    def test_custom_kernels(self):
+        self.explain("import flash_attn", "train.py:3: not supported: flash_attn has its own GPU kernels")
+
+    def test_global_rank_as_device(self):
+        self.explain("torch.ones(1).to(rank)", "rank 2 at train.py:3", "LOCAL_RANK", options=["--nnodes", 2])
+
+    def test_strided_tensor(self):
+        self.explain("dist.broadcast(torch.ones(3, 2)[:, 0], 0)", "train.py:3: ValueError", "wrong elements")
+
+    def test_collective_after_training_is_not_blamed_on_batches(self):
+        output = self.explain("""
+            from torch.distributed.fsdp import fully_shard
+            model = fully_shard(torch.nn.Linear(4, 4))
+            model(torch.ones(4)).sum().backward()
+            torch.optim.SGD(model.parameters(), lr=1).step()
+            rank or model.state_dict()["weight"].full_tensor()
+        """, "must call each of its collectives")
+        self.assertNotIn("batches", output)
 
     def test_rpc(self):
         self.explain("import torch.distributed.rpc as rpc; rpc.init_rpc('a')", "train.py:3: not supported", "rpc")

@@ -3,14 +3,32 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/fault_list.h"
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <span>
 
 namespace ringside {
+
+namespace {
+
+/// A preset that differs only in its FLOP/s keeps its ratios between element types.
+const GpuPreset* presetLike(const GpuSettings& device) {
+    const auto presets = gpuPresets();
+    const auto found = std::ranges::find_if(presets, [&](const GpuPreset& preset) {
+        return preset.device.memoryBytes == device.memoryBytes
+            && preset.device.memoryBytesPerS == device.memoryBytesPerS;
+    });
+    return found == presets.end() ? nullptr : &*found;
+}
+
+constexpr double tf32Slowdown = 2;
+
+} // namespace
 
 std::vector<int> ScriptTrace::bodiesOf(Rank rank) const {
     std::vector<int> indices;
@@ -47,7 +65,11 @@ bool executesCode(const Scenario& scenario) {
 }
 
 double computeSeconds(const ScriptCall& call, const GpuSettings& device) {
-    return (call.flops / device.flops + call.memoryBytes / device.memoryBytesPerS) * device.slowdown
+    double flops = call.flops;
+    if (const GpuPreset* gpu = device.memoryBytes ? presetLike(device) : nullptr)
+        flops
+            += call.float32Flops * (gpu->float32Slowdown - 1) + call.tf32Flops * (tf32Slowdown - 1);
+    return (flops / device.flops + call.memoryBytes / device.memoryBytesPerS) * device.slowdown
         + call.sleepSeconds;
 }
 
@@ -113,7 +135,46 @@ std::string deviceText(const GpuSettings& device) {
                                      : 0)
             + (isTera ? " T" : " G") + unit;
     };
-    return scaled(device.flops, "FLOP/s") + " and " + scaled(device.memoryBytesPerS, "B/s");
+    const GpuPreset* gpu = presetLike(device);
+    return scaled(device.flops, "FLOP/s")
+        + (gpu ? " in 16 bits, " + scaled(device.flops / gpu->float32Slowdown, "FLOP/s")
+                    + " in float32"
+               : "")
+        + " and " + scaled(device.memoryBytesPerS, "B/s");
+}
+
+std::vector<std::string> scriptCaveats(const ScriptTrace& trace) {
+    bool trains = false, updates = false, laterStepsCommunicate = false;
+    for (Rank rank = 0; rank < trace.workers(); ++rank) {
+        const std::vector<int> bodies = trace.bodiesOf(rank);
+        std::set<std::pair<int, bool>> distinct; // with whether it is a step after the first
+        for (std::size_t step = 0; step < bodies.size(); ++step)
+            distinct.emplace(bodies[step], step > 0 && step + 1 < bodies.size());
+        for (const auto& [body, isLater] : distinct)
+            for (const ScriptCall& call : trace.bodies[static_cast<std::size_t>(body)]) {
+                trains = trains || call.kind == CallKind::Backward;
+                updates = updates || call.kind == CallKind::Apply;
+                laterStepsCommunicate = laterStepsCommunicate
+                    || (isLater && call.isRequest() && call.kind != CallKind::Barrier);
+            }
+    }
+    std::vector<std::string> caveats;
+    if (trace.emulatesGpus)
+        caveats.emplace_back("The script asked for GPUs, which were emulated on the CPU. Its times "
+                             "are counted, and were not validated on a GPU.");
+    if (!trace.failure && !trace.isTruncated) {
+        if (!trains && !updates)
+            caveats.emplace_back(
+                "Nothing was trained: no rank ran a backward pass or an optimizer.");
+        else if (!updates && trace.steps() == 1)
+            caveats.emplace_back("No optimizer ended a step, so the whole script counts as one. "
+                                 "Call ringside.mark_step() after each update.");
+        else if (trace.workers() > 1 && trace.steps() > 1 && !laterStepsCommunicate)
+            caveats.emplace_back("After the first step, the ranks trained without exchanging "
+                                 "data. Replicas of one model therefore diverge.");
+    }
+    caveats.insert(caveats.end(), trace.notes.begin(), trace.notes.end());
+    return caveats;
 }
 
 std::vector<Fault> scriptContradictions(const Scenario& scenario) {

@@ -12,6 +12,8 @@ struct ScriptCall {
     CallKind kind = CallKind::Compute;
     int line = 0; ///< in the script's own file; 0 if unknown
     double flops = 0, memoryBytes = 0, sleepSeconds = 0;
+    /// The parts of `flops` that a GPU does below its 16-bit rate. Earlier recordings have none.
+    double float32Flops = 0, tf32Flops = 0;
     /// Above 0: the call waits for a request. 1 is the latest that the rank has started.
     int awaited = 0;
     int group = 0; ///< of a collective; an index into ScriptTrace::groups
@@ -57,6 +59,9 @@ struct ScriptTrace {
     std::vector<std::vector<StepRun>> ranks;
     std::optional<ScriptFailure> failure;
     bool isTruncated = false; ///< the script was too long, so these are only its first steps
+    bool emulatesGpus = false; ///< the script asked for GPUs, and ran on the CPU
+    double timeoutSeconds = 0; ///< the shortest that it gave a process group; 0 if none
+    std::vector<std::string> notes; ///< in English: what the recording lacks
     bool operator==(const ScriptTrace&) const = default;
 
     int workers() const { return static_cast<int>(ranks.size()); }
@@ -80,8 +85,10 @@ double scriptStepCompute(const ScriptTrace&, const GpuSettings&);
 Scenario scriptScenario(const PythonCode& code);
 /// Scales the device speed so that scriptStepCompute() is `seconds`. Throws ScenarioError.
 Scenario withMeasuredScriptStep(Scenario, double seconds);
-/// "100 GFLOP/s and 10 GB/s", after the slowdown.
+/// "100 GFLOP/s and 10 GB/s", after the slowdown. A known GPU has a rate for each element type.
 std::string deviceText(const GpuSettings&);
+/// In English, what a reader of the script's times must know. These include the trace's notes.
+std::vector<std::string> scriptCaveats(const ScriptTrace&);
 /// The settings that cannot be combined with a script, or that need one.
 std::vector<Fault> scriptContradictions(const Scenario&);
 

@@ -89,6 +89,9 @@ ScriptTrace readTrace(const nlohmann::json& object) {
     }
     readTraceRanks(object.at("ranks"), trace);
     trace.isTruncated = object.value("truncated", false);
+    trace.emulatesGpus = object.value("emulated_gpus", false);
+    readCallNumber(object, "timeout_s", trace.timeoutSeconds, maxTraceQuantity);
+    trace.notes = object.value("notes", std::vector<std::string>());
     if (const nlohmann::json& failure = object.at("failure"); !failure.is_null())
         trace.failure = {failure.at("deadlock").get<bool>(),
             traceNumber<Rank>(failure.at("rank"), "rank", noRank, workers - 1),
@@ -107,6 +110,8 @@ nlohmann::ordered_json scriptCallToJson(const ScriptCall& call) {
     };
     add("line", call.line);
     add("flops", call.flops);
+    add("float32_flops", call.float32Flops);
+    add("tf32_flops", call.tf32Flops);
     add("memory_bytes", call.memoryBytes);
     add("sleep_s", call.sleepSeconds);
     add("awaited", call.awaited);
@@ -132,6 +137,8 @@ ScriptCall scriptCallFromJson(const nlohmann::json& object, int workers) {
     readCallWord(object, "reduction", call.reduction, reductionIds);
     readCallNumber(object, "line", call.line, maxInteger);
     readCallNumber(object, "flops", call.flops, maxTraceQuantity);
+    readCallNumber(object, "float32_flops", call.float32Flops, call.flops);
+    readCallNumber(object, "tf32_flops", call.tf32Flops, call.flops);
     readCallNumber(object, "memory_bytes", call.memoryBytes, maxTraceQuantity);
     readCallNumber(object, "sleep_s", call.sleepSeconds, maxSleepSeconds);
     readCallNumber(object, "awaited", call.awaited, maxInteger);
@@ -165,6 +172,12 @@ nlohmann::ordered_json scriptTraceToJson(const ScriptTrace& trace) {
         {"failure", failure}, {"groups", trace.groups}, {"bodies", bodies}, {"ranks", ranks}};
     if (trace.isTruncated)
         object["truncated"] = true;
+    if (trace.emulatesGpus)
+        object["emulated_gpus"] = true;
+    if (trace.timeoutSeconds > 0)
+        object["timeout_s"] = trace.timeoutSeconds;
+    if (!trace.notes.empty())
+        object["notes"] = trace.notes;
     return object;
 }
 

@@ -40,11 +40,14 @@ std::span<const GpuPreset> gpuPresets() {
           "(github.com/stas00/ml-engineering, resellers). The efficiencies are "
           "assumed to be those of the H100.";
     static constexpr std::array all{
-        GpuPreset{"a100-40", "A100 40 GB", a100With(1555, 40), "nvlink-a100", fitted},
-        GpuPreset{"a100-80", "A100 80 GB", a100With(2039, 80), "nvlink-a100", fitted},
-        GpuPreset{"h100-80", "H100 80 GB", gpuWith(989, 3350, 80), "nvlink-h100", fitted},
-        GpuPreset{"h200-141", "H200 141 GB", gpuWith(989, 4800, 141), "nvlink-h100", assumed},
-        GpuPreset{"l40s-48", "L40S 48 GB", gpuWith(362, 864, l40sGib), "pcie-4", assumed},
+        GpuPreset{"a100-40", "A100 40 GB", a100With(1555, 40), "nvlink-a100", fitted, 312 / 19.5},
+        GpuPreset{"a100-80", "A100 80 GB", a100With(2039, 80), "nvlink-a100", fitted, 312 / 19.5},
+        GpuPreset{
+            "h100-80", "H100 80 GB", gpuWith(989, 3350, 80), "nvlink-h100", fitted, 989 / 67.0},
+        GpuPreset{
+            "h200-141", "H200 141 GB", gpuWith(989, 4800, 141), "nvlink-h100", assumed, 989 / 67.0},
+        GpuPreset{
+            "l40s-48", "L40S 48 GB", gpuWith(362, 864, l40sGib), "pcie-4", assumed, 362 / 91.6},
     };
     return all;
 }

@@ -12,6 +12,9 @@ struct GpuPreset {
     GpuSettings device;
     std::string_view interconnect; ///< id of the link between the GPUs of a node
     std::string_view source; ///< in English
+    /// Its dense 16-bit FLOP/s divided by those in float32 without tensor cores, from NVIDIA's data
+    /// sheets.
+    double float32Slowdown = 1;
 };
 
 inline constexpr int usualGpusPerNode = 8;

@@ -83,7 +83,7 @@ class Rank:
     def handle(self, command: dict[str, Any], data: bytes) -> None:
         case = Case(command["workers"], command["options"], command["rank"])
         self._session.restart(self._channel)
-        os.environ.update(rank_variables(command["rank"], case.workers))
+        os.environ.update(rank_variables(command["rank"], case.workers, case.workers))
         torch.manual_seed(command["rank"])
         random.seed(command["rank"])
         dist.init_process_group("gloo")

@@ -7,9 +7,12 @@ import faulthandler
 import gc
 import importlib
 import io
+import json
 import os
+import runpy
 import socket
 import sys
+from pathlib import Path
 from types import ModuleType
 
 from .channel import Channel, leave
@@ -68,9 +71,9 @@ def exit_quickly(ranks: set[int]) -> None:
 
 
 def main() -> None:
-    """The arguments are the number of ranks, the limit on steps or 0, the script and its arguments."""
-    size, max_steps = map(int, sys.argv[1:3])
-    sys.argv = sys.argv[3:]
+    """The arguments are the options of engine/script/script_launcher.cpp as JSON, the script and its arguments."""
+    options = json.loads(sys.argv[1])
+    sys.argv = sys.argv[2:]
     script = os.path.abspath(sys.argv[0])
     control = socket.socket(fileno=CONTROL_SOCKET)
     control.set_inheritable(False)
@@ -81,8 +84,8 @@ def main() -> None:
     gc.disable()  # a collection would write to pages that the ranks share
     try:
         if not (problem := version_problem()):
-            from . import rank_processes, session, torch_hooks
-            rank = session.Session(script, channel, max_steps)
+            from . import gpus, rank_processes, session, torch_hooks
+            rank = session.Session(script, channel, options["max_steps"])
             torch_hooks.install(rank)
     except (ImportError, AttributeError, OSError) as error:
         problem = version_problem(error) if "torch" in sys.modules else f"PyTorch cannot be imported: {error}"
@@ -91,20 +94,26 @@ def main() -> None:
     channel.flush()
     if problem:
         return
-    with open(script, "rb") as file:
-        source = file.read()
+    source = Path(script).read_bytes() if os.path.isfile(script) or not options["module"] else b""
     import_shared_modules(source)
+    if options["emulates_gpus"]:  # after those imports, which then prepare for no GPU
+        rank.emulates_gpus = True
+        gpus.Gpus(rank, options["gpus_per_node"]).install()
     for stream in (sys.stdout, sys.stderr):
         stream.reconfigure(line_buffering=True, write_through=False)  # type: ignore[attr-defined]
     faulthandler.enable()
     gc.freeze()
     gc.enable()
-    processes = rank_processes.RankProcesses(rank, control, size)
+    processes = rank_processes.RankProcesses(rank, control, options["processes"], options["gpus_per_node"])
     processes.start()
     ranks.add(os.getpid())
     rank.meter.__enter__()
     try:
-        run_as_main(script, source)
+        if options["module"]:
+            sys.path.insert(0, os.getcwd())
+            runpy.run_module(options["module"], run_name="__main__", alter_sys=True)
+        else:
+            run_as_main(script, source)
     except BaseException as error:
         if os.getpid() not in ranks:  # the script has forked
             raise

@@ -1,31 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The floating-point operations and memory traffic of PyTorch's operators, from their shapes alone."""
 import math
-import re
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
 import torch
 from torch.utils.flop_counter import flop_registry
 
+from .operator_names import FREE, LOOKUPS, MEMORY_BOUND, NORMALIZATIONS, UPDATES
+
 Formula = Callable[[tuple[Any, ...], dict[str, Any], Any], float]  # of arguments, keywords and result
 
-FREE = re.compile(r"(new_)?empty.*|_unsafe_view|_local_scalar_dense|lift_fresh|detach_?|set_|resize_|sym_.*|is_.*|"
-                  r"(un)?squeeze_|t_|transpose_|as_strided_|_reshape_alias|unsafe_split.*|record_stream")
-LOOKUPS = {"embedding", "index", "index_select", "gather", "take"}  # read only as much of the table as they return
-# Their time is that of reading the inputs and writing the outputs.
-MEMORY_BOUND = re.compile(
-    r"_foreach_.*|_fused_.*|.*(copy|clone|cat|stack|fill|zero|ones|full|arange|linspace|eye|rand|normal|uniform|"
-    r"bernoulli|multinomial|dropout|index|scatter|select|slice|mask|pad|roll|flip|repeat|tri[lu]|pool|upsample|loss|"
-    r"softmax|entropy|embedding|cum(sum|prod)|_backward|scalar_tensor|nonzero|one_hot|norm|equal|col2im|im2col|"
-    r"sum|mean|max|min|var|std|all|any|where|elu|glu|sigmoid|hard|floor_divide|bitwise|clamp|assert).*")
-NORMALIZATIONS = re.compile(r"_?(native|fused|mkldnn)_(layer|batch|group|rms)_norm.*|_batch_norm_(with|no)_update")
+FREE_NAMESPACES = {"c10d", "_c10d_functional", "_c10d_functional_autograd", "c10d_functional", "profiler", "prim"}
 
 
 class Cost(NamedTuple):
     flops: Formula | None
     reads_inputs: bool = True
     is_complete: bool = True  # otherwise its arithmetic may matter, and is not counted
+    is_update: bool = False  # of a part of its first argument
 
 
 def tensor_bytes(values: Any) -> int:
@@ -36,13 +29,30 @@ def tensor_bytes(values: Any) -> int:
     return 0
 
 
+def attention_flops(query: torch.Tensor, key: torch.Tensor, causal: bool) -> float:
+    """Of one matrix product. The forward pass has two. The backward pass has four, and repeats one."""
+    return float(2 * query.numel() * key.shape[-2] / (2 if causal else 1))
+
+
 def attention(products: int, first: int) -> Formula:
-    """The forward pass has two matrix products. The backward pass has four, and repeats one."""
-    def flops(args: tuple[Any, ...], kwargs: dict[str, Any], _: Any) -> float:
-        query, key = args[first:first + 2]
-        causal = kwargs.get("is_causal", any(argument is True for argument in args))
-        return float(2 * products * query.numel() * key.shape[-2] / (2 if causal else 1))
-    return flops
+    return lambda args, kwargs, _: products * attention_flops(
+        args[first], args[first + 1], kwargs.get("is_causal", any(argument is True for argument in args)))
+
+
+def convolution_backward(args: tuple[Any, ...], *_: Any) -> float:
+    """The gradients of the input and of the weight each take as much as the forward pass, also with groups."""
+    gradient, source, weight = args[:3]
+    is_transposed, wanted = args[7], args[10]
+    return float(2 * (source if is_transposed else gradient).numel() * math.prod(weight.shape[1:]) * sum(wanted[:2]))
+
+
+def trilinear(args: tuple[Any, ...], *_: Any) -> float:
+    """A sum over the product of three tensors, each with new dimensions at the listed places."""
+    shapes = [list(tensor.shape) for tensor in args[:3]]
+    for shape, places in zip(shapes, args[3:6]):
+        for place in sorted(places):
+            shape.insert(place, 1)
+    return float(2 * math.prod(map(max, *shapes)))
 
 
 def recurrent(passes: int) -> Formula:
@@ -64,6 +74,8 @@ FORMULAS: dict[str, Formula] = {
         1 + args[14].shape[0] / (2 * args[1] + args[0].size(-2)) if not args[0].is_nested else 0),
     "mkldnn_rnn_layer": recurrent(1),
     "mkldnn_rnn_layer_backward": recurrent(2),
+    "convolution_backward": convolution_backward,
+    "_trilinear": trilinear,
     "dot": lambda args, *_: 2 * args[0].numel(),
     "mv": lambda args, *_: 2 * args[0].numel(),
     "addmv": lambda args, *_: 2 * args[1].numel(),
@@ -71,24 +83,35 @@ FORMULAS: dict[str, Formula] = {
 }
 
 
+def is_pointwise(name: str) -> bool:
+    packet = getattr(torch.ops.aten, name, None)
+    return packet is not None and any(torch.Tag.pointwise in getattr(packet, overload).tags
+                                      for overload in packet.overloads() if overload in ("default", "Tensor"))
+
+
 def cost_of(operator: Any) -> Cost | None:
     """None for views, allocations and communication."""
     packet = getattr(operator, "overloadpacket", operator)
     name, namespace = packet.__name__, getattr(operator, "namespace", "")
-    if getattr(operator, "is_view", False) or FREE.fullmatch(name) or re.search("c10d|profiler|prim", namespace):
+    if getattr(operator, "is_view", False) or name in FREE or namespace in FREE_NAMESPACES:
         return None
     if name in FORMULAS:
         return Cost(FORMULAS[name])
     if registered := flop_registry.get(packet):
         return Cost(lambda args, kwargs, result: float(registered(*args, **kwargs, out_val=result)))
-    if NORMALIZATIONS.fullmatch(name):  # mean, variance, scale and shift; their gradients take twice as many
-        return Cost(lambda args, *_: args[0].numel() * (16 if "backward" in name else 8))
-    if namespace == "fsdp":  # copies into and out of its buffers
-        return Cost(None)
-    is_simple = torch.Tag.pointwise in getattr(operator, "tags", ()) or bool(MEMORY_BOUND.fullmatch(name))
-    if namespace == "aten" and name.endswith("_") and not is_simple and hasattr(torch.ops.aten, name[:-1]):
-        original = getattr(torch.ops.aten, name[:-1])
-        is_simple = any(torch.Tag.pointwise in getattr(original, overload).tags for overload in original.overloads()
-                        if overload in ("default", "Tensor"))
+    if namespace != "aten":
+        return Cost(None, is_complete=namespace == "fsdp")  # FSDP copies into and out of its buffers
+    stem = name if name.endswith("__") else name.removeprefix("_foreach_").removesuffix("_").removesuffix("_backward")
+    if stem in NORMALIZATIONS:  # mean, variance, scale and shift; their gradients take twice as many
+        return Cost(lambda args, *_: args[0].numel() * (16 if name.endswith("_backward") else 8))
+    is_simple = (stem in MEMORY_BOUND or name in LOOKUPS or torch.Tag.pointwise in getattr(operator, "tags", ())
+                 or is_pointwise(stem))
     overwrites = name in LOOKUPS or name.endswith("_like") or name.startswith("new_")
-    return Cost(None, not overwrites, namespace == "aten" and (is_simple or name in LOOKUPS))
+    return Cost(None, not overwrites, is_simple, name in UPDATES)
+
+
+def is_composite(operator: Any) -> bool:
+    """Autograd replaces these by other operators, except under inference_mode."""
+    has_kernel = torch._C._dispatch_has_kernel_for_dispatch_key
+    return getattr(operator, "namespace", "") == "aten" and has_kernel(operator.name(), "CompositeImplicitAutograd") \
+        and not has_kernel(operator.name(), "CPU")

@@ -28,6 +28,10 @@ class Places:
             self._own[file] = not (file.startswith(("<", *self._libraries)) or "-packages/" in file)
         return self._own[file]
 
+    def own_files(self) -> list[str]:
+        """Those that have been seen in a call stack."""
+        return [file for file, is_own in self._own.items() if is_own]
+
     def script_line(self) -> int:
         frame: FrameType | None = sys._getframe(1)
         while frame and frame.f_code.co_filename != self._script:

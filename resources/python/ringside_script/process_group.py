@@ -2,6 +2,7 @@
 """A torch.distributed backend that hands every call to Ringside."""
 import ctypes
 import math
+import operator
 import sys
 from collections.abc import Sequence
 from typing import Any, NoReturn
@@ -45,8 +46,43 @@ def contiguous(tensor: Tensor) -> Tensor:
         return tensor.detach().contiguous()
 
 
-def reduction_of(options: Any) -> str:
-    operation = getattr(options, "reduceOp", dist.ReduceOp.SUM)
+def in_memory_order(tensor: Tensor, kind: str) -> Tensor:
+    """For the calls in which gloo and NCCL take a tensor's memory as one block, whatever its strides."""
+    if plain(tensor).is_contiguous():
+        return tensor
+    with _disable_current_modes():
+        block = tensor.data.permute(sorted(range(tensor.dim()), key=tensor.stride, reverse=True))
+    if not block.is_contiguous():
+        raise ValueError(f"{kind} got a tensor with gaps or overlaps in memory, such as a column. gloo would use the "
+                         "wrong elements, and NCCL refuses it. Pass a contiguous copy")
+    return block
+
+
+def require_contiguous(kind: str, *tensors: Tensor) -> None:
+    if not all(plain(tensor).is_contiguous() for tensor in tensors):
+        raise ValueError(f"{kind} got a tensor that is not contiguous, of which gloo would use the wrong elements. "
+                         "Pass a contiguous copy")
+
+
+def only(values: Any) -> Any:
+    """The methods of a group take a tensor or a list of tensors, or else a list of one such value."""
+    if isinstance(values, Tensor):
+        return values
+    if len(values) != 1:
+        raise Unsupported(f"a call with {len(values)} tensors per rank")
+    return values[0]
+
+
+def parts_in(values: Any) -> Tensors:
+    return only(values) if values and not isinstance(values[0], Tensor) else values
+
+
+def reduction_of(*choices: Any) -> str:
+    """Of the first choice that is not None: options, or a ReduceOp."""
+    operation = next((choice for choice in choices if choice is not None), dist.ReduceOp.SUM)
+    operation = getattr(operation, "reduceOp", operation)
+    if not isinstance(operation, (dist.ReduceOp, dist.ReduceOp.RedOpType)):
+        raise TypeError(f"the reduction must be a ReduceOp, not {type(operation).__name__}")
     for name in REDUCTIONS:
         if operation == getattr(dist.ReduceOp, name):
             return name.lower()
@@ -64,6 +100,7 @@ class Work(dist.Work):
         self._polls = self._idle_polls = 0
         self._progress, self._sleeps = session.progress(), session.sleeps
         self.request: int | None = None
+        self.source: int | None = None
         self.outputs: Tensors = ()
         self.watched: list[tuple[Tensor, int]] = []  # with their versions
 
@@ -104,6 +141,13 @@ class Work(dist.Work):
             self.wait()
         return self._waited
 
+    def _source_rank(self) -> int:
+        if self.source is None:
+            raise RuntimeError("only a receive has a source rank")
+        return self.source
+
+    source_rank = _source_rank
+
     def result(self) -> list[Tensor]:
         self.wait()
         return self._result
@@ -124,11 +168,13 @@ class Work(dist.Work):
 
 class ProcessGroup(dist.ProcessGroup):
     supports_coalescing = False
+    is_gloo = False
     _device_types = [torch.device("cpu")]
 
     def __init__(self, session: Session, name: str, ranks: list[int], index: int) -> None:
         super().__init__(index, len(ranks))
         self._session, self._name, self._ranks, self._index = session, name, ranks, index
+        self._own = ranks[index]
         session.send({"op": "group", "name": name, "ranks": ranks})
 
     def getBackendName(self) -> str:
@@ -152,6 +198,8 @@ class ProcessGroup(dist.ProcessGroup):
         name = str(like.dtype).removeprefix("torch.")
         if name not in TYPES:
             raise Unsupported(f"tensors of dtype {name} cannot be sent; view them as uint8")
+        if name == "int16" and "reduction" in fields:
+            self._session.warn("gloo and NCCL cannot reduce int16 tensors")
         work = Work(self._session, outputs or inputs)
         sources = [contiguous(tensor) for tensor in inputs]
         call = {"kind": kind, "group_name": self._name, "type": name, "shape": list(like.shape),
@@ -161,6 +209,13 @@ class ProcessGroup(dist.ProcessGroup):
         if direct:  # views share their version with the rest of their base
             work.watched = [(tensor, tensor._version) for tensor in inputs
                             if tensor._base is None and not tensor.is_inference()]
+        return work
+
+    def _in_place(self, kind: str, tensor: Tensor, sends: bool, receives: bool, **fields: Any) -> Work:
+        block = in_memory_order(tensor, kind)
+        work = self._start(kind, tensor, [block] * sends, [block] * receives, **fields)
+        if block is not tensor:
+            work._result = [tensor]
         return work
 
     def _all(self, result: Tensors, parts: Sequence[Work]) -> Work:
@@ -199,21 +254,25 @@ class ProcessGroup(dist.ProcessGroup):
         inputs, outputs = ([tensor], []) if kind == "send" else ([], [tensor])
         return self._start(kind, tensor, inputs, outputs, peer=self._ranks[peer], tag=int(tag))
 
-    def _root(self, options: Any) -> int:
-        if not 0 <= options.rootRank < len(self._ranks):
-            raise ValueError(f"the root is {options.rootRank}, but the ranks are 0 to {len(self._ranks) - 1}")
-        return self._ranks[int(options.rootRank)]
+    def _root(self, options: Any, root: int | None) -> int:
+        """From options, or from the index that the short form of a method takes in their place."""
+        index = operator.index(getattr(options, "rootRank", options) if root is None else root)
+        if not 0 <= index < len(self._ranks):
+            raise ValueError(f"the root is {index}, but the ranks are 0 to {len(self._ranks) - 1}")
+        return self._ranks[index]
 
     def send(self, tensors: Tensors, dst: int, tag: int) -> Work:
-        return self._transfer("send", tensors[0], dst, tag)
+        return self._transfer("send", only(tensors), dst, tag)
 
     def recv(self, tensors: Tensors, src: int, tag: int) -> Work:
-        return self._transfer("recv", tensors[0], src, tag)
+        work = self._transfer("recv", only(tensors), src, tag)
+        work.source = src
+        return work
 
     def recv_anysource(self, *_: Any) -> NoReturn:
         raise Unsupported("recv needs a src, because the order of arrival would depend on the network")
 
-    def barrier(self, opts: Any = None) -> Work:
+    def barrier(self, opts: Any = None, timeout: Any = None) -> Work:
         """As in gloo, earlier collectives of the group are complete after it."""
         earlier = [work for work, group in self._session.pending.values() if group == self._name]
         with _disable_current_modes():
@@ -223,25 +282,29 @@ class ProcessGroup(dist.ProcessGroup):
     def monitored_barrier(self, *_: Any, **__: Any) -> None:
         self.barrier().wait()
 
-    def broadcast(self, tensors: Tensors, opts: Any) -> Work:
-        inputs, outputs = (tensors, ()) if opts.rootRank == self._index else ((), tensors)
-        return self._start("broadcast", tensors[0], inputs, outputs, peer=self._root(opts))
+    def broadcast(self, tensors: Tensors | Tensor, opts: Any = 0, timeout: Any = None, root: int | None = None) -> Work:
+        peer = self._root(opts, root)
+        return self._in_place("broadcast", only(tensors), peer == self._own, peer != self._own, peer=peer)
 
-    def allreduce(self, tensors: Tensors | Tensor, opts: Any = None) -> Work:
-        tensors = [tensors] if isinstance(tensors, Tensor) else tensors
-        return self._all(tensors, [self._start("all_reduce", tensor, [tensor], [tensor], reduction=reduction_of(opts))
-                                   for tensor in tensors])
+    def allreduce(self, tensors: Tensors | Tensor, opts: Any = None, timeout: Any = None, op: Any = None) -> Work:
+        return self._in_place("all_reduce", only(tensors), True, True, reduction=reduction_of(op, opts))
 
     def allreduce_coalesced(self, tensors: Tensors, opts: Any = None) -> Work:
         return self._coalesced("all_reduce", [([tensor], [tensor]) for tensor in tensors], reduction=reduction_of(opts))
 
-    def reduce(self, tensors: Tensors, opts: Any) -> Work:
-        return self._start("reduce", tensors[0], tensors, tensors if opts.rootRank == self._index else [],
-                           peer=self._root(opts), reduction=reduction_of(opts))
+    def reduce(self, tensors: Tensors | Tensor, opts: Any = 0, op: Any = None, timeout: Any = None,
+               root: int | None = None) -> Work:
+        peer = self._root(opts, root)
+        return self._in_place("reduce", only(tensors), True, peer == self._own, peer=peer,
+                              reduction=reduction_of(op, getattr(opts, "reduceOp", None)))
 
-    def allgather(self, outputs: Sequence[Tensors], inputs: Tensors, opts: Any = None) -> Work:
-        self._require_parts("all_gather", outputs[0], inputs[0])
-        return self._start("all_gather", inputs[0], inputs, outputs[0])
+    def allgather(self, outputs: Any, inputs: Tensors | Tensor, opts: Any = None, timeout: Any = None) -> Work:
+        parts, source = parts_in(outputs), only(inputs)
+        self._require_parts("all_gather", parts, source)
+        shapes = [source.shape, (len(self._ranks) * source.shape[0], *source.shape[1:]) if source.dim() else None]
+        if self.is_gloo and source.dim() and any(part.shape not in shapes for part in parts):
+            self._session.warn("gloo refuses an all_gather whose output has another shape than its concatenated inputs")
+        return self._start("all_gather", source, [source], parts)
 
     def all_gather_single(self, output: Tensor, source: Tensor, opts: Any = None) -> Work:
         return self.allgather([[output]], [source])
@@ -250,10 +313,14 @@ class ProcessGroup(dist.ProcessGroup):
         return self._coalesced("all_gather", [([source], self._parts("all_gather", output, source))
                                               for output, source in zip(outputs, inputs)], outputs)
 
-    def reduce_scatter(self, outputs: Tensors, inputs: Sequence[Tensors], opts: Any = None) -> Work:
-        self._require_parts("reduce_scatter", inputs[0], outputs[0])
-        return self._start("reduce_scatter", outputs[0], inputs[0], outputs, reduction=reduction_of(opts),
-                           elements=outputs[0].numel() * len(self._ranks))
+    def reduce_scatter(self, outputs: Tensors | Tensor, inputs: Any, opts: Any = None, timeout: Any = None,
+                       op: Any = None) -> Work:
+        output, parts = only(outputs), parts_in(inputs)
+        self._require_parts("reduce_scatter", parts, output)
+        if self.is_gloo and len(parts) > 1:
+            require_contiguous("reduce_scatter", output, *parts)
+        return self._start("reduce_scatter", output, parts, [output], reduction=reduction_of(op, opts),
+                           elements=output.numel() * len(self._ranks))
 
     def reduce_scatter_single(self, output: Tensor, source: Tensor, opts: Any = None) -> Work:
         return self.reduce_scatter([output], [[source]], opts)
@@ -263,20 +330,25 @@ class ProcessGroup(dist.ProcessGroup):
                                                   for output, source in zip(outputs, inputs)],
                                reduction=reduction_of(opts))
 
-    def gather(self, outputs: Sequence[Tensors], inputs: Tensors, opts: Any) -> Work:
-        parts = outputs[0] if opts.rootRank == self._index else []
-        if opts.rootRank == self._index:
-            self._require_parts("gather", parts, inputs[0])
-        return self._start("gather", inputs[0], inputs, parts, peer=self._root(opts))
+    def gather(self, outputs: Any, inputs: Tensors | Tensor, opts: Any = 0, timeout: Any = None,
+               root: int | None = None) -> Work:
+        source, peer = only(inputs), self._root(opts, root)
+        parts = parts_in(outputs) if peer == self._own else []
+        if peer == self._own:
+            self._require_parts("gather", parts, source)
+        return self._start("gather", source, [source], parts, peer=peer)
 
     def gather_single(self, output: Tensor, source: Tensor, opts: Any) -> Work:
         return self.gather([[output]], [source], opts)
 
-    def scatter(self, outputs: Tensors, inputs: Sequence[Tensors], opts: Any) -> Work:
-        parts = inputs[0] if opts.rootRank == self._index else []
-        if opts.rootRank == self._index:
-            self._require_parts("scatter", parts, outputs[0])
-        return self._start("scatter", outputs[0], parts, outputs, peer=self._root(opts))
+    def scatter(self, outputs: Tensors | Tensor, inputs: Any, opts: Any = 0, timeout: Any = None,
+                root: int | None = None) -> Work:
+        output, peer = only(outputs), self._root(opts, root)
+        parts = parts_in(inputs) if peer == self._own else []
+        if peer == self._own:
+            self._require_parts("scatter", parts, output)
+        require_contiguous("scatter", output, *parts)
+        return self._start("scatter", output, parts, [output], peer=peer)
 
     def alltoall(self, outputs: Tensors, inputs: Tensors, opts: Any = None) -> Work:
         return self._all_to_all(outputs, inputs, [tensor.numel() for tensor in outputs],
@@ -294,6 +366,7 @@ class ProcessGroup(dist.ProcessGroup):
     def _all_to_all(self, outputs: Tensors, inputs: Tensors, received: list[int], sent: list[int]) -> Work:
         if len(sent) != len(self._ranks) or len(received) != len(self._ranks):
             raise ValueError(f"all_to_all needs {len(self._ranks)} parts, one per rank")
+        require_contiguous("all_to_all", *outputs, *inputs)
         return self._start("all_to_all", inputs[0], inputs, outputs, elements=sum(sent), splits=sent,
                            output_splits=received)
 

@@ -20,11 +20,13 @@ from .session import Session
 FIRST_SEED = 0x52696E67
 
 
-def rank_variables(rank: int, size: int) -> dict[str, str]:
-    ranks = dict.fromkeys(("RANK", "LOCAL_RANK", "ROLE_RANK"), str(rank))
-    sizes = dict.fromkeys(("WORLD_SIZE", "LOCAL_WORLD_SIZE", "ROLE_WORLD_SIZE"), str(size))
-    return {**ranks, **sizes, "GROUP_RANK": "0", "GROUP_WORLD_SIZE": "1", "ROLE_NAME": "default",
-            "TORCHELASTIC_RUN_ID": "none", "TORCHELASTIC_RESTART_COUNT": "0", "TORCHELASTIC_MAX_RESTARTS": "0"}
+def rank_variables(rank: int, size: int, per_node: int) -> dict[str, str]:
+    node, local_rank = divmod(rank, per_node)
+    values = {"RANK": rank, "ROLE_RANK": rank, "WORLD_SIZE": size, "ROLE_WORLD_SIZE": size, "LOCAL_RANK": local_rank,
+              "LOCAL_WORLD_SIZE": min(per_node, size - node * per_node), "GROUP_RANK": node,
+              "GROUP_WORLD_SIZE": -(-size // per_node), "ROLE_NAME": "default", "TORCHELASTIC_RUN_ID": "none",
+              "TORCHELASTIC_RESTART_COUNT": 0, "TORCHELASTIC_MAX_RESTARTS": 0}
+    return {name: str(value) for name, value in values.items()}
 
 
 class Seeds:
@@ -57,8 +59,8 @@ class RankProcesses:
     """Rank 0 runs alone until it initializes a process group. If one of its children does so first, the script
     spawns its own ranks, and no others are started."""
 
-    def __init__(self, session: Session, control: socket.socket, size: int) -> None:
-        self._session, self._control, self._size = session, control, size
+    def __init__(self, session: Session, control: socket.socket, size: int, per_node: int) -> None:
+        self._session, self._control, self._size, self._per_node = session, control, size, per_node
         self._launcher, self._first = socket.socketpair()
         self._seeds = Seeds()
         self._next_channel: Channel | None = None
@@ -90,7 +92,7 @@ class RankProcesses:
             return child
         self._rank = rank
         self._launcher.close()
-        os.environ.update(variables := rank_variables(rank, self._size))
+        os.environ.update(variables := rank_variables(rank, self._size, self._per_node))
         self._untouched = set(variables)
         self._seeds.assign(rank)
         self._session.on_join = self._announce

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What one process tells Ringside: its work, its requests, its steps and its end."""
+import linecache
 import re
 import signal
 import sys
@@ -14,7 +15,11 @@ from .channel import Channel
 from .meter import Meter
 from .places import Places
 
-GPU_ERROR = re.compile(r"cuda|nccl|nvidia", re.IGNORECASE)
+GPU_ERROR = re.compile(r"not compiled with CUDA|NVIDIA driver|No CUDA GPUs|support for cuda|'CUDA' backend|"
+                       r"accelerator device|CUDA_HOME|0 active drivers")
+KERNEL_PACKAGES = {"apex", "bitsandbytes", "cupy", "deepspeed", "flash_attn", "liger_kernel", "transformer_engine",
+                   "triton", "xformers"}
+TIMERS = re.compile(r"\b(time|perf_counter|monotonic|default_timer)(_ns)?\(\)|datetime\.now\(|\.elapsed_time\(")
 
 
 class Unsupported(RuntimeError):
@@ -34,6 +39,8 @@ class Session:
         self.places = Places(script)
         self.meter = Meter(self.places, self.send)
         self.on_join: Callable[[], None] = lambda: None
+        self.emulates_gpus = self.uses_gpus = False
+        self.loader_sleep = 0.0  # in a DataLoader worker, since its last batch
         self._max_steps = max_steps
         self.restart(channel)
 
@@ -47,6 +54,8 @@ class Session:
         self._early: list[dict[str, Any]] = []  # before join()
         self._requests = self._steps = 0
         self._stepped: dict[int, Any] = {}  # the first parameter of each optimizer in the latest step, by its id
+        self._previous_updates = 0  # of the step before
+        self._notes: set[str] = set()
         self._marks_steps = False
         self.sleeps = 0
         self.has_ddp = False
@@ -64,6 +73,8 @@ class Session:
             self.on_join()
         channel.send({"op": "join", "rank": rank, "size": size, "torch_version": str(torch.__version__)})
         self.rank = rank
+        if self.uses_gpus:
+            channel.send({"op": "gpus"})
         for message in self._early:
             channel.send(message)
         self._early.clear()
@@ -73,7 +84,9 @@ class Session:
         """Returns the number of the request, and whether the user's own code made it."""
         channel, place = self._own_channel(), self.places.current()
         self.meter.flush()
-        channel.send({"op": "request", "line": place.line, "place": place.text, "direct": place.direct, **call}, data)
+        channel.send({"op": "request", "line": place.line, "place": place.text, "direct": place.direct,
+                      "training": self.meter.phase == "forward" or torch._C._current_graph_task_id() != -1, **call},
+                     data)
         channel.flush()
         self._requests += 1
         if call["kind"] != "send":  # C++ callers do not keep the Python object alive
@@ -95,8 +108,21 @@ class Session:
     def warn(self, text: str) -> None:
         self.send({"op": "warning", "text": text, "place": self.places.current().text})
 
+    def note(self, text: str) -> None:
+        """A sentence for the summary, about what the times lack."""
+        if text not in self._notes:
+            self._notes.add(text)
+            self.send({"op": "note", "text": text})
+
+    def use_gpus(self) -> None:
+        if not self.uses_gpus and self.rank is not None:
+            self.send({"op": "gpus"})
+        self.uses_gpus = True
+
     def sleep(self, seconds: float) -> None:
-        if threading.get_ident() == self._thread and seconds > 0:
+        if not self.channel:
+            self.loader_sleep += seconds
+        elif threading.get_ident() == self._thread and seconds > 0:
             self.sleeps += 1
             self.meter.flush()
             self.send({"op": "compute", "kind": "sleep", "line": self.places.script_line(), "sleep_s": float(seconds)})
@@ -111,8 +137,10 @@ class Session:
             return
         first = next((parameter for group in optimizer.param_groups for parameter in group["params"]), None)
         extends = bool(self._stepped) and id(first) not in self._stepped
+        if not extends:
+            self._previous_updates = len(self._stepped)
         self._stepped = (self._stepped if extends else {}) | {id(first): first}
-        self._end_step(1 if extends else 0)
+        self._end_step(1 if extends else 0, is_whole=len(self._stepped) >= self._previous_updates)
 
     def mark_step(self) -> None:
         """Ends a training step. Once a script calls this, its optimizers no longer do."""
@@ -120,7 +148,7 @@ class Session:
         self._marks_steps = True
         self._end_step(replaced)
 
-    def _end_step(self, replaced: int) -> None:
+    def _end_step(self, replaced: int, is_whole: bool = True) -> None:
         if threading.get_ident() != self._thread:
             return
         self.meter.flush()
@@ -129,13 +157,15 @@ class Session:
         self.send({"op": "step", "replaces": replaced})
         if self.channel and self.rank is not None:
             self.channel.flush()
-            if self._steps == self._max_steps:
+            if 0 < self._max_steps <= (self._steps if is_whole else self._steps - 1):
                 self.finish(stopped=True)
                 self._await_kill()
 
     def finish(self, stopped: bool = False) -> None:
         self.meter.flush()
         flush_output()
+        if self.rank == 0 and any(TIMERS.search("".join(linecache.getlines(file))) for file in self.places.own_files()):
+            self.note("Times that the script measures itself are this computer's, not the simulated cluster's.")
         if self.channel:
             self.channel.send({"op": "exit", "stopped": stopped, "uncounted": self.meter.uncounted})
             self.channel.flush()
@@ -150,8 +180,11 @@ class Session:
             text = f"not supported: {error}"
         elif isinstance(error, SystemExit):
             text = f"exited with code {error.code}" if isinstance(error.code, int) else f"exited: {error.code}"
+        elif isinstance(error, ImportError) and (package := (error.name or "").partition(".")[0]) in KERNEL_PACKAGES:
+            text = f"not supported: {package} has its own GPU kernels, which Ringside cannot run ({text})"
         elif GPU_ERROR.search(text):
-            text = f"not supported: Ringside runs scripts on the CPU, but this needs a GPU. Use the device cpu ({text})"
+            text = (f"not supported: this needs a real GPU ({text})" if self.emulates_gpus else
+                    f"not supported: this needs a GPU, and none is emulated here. Use the device cpu ({text})")
         self.meter.flush()
         flush_output()
         if self.channel:

@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connects PyTorch to a session, whichever backend and rendezvous a script names."""
-import functools
 import os
 import sys
 import time
 from collections.abc import Iterator
 from datetime import timedelta
 from types import ModuleType
-from typing import Any, NoReturn
+from typing import Any, NamedTuple, NoReturn
 from urllib.parse import parse_qsl, urlparse
 
 import torch
@@ -15,13 +14,22 @@ import torch._dynamo  # every optimizer imports it, so the ranks should share it
 import torch.distributed as dist
 import torch.distributed.distributed_c10d as c10d
 import torch.distributed.rpc as rpc
+from torch.distributed.fsdp import FullyShardedDataParallel
+from torch.distributed.fsdp._fully_shard._fsdp_param_group import FSDPParamGroup
+from torch.nn.attention import flex_attention
 from torch.nn.parallel import DistributedDataParallel
 from torch.optim.optimizer import register_optimizer_step_post_hook, register_optimizer_step_pre_hook
 from torch.utils._python_dispatch import _disable_current_modes
+from torch.utils.data import get_worker_info
+from torch.utils.data._utils import fetch
 from torch.utils.data.dataloader import _BaseDataLoaderIter
 
+from . import attention
+from .patching import replace
 from .process_group import ProcessGroup
 from .session import Session, Unsupported
+
+DEFAULT_TIMEOUT = timedelta(minutes=10)  # that of NCCL
 
 
 def rendezvous(url: str, rank: int = -1, world_size: int = -1, **_: Any) -> Iterator[tuple[Any, int, int]]:
@@ -39,11 +47,15 @@ def rendezvous(url: str, rank: int = -1, world_size: int = -1, **_: Any) -> Iter
 def replace_backends(session: Session) -> None:
     def create(options: Any, _: Any) -> ProcessGroup:
         ranks = list(options.global_ranks_in_group or range(options.group_size))
+        if options.timeout < DEFAULT_TIMEOUT:
+            session.send({"op": "timeout", "seconds": options.timeout.total_seconds()})
         return ProcessGroup(session, options.group_id, ranks, options.group_rank)
 
     def new_group(size: int, rank: int, ranks: list[int], backend: str, store: Any, *args: Any, **kwargs: Any) -> Any:
         if any(name in backend for name in ("nccl", "xccl")) and "cpu:" not in backend:
-            raise Unsupported(f"the backend {backend} needs GPUs, but Ringside runs scripts on the CPU. Use gloo")
+            if not session.emulates_gpus or "xccl" in backend:
+                raise Unsupported(f"the backend {backend} needs GPUs that are not emulated here. Use gloo")
+            session.use_gpus()
         if not ranks:
             if backend == "mpi":
                 store, rank, size = next(rendezvous(""))
@@ -54,14 +66,21 @@ def replace_backends(session: Session) -> None:
         group, prefixed = original(size, rank, ranks, "ringside", store, *args, **kwargs)
         if isinstance(group, ProcessGroup):
             c10d._world.pg_map[group] = (backend, prefixed)  # for get_backend()
+            group.is_gloo = backend == "gloo"
             c10d._world.pg_backend_config[group] = "cpu:gloo"
             if isinstance(getattr(store, "underlying_store", None), dist.HashStore):
                 store.set_timeout(timedelta(seconds=1))  # no other rank can write to it
         return group, prefixed
 
+    def default_store() -> Any:
+        if session.places.is_own(sys._getframe(1).f_code.co_filename):
+            raise Unsupported("the ranks do not share the default store. Use broadcast_object_list or all_reduce")
+        return original_store()
+
+    original_store = c10d._get_default_store
     dist.Backend.register_backend("ringside", create, extended_api=True, devices=["cpu"])
     original = c10d._new_process_group_helper
-    vars(c10d).update(rendezvous=rendezvous, _new_process_group_helper=new_group)
+    vars(c10d).update(rendezvous=rendezvous, _new_process_group_helper=new_group, _get_default_store=default_store)
 
 
 def complete_futures_on_demand(session: Session) -> None:
@@ -81,22 +100,69 @@ def complete_futures_on_demand(session: Session) -> None:
             next(iter(session.promised)).is_completed()
         return original_done(future)
 
-    @functools.wraps(original_init)
     def init(*args: Any, **kwargs: Any) -> None:
         session.has_ddp = True
         original_init(*args, **kwargs)
     torch._C.Future.wait, torch._C.Future.done = wait, done
-    DistributedDataParallel.__init__ = init
+    replace(DistributedDataParallel, "__init__", init)
 
 
-def exclude_data_loading() -> None:
-    """Its cost would otherwise depend on num_workers."""
+class SlowBatch(NamedTuple):
+    """From a DataLoader worker that has slept."""
+    data: Any
+    seconds: float
+
+
+def count_data_loading(session: Session) -> None:
+    """Only its sleep counts. The cost of its operators would otherwise depend on num_workers."""
     original = _BaseDataLoaderIter.__next__
 
     def next_batch(iterator: Any) -> Any:
         with _disable_current_modes():
-            return original(iterator)
+            batch = original(iterator)
+        if not isinstance(batch, SlowBatch):
+            return batch
+        session.note("The sleep of DataLoader workers is divided among them, but does not overlap with training.")
+        session.sleep(batch.seconds / iterator._num_workers)
+        return batch.data
+
+    def with_sleep(original_fetch: Any) -> Any:
+        def fetch_batch(*args: Any) -> Any:
+            session.loader_sleep = 0
+            data = original_fetch(*args)
+            return SlowBatch(data, session.loader_sleep) if session.loader_sleep and get_worker_info() else data
+        return fetch_batch
     _BaseDataLoaderIter.__next__ = next_batch
+    for fetcher in (fetch._MapDatasetFetcher, fetch._IterableDatasetFetcher):
+        replace(fetcher, "fetch", with_sleep(fetcher.fetch))
+
+
+def overlap_fsdp(session: Session) -> None:
+    """On a GPU, FSDP communicates on streams of its own. Here only asynchronous calls overlap with computation."""
+    def with_note(owner: Any, note: str, **attributes: Any) -> None:
+        original = owner.__init__
+
+        def init(instance: Any, *args: Any, **kwargs: Any) -> None:
+            original(instance, *args, **kwargs)
+            vars(instance).update(attributes)
+            session.note(note + " A GPU would also overlap those with computation, so its steps would be shorter.")
+        replace(owner, "__init__", init)
+    with_note(FSDPParamGroup, "FSDP waits for its reduce-scatters, and for the allgathers that it does not prefetch.",
+              unshard_async_op=True)
+    with_note(FullyShardedDataParallel, "FullyShardedDataParallel waits for each of its collectives.")
+
+
+def run_eagerly(session: Session) -> None:
+    """The meter cannot see into compiled code."""
+    original = torch.compile
+
+    def compile_nothing(*args: Any, **kwargs: Any) -> Any:
+        if session.places.is_own(sys._getframe(1).f_code.co_filename):
+            session.note("torch.compile is turned off, so the times are those of unfused operators.")
+        return original(*args, **kwargs | {"fullgraph": False})
+    torch._dynamo.config.disable = True
+    replace(torch, "compile", compile_nothing)
+    vars(flex_attention).update(_FLEX_ATTENTION_DISABLE_COMPILE_DEBUG=True)
 
 
 def count_sleep(session: Session) -> None:
@@ -119,11 +185,13 @@ def install(session: Session) -> None:
         getattr(torch._C, name)
     replace_backends(session)
     complete_futures_on_demand(session)
-    exclude_data_loading()
+    count_data_loading(session)
+    overlap_fsdp(session)
+    run_eagerly(session)
+    attention.install(session.meter)
     count_sleep(session)
     register_optimizer_step_pre_hook(session.enter_optimizer)
     register_optimizer_step_post_hook(session.leave_optimizer)
     vars(rpc).update(init_rpc=refuse_rpc)
-    torch._dynamo.config.disable = True  # the meter cannot see into compiled code
     api = sys.modules["ringside"] = ModuleType("ringside")
     vars(api).update(mark_step=session.mark_step)

@@ -1,0 +1,140 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Answers a script's questions about GPUs. PyTorch itself still sees none, and so keeps to its CPU code."""
+import contextlib
+import time
+import warnings
+from collections.abc import Callable
+from types import SimpleNamespace
+from typing import Any, NoReturn
+
+import torch
+import torch.distributed as dist
+
+from . import sync_batch_norm
+from .gpu_devices import DeviceTranslation
+from .patching import is_called_by_pytorch, replace
+from .session import Session, Unsupported
+
+NAME, CAPABILITY, MEMORY_BYTES = "Emulated GPU", (8, 0), 80 << 30
+WITHOUT_EFFECT = ("synchronize empty_cache init ipc_collect reset_peak_memory_stats reset_max_memory_allocated "
+                  "reset_max_memory_cached reset_accumulated_memory_stats set_per_process_memory_fraction set_stream "
+                  "set_rng_state set_rng_state_all").split()
+MEMORY_ANSWERS: dict[str, Any] = {
+    **dict.fromkeys("memory_allocated max_memory_allocated memory_reserved max_memory_reserved memory_cached "
+                    "max_memory_cached".split(), 0),
+    "memory_stats": {}, "memory_summary": "", "mem_get_info": (MEMORY_BYTES, MEMORY_BYTES),
+    "get_memory_info": (MEMORY_BYTES, MEMORY_BYTES)}
+
+
+class Event:
+    """Work is complete when its call returns, so there is nothing to wait for."""
+
+    def __init__(self, *_: Any, **__: Any) -> None:
+        self._seconds = 0.0
+
+    def record(self, *_: Any, **__: Any) -> None:
+        self._seconds = time.perf_counter()
+
+    def elapsed_time(self, end: "Event") -> float:
+        return 1000 * (end._seconds - self._seconds)
+
+    def query(self) -> bool:
+        return True
+
+    def synchronize(self, *_: Any, **__: Any) -> None:
+        pass
+
+    wait = synchronize
+
+
+class Stream(contextlib.nullcontext[None]):
+    def __init__(self, *_: Any, **__: Any) -> None:
+        super().__init__()
+
+    def record_event(self, event: Event | None = None) -> Event:
+        event = event or Event()
+        event.record()
+        return event
+
+    query = Event.query
+    synchronize = wait_event = wait_stream = Event.synchronize
+
+
+class Gpus:
+    def __init__(self, session: Session, count: int) -> None:
+        self._session, self._count = session, count
+        self._devices = DeviceTranslation(session, count)
+        self._current = 0
+
+    def install(self) -> None:
+        self._devices.install()
+        sync_batch_norm.install()
+        warnings.filterwarnings("ignore", "Attempted to get default timeout for nccl")
+        stream = Stream()
+        properties = SimpleNamespace(name=NAME, major=CAPABILITY[0], minor=CAPABILITY[1], total_memory=MEMORY_BYTES,
+                                     multi_processor_count=108)
+        constants = {"is_available": True, "device_count": self._count, "is_bf16_supported": True,
+                     "is_tf32_supported": True, "get_device_name": NAME, "get_device_capability": CAPABILITY,
+                     "get_device_properties": properties, "current_accelerator": torch.device("cuda"),
+                     "current_stream": stream, "default_stream": stream, "is_current_stream_capturing": False,
+                     "get_rng_state_all": [], **dict.fromkeys(WITHOUT_EFFECT)}
+        functions: dict[str, Callable[..., Any]] = {
+            **{name: self._constant(value) for name, value in constants.items()},
+            **{name: self._memory(value) for name, value in MEMORY_ANSWERS.items()},
+            **dict.fromkeys(("set_device", "set_device_index", "set_device_idx"), self._set_device),
+            **dict.fromkeys(("current_device", "current_device_index", "current_device_idx"), lambda: self._current),
+            "get_rng_state": lambda *_, **__: torch.get_rng_state(), "stream": lambda _: Stream()}
+        for owner in (torch.cuda, torch.accelerator):
+            for name in functions.keys() & vars(owner).keys():
+                self._answer(owner, name, functions[name])
+        self._answer(dist, "is_nccl_available", self._constant(True))
+        self._answer(torch.cuda.nccl, "version", self._constant((2, 0, 0)))
+        for name in ("range_push", "range_pop", "mark"):
+            replace(torch.cuda.nvtx, name, self._constant(None))
+        self._construct(torch.cuda.Event, Event)
+        self._construct(torch.cuda.Stream, self._side_stream)
+        self._construct(torch.cuda.device, lambda *_: contextlib.nullcontext())
+        self._construct(torch.cuda.CUDAGraph, self._refuse_graph)
+
+    @staticmethod
+    def _constant(value: Any) -> Callable[..., Any]:
+        return lambda *_, **__: value
+
+    def _memory(self, value: Any) -> Callable[..., Any]:
+        def query(*_: Any, **__: Any) -> Any:
+            self._session.note("The script asked how much GPU memory it uses. Ringside does not count that, and "
+                               "answered that none is in use.")
+            return value
+        return query
+
+    def _set_device(self, device: Any) -> None:
+        self._current = self._devices.index_of(device) or 0
+
+    def _side_stream(self, *_: Any, **__: Any) -> Stream:
+        self._session.note("The script's CUDA streams ran one after the other, so any overlap between them is missing.")
+        return Stream()
+
+    @staticmethod
+    def _refuse_graph(*_: Any, **__: Any) -> NoReturn:
+        raise Unsupported("torch.cuda.CUDAGraph needs a real GPU")
+
+    def _answer(self, owner: Any, name: str, function: Callable[..., Any]) -> None:
+        original = getattr(owner, name)
+
+        def call(*args: Any, **kwargs: Any) -> Any:
+            if is_called_by_pytorch():
+                return original(*args, **kwargs)
+            self._session.use_gpus()
+            return function(*args, **kwargs)
+        replace(owner, name, call)
+
+    def _construct(self, kind: Any, substitute: Callable[..., Any]) -> None:
+        """The class stays, because type hints and isinstance() name it."""
+        original = kind.__new__
+
+        def new(cls: Any, *args: Any, **kwargs: Any) -> Any:
+            if is_called_by_pytorch():
+                return original(cls) if original is object.__new__ else original(cls, *args, **kwargs)
+            self._session.use_gpus()
+            return substitute(*args, **kwargs)
+        kind.__new__ = staticmethod(new)

@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""ringside-cli torchrun with scripts for GPUs, torchrun's options, and what its summary admits."""
+import json
+import unittest
+
+from pytorch_support import needs_pytorch
+from test_torchrun import steps_of
+from torchrun_support import ScriptTest
+
+PLAIN = "import os, time, torch, ringside, torch.distributed as dist\nfrom torch import nn\n"
+TRAIN = """
+    has_gpu = torch.cuda.is_available()
+    device = torch.device("cuda", int(os.environ["LOCAL_RANK"])) if has_gpu else torch.device("cpu")
+    dist.init_process_group("nccl" if has_gpu else "gloo", device_id=device if has_gpu else None)
+    torch.manual_seed(0)
+    model = nn.parallel.DistributedDataParallel(nn.Linear(8, 8, device=device), [device] if has_gpu else None)
+    optimizer = torch.optim.SGD(model.parameters(), lr=0.1)
+    generator = torch.Generator(device).manual_seed(dist.get_rank())
+    for _ in range(3):
+        model(torch.randn(4, 8, device=device, generator=generator)).square().mean().backward()
+        optimizer.step()
+    print(model.module.weight.sum().item())
+"""
+
+
+@needs_pytorch
+class EmulatedGpus(ScriptTest):
+    def run_script(self, body, *options, ranks=2):
+        done = self.cli("torchrun", "--nproc-per-node", ranks, *options, self.write(body, PLAIN))
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done
+
+    def test_a_gpu_script_computes_what_gloo_does(self):
+        done, plain = self.run_script(TRAIN, "--record", "run.ringside"), self.run_script(TRAIN, "--cpu-only")
+        (self.folder / "train.py").write_text((self.folder / "train.py").read_text().replace(" ringside,", ""))
+        self.assertEqual(done.stdout, plain.stdout)
+        self.assertAlmostEqual(float(done.stdout.split()[0]), float(self.gloo(2, "train.py").split()[0]), places=6)
+        self.assertNotIn("note:", plain.stderr)
+        for summary in (done.stderr, self.cli("inspect", "run.ringside").stdout):
+            self.assertIn("emulated on the CPU", summary)
+
+    def test_the_cuda_interface(self):
+        done = self.run_script("""
+            dist.init_process_group("nccl"); rank = dist.get_rank(); torch.cuda.set_device(rank)
+            mesh = dist.init_device_mesh("cuda", (2,))
+            with torch.device("cuda"):
+                model = nn.Linear(4, 4).cuda().to(rank)
+            scaler, optimizer = torch.amp.GradScaler(), torch.optim.AdamW(model.parameters(), fused=True)
+            start, end, stream = torch.cuda.Event(enable_timing=True), torch.cuda.Event(), torch.cuda.Stream()
+            start.record()
+            for x in torch.utils.data.DataLoader(torch.ones(2, 4), pin_memory=True):
+                with torch.cuda.stream(stream), torch.autocast("cuda"):
+                    y = model(x.pin_memory().to("cuda:0", non_blocking=True))
+                scaler.scale(y.float().sum() * 1e-4).backward(); scaler.step(optimizer); scaler.update()
+                dist.all_reduce(model.weight.grad, group=mesh.get_group())
+            end.record(); torch.cuda.synchronize(); dist.barrier(device_ids=[rank])
+            assert y.dtype == torch.float16 and scaler.get_scale() == 65536 and start.elapsed_time(end) > 0
+            assert torch.cuda.current_device() == rank and isinstance(torch.default_generator, torch.Generator)
+            torch.cuda.max_memory_allocated()
+            torch.compile(model, fullgraph=True)(torch.ones(4))
+            @torch.jit.script
+            def scripted(x: torch.Tensor):
+                return x + torch.zeros_like(x) + torch.ones(1)
+            with torch.device("meta"):
+                assert torch.empty(1).is_meta
+        """)
+        for note in ("streams ran one after the other", "GPU memory", "measures itself", "torch.compile is turned off"):
+            self.assertIn(note, done.stderr)
+
+    def test_sync_batch_norm_equals_batch_norm_of_all_samples(self):
+        self.run_script("""
+            dist.init_process_group("nccl"); torch.manual_seed(0)
+            x, weights = torch.randn(7, 3, 5, requires_grad=True), torch.randn(7, 3, 5)
+            own = slice(0, 3) if dist.get_rank() else slice(3, 7)
+            whole, synced = nn.BatchNorm1d(3), nn.SyncBatchNorm.convert_sync_batchnorm(nn.BatchNorm1d(3)).cuda()
+            expected, actual = whole(x), nn.parallel.DistributedDataParallel(synced)(x[own])
+            torch.testing.assert_close(actual, expected[own])
+            gradient, = torch.autograd.grad((expected * weights).sum(), x)
+            (actual * weights[own]).sum().backward()
+            torch.testing.assert_close(x.grad[own], gradient[own])
+            torch.testing.assert_close(synced.running_var, whole.running_var)
+        """)
+
+    def test_the_command_lines_of_torchrun(self):
+        self.write("print(*(os.environ[name] for name in ('RANK', 'LOCAL_RANK', 'GROUP_RANK')))", PLAIN, "job.py")
+        done = self.cli("torchrun", "--nnodes", "1:2", "--nproc-per-node", "gpu", "--max-restarts", 3, "--tee", 3,
+                        "-m", "job")
+        self.assertEqual(sorted(done.stdout.splitlines()), ["0 0 0", "1 1 0", "2 0 1", "3 1 1"], done.stderr)
+        self.assertRegex(done.stderr, "(?s)no effect.*: --max-restarts, --tee.*Nothing was trained")
+
+    def test_the_summary_names_what_a_script_did_not_do(self):
+        start = "dist.init_process_group('gloo'{}); net = nn.parallel.DistributedDataParallel(nn.Linear(2, 2))\n"
+        loop = start.format("") + "for _ in range(3): {}(torch.ones(2)).sum().backward(){}"
+        for body, text in (
+                (loop.format("net.module", "; torch.optim.SGD(net.parameters(), lr=1).step()"), "therefore diverge"),
+                (loop.format("net", ""), "mark_step"),
+                (start.format("") + "dist.new_group([dist.get_rank()])", "different process groups"),
+                (start.format(", timeout=__import__('datetime').timedelta(seconds=0.1)")
+                 + "time.sleep(0.2 * dist.get_rank()); dist.barrier()", "timeout of 100 ms")):
+            self.assertIn(text, self.run_script(body).stderr)
+
+    def test_equivalent_code_takes_the_same_time(self):
+        result = json.loads(self.run_script("""
+            dist.init_process_group("gloo")
+            x, linear, message = torch.randn(256, 256), nn.Linear(256, 256), torch.ones(400_000)
+            conv, images = nn.Conv2d(8, 8, 3, groups=8, bias=False), torch.randn(2, 8, 9, 9, requires_grad=True)
+            heads, table = torch.randn(1, 2, 128, 16, requires_grad=True), torch.ones(10_000, 10)
+            def overlap(wrap):
+                work = wrap(dist.all_reduce(message, async_op=True)); x @ x; work.wait()
+            def attend(dropout):
+                nn.functional.scaled_dot_product_attention(heads, heads, heads, None, dropout).sum().backward()
+            class Slow(torch.utils.data.Dataset):
+                __len__, __getitem__ = lambda _: 2, lambda _, index: time.sleep(0.05) or index
+            for work in (dist.barrier, torch.no_grad()(lambda: linear(x)), torch.inference_mode()(lambda: linear(x)),
+                         lambda: overlap(lambda work: work), lambda: overlap(lambda work: work.get_future()),
+                         lambda: list(torch.utils.data.DataLoader(Slow())),
+                         lambda: list(torch.utils.data.DataLoader(Slow(), num_workers=1)),
+                         lambda: attend(0.0), lambda: attend(0.1), lambda: conv(images).sum().backward(),
+                         lambda: nn.Bilinear(64, 64, 64)(x[:, :64], x[:, :64]),
+                         lambda: table.index_add_(0, torch.tensor([1]), x[:1, :10])):
+                work()
+                ringside.mark_step()
+        """, "--json").stdout)
+        for first in (1, 3, 5):
+            self.assertAlmostEqual(result["step_s"][first + 1] / result["step_s"][first], 1, delta=0.01)
+        flops, moved = ([sum(call.get(key, 0) for call in step) for step in steps_of(result)]
+                        for key in ("flops", "memory_bytes"))
+        self.assertEqual(flops[7:9], [7 * 2 * 2 * 128 * 128 * 16] * 2)
+        self.assertEqual(flops[9:11], [3 * 2 * (2 * 8 * 7 * 7) * 9, 2 * 256 * 64 ** 3])
+        self.assertLess(moved[11], 1000)
+
+    def test_a_gpu_is_faster_in_16_bits(self):
+        result = json.loads(self.run_script("""
+            x = torch.ones(256, 256); half = x.bfloat16()
+            for precision, y in (("highest", x), ("highest", x), ("high", x), ("highest", half)):
+                torch.set_float32_matmul_precision(precision); y @ y; ringside.mark_step()
+        """, "--json", "--gpu", "a100-80", ranks=1).stdout)
+        for seconds, (rate, width) in zip(result["step_s"][1:], ((19.5e12, 4), (156e12, 4), (312e12, 2))):
+            self.assertAlmostEqual(seconds / (2 * 256 ** 3 / rate + 3 * 256 ** 2 * width / 2039e9), 1, delta=1e-3)
+
+    def test_steps_ends_after_the_last_optimizer_of_a_step(self):
+        body = """
+            dist.init_process_group("gloo")
+            nets = [nn.Linear(64, width) for width in (8, 512)]
+            optimizers = [torch.optim.SGD(net.parameters(), lr=0.1) for net in nets]
+            for _ in range(4):
+                for net, optimizer in zip(nets, optimizers):
+                    net(torch.ones(8, 64)).sum().backward(); optimizer.step()
+        """
+        whole, cut = (json.loads(self.run_script(body, "--json", *options, ranks=1).stdout)["step_s"]
+                      for options in ([], ["--steps", 2]))
+        self.assertEqual(cut, whole[:2])
+
+
+if __name__ == "__main__":
+    unittest.main()
