@@ -6,7 +6,8 @@
 set -eu
 root=$(dirname "$(dirname "$(readlink -f "$0")")")
 
-say() { printf 'ringside: %s\n' "$*" >&2; }
+# shellcheck source=packaging/environment.sh
+. "$root/packaging/environment.sh"
 
 require_programs() {
     missing=
@@ -53,6 +54,7 @@ preset=$1
 shift
 build=$root/build/$preset
 log=$build/build.log
+if uses_environment "$preset"; then activate_environment; fi
 require_programs
 mkdir -p "$build"
 
@@ -62,7 +64,7 @@ if [ ! -f "$build/build.ninja" ]; then
         say "CMake could not configure the build (full output: $log)"
         exit 1
     fi
-    [ "$preset" != release ] || say "the first build of the programs takes about 11 minutes on two cores"
+    [ "$preset" != release ] || say "the first build of the programs takes about 12 minutes on two cores"
 fi
 
 rm -f "$build/failed"

@@ -152,7 +152,6 @@ for section; do
 done
 case $mode in ask | all | required | none) ;; *) misuse "RINGSIDE_INSTALL must be all, required or none" ;; esac
 if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
-    say "apt-get was not found, so nothing is installed; resources/docs/contributing.md lists the dependencies"
     exit 0
 fi
 

@@ -7,13 +7,16 @@ root=$(dirname "$(dirname "$(readlink -f "$0")")")
 build=$root/build/release
 usage='Usage: packaging/run.sh
 Installs missing packages with sudo and apt (see packaging/debian-packages.txt), builds Ringside and opens the GUI.
+Where those do not suffice, it installs packaging/environment.yml into build/env with micromamba, mamba or conda.
 Without a display, it trains on the command line.
   JOBS=N                      use N cores
+  RINGSIDE_LIBRARIES=NAME     use only those of the system, or of conda-forge
   RINGSIDE_INSTALL=all        also install optional packages that were declined
   RINGSIDE_INSTALL=required   leave out optional packages
   RINGSIDE_INSTALL=none       install nothing'
 
-say() { printf 'ringside: %s\n' "$*" >&2; }
+# shellcheck source=packaging/environment.sh
+. "$root/packaging/environment.sh"
 
 build_programs() { "$root/packaging/build.sh" release "$@"; }
 
@@ -43,7 +46,7 @@ case ${1:-} in
     *) say "unknown argument $1"; printf '%s\n' "$usage" >&2; exit 2 ;;
 esac
 screen=${DISPLAY:-}${WAYLAND_DISPLAY:-}
-"$root/packaging/install.sh" build run || [ $? -eq 1 ] # CMake may find the libraries elsewhere
+prepare_build release build run
 if [ -z "$screen" ]; then
     run_without_screen
     exit

@@ -6,11 +6,12 @@ set -eu
 root=$(dirname "$(dirname "$(readlink -f "$0")")")
 preset=${RINGSIDE_PRESET:-release}
 usage='Usage: packaging/test.sh [CTEST OPTIONS]
-Installs missing packages with sudo and apt (see packaging/debian-packages.txt).
+Installs missing packages as packaging/run.sh does.
 Then builds and runs the tests that need neither root nor a server.
   -L fast                     only the fast tests
   -R REGEX                    only tests whose name matches
   JOBS=N                      use N cores
+  RINGSIDE_LIBRARIES=NAME     use only those of the system, or of conda-forge
   RINGSIDE_INSTALL=all        also install optional packages that were declined
   RINGSIDE_INSTALL=required   leave out optional packages
   RINGSIDE_INSTALL=none       install nothing
@@ -18,11 +19,9 @@ Then builds and runs the tests that need neither root nor a server.
 case ${1:-} in -h | --help) printf '%s\n' "$usage"; exit ;; esac
 cd "$root"
 
-packaging/install.sh build run test || [ $? -eq 1 ] # CMake may find the libraries elsewhere
-if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
-    echo "ringside: the tests need Python 3.11 or later as python3 on PATH, and NumPy" >&2
-    exit 1
-fi
+# shellcheck source=packaging/environment.sh
+. "$root/packaging/environment.sh"
+prepare_build "$preset" build run test
 if [ $# -eq 0 ]; then
     targets=all
 else

@@ -2,6 +2,7 @@
 // The command line. Scripts rely on its words, files and exit codes.
 #include "app/ringside-cli/command_line.h"
 
+#include "app/ringside-cli/command_overview.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/input_guard.h"
@@ -145,6 +146,7 @@ int ringside::commandLine(int argc, char** argv) {
             ringside::addCheckCommand, ringside::addAssignmentCommand, ringside::addSystemCommand})
         add(program, chosen);
     refuseEmptyWords(program);
+    useCommandOverview(program);
     if (const auto code = readArguments(program, argc, argv))
         return *code;
     try {

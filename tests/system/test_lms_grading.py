@@ -91,7 +91,8 @@ class LmsGradingTest(unittest.TestCase):
         write_files("submission", {"ring.py": SOLUTION})
         self.assertEqual(cli(*GRADE, "submission", "--gradescope", "results.json").returncode, 0)
         results = json.loads(Path("results.json").read_text())
-        self.assertEqual((results["score"], results["output"]), (10, "Graded ring.py, not ring.ipynb, because the best file counts."))
+        self.assertEqual((results["score"], results["output"]),
+                         (10, "Graded ring.py, not ring.ipynb, because the best file counts."))
         self.assertEqual([sum(test[key] for test in results["tests"]) for key in ("score", "max_score")], [10, 10])
 
     def test_the_gradebook_is_checked_first_and_then_filled_in(self) -> None:

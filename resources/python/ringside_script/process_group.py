@@ -74,7 +74,7 @@ def only(values: Any) -> Any:
 
 
 def parts_in(values: Any) -> Tensors:
-    return only(values) if values and not isinstance(values[0], Tensor) else values
+    return list(only(values) if values and not isinstance(values[0], Tensor) else values)
 
 
 def reduction_of(*choices: Any) -> str:

@@ -11,7 +11,7 @@ from .statements import CELL_MARKER, LAZY_ANNOTATIONS, Statement, dependencies, 
 Namespace = dict[str, Any]
 
 
-class DiscardedOutput(io.TextIOBase):
+class DiscardedOutput(io.StringIO):
     def write(self, text: str) -> int:
         return len(text)
 

@@ -33,7 +33,8 @@ class Statement:
             self.syntax_error, self.code = error, compile("", file, "exec")
 
     def compiled(self, flags: int) -> CodeType:
-        return compile(ast.Module([self.node], []), self.file, "exec", flags, dont_inherit=True)
+        code: CodeType = compile(ast.Module([self.node], []), self.file, "exec", flags, dont_inherit=True)
+        return code
 
     def _names(self, instructions: Iterable[dis.Instruction], *operations: str) -> set[str]:
         return {item.argval for item in instructions if item.opname in operations} - {"__annotations__"}

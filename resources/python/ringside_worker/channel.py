@@ -9,7 +9,8 @@ import re
 import struct
 from typing import NoReturn
 
-READY, SEND, RECEIVE, WAIT, DONE, ERROR, WARNING, COLLECTIVE, MODEL, _, RELEASE, FUNCTION, FORK, DOUBT, TRIAL = range(15)
+READY, SEND, RECEIVE, WAIT, DONE, ERROR, WARNING, COLLECTIVE, MODEL, _, RELEASE, FUNCTION, FORK = range(13)
+DOUBT, TRIAL = 13, 14
 ALL_REDUCE, ALL_GATHER, REDUCE_SCATTER, BROADCAST, BARRIER = range(2, 7)
 ALL_TO_ALL, GATHER, SCATTER, REDUCE = range(12, 16)
 TYPES = ("float32", "float64", "float16", "bfloat16", "int8", "uint8", "int16", "int32", "int64", "bool", "complex64",

@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+# Sourced by the other scripts, which set $root. Chooses between the system's compiler and libraries and those of
+# environment.yml, which it installs from conda-forge into build/env. That needs neither apt nor root.
+# shellcheck disable=SC2154 # $root
+environment=$root/build/env
+toolchain=$root/packaging/cmake/CondaToolchain.cmake
+
+say() { printf 'ringside: %s\n' "$*" >&2; }
+
+# Whether the build of this preset was configured with the environment.
+uses_environment() { grep -qs '^CMAKE_TOOLCHAIN_FILE:.*/CondaToolchain.cmake$' "$root/build/$1/CMakeCache.txt"; }
+
+activate_environment() { export PATH="$environment/bin:$PATH" CMAKE_TOOLCHAIN_FILE="$toolchain"; }
+
+# Installs it unless it is current, and activates it.
+require_environment() {
+    if [ "$(cat "$environment/environment.yml" 2>/dev/null)" != "$(cat "$root/packaging/environment.yml")" ]; then
+        install_environment
+    fi
+    activate_environment
+}
+
+install_environment() {
+    for manager in micromamba mamba conda ''; do
+        ! command -v "$manager" >/dev/null || break
+    done
+    if [ -z "$manager" ]; then
+        say "install micromamba, a single program that needs no root, and run this again. It fetches all the rest:"
+        say "https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html"
+        exit 1
+    fi
+    if [ "${RINGSIDE_INSTALL:-}" = none ]; then
+        say "the packages of packaging/environment.yml are needed, but RINGSIDE_INSTALL is none"
+        exit 1
+    fi
+    say "$manager will download GCC, CMake, Qt, Python and the other packages of packaging/environment.yml from"
+    say "conda-forge into $root/build: about 400 MB, and 2.5 GB on disk"
+    rm -rf "$environment"
+    mkdir -p "$root/build"
+    # shellcheck disable=SC2046 # one argument per package
+    if ! CONDA_PKGS_DIRS=$root/build/env-packages "$manager" create --yes --quiet --prefix "$environment" \
+        --override-channels --channel conda-forge $(awk '$1 == "-" { print $2 }' "$root/packaging/environment.yml") \
+        </dev/null >"$root/build/env.log" 2>&1; then
+        tail -n 20 "$root/build/env.log" >&2
+        say "$manager could not install them (full output: $root/build/env.log)"
+        exit 1
+    fi
+    cat "$root/packaging/environment.yml" >"$environment/environment.yml"
+}
+
+# Ubuntu 22.04 and Debian 11 lack some packages, and have others in versions that are too old.
+apt_is_too_old() {
+    command -v apt-cache >/dev/null || return 1
+    case $(apt-cache policy cmake 2>/dev/null | awk '$1 == "Candidate:" { print $2 }') in
+        3.[0-9].* | 3.1[0-9].* | 3.2[0-4].*) return 0 ;;
+        *) return 1 ;;
+    esac
+}
+
+# Usage: prepare_build PRESET SECTION... Installs what the sections of debian-packages.txt need, and leaves the preset
+# configured. The preset release gets the environment if the system does not suffice.
+prepare_build() {
+    preset=$1
+    shift
+    case ${RINGSIDE_LIBRARIES:-} in
+        '' | system | conda-forge) ;;
+        *) say "RINGSIDE_LIBRARIES must be system or conda-forge"; exit 2 ;;
+    esac
+    libraries=${RINGSIDE_LIBRARIES:-$(! uses_environment "$preset" || echo conda-forge)}
+    if [ "$libraries" = system ] && uses_environment "$preset"; then rm -rf "$root/build/$preset"; fi
+    if [ "$libraries" != conda-forge ]; then
+        LC_ALL=C apt_is_too_old || "$root/packaging/install.sh" "$@" || [ $? -eq 1 ] # CMake may find them elsewhere
+        case " $* " in *" test "*) has_python || lacks_python=1 ;; esac
+        [ -z "${lacks_python:-}" ] || say "the tests need Python 3.11 or later as python3 on PATH"
+        if [ -z "${lacks_python:-}" ] && { [ -f "$root/build/$preset/build.ninja" ] ||
+            "$root/packaging/build.sh" "$preset" build.ninja; }; then
+            return
+        fi
+        [ "$preset" = release ] && [ -z "$libraries" ] || exit 1
+        say "the system's packages do not suffice, so Ringside will use its own"
+    fi
+    require_environment
+    uses_environment "$preset" || rm -rf "$root/build/$preset"
+}
+
+has_python() { python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; }
