@@ -1,16 +1,19 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Makes a relocatable archive that runs without root or an installed Qt. Needs Debian or a derivative, because the
-# licences and source references come from dpkg. Build on the oldest system that the archive must run on.
+# Makes a relocatable archive that needs only glibc 2.28: no root, no installed Qt. Everything in it comes from
+# environment.yml.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 usage='Usage: packaging/bundle.sh [--build DIR] [--playground FILE] OUT.tar.xz
        packaging/bundle.sh [--build DIR] --headless FOLDER
-  --build DIR        use this finished build instead of building build/release
+  --build DIR        use this finished build, which was made with build/env
   --playground FILE  use this page instead of running packaging/playground.sh
   --headless         write a new folder without the GUI and the playground, as packaging/wheel.sh needs it'
 
-say() { printf 'ringside: %s\n' "$*" >&2; }
+# shellcheck source=packaging/environment.sh
+. "$root/packaging/environment.sh"
+newest_glibc=2.28
+
 fail() {
     say "$*"
     exit 1
@@ -26,9 +29,11 @@ quietly() {
     "$@" >"$work/log" 2>&1 || { tail -n 40 "$work/log" >&2; fail "command failed: $*"; }
 }
 
-build_release() {
-    build=$root/build/release
-    "$root/packaging/build.sh" release ringside ringside-cli ringside-node ringside-draw
+build_programs() {
+    preset=portable
+    if uses_environment release; then preset=release; fi
+    build=$root/build/$preset
+    "$root/packaging/build.sh" "$preset" ringside ringside-cli ringside-node ringside-draw
 }
 
 build_playground() {
@@ -42,24 +47,16 @@ build_playground() {
     esac
 }
 
-# Copies a file of the system into the archive and records the package that it belongs to.
+# Copies a file of the environment into the archive, and records it for its licence.
 take() {
     install -Dm644 "$1" "$top/$2"
-    note_package "$1"
-}
-
-# With a merged /usr, dpkg may know a library under /lib or under /usr/lib.
-note_package() {
-    real=$(realpath "$1")
-    owner=$(dpkg-query -S "$real" 2>/dev/null || dpkg-query -S "${real#/usr}" 2>/dev/null) ||
-        fail "$1 belongs to no package, so its licence and source are unknown"
-    printf '%s\n' "$owner" | sed -n '/^diversion /!s/\(, \|: \).*//p' >>"$work/packages"
+    printf '%s\n' "$1" >>"$work/taken"
 }
 
 add_qt_files() {
     plugins=$(qmake6 -query QT_INSTALL_PLUGINS)
     # Ringside uses no OpenGL, but Qt draws a title bar on Wayland only if the EGL plugin is present.
-    screen_plugins='platforms/libqxcb platforms/libqwayland-generic platforminputcontexts/libcomposeplatforminputcontextplugin
+    screen_plugins='platforms/libqxcb platforms/libqwayland platforminputcontexts/libcomposeplatforminputcontextplugin
         wayland-shell-integration/libxdg-shell wayland-decoration-client/libbradient
         wayland-graphics-integration-client/libqt-plugin-wayland-egl'
     [ -z "$headless" ] || screen_plugins=
@@ -71,28 +68,28 @@ add_qt_files() {
 }
 
 add_fonts_and_keyboards() {
-    for font in noto/NotoSans-Regular noto/NotoSans-Bold noto/NotoSans-Italic noto/NotoSans-BoldItalic \
-        dejavu/DejaVuSans dejavu/DejaVuSansMono; do
-        take "/usr/share/fonts/truetype/$font.ttf" "share/ringside/fonts/${font#*/}.ttf"
+    for font in NotoSans-VF NotoSans-Italic-VF DejaVuSans Inconsolata-Regular; do
+        take "$environment/fonts/$font.ttf" "share/ringside/fonts/$font.ttf"
     done
     cp "$root/packaging/bundle/fonts.conf" "$top/share/ringside"
     if [ -z "$headless" ]; then
-        cp -RL /usr/share/X11/xkb "$top/share/ringside/xkb"
-        note_package /usr/share/X11/xkb/rules/evdev
+        cp -RL "$environment/share/X11/xkb" "$top/share/ringside/xkb"
+        take "$environment/share/X11/xkb/rules/evdev" share/ringside/xkb/rules/evdev
     fi
-    quietly g++ -std=c++20 -O2 -Wall -Wextra -s -shared -fPIC -o "$lib/libringside-resources.so" \
-        "$root/packaging/bundle/resources.cpp" -lfontconfig -lxkbcommon
+    quietly "$environment"/bin/*-conda-linux-gnu-g++ -std=c++20 -O2 -Wall -Wextra -s -shared -fPIC -o "$lib/libringside-resources.so" \
+        -isystem "$environment/include" "$root/packaging/bundle/resources.cpp" -L"$environment/lib" -lfontconfig \
+        -lxkbcommon -ldl
 }
 
-# Everything except glibc and the compiler's runtime, which every system has and which must match its loader.
+# Everything except glibc, which must match the system's loader.
 add_libraries() {
-    ldd "$top"/bin/ringside* "$lib"/*.so "$lib"/plugins/*/*.so >"$work/ldd"
+    LD_LIBRARY_PATH=$environment/lib ldd "$top"/bin/ringside* "$lib"/*.so "$lib"/plugins/*/*.so >"$work/ldd"
     if grep 'not found' "$work/ldd" >&2; then fail "the libraries above are missing"; fi
-    awk '$2 == "=>" && $1 !~ /^(lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s)\.so|libringside-|\/)/ { print $1, $3 }' \
+    awk '$2 == "=>" && $1 !~ /^(lib(c|m|dl|rt|pthread|resolv|util)\.so|libringside-|\/)/ { print $1, $3 }' \
         "$work/ldd" | sort -u >"$work/libraries"
     while read -r name path; do
         take "$path" "lib/ringside/$name"
-        [ -z "$(patchelf --print-rpath "$lib/$name")" ] || patchelf --remove-rpath "$lib/$name"
+        quietly "$environment"/bin/*-conda-linux-gnu-strip --strip-unneeded "$lib/$name"
     done <"$work/libraries"
 }
 
@@ -100,43 +97,27 @@ add_libraries() {
 # wrapper and no LD_LIBRARY_PATH, which the programs that they start would inherit.
 # shellcheck disable=SC2016 # the loader expands $ORIGIN
 set_search_paths() {
-    for plugin in "$lib"/plugins/*/*.so; do patchelf --remove-rpath "$plugin"; done
+    find "$lib" -name '*.so*' -exec patchelf --remove-rpath {} +
     patchelf --add-needed libringside-resources.so "$top/bin/ringside-draw"
     [ -n "$headless" ] || patchelf --add-needed libringside-resources.so "$top/bin/ringside"
     for program in "$top"/bin/ringside*; do patchelf --force-rpath --set-rpath '$ORIGIN/../lib/ringside' "$program"; done
-    # Prefer the system's libexpat and libarchive: Debian 12's are the only bundled libraries that need glibc 2.36.
-    mkdir "$lib/fallback"
-    mv "$lib"/libexpat.so.* "$lib"/libarchive.so.* "$lib/fallback"
-    for program in ringside-cli ringside-draw; do
-        patchelf --force-rpath --set-rpath \
-            "\$ORIGIN/../lib/ringside:/usr/lib/$(uname -m)-linux-gnu:/usr/lib64:\$ORIGIN/../lib/ringside/fallback" "$top/bin/$program"
-    done
-    patchelf --set-rpath "\$ORIGIN:/usr/lib/$(uname -m)-linux-gnu:/usr/lib64:\$ORIGIN/fallback" "$lib/libfontconfig.so.1"
 }
 
 add_licenses() {
     cp "$root/LICENSE" "$top"
-    mkdir -p "$top/licenses/common-licenses"
+    mkdir "$top/licenses"
     cp "$root/packaging/linux/copyright" "$top/licenses/ringside.copyright"
-    # Header-only libraries are compiled into the programs.
-    printf '%s\n' libeigen3-dev nlohmann-json3-dev libcli11-dev cppzmq-dev >>"$work/packages"
     revision=$(git -C "$root" describe --always --dirty --abbrev=12 2>/dev/null || echo unknown)
     cat >"$top/licenses/SOURCES.txt" <<TEXT
 Ringside $version, Git revision $revision: see ringside.copyright. Its source is in ../source.tar.xz.
 
-The other software comes from $(sed -n 's/^PRETTY_NAME="\(.*\)"/\1/p' /etc/os-release). Only library search paths were changed.
-On that system, "apt-get source SOURCE=VERSION" fetches a source package; Debian's snapshot archive
-keeps superseded versions. Each licence is in PACKAGE.copyright. Where it refers to
-/usr/share/common-licenses, see the folder common-licenses.
+The other software comes from the conda packages below. Only symbol tables and library search paths were removed.
+Each package holds its build recipe, with the address of its source, in info/recipe. Its licence is in
+PACKAGE.copyright; the GNU GPL, version 3, is in ../LICENSE.
 
-PACKAGE SOURCE=VERSION
+PACKAGE VERSION ADDRESS
 TEXT
-    sort -u "$work/packages" >"$work/sorted"
-    while read -r package; do
-        dpkg-query -W -f '${Package} ${source:Package}=${source:Version}\n' "$package" >>"$top/licenses/SOURCES.txt"
-        cp "/usr/share/doc/${package%:*}/copyright" "$top/licenses/${package%:*}.copyright"
-    done <"$work/sorted"
-    cp -L /usr/share/common-licenses/* "$top/licenses/common-licenses"
+    python3 -B "$root/packaging/bundle/licenses.py" "$environment" "$work/taken" "$top/licenses" >>"$top/licenses/SOURCES.txt"
 }
 
 # The files as they are in the checkout, so that local changes are included.
@@ -147,15 +128,16 @@ add_source() {
         CMakePresets.json LICENSE README.md app engine packaging resources tests translations views
 }
 
-# The newest symbol version with this prefix that any file needs from the system.
-needed_version() {
-    find "$top/bin" "$lib" -type f ! -name qt.conf ! -path '*/fallback/*' -exec objdump -p {} + |
-        sed -n "s/.* $1_\([0-9.]*\)\$/\1/p" | sort -V | tail -n 1
+require_old_glibc() {
+    needed=$(find "$top/bin" "$lib" -type f ! -name qt.conf -exec "$environment"/bin/*-conda-linux-gnu-objdump -p {} + |
+        sed -n 's/.* GLIBC_\([0-9.]*\)$/\1/p' | sort -V | tail -n 1)
+    [ "$(printf '%s\n' "$needed" "$newest_glibc" | sort -V | tail -n 1)" = "$newest_glibc" ] ||
+        fail "the programs need glibc $needed instead of $newest_glibc. Was $build made with build/env?"
 }
 
 add_readme() {
-    sed "s/@VERSION@/$version/; s/@MACHINE@/$(uname -m)/; s/@GLIBC@/$(needed_version GLIBC)/
-        s/@GLIBCXX@/$(needed_version GLIBCXX)/" "$root/packaging/bundle/README.txt" >"$top/README.txt"
+    sed "s/@VERSION@/$version/; s/@MACHINE@/$(uname -m)/; s/@GLIBC@/$newest_glibc/" \
+        "$root/packaging/bundle/README.txt" >"$top/README.txt"
     if [ -n "$playground" ]; then
         cp "$playground" "$top/playground.html"
     else
@@ -192,9 +174,9 @@ umask 022
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$out.part"' EXIT
 trap 'exit 1' HUP INT TERM
-"$root/packaging/install.sh" build run bundle
-[ -n "$build" ] || build_release
-[ -n "$playground$headless" ] || build_playground
+[ -n "$playground$headless" ] || build_playground # before the environment's toolchain is active
+require_environment
+[ -n "$build" ] || build_programs
 
 quietly cmake --install "$build" --strip --prefix "$work/installed"
 version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$build/CMakeCache.txt")
@@ -208,6 +190,7 @@ add_qt_files
 add_fonts_and_keyboards
 add_libraries
 set_search_paths
+require_old_glibc
 add_licenses
 add_source
 if [ -n "$headless" ]; then

@@ -23,6 +23,7 @@ dependencies:
   - libutf8proc=2.11.3
   - libarchive=3.8.9
   - yaml-cpp=0.8.0
+  - freetype # for its licence
   - font-ttf-noto=20201206
   - python=3.13
   - numpy=2

@@ -1,6 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Checks an archive made by bundle.sh: size, contents, libraries, training, PDF export and the GUI on X11.
+# Checks an archive made by bundle.sh: size, contents, libraries, training and PDF export under glibc 2.28, and the
+# GUI on X11.
 # With RINGSIDE_REQUIRE_TOOLS=1 a missing playground is an error. Usage: packaging/test_bundle.sh ARCHIVE
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -31,8 +32,8 @@ top="$work/with space"
 tar -xf "$1" -C "$top" --strip-components=1
 cd "$work/home"
 
-for file in README.txt LICENSE licenses/libqt6core6*.copyright licenses/common-licenses/LGPL-3 \
-    share/ringside/xkb/rules/evdev lib/ringside/plugins/platforms/libqwayland-generic.so; do
+for file in README.txt LICENSE licenses/qt6-main.copyright \
+    share/ringside/xkb/rules/evdev lib/ringside/plugins/platforms/libqwayland.so; do
     [ -n "$(find "$top" -path "$top/$file" -size +0)" ] || fail "$file is missing"
 done
 sed '1,/^PACKAGE/d' "$top/licenses/SOURCES.txt" | while read -r package _; do
@@ -50,15 +51,18 @@ if git -C "$root" ls-files 2>/dev/null | sort | comm -23 - "$work/source" | grep
 fi
 
 # This also covers the Wayland plugins, which are not started below.
-system='ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s|expat|archive)\.so.*'
+system='ld-linux.*|lib(c|m|dl|rt|pthread|resolv|util)\.so.*'
 for needed in $(find "$top/bin" "$top/lib" -type f ! -name qt.conf -exec objdump -p {} + |
     awk '$1 == "NEEDED" { print $2 }' | sort -u | grep -vxE "$system"); do
     [ -f "$top/lib/ringside/$needed" ] || fail "$needed is not in the archive"
 done
 
-isolated "$top/bin/ringside-cli" run first-run --set training.epochs=2 --record run.ringside
+old_glibc() { isolated "$root/packaging/with_old_glibc.sh" --ro-bind "$top" "$top" "$@"; }
+old_glibc "$top/bin/ringside-cli" system
+grep -q 2.28 "$work/output" || fail "the program does not report glibc 2.28"
+old_glibc "$top/bin/ringside-cli" run first-run --set training.epochs=2 --record run.ringside
 grep -q '^finished' "$work/output" || fail "the run did not finish"
-isolated "$top/bin/ringside-cli" export run.ringside --what chart:epoch-time --to chart.pdf
+old_glibc "$top/bin/ringside-cli" export run.ringside --what chart:epoch-time --to chart.pdf
 pdftotext chart.pdf - | grep -qi epoch || fail "the PDF has no text"
 
 # Xvfb picks a free display and writes its number when it is ready.
@@ -67,6 +71,7 @@ Xvfb -displayfd 3 -screen 0 1600x1000x24 -nolisten tcp 3>"$work/display" >/dev/n
 server=$!
 read -r number <"$work/display" || fail "Xvfb did not start"
 screen=:$number
+rm -f "$work"/loaded.*
 isolated "$top/bin/ringside" -platform xcb --scenario first-run --run --exit-after 9 \
     --screenshot first.png@6 --screenshot second.png@8
 if cmp -s first.png second.png; then fail "the window does not change during a run"; fi
@@ -78,4 +83,4 @@ grep -q "^$top/.*/libqxcb.so" "$work/libraries" || fail "the GUI did not load th
 if grep -v "^$top/" "$work/libraries" | grep -vE "/($system|libnss_.*|gconv/.*|libX(cursor|fixes|render)\.so.*)\$" >&2; then
     fail "the libraries above were loaded from outside the archive"
 fi
-say "the archive ($((bytes / 1000000)) MB) trains, exports a PDF and opens the GUI"
+say "the archive ($((bytes / 1000000)) MB) trains and exports a PDF under glibc 2.28, and opens the GUI"

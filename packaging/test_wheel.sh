@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Installs a wheel in a fresh virtual environment as the user nobody, and runs the package's tests and the tutorial
-# notebook there. The checkout and the system's copies of all bundled libraries are hidden, and there is no network.
+# notebook there. The checkout is hidden, and there is no network. It also trains and exports a chart under glibc 2.28.
 # Needs root, and the Python of install_pytorch.sh. Usage: packaging/test_wheel.sh WHEEL
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -15,9 +15,8 @@ fail() {
 
 # Runs a command as nobody, with the home folder /tmp/home and the Python with PyTorch at /tmp/python.
 isolated() {
-    # shellcheck disable=SC2086 # several options
     bwrap --ro-bind / / --dev /dev --perms 1777 --tmpfs /dev/shm --unshare-pid --unshare-net --proc /proc \
-        --die-with-parent --tmpfs "$root" --bind "$work/tmp" /tmp --ro-bind "$pytorch" /tmp/python $hidden \
+        --die-with-parent --tmpfs "$root" --bind "$work/tmp" /tmp --ro-bind "$pytorch" /tmp/python \
         --chdir /tmp setpriv --reuid=65534 --regid=65534 --clear-groups env -i -C /tmp/home HOME=/tmp/home \
         LANG=C.UTF-8 PATH="/tmp/home/venv/bin:/usr/bin:/bin" RINGSIDE_REQUIRE_TOOLS=1 timeout 600 "$@" \
         >"$work/output" 2>&1 || { cat "$work/output" >&2; fail "command failed: $*"; }
@@ -41,7 +40,6 @@ cp "$1" "$home"
 chown -R 65534:65534 "$home"
 
 # The environment shares PyTorch and Jupyter with its base, which saves a download of 2 GB.
-hidden=
 isolated /tmp/python/bin/python3 -m venv --system-site-packages --without-pip venv
 isolated python3 -m pip install --no-index "${1##*/}"
 package=$(echo "$home"/venv/lib/python3.*/site-packages/ringside)
@@ -53,19 +51,16 @@ sed '1,/^PACKAGE/d' "$package/_bundle/licenses/SOURCES.txt" | while read -r name
 done
 cp "$package/pytorch-tutorial.ipynb" "$home/files/resources/tutorial"
 
-# An empty folder or file hides the system's Qt, fonts and other bundled libraries, except those that the tools above need.
-hidden="--tmpfs $(qmake6 -query QT_INSTALL_PLUGINS) --tmpfs /usr/share/fonts --tmpfs /etc/fonts"
-ldd /usr/bin/setpriv /usr/bin/env /usr/bin/timeout >"$work/tools"
-for library in "$package"/_bundle/lib/ringside/*.so.* "$package"/_bundle/lib/ringside/fallback/*; do
-    name=${library##*/}
-    grep -qF "$name" "$work/tools" ||
-        hidden="$hidden --ro-bind /dev/null $(realpath "/usr/lib/$(uname -m)-linux-gnu/$name")"
-done
-
-isolated ringside-cli run first-run --set training.epochs=1 --record run.ringside
+# This system has no library but glibc 2.28, and no font.
+old_glibc() {
+    (cd "$home" && "$root/packaging/with_old_glibc.sh" --bind "$home" /tmp/home --ro-bind "$pytorch" /tmp/python \
+        /tmp/home/venv/bin/ringside-cli "$@") >"$work/output" 2>&1 || { cat "$work/output" >&2; fail "command failed: $*"; }
+}
+chmod -R a+rwX "$home"
+old_glibc run first-run --set training.epochs=1 --record run.ringside
 grep -q '^finished' "$work/output" || fail "the run did not finish"
-isolated ringside-cli export run.ringside --what chart:epoch-time --to chart.pdf
+old_glibc export run.ringside --what chart:epoch-time --to chart.pdf
 pdftotext "$home/chart.pdf" - | grep -qi epoch || fail "the PDF has no text"
 isolated python3 files/tests/packaging/test_python_package.py Commands
 isolated python3 files/tests/packaging/test_tutorial.py
-say "the wheel ($((bytes / 1000000)) MB) installs, passes the package's tests and runs the tutorial notebook"
+say "the wheel ($((bytes / 1000000)) MB) installs, trains under glibc 2.28, passes the package's tests and runs the tutorial notebook"

@@ -5,7 +5,7 @@ set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 usage='Usage: packaging/wheel.sh [--build DIR] [FOLDER]
 Writes the wheel to FOLDER (default: build/dist).
-  --build DIR  use this finished build instead of building build/release'
+  --build DIR  use this finished build, which was made with build/env'
 
 misuse() {
     printf 'ringside: %s\n%s\n' "$*" "$usage" >&2
@@ -30,6 +30,5 @@ mkdir -p "$out"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
-"$root/packaging/install.sh" wheel
 "$root/packaging/bundle.sh" ${build:+--build "$build"} --headless "$work/bundle"
-python3 -B "$root/packaging/wheel/assemble.py" "$work/bundle" "$out"
+"$root/build/env/bin/python3" -B "$root/packaging/wheel/assemble.py" "$work/bundle" "$out"

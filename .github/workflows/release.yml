@@ -1,8 +1,8 @@
 name: Release
 
 on:
-  release:
-    types: [published]
+  push:
+    tags: ['v*']
 
 permissions:
   contents: read
@@ -10,6 +10,8 @@ permissions:
 jobs:
   build:
     uses: ./.github/workflows/test.yml
+    with:
+      portable: true
 
   attach:
     needs: build
@@ -17,11 +19,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: packages
           path: dist
-      - run: gh release upload "$TAG" dist/* --clobber --repo "$GITHUB_REPOSITORY"
+      # A published release may be immutable, so the packages go into a draft.
+      - run: gh release create "$TAG" dist/* --draft --verify-tag --title "Ringside $TAG" --notes "" --repo "$GITHUB_REPOSITORY"
         env:
           GH_TOKEN: ${{ github.token }}
-          TAG: ${{ github.event.release.tag_name }}
+          TAG: ${{ github.ref_name }}

@@ -5,6 +5,11 @@ on:
     branches: ['**']
   pull_request:
   workflow_call:
+    inputs:
+      portable:
+        description: Also build the archive and the wheel
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -13,7 +18,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    # The packages are built on the oldest supported system. The multi-host tests create network namespaces.
+    # The Debian package is built on the oldest supported system. The multi-host tests create network namespaces.
     container:
       image: debian:12
       options: --init --privileged --shm-size=2g
@@ -21,15 +26,15 @@ jobs:
       LANG: C.UTF-8
       XDG_CACHE_HOME: /cache
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git zstd
-      - uses: actions/checkout@v4
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git xz-utils zstd
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$PWD"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             /cache/ccache
@@ -37,7 +42,9 @@ jobs:
           key: build-${{ github.sha }}
           restore-keys: build-
       - run: .ci/run
-      - uses: actions/upload-artifact@v4
+      - run: .ci/run portable
+        if: inputs.portable
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: build/dist
@@ -55,9 +62,9 @@ jobs:
       XDG_CACHE_HOME: /cache
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git zstd
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$PWD"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: /cache/ccache
           key: asan-${{ github.sha }}

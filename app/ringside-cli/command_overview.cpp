@@ -51,7 +51,7 @@ public:
     std::string make_subcommands(const CLI::App* program, CLI::AppFormatMode) const override {
         constexpr std::size_t nameWidth = 13;
         const auto commands = program->get_subcommands([](const CLI::App*) { return true; });
-        std::string text = "\nSubcommands (COMMAND --help has the details):\n";
+        std::string text = "\nSubcommands:";
         std::string_view task;
         for (const OverviewLine& line : overviewLines) {
             if (std::ranges::count(commands, line.command, &CLI::App::get_name) == 0)
@@ -61,7 +61,7 @@ public:
             text.append("  ").append(line.command).append(nameWidth - line.command.size(), ' ');
             text.append(line.summary) += '\n';
         }
-        return text;
+        return text + "\nringside-cli SUBCOMMAND --help has the details.\n";
     }
 };
 

@@ -42,7 +42,7 @@ Calibration calibrationOrHost(const Scenario& scenario, const std::string& path)
 }
 
 Setup setupOf(const ScenarioArgument& argument, const std::string& path) {
-    ScenarioUse use{.modelled = true};
+    ScenarioUse use{.modelled = true, .triesRecomputation = !argument.sets("training.recompute")};
     for (const Architecture& row : catalog()) // remedies include changing the architecture
         use.architectures.push_back(row.kind);
     Scenario scenario = argument.load(use);

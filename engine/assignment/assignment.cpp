@@ -49,7 +49,7 @@ Grade gradeByRules(std::span<const GradingRule> rules,
     const GradingRule* unmet = nullptr;
     for (const GradingRule& rule : rules) {
         const std::string reason
-            = unmet ? "Not graded, because it requires \"" + unmet->title + '"' : shortfall(rule);
+            = unmet ? "No points, because it requires \"" + unmet->title + '"' : shortfall(rule);
         grade.criteria.push_back({rule.id, rule.title, reason.empty() ? rule.points : 0,
             rule.points, asSentence(reason)});
         grade.points += grade.criteria.back().points;

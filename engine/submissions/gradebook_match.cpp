@@ -207,7 +207,10 @@ GradebookMatch matchGradebook(const Gradebook& book, std::span<const Submission>
         if (claims[row] == 0)
             withoutSubmission.push_back(rowLabel(book.rows[row]));
     addListing("submissions without a gradebook row", finder.withoutRow, match.warnings);
-    addListing("gradebook rows without a submission", withoutSubmission, match.warnings);
+    addListing(finder.otherName.empty() && finder.ambiguous.empty()
+            ? "gradebook rows without a submission"
+            : "gradebook rows without a certain submission",
+        withoutSubmission, match.warnings);
     addListing("not entered, because several students fit", finder.ambiguous, match.warnings);
     addListing("not entered, because they fit the same row", sharingRow, match.warnings);
     addListing("not entered, because ID and name disagree", finder.otherName, match.warnings);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/submissions/python_lines.h"
 
+#include "engine/submissions/names.h"
+
 #include <algorithm>
 #include <span>
 
@@ -97,6 +99,17 @@ void addImportList(std::span<const std::string_view> tokens, const std::string& 
     }
 }
 
+/// The imports with the effect of %run and %pylab; empty for other magics.
+std::string importsOfMagic(std::string_view magic) {
+    std::vector<std::string_view> words = splitAt(magic, ' ');
+    std::erase_if(words, [](std::string_view word) { return word.empty() || word[0] == '-'; });
+    if (words[0] == "%pylab")
+        return "import numpy, numpy as np; from numpy import *";
+    const std::string module = words.size() > 1 ? stemOf(baseName(words[1])) : "";
+    const bool isModule = isIdentifier(module) && std::ranges::all_of(module, isNameCharacter);
+    return words[0] == "%run" && isModule ? "from " + module + " import *" : "";
+}
+
 } // namespace
 
 bool isIdentifier(std::string_view token) {
@@ -121,7 +134,9 @@ std::string withoutMagics(std::string_view source) {
     for (const LogicalLine& line : logicalLines(source)) {
         if (line.isMagic) {
             result.append(copied, &line.text.front());
-            if (opensBlock)
+            if (line.indent == 0)
+                result += importsOfMagic(line.tokens[0]);
+            else if (opensBlock)
                 result += std::string(line.text.substr(0, line.indent)) + "pass";
             result.append(std::size_t(std::ranges::count(line.text, '\n')), '\n');
             copied = line.text.data() + line.text.size();

@@ -21,7 +21,7 @@ struct LogicalLine {
 std::vector<LogicalLine> logicalLines(std::string_view source);
 bool isIdentifier(std::string_view token);
 
-/// Removes IPython's lines. The other lines keep their numbers.
+/// Removes IPython's lines, or replaces them by imports. The other lines keep their numbers.
 std::string withoutMagics(std::string_view source);
 
 /// The dotted names that the source may import, relative ones with their leading dots.

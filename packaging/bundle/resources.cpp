@@ -5,6 +5,7 @@
 // originals. Unlike environment variables, this does not affect ssh, ffmpeg or the browser.
 #include <EGL/egl.h>
 #include <fontconfig/fontconfig.h>
+#include <xkbcommon/xkbcommon-compose.h>
 #include <xkbcommon/xkbcommon.h>
 
 #include <cstdlib>
@@ -51,9 +52,18 @@ extern "C" xkb_context* xkb_context_new(xkb_context_flags flags) {
         static_cast<xkb_context_flags>(flags | XKB_CONTEXT_NO_DEFAULT_INCLUDES));
     if (context && !(flags & XKB_CONTEXT_NO_DEFAULT_INCLUDES)) {
         xkb_context_include_path_append_default(context);
+        xkb_context_include_path_append(context, "/usr/share/X11/xkb");
         xkb_context_include_path_append(context, bundledPath("xkb").c_str());
     }
     return context;
+}
+
+/// The bundled library would look for the tables of dead keys only where it was installed.
+extern "C" xkb_compose_table* xkb_compose_table_new_from_locale(
+    xkb_context* context, const char* locale, xkb_compose_compile_flags flags) {
+    setenv("XLOCALEDIR", "/usr/share/X11/locale", 0); // the usual default
+    return original<decltype(xkb_compose_table_new_from_locale)>(
+        "xkb_compose_table_new_from_locale")(context, locale, flags);
 }
 
 // On Wayland, Qt draws a title bar only if EGL initializes, although it draws it in software. The

@@ -37,7 +37,7 @@ def entries(text: str) -> list[tuple[str, str]]:
 
 
 def commands(cli: Path, *path: str) -> Iterator[Help]:
-    text, _, children = output(cli, *path, "--help").partition("\nSubcommands")
+    text, _, children = output(cli, *path, "--help").partition("\nSubcommands:")
     summary, _, rest = text.partition("\nUsage: ")
     if not children:
         # CLI11's notes on validators and dependencies differ between its versions.

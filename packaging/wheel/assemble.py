@@ -7,7 +7,6 @@ import csv
 import hashlib
 import io
 import platform
-import re
 import stat
 import subprocess
 import sys
@@ -17,25 +16,12 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 PYTHON = HERE.parents[1] / "resources/python"
 ENTRY_POINTS = "[console_scripts]\nringside-cli = ringside.__main__:main\n"
-# The first glibc whose distributions all have this libstdc++, according to auditwheel's policy.
-GLIBC_WITH_GLIBCXX = {30: 35, 31: 39, 32: 39, 33: 39}
+PLATFORM = f"manylinux_2_28_{platform.machine()}"  # bundle.sh asserts this version of glibc
 
 
 def files_in(folder: Path) -> dict[str, Path]:
     return {str(file.relative_to(folder)): file for file in sorted(folder.rglob("*"))
             if file.is_file() and "__pycache__" not in file.parts}
-
-
-def platform_tag(bundle: Path) -> str:
-    """The oldest manylinux that has every symbol version that a bundled file needs, fallback libraries included."""
-    binaries = [*bundle.glob("bin/ringside*"), *bundle.glob("lib/**/*.so*")]
-    headers = subprocess.check_output(["objdump", "-p", *binaries], text=True)
-    glibc = max(map(int, re.findall(r" GLIBC_2\.(\d+)", headers)))
-    glibcxx = max(map(int, re.findall(r" GLIBCXX_3\.4\.(\d+)", headers)))
-    glibc_for_glibcxx = GLIBC_WITH_GLIBCXX.get(max(glibcxx, min(GLIBC_WITH_GLIBCXX)))
-    if not glibc_for_glibcxx:
-        sys.exit(f"ringside: no manylinux tag is known for GLIBCXX_3.4.{glibcxx}; build on Debian 12 or 13")
-    return f"manylinux_2_{max(glibc, glibc_for_glibcxx)}_{platform.machine()}"
 
 
 def contents(bundle: Path, info: str, version: str, tag: str) -> dict[str, bytes]:
@@ -82,7 +68,7 @@ def main() -> None:
     arguments = parser.parse_args()
     bundle = arguments.bundle.resolve()
     version = subprocess.check_output([bundle / "bin/ringside-cli", "--version"], text=True).split()[-1]
-    tag, info = f"py3-none-{platform_tag(bundle)}", f"ringside_sim-{version}.dist-info"
+    tag, info = f"py3-none-{PLATFORM}", f"ringside_sim-{version}.dist-info"
     entries = contents(bundle, info, version, tag)
     entries[f"{info}/RECORD"] = record(entries, f"{info}/RECORD")
     wheel = arguments.out / f"ringside_sim-{version}-{tag}.whl"

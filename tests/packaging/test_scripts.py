@@ -44,7 +44,7 @@ class Install(unittest.TestCase):
         self.bin, self.state = self.root / "bin", self.root / "installed"
         self.bin.mkdir()
         (self.root / "packaging").mkdir()
-        for script in ("install.sh", "build.sh", "run.sh", "test.sh"):
+        for script in ("install.sh", "build.sh", "run.sh", "test.sh", "environment.sh", "environment.yml"):
             shutil.copy(PACKAGING / script, self.root / "packaging")
         (self.root / "packaging/debian-packages.txt").write_text(PACKAGES + "[run]\n")
         for name in [*UTILITIES, "true"]:
@@ -139,6 +139,18 @@ class Install(unittest.TestCase):
         self.assertIn("reached", self.call("run.sh", code=1))
         (self.bin / "ninja").unlink()
         self.assertIn("cannot build without these programs: ninja\n", self.call("run.sh", code=1))
+
+    def test_an_insufficient_system_gets_the_environment(self):
+        self.stand_in("apt-cache", "echo '  Candidate: 3.22.1-1ubuntu1'")
+        advice = self.call("run.sh", code=1)
+        self.assertIn("install micromamba", advice)
+        self.assertNotRegex(advice, "PASSWORD|apt-get")
+        self.stand_in("conda", 'echo "$@" >"$STATE"; mkdir -p build/env/bin')
+        self.assertIn("RINGSIDE_INSTALL is none", self.call("run.sh", code=1, RINGSIDE_INSTALL="none"))
+        self.assertNotIn("conda", self.call("run.sh", code=1, RINGSIDE_LIBRARIES="system"))
+        self.assertRegex(self.call("run.sh", code=1), r"(?s)conda will download.* MB")
+        self.assertRegex(self.state.read_text(), r"--prefix \S+/build/env .*--channel conda-forge .* eigen=3\.4\.0 ")
+        self.assertNotIn("will download", self.call("run.sh", code=1))
 
     def test_only_ci_installs_servers(self):
         listing = (PACKAGING / "debian-packages.txt").read_text()

@@ -125,16 +125,24 @@ class CertainGradesTest(InScratchFolder):
     def test_what_this_machine_lacks_gives_no_number_in_check_and_grade(self):
         uses = RING.replace("np.array_split", "scipie.split")
         files = {"a.py": "import scipie\n" + NUMPY + uses, "b.ipynb": notebook("from scipie import *", RING),
-                 "c.py": NUMPY + RING + "    import scipie\n", "d.py": "import os\nos.kill(os.getpid(), 9)"}
+                 "c.py": NUMPY + RING + "    import scipie\n", "d.py": "import os\nos.kill(os.getpid(), 9)",
+                 "e.ipynb": notebook(NUMPY, RING, "from scipie import jit\n@jit\n" + WRONG)}
         for name, (points, feedback) in zip(files, self.grade(files).values()):
             self.assertEqual(points, "")
             self.assertRegex(feedback, "^Not graded: .*(No module named 'scipie'|signal 9)")
             for command in (["check"], ["assignment", "check", "ring-allreduce"]):
                 done = cli(*command, f"class/{name}")
                 self.assertEqual((done.returncode, done.stderr), (2, f"ringside-cli: {feedback}\n"))
-        Path("class/d.py").unlink()
+        for name in ("d.py", "e.ipynb"):
+            Path("class", name).unlink()
         done = cli(*GRADE, "--gradescope", "results.json")
         self.assertEqual((done.returncode, Path("results.json").exists()), (1, False))
+
+    def test_the_last_definition_counts_despite_a_failing_test(self):
+        rows = self.grade({"a.ipynb": notebook(NUMPY, WRONG, "assert False\n" + RING),
+                           "b.ipynb": notebook(NUMPY, RING, "assert False\n" + WRONG),
+                           "c.py": NUMPY + RING + "allreduce(None, input())\n"})
+        self.assertEqual([points for points, _ in rows.values()], ["10", "0", "10"])
 
     def test_the_error_of_a_needed_cell_is_reported(self):
         rows = self.grade({"a.ipynb": notebook(NUMPY, "def allreduce(comm, grad)\n    pass"),

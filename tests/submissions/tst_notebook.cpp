@@ -44,6 +44,7 @@ private slots:
     }
 
     void cellMagicsAndIndentationFollowIPython() {
+        QCOMPARE(codeLinesOf({"%run -i ./helpers.py"}), QStringList{"from helpers import *"});
         QCOMPARE(
             codeLinesOf({"a = 1", "%%bash\nb=2", "!ls\nc = 3"}), (QStringList{"a = 1", "c = 3"}));
         QCOMPARE(codeLinesOf({"%%time\nPARALLELISM = 'tensor'", "  def step(c, m):\n    pass"}),

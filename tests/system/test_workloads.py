@@ -99,6 +99,7 @@ class Workloads(unittest.TestCase):
         self.assertNotIn("no effect", cli("predict gpt-2-transformer --network ethernet-1 --workers 8,16").stderr)
         layouts = json.loads(cli("layouts llama-3-8b --set recompute=full --json").stdout)
         self.assertEqual({row["recompute"] for row in layouts["rows"]}, {"full"})
+        self.assertEqual(cli("layouts llama-3-8b --set recompute_fraction=0.5").stderr, "")
         self.assertIn("saves no memory", cli("predict llama-3-8b --set recompute=selective").stderr)
 
     def test_a_layout_that_does_not_fit_is_marked_everywhere(self):

@@ -164,6 +164,8 @@ void UnusedSettings::addScenario(const Scenario& scenario, const ScenarioUse& us
         variant.architecture.kind = kind;
         check(variant, use);
     }
+    if (use.triesRecomputation && scenario.model.transformer)
+        m_used.insert("model.transformer.recompute_fraction");
 }
 
 void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {

@@ -17,6 +17,7 @@ struct ScenarioUse {
         = false; ///< without emulation, the model takes links and compute time from the host
     std::vector<ArchitectureKind> architectures; ///< evaluated instead of the scenario's own
     int mostWorkers = 0; ///< if more than the scenario's are evaluated too
+    bool triesRecomputation = false; ///< full recomputation is evaluated too
 };
 
 /// Paths of the non-default fields that act in `original`, but have another value or no effect in

@@ -12,7 +12,7 @@ function drawCharts() {
   putChart('scaling', scalingChart, height + 20);
   // Totals of different parts of two runs are not comparable.
   const hasTotals = runs.length === 1 || shell.slots.every(slot => slot.run.complete);
-  putChart('workers', hasTotals ? workersChart : emptyChart, runs.length > 1 ? 70 : Math.min(height, 20 + 22 * shell.slots[0].run.nodes.length));
+  putChart('workers', hasTotals ? workersChart : emptyChart, runs.length > 1 ? 70 : Math.min(height, 20 + 22 * (shell.slots[0].run.nodes.length - 1)));
   putChart('epochs', runs.some(run => run.epochs.length) ? epochChart : emptyChart, height);
 }
 

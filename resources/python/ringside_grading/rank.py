@@ -139,7 +139,7 @@ class Rank:
                 stack.enter_context(mock.patch.object(self._session, "runs_cells", True))
                 stack.enter_context(mock.patch.multiple(dist, init_process_group=refuse_in_cell,
                                                         destroy_process_group=refuse_in_cell))
-            source.run(vars(module))
+            source.run(vars(module), [root])
         self._doubt(source.doubt([root], vars(module)))
         source.require(root, vars(module))
         if not hasattr(module, root):

@@ -26,8 +26,9 @@ def is_missing_resource(error: BaseException) -> bool:
 
 
 class Source:
-    """A statement is skipped if it lacks a library, a file or the result of another skipped one. Any other error ends
-    a file. In a notebook, the rest of that cell then only defines new names, and the next cell runs as usual."""
+    """A statement is skipped if it lacks a library, a file or the result of another skipped one. After any other error,
+    the rest of that cell only defines functions, classes and new names. A file counts as one cell once it has defined
+    what is to be tested; an error before that ends it."""
 
     def __init__(self, text: str, file: str) -> None:
         self.is_notebook = text.startswith(CELL_MARKER)
@@ -42,7 +43,7 @@ class Source:
         """`plan` is one of trial.notebook_plans()."""
         self.omitted = {self.statements[index]: reason for index, reason in plan["omitted"]}
 
-    def run(self, namespace: Namespace) -> None:
+    def run(self, namespace: Namespace, roots: Iterable[str] = ()) -> None:
         self.unset, self._skipped = {}, {}
         failed_cell = None
         with contextlib.ExitStack() as stack:
@@ -50,13 +51,17 @@ class Source:
                 stack.enter_context(contextlib.redirect_stdout(DiscardedOutput()))
                 stack.enter_context(contextlib.redirect_stderr(DiscardedOutput()))
             for statement in self.statements:
-                if statement.cell == failed_cell and (not statement.binds or statement.binds & namespace.keys()):
+                if statement.cell == failed_cell and not statement.is_definition and (
+                        not statement.binds or statement.binds & namespace.keys()):
                     continue
                 if not (error := self._error_of(statement, namespace)):
                     continue
                 if is_missing_resource(error) or self._follows_from_skipped(error):
                     self._skipped[statement] = self.cause_of(error)
-                elif self.is_notebook:
+                    if (statement.is_definition or statement.is_import) and statement not in self.omitted:
+                        for name in statement.binds:  # an earlier version must not stand in for it
+                            namespace.pop(name, None)
+                elif self.is_notebook or namespace.keys() & roots:
                     failed_cell = statement.cell
                 else:
                     raise error

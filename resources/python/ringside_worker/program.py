@@ -64,7 +64,7 @@ class Program:
 
     def _run(self, file: str, module: ModuleType, roots: list[str] | None = None) -> None:
         source = self.parsed(file)
-        source.run(vars(module))
+        source.run(vars(module), roots or ())
         if doubt := source.doubt(roots, vars(module)):
             tell(DOUBT, doubt[:500].encode(errors="replace"))
 
