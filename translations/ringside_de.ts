@@ -2826,10 +2826,6 @@
         <translation>Knoten</translation>
     </message>
     <message>
-        <source>A worker or a server.</source>
-        <translation>Ein Worker oder ein Server.</translation>
-    </message>
-    <message>
         <source>replica</source>
         <translation>Replikat</translation>
     </message>
@@ -3472,6 +3468,58 @@
     <message>
         <source>Time spent waiting for an eager-SGD round to start, as far as it would remain without stragglers.</source>
         <translation>Warten auf den Start einer Eager-SGD-Runde, soweit es auch ohne Straggler bliebe.</translation>
+    </message>
+    <message>
+        <source>A group of gradients that are reduced in one allreduce as soon as all of them are ready.</source>
+        <translation>Eine Gruppe von Gradienten, die in einem Allreduce reduziert wird, sobald alle fertig sind.</translation>
+    </message>
+    <message>
+        <source>A scenario that describes a model only by its sizes and times, so that it is simulated but not trained.</source>
+        <translation>Ein Szenario, das ein Modell nur durch Größen und Zeiten beschreibt. Es wird simuliert, aber nicht trainiert.</translation>
+    </message>
+    <message>
+        <source>A worker or a server. Where GPUs are grouped, a machine with several of them.</source>
+        <translation>Ein Worker oder ein Server. Wo GPUs gruppiert sind, ein Rechner mit mehreren GPUs.</translation>
+    </message>
+    <message>
+        <source>DDP</source>
+        <translation>DDP</translation>
+    </message>
+    <message>
+        <source>Data parallelism that shards the optimizer state (stage 1), the gradients too (stage 2), or also the weights (stage 3, FSDP).</source>
+        <translation>Datenparallelität, die den Optimiererzustand (Stufe 1), zusätzlich die Gradienten (Stufe 2) oder auch die Gewichte (Stufe 3, FSDP) aufteilt.</translation>
+    </message>
+    <message>
+        <source>How the workers are divided among data, pipeline and tensor parallelism.</source>
+        <translation>Wie die Worker auf Daten-, Pipeline- und Tensorparallelität verteilt sind.</translation>
+    </message>
+    <message>
+        <source>PyTorch&apos;s DistributedDataParallel: every worker has the whole model, and gradients are averaged during the backward pass.</source>
+        <translation>DistributedDataParallel von PyTorch: Jeder Worker hat das ganze Modell, und die Gradienten werden während des Rückwärtsdurchlaufs gemittelt.</translation>
+    </message>
+    <message>
+        <source>The number of a worker, from 0, as in MPI and PyTorch.</source>
+        <translation>Die Nummer eines Workers, ab 0, wie in MPI und PyTorch.</translation>
+    </message>
+    <message>
+        <source>ZeRO, FSDP</source>
+        <translation>ZeRO, FSDP</translation>
+    </message>
+    <message>
+        <source>bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>layout</source>
+        <translation>Layout</translation>
+    </message>
+    <message>
+        <source>rank</source>
+        <translation>Rang</translation>
+    </message>
+    <message>
+        <source>timing study</source>
+        <translation>Zeitstudie</translation>
     </message>
 </context>
 <context>
@@ -5136,8 +5184,8 @@
         <translation>Unbekannte Sprache „%1“. Verfügbar: %2.</translation>
     </message>
     <message>
-        <source>Run file (.ringside), scenario (.json), shared web page (.html), Python file (.py), allreduce benchmark or folder of profiler traces to open.</source>
-        <translation>Zu öffnende Datei: Laufdatei (.ringside), Szenario (.json), geteilte Webseite (.html), Python-Datei (.py), Allreduce-Benchmark oder Ordner mit Profiler-Traces.</translation>
+        <source>Run file (.ringside), scenario (.json), shared web page (.html), Python file (.py), table (.csv), config.json of a transformer, allreduce benchmark or folder of profiler traces to open.</source>
+        <translation>Zu öffnende Laufdatei (.ringside), Szenario (.json), geteilte Webseite (.html), Python-Datei (.py), Tabelle (.csv), config.json eines Transformers, Allreduce-Benchmark oder Ordner mit Profiler-Traces.</translation>
     </message>
 </context>
 <context>
@@ -7685,10 +7733,6 @@
         <translation>Ein Objekt mit workers und rows aus [Bytes, Sekunden]. Ring-Allreduces dauern so lange, unabhängig von Bandbreite, Latenz und Racks.</translation>
     </message>
     <message>
-        <source>Applies only to ring, tree and hierarchical allreduce, fully sharded training and local SGD.</source>
-        <translation>Gilt nur für Ring-, Baum- und hierarchisches Allreduce, Fully Sharded und Local SGD.</translation>
-    </message>
-    <message>
         <source>Applies only to the ring, hierarchical, fully sharded, peer-to-peer, synchronous parameter server and gossip architectures.</source>
         <translation>Gilt nur für die Architekturen Ring, hierarchisch, Fully Sharded, Peer-to-Peer, synchroner Parameterserver und Gossip.</translation>
     </message>
@@ -8239,6 +8283,10 @@
     <message>
         <source>The fraction of the layers that full recomputation covers, such as 0.5 for every second layer.</source>
         <translation>Der Anteil der Schichten, den die vollständige Neuberechnung umfasst, etwa 0,5 für jede zweite Schicht.</translation>
+    </message>
+    <message>
+        <source>Applies only to ring, tree and hierarchical allreduce, fully sharded training, local SGD, and pipeline and tensor parallelism.</source>
+        <translation>Gilt nur für Ring-, Baum- und hierarchisches Allreduce, vollständig geshardetes Training, lokales SGD sowie Pipeline- und Tensorparallelität.</translation>
     </message>
 </context>
 <context>

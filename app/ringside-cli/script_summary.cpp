@@ -29,8 +29,10 @@ bool mayWaitLongerThan(const RunResult& result, double seconds) {
 
 std::string scriptHeadline(const RunResult& result, const std::string& steps) {
     const PythonCode code = result.scenario.python.value_or(PythonCode());
-    return std::string(result.ended ? outcomeIds[static_cast<std::size_t>(result.end.outcome)]
-                                    : "unfinished")
+    const bool wasInterrupted = std::ranges::count(code.trace->notes, interruptedScriptNote) > 0;
+    return std::string(wasInterrupted ? "interrupted"
+                   : result.ended     ? outcomeIds[static_cast<std::size_t>(result.end.outcome)]
+                                      : "unfinished")
         + ": " + code.fileName + ", " + steps
         + (code.trace->isTruncated ? " (the rest was too long to record)" : "") + ", cluster time "
         + timeText(result.end.cluster.seconds());

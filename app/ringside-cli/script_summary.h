@@ -5,6 +5,9 @@
 
 namespace ringside {
 
+/// Among the notes of a trace.
+inline constexpr const char* interruptedScriptNote = "The script was interrupted before its end.";
+
 /// The lines that describe a replayed PyTorch script: its step time and the assumed hardware.
 std::string scriptLines(const RunResult&);
 /// The first line of its summary. `steps` is their number with its noun.

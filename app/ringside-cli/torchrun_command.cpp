@@ -5,6 +5,7 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/scenario_argument.h"
+#include "app/ringside-cli/script_summary.h"
 #include "app/ringside-cli/summary.h"
 #include "engine/record/new_run_file.h"
 #include "engine/scenario/code/python_code.h"
@@ -97,8 +98,10 @@ int torchrun(const TorchrunArguments& given) {
     script::ScriptResult run
         = script::runScript(command, {arguments.timeout, [&] { return !interruption.arrived(); }});
     const bool wasInterrupted = interruption.arrived();
-    if (wasInterrupted)
+    if (wasInterrupted) {
         run.trace.failure.reset();
+        run.trace.notes.emplace_back(interruptedScriptNote);
+    }
     printScriptNotes(run);
     Scenario scenario = scenarioOfScript(arguments, code, std::move(run.trace));
     if (measuredStep > 0)

@@ -65,7 +65,8 @@ Options readOptions(const QStringList& arguments, QString& fault) {
     parser.addPositionalArgument(QStringLiteral("file"),
         QCoreApplication::translate("Options",
             "Run file (.ringside), scenario (.json), shared web page (.html), Python file (.py), "
-            "allreduce benchmark or folder of profiler traces to open."),
+            "table (.csv), config.json of a transformer, allreduce benchmark or folder of profiler "
+            "traces to open."),
         QStringLiteral("[file]"));
     parser.addOptions({
         {QStringLiteral("scenario"),

@@ -132,6 +132,32 @@ def faults(space: Workspace, path: Path) -> None:
         grab(gui, path)
 
 
+def class_step(space: Workspace, path: Path, *choices: tuple[str, str]) -> None:
+    """Makes the choices of the class tutorial one after the other, each of which starts a run."""
+    scenario = space.folder / "short.json"
+    scenario.write_text(space.cli("scenario show first-run --set training.epochs=2"))
+    with space.gui(scenario, "--run") as gui:
+        for control, choice in (("Architecture", "Parameter server"), ("Workers", "8"), *choices):
+            gui.wait_for("finished in")
+            gui.do("choose", control, choice)
+            time.sleep(1)
+        pause_at(gui, 5, 2)
+        grab(gui, path)
+
+
+def class_server(space: Workspace, path: Path) -> None:
+    class_step(space, path)
+
+
+def class_straggler(space: Workspace, path: Path) -> None:
+    class_step(space, path, ("Architecture", "Ring"), ("Stragglers", "one straggler × 4"))
+
+
+def class_eager(space: Workspace, path: Path) -> None:
+    class_step(space, path, ("Architecture", "Ring"), ("Stragglers", "one straggler × 4"),
+               ("Architecture", "Eager, solo"))
+
+
 def setup_bar(space: Workspace, path: Path) -> None:
     with space.gui() as gui:
         gui.do("choose", "Architecture", "Pipeline")
@@ -339,7 +365,8 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
     for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
                  layouts, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
                  paper_send_order, paper_eager, paper_baselines, animation_ring, animation_families, playground,
-                 timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler)}
+                 timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server,
+                 class_straggler, class_eager)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

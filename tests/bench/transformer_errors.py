@@ -3,7 +3,7 @@
 """Compares Ringside's step times and memory for transformers with published runs, source by source.
 
 Each row of RUNS becomes a scenario for ringside-cli predict. Errors are absolute: median / 90th percentile (count).
-resources/docs/guide/validation.md describes the columns. The baseline assumes 45 % model FLOPs utilization."""
+README.md describes the columns. The baseline assumes 45 % model FLOPs utilization."""
 
 import argparse
 import csv

@@ -9,7 +9,8 @@
   tables   the allreduce-*.json, scaling-*.json and tcp-*.json files in TABLES
 
 The first four need root, iproute2 and PyTorch, and are skipped without them. An error is predicted time / measured
-time - 1; medians are of absolute errors. resources/docs/guide/validation.md describes the method and the files.
+time - 1; medians are of absolute errors.
+resources/docs/reference/validation.md describes the method, README.md the files.
 The exit code is 1 if a part failed or all were skipped."""
 
 import argparse

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the manual against the programs in RINGSIDE_BIN."""
+import json
 import os
 import re
 import shutil
@@ -8,12 +9,18 @@ import subprocess
 import sys
 import tempfile
 import unittest
+import zipfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tests/system"))
+from pytorch_support import TORCH_PYTHON, needs_pytorch  # noqa: E402
+
 DOCS = ROOT / "resources/docs"
 PAGES = sorted(DOCS.rglob("*.md"))
 TOP = [ROOT / "README.md", ROOT / "ARCHITECTURE.md"]
+PYTHON_API = DOCS / "reference/python-api.md"
+NEEDS_PYTORCH = re.compile(r"^ringside-cli (torchrun|check homework\.py)", re.M)
 BIN = os.environ["RINGSIDE_BIN"]
 VIDEO_EXPORT = re.compile(r"^ringside-cli export .* --to \S+\.(?:mp4|gif)\n", re.M)
 
@@ -24,14 +31,41 @@ def scripts():
 
 
 def links(page):
+    """With their anchors."""
     text = re.sub(r"(`+).*?\1", "", page.read_text(), flags=re.S)
-    return {(page.parent / target).resolve() for target in re.findall(r"\]\((?!https:)([^)]+)\)", text)}
+    return {((page.parent / target).resolve() if target else page, anchor)
+            for target, anchor in re.findall(r"\]\((?!https:)([^)#]*)#?([^)]*)\)", text)}
+
+
+def anchors(page):
+    """As GitHub and the manual window name them."""
+    return {re.sub(r"[^\w\- ]", "", title.lower()).replace(" ", "-")
+            for title in re.findall(r"(?m)^##+ (.*)", page.read_text())}
+
+
+def write_examples(folder):
+    """The files that the manual expects its reader to have."""
+    ring = (ROOT / "resources/python/ring_allreduce_solution.py").read_text()
+    answers = json.dumps({"ringside-answers": 1, "student": "a",
+                          "answers": [{"lesson": "solo", "act": "question", "answer": "A"}]})
+    files = {"ring.py": ring, "a.answers": answers, "train.py": (ROOT / "resources/tutorial/train.py").read_text(),
+             "homework.py": re.search(r"(?s)```python\n(import torch.*?)```", PYTHON_API.read_text())[1],
+             "my-lesson.md": (ROOT / "resources/lessons/round-the-ring.md").read_text(),
+             "config.json": '{"model_type": "gpt2", "n_layer": 12, "n_embd": 768, "n_head": 12, "vocab_size": 50257}',
+             "exported.csv": "Student,ID,Homework (1)\nAda,1,\n"}
+    for name, text in files.items():
+        Path(folder, name).write_text(text)
+    with zipfile.ZipFile(Path(folder, "submissions.zip"), "w") as archive:
+        archive.writestr("ada_1_5_ring.py", ring)
+        archive.writestr("ada_1_6_a.answers", answers)
 
 
 class Manual(unittest.TestCase):
     def shell(self, script):
         with tempfile.TemporaryDirectory() as folder:
+            write_examples(folder)
             environment = {**os.environ, "PATH": f"{BIN}:{os.environ['PATH']}", "XDG_CACHE_HOME": folder}
+            environment |= {"RINGSIDE_PYTHON": TORCH_PYTHON} if TORCH_PYTHON else {}
             done = subprocess.run(["sh", "-exc", script], cwd=folder, env=environment, capture_output=True, text=True,
                                   stdin=subprocess.DEVNULL)
         self.assertEqual(done.returncode, 0, done.stderr[-1500:])
@@ -44,13 +78,14 @@ class Manual(unittest.TestCase):
 
     def test_links_resolve_and_stay_within_the_offline_manual(self):
         for page in PAGES + TOP:
-            for target in links(page):
+            for target, anchor in links(page):
                 self.assertTrue(target.exists(), f"{page}: {target}")
+                self.assertTrue(not anchor or anchor in anchors(target), f"{page}: {target}#{anchor}")
                 self.assertTrue(page in TOP or target in PAGES or target.parent.name == "screenshots", target)
 
     def test_every_page_is_listed(self):
-        self.assertIn(DOCS / "index.md", links(TOP[0]))
-        self.assertEqual(set(PAGES) - links(DOCS / "index.md") - {DOCS / "index.md"}, set())
+        self.assertIn((DOCS / "index.md", ""), links(TOP[0]))
+        self.assertEqual(set(PAGES) - {page for page, _ in links(DOCS / "index.md")}, {DOCS / "index.md"})
 
     def test_named_fields_exist(self):
         reference = (DOCS / "reference/scenario.md").read_text()
@@ -62,14 +97,29 @@ class Manual(unittest.TestCase):
         header = self.shell("ringside-cli sweep first-run --simulate --vary training.epochs=1,2 --out s >/dev/null;"
                             "ringside-cli export s --what chart:study --result 'Waiting of a worker' --to s.csv;"
                             "head -n 1 s/sweep.csv")
-        text = (DOCS / "reference/output.md").read_text() + (DOCS / "compatibility.md").read_text()
+        text = (DOCS / "reference/output.md").read_text() + (DOCS / "reference/compatibility.md").read_text()
         self.assertEqual([name for name in header.strip().split(",") if f"`{name}`" not in text], ["training.epochs"])
 
     def test_commands_of_the_guides_succeed(self):
         self.assertGreater(sum(map(bool, scripts().values())), 5)
         for page, script in scripts().items():
             with self.subTest(page.name):
-                self.shell(VIDEO_EXPORT.sub("", script))
+                # The sandbox is optional, and has tests of its own.
+                script = VIDEO_EXPORT.sub("", script).replace(" --require-sandbox", "")
+                self.shell(NEEDS_PYTORCH.split(script)[0])
+
+    @needs_pytorch
+    def test_pytorch_commands_of_the_guides_succeed(self):
+        for page, script in scripts().items():
+            if found := NEEDS_PYTORCH.search(script):
+                with self.subTest(page.name):
+                    self.shell(script[found.start():])
+
+    def test_the_class_tutorial_states_the_times_of_its_commands(self):
+        lines = scripts()[DOCS / "guide/class-tutorial.md"].splitlines()
+        self.assertEqual(len(lines), 5)
+        for line in lines:
+            self.assertRegex(self.shell(line), f"(?m)^work: .*, {line.partition('  # ')[2]}$")
 
     @unittest.skipUnless(shutil.which("ffmpeg"), "needs ffmpeg")
     def test_video_commands_of_the_guides_succeed(self):

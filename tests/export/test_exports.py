@@ -174,7 +174,7 @@ class ExportTest(unittest.TestCase):
         Path("table.csv").symlink_to("t.csv")
         self.record()
         metadata = self.export()[1]
-        page = (Path(__file__).parents[2] / "resources/docs/guide/pytorch.md").read_text()
+        page = (Path(__file__).parents[2] / "resources/docs/guide/weights.md").read_text()
         torch = SimpleNamespace(tensor=lambda values: SimpleNamespace(float=values.tolist))
         names: dict[str, Any] = {"json": json, "meta": metadata, "torch": torch, "model": list}
         exec(page[page.index("import pandas"):].partition("```")[0], names)

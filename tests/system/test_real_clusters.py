@@ -84,7 +84,7 @@ class RealClustersTest(unittest.TestCase):
         self.assertIn("compute time", warnings(write_scenario(data={"samples": 10 ** 6}), "--set", "batch=64"))
 
     def test_parameter_server_matches_gloo_on_shaped_tcp(self):
-        measured = 1.026  # 6 workers, 20 Mbit/s; see resources/docs/guide/validation.md for the method
+        measured = 1.026  # 6 workers, 20 Mbit/s; see resources/docs/reference/validation.md for the method
         step = self.step("ps", workers=6, gradient_bytes=212008, bandwidth_bits_per_s=20e6 * 1448 / 1514)
         self.assertAlmostEqual((step - COMPUTE) / measured, 1, delta=0.05)
 

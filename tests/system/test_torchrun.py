@@ -255,6 +255,7 @@ class Processes(ScriptTest):
         process.send_signal(signal.SIGINT)
         self.assertEqual(process.wait(timeout=60), 130)
         self.assertGreaterEqual(self.result("inspect", "run.ringside")["steps"], 3)
+        self.assertIn("interrupted: train.py", self.cli("inspect", "run.ringside").stdout)
 
     def test_ranks_end_when_ringside_is_killed(self):
         process = self.start()

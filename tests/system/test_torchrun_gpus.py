@@ -67,6 +67,32 @@ class EmulatedGpus(ScriptTest):
         for note in ("streams ran one after the other", "GPU memory", "measures itself", "torch.compile is turned off"):
             self.assertIn(note, done.stderr)
 
+    def test_values_are_those_of_a_gpu(self):
+        result = json.loads(self.run_script("""
+            import copy, io
+            from torch.distributed.fsdp import fully_shard
+            from torch.utils.checkpoint import checkpoint
+            dist.init_process_group("nccl"); device = torch.device(dist.get_rank())
+            assert device == copy.deepcopy(device) == torch.device(f"cuda:{dist.get_rank()}")
+            host = torch.zeros(2); uploaded = host.to(device); uploaded += 1; best = uploaded.cpu(); uploaded += 1
+            assert (host[0], best[0]) == (0, 1) and uploaded.cuda() is uploaded
+            file = io.BytesIO(); torch.save([device, uploaded], file); file.seek(0); torch.load(file)
+            x = torch.full((32, 32), 3.0, device=device, requires_grad=True)
+            with torch.autocast("cuda"):
+                total = checkpoint(lambda x: (x @ x).pow(2).log().sum(), x, use_reentrant=False)
+                assert (x @ x).sum() == 294912 and torch.is_autocast_enabled()
+            total.backward()
+            torch.manual_seed(0)
+            with torch.device("meta"):
+                model = nn.Linear(3, 4)
+            fully_shard(model).to_empty(device="cuda").reset_parameters()
+            assert not torch.equal(*model.weight.full_tensor().chunk(2))
+            scaler, optimizer = torch.amp.GradScaler(), torch.optim.SGD([x], lr=1)
+            for _ in range(3):
+                scaler.scale(x.sum() / 0).backward(); scaler.step(optimizer); scaler.update()
+        """, "--json").stdout)
+        self.assertEqual(result["steps"], 3)
+
     def test_sync_batch_norm_equals_batch_norm_of_all_samples(self):
         self.run_script("""
             dist.init_process_group("nccl"); torch.manual_seed(0)

@@ -109,7 +109,7 @@ ScalingPage& ExploreWindow::scalingPage() {
     connect(m_scaling, &ScalingPage::selectionChanged, this, &ExploreWindow::showState);
     connect(m_scaling, &ScalingPage::workersChosen, m_controls, &ExploreControls::setWorkers);
     connect(m_scaling, &ScalingPage::sourcesWanted, this,
-        [this] { emit manualWanted(QStringLiteral("guide/real-clusters.md")); });
+        [this] { emit manualWanted(QStringLiteral("reference/modelling.md#workload-presets")); });
     return *m_scaling;
 }
 

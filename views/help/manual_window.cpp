@@ -7,9 +7,11 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QTextBlock>
 #include <QTextBrowser>
 #include <QTextTable>
+#include <QTimer>
 
 namespace ringside {
 
@@ -58,12 +60,27 @@ private:
         for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
             QTextBlockFormat format = block.blockFormat();
             format.setNonBreakableLines(false);
-            if (format.headingLevel() > 1)
+            if (format.headingLevel() > 1) {
                 format.setTopMargin(margin);
+                addAnchor(block);
+            }
             if (format.headingLevel() > 1 || block.blockFormat().nonBreakableLines())
                 QTextCursor(block).setBlockFormat(format);
         }
         edit.endEditBlock();
+        if (source().hasFragment()) // after QTextBrowser has set its own position
+            QTimer::singleShot(0, this, [this] { scrollToAnchor(source().fragment()); });
+    }
+
+    /// Names it as GitHub does. Qt's Markdown reader gives headings no anchors.
+    static void addAnchor(const QTextBlock& heading) {
+        static const QRegularExpression punctuation(QStringLiteral(R"([^\w\- ])"));
+        QTextCharFormat format;
+        format.setAnchor(true);
+        format.setAnchorNames({heading.text().toLower().remove(punctuation).replace(u' ', u'-')});
+        QTextCursor cursor(heading);
+        cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
+        cursor.mergeCharFormat(format);
     }
 };
 

@@ -164,8 +164,7 @@ std::vector<std::string> scriptCaveats(const ScriptTrace& trace) {
                              "are counted, and were not validated on a GPU.");
     if (!trace.failure && !trace.isTruncated) {
         if (!trains && !updates)
-            caveats.emplace_back(
-                "Nothing was trained: no rank ran a backward pass or an optimizer.");
+            caveats.emplace_back("Nothing was trained: no rank computed a gradient or an update.");
         else if (!updates && trace.steps() == 1)
             caveats.emplace_back("No optimizer ended a step, so the whole script counts as one. "
                                  "Call ringside.mark_step() after each update.");

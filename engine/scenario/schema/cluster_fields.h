@@ -18,7 +18,8 @@ inline constexpr Condition<Scenario> segmented{[](const Scenario& scenario) {
     "Applies only when the network is emulated and links are shared fairly."};
 inline constexpr Condition<Scenario> racks{
     [](const Scenario& scenario) { return spansRacks(scenario.architecture.kind); },
-    "Applies only to ring, tree and hierarchical allreduce, fully sharded training and local SGD."};
+    "Applies only to ring, tree and hierarchical allreduce, fully sharded training, local SGD, "
+    "and pipeline and tensor parallelism."};
 inline constexpr Condition<Scenario> statedGradient{
     [](const Scenario& scenario) { return scenario.cluster.gradientBytes.has_value(); },
     "Applies only when the gradient size is set."};

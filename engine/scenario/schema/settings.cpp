@@ -175,6 +175,8 @@ std::string allowedText(const Setting& setting) {
     switch (setting.type) {
     case SettingType::Number:
     case SettingType::WholeNumber:
+        if (setting.path == "cluster.gradient_bits")
+            return "16 or 32";
         text = std::isfinite(setting.allowed.high) ? rangeText(setting.allowed) : "a whole number";
         break;
     case SettingType::Switch:

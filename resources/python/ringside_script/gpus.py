@@ -10,7 +10,7 @@ from typing import Any, NoReturn
 import torch
 import torch.distributed as dist
 
-from . import sync_batch_norm
+from . import gpu_numerics, sync_batch_norm
 from .gpu_devices import DeviceTranslation
 from .patching import is_called_by_pytorch, replace
 from .session import Session, Unsupported
@@ -18,7 +18,7 @@ from .session import Session, Unsupported
 NAME, CAPABILITY, MEMORY_BYTES = "Emulated GPU", (8, 0), 80 << 30
 WITHOUT_EFFECT = ("synchronize empty_cache init ipc_collect reset_peak_memory_stats reset_max_memory_allocated "
                   "reset_max_memory_cached reset_accumulated_memory_stats set_per_process_memory_fraction set_stream "
-                  "set_rng_state set_rng_state_all").split()
+                  "set_rng_state_all").split()
 MEMORY_ANSWERS: dict[str, Any] = {
     **dict.fromkeys("memory_allocated max_memory_allocated memory_reserved max_memory_reserved memory_cached "
                     "max_memory_cached".split(), 0),
@@ -64,10 +64,10 @@ class Gpus:
     def __init__(self, session: Session, count: int) -> None:
         self._session, self._count = session, count
         self._devices = DeviceTranslation(session, count)
-        self._current = 0
 
     def install(self) -> None:
         self._devices.install()
+        gpu_numerics.install(self._session)
         sync_batch_norm.install()
         warnings.filterwarnings("ignore", "Attempted to get default timeout for nccl")
         stream = Stream()
@@ -82,7 +82,10 @@ class Gpus:
             **{name: self._constant(value) for name, value in constants.items()},
             **{name: self._memory(value) for name, value in MEMORY_ANSWERS.items()},
             **dict.fromkeys(("set_device", "set_device_index", "set_device_idx"), self._set_device),
-            **dict.fromkeys(("current_device", "current_device_index", "current_device_idx"), lambda: self._current),
+            **dict.fromkeys(("current_device", "current_device_index", "current_device_idx"),
+                            lambda: self._devices.current),
+            **dict.fromkeys(("manual_seed", "manual_seed_all"), self._seed),
+            "set_rng_state": lambda state, *_, **__: torch.set_rng_state(state),
             "get_rng_state": lambda *_, **__: torch.get_rng_state(), "stream": lambda _: Stream()}
         for owner in (torch.cuda, torch.accelerator):
             for name in functions.keys() & vars(owner).keys():
@@ -108,7 +111,12 @@ class Gpus:
         return query
 
     def _set_device(self, device: Any) -> None:
-        self._current = self._devices.index_of(device) or 0
+        self._devices.current = self._devices.index_of(device) or 0
+
+    def _seed(self, seed: int) -> None:
+        if seed != torch.initial_seed():
+            self._session.note("Host and GPUs share one random generator here, so torch.cuda.manual_seed had no "
+                               "effect. Use torch.manual_seed.")
 
     def _side_stream(self, *_: Any, **__: Any) -> Stream:
         self._session.note("The script's CUDA streams ran one after the other, so any overlap between them is missing.")

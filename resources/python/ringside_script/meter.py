@@ -122,7 +122,7 @@ class Meter(TorchDispatchMode):
         written = tensor_bytes(args[1:] if cost.is_update else args[:1] if result is None else result)
         moved = written + (tensor_bytes(args) if cost.reads_inputs and not cost.is_update else written)
         self._add(args, flops, moved, bool(flops) and func.__name__.startswith("convolution"))
-        if not cost.is_complete:
+        if moved and not cost.is_complete:
             self.uncounted[str(getattr(func, "overloadpacket", func)).removeprefix("aten.")] += 1
 
     def _phase_of(self, args: tuple[Any, ...]) -> str:

@@ -40,4 +40,4 @@ batch_norm _fused_rms_norm mkldnn_batch_norm""".split())
 FREE = frozenset("""empty empty_like empty_strided empty_permuted new_empty new_empty_strided _unsafe_view
 _local_scalar_dense lift_fresh detach detach_ set_ resize_ sym_size sym_stride sym_numel sym_storage_offset is_same_size
 is_contiguous is_nonzero is_pinned is_set_to squeeze_ unsqueeze_ t_ transpose_ as_strided_ _reshape_alias unsafe_split
-unsafe_split_with_sizes record_stream""".split())
+unsafe_split_with_sizes record_stream item promote_types result_type""".split())

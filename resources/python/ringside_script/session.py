@@ -15,8 +15,8 @@ from .channel import Channel
 from .meter import Meter
 from .places import Places
 
-GPU_ERROR = re.compile(r"not compiled with CUDA|NVIDIA driver|No CUDA GPUs|support for cuda|'CUDA' backend|"
-                       r"accelerator device|CUDA_HOME|0 active drivers")
+GPU_ERROR = re.compile(r"compiled with(out)? CUDA|NVIDIA driver|No CUDA GPUs|support for cuda|'CUDA' backend|"
+                       r"attribute '_cuda_|accelerator device|CUDA_HOME|0 active drivers")
 KERNEL_PACKAGES = {"apex", "bitsandbytes", "cupy", "deepspeed", "flash_attn", "liger_kernel", "transformer_engine",
                    "triton", "xformers"}
 TIMERS = re.compile(r"\b(time|perf_counter|monotonic|default_timer)(_ns)?\(\)|datetime\.now\(|\.elapsed_time\(")
@@ -57,7 +57,7 @@ class Session:
         self._previous_updates = 0  # of the step before
         self._notes: set[str] = set()
         self._marks_steps = False
-        self.sleeps = 0
+        self.sleeps = self.updates = 0
         self.has_ddp = False
         self.meter.reset()
 
@@ -133,6 +133,7 @@ class Session:
     def leave_optimizer(self, optimizer: Any, *_: Any) -> None:
         """A step has one update of each model, such as a generator and its discriminator."""
         self.meter.optimizer_depth -= 1
+        self.updates += 1
         if self.meter.optimizer_depth or self._marks_steps or torch._C._current_graph_task_id() != -1:
             return
         first = next((parameter for group in optimizer.param_groups for parameter in group["params"]), None)

@@ -54,7 +54,8 @@ def replace_backends(session: Session) -> None:
     def new_group(size: int, rank: int, ranks: list[int], backend: str, store: Any, *args: Any, **kwargs: Any) -> Any:
         if any(name in backend for name in ("nccl", "xccl")) and "cpu:" not in backend:
             if not session.emulates_gpus or "xccl" in backend:
-                raise Unsupported(f"the backend {backend} needs GPUs that are not emulated here. Use gloo")
+                raise Unsupported(f"the backend {backend} needs GPUs that are not emulated here. Use gloo, or nccl "
+                                  "without --cpu-only")
             session.use_gpus()
         if not ranks:
             if backend == "mpi":

@@ -63,6 +63,14 @@ private slots:
                     .isEmpty());
     }
 
+    void aLinkLeadsToItsSection() {
+        ManualWindow window;
+        window.show();
+        auto* browser = window.findChild<QTextBrowser*>();
+        emit browser->anchorClicked(QUrl("reference/modelling.md#link-presets"));
+        QTRY_COMPARE(browser->cursorForPosition({30, 5}).block().text(), "Link presets");
+    }
+
     void aPaintedThingIsAskedAtThePoint() {
         TwoThings things;
         things.resize(200, 50);
