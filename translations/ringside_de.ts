@@ -8286,7 +8286,7 @@
     </message>
     <message>
         <source>Applies only to ring, tree and hierarchical allreduce, fully sharded training, local SGD, and pipeline and tensor parallelism.</source>
-        <translation>Gilt nur für Ring-, Baum- und hierarchisches Allreduce, vollständig geshardetes Training, lokales SGD sowie Pipeline- und Tensorparallelität.</translation>
+        <translation>Gilt nur für Ring-, Baum- und hierarchisches Allreduce, Fully Sharded, Local SGD sowie Pipeline- und Tensorparallelität.</translation>
     </message>
 </context>
 <context>
