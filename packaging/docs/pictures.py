@@ -132,7 +132,7 @@ def faults(space: Workspace, path: Path) -> None:
         grab(gui, path)
 
 
-def class_step(space: Workspace, path: Path, *choices: tuple[str, str]) -> None:
+def class_step(space: Workspace, path: Path, *choices: tuple[str, str], hops: int = 2) -> None:
     """Makes the choices of the class tutorial one after the other, each of which starts a run."""
     scenario = space.folder / "short.json"
     scenario.write_text(space.cli("scenario show first-run --set training.epochs=2"))
@@ -141,12 +141,12 @@ def class_step(space: Workspace, path: Path, *choices: tuple[str, str]) -> None:
             gui.wait_for("finished in")
             gui.do("choose", control, choice)
             time.sleep(1)
-        pause_at(gui, 5, 2)
+        pause_at(gui, 5, hops)
         grab(gui, path)
 
 
 def class_server(space: Workspace, path: Path) -> None:
-    class_step(space, path)
+    class_step(space, path, hops=1)
 
 
 def class_straggler(space: Workspace, path: Path) -> None:

@@ -68,8 +68,8 @@ private:
                 QTextCursor(block).setBlockFormat(format);
         }
         edit.endEditBlock();
-        if (source().hasFragment()) // after QTextBrowser has set its own position
-            QTimer::singleShot(0, this, [this] { scrollToAnchor(source().fragment()); });
+        QTimer::singleShot(
+            0, this, [this] { scrollToAnchor(source().fragment()); }); // source() is set by then
     }
 
     /// Names it as GitHub does. Qt's Markdown reader gives headings no anchors.
