@@ -112,8 +112,8 @@ add_licenses() {
 Ringside $version, Git revision $revision: see ringside.copyright. Its source is in ../source.tar.xz.
 
 The other software comes from the conda packages below. Only symbol tables and library search paths were removed.
-Each package holds its build recipe, with the address of its source, in info/recipe. Its licence is in
-PACKAGE.copyright; the GNU GPL, version 3, is in ../LICENSE.
+Each package holds its build recipe, with the address of its source, in info/recipe. Its licence
+is in PACKAGE.copyright; the GNU GPL, version 3, is in ../LICENSE.
 
 PACKAGE VERSION ADDRESS
 TEXT
@@ -199,7 +199,7 @@ if [ -n "$headless" ]; then
 fi
 add_readme
 
-tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -I 'xz -T0 -3' -cf "$work/archive" "${top##*/}"
+tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -I 'xz -9' -cf "$work/archive" "${top##*/}"
 cp "$work/archive" "$out.part"
 mv "$out.part" "$out"
 say "wrote $out ($(($(stat -c %s "$out") / 1000000)) MB)"
