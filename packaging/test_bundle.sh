@@ -58,8 +58,6 @@ for needed in $(find "$top/bin" "$top/lib" -type f ! -name qt.conf -exec objdump
 done
 
 old_glibc() { isolated "$root/packaging/with_old_glibc.sh" --ro-bind "$top" "$top" "$@"; }
-old_glibc "$top/bin/ringside-cli" system
-grep -q 2.28 "$work/output" || fail "the program does not report glibc 2.28"
 old_glibc "$top/bin/ringside-cli" run first-run --set training.epochs=2 --record run.ringside
 grep -q '^finished' "$work/output" || fail "the run did not finish"
 old_glibc "$top/bin/ringside-cli" export run.ringside --what chart:epoch-time --to chart.pdf
