@@ -123,7 +123,7 @@ TEXT
 # The files as they are in the checkout, so that local changes are included.
 add_source() {
     tar -C "$root" --sort=name --owner=0 --group=0 --numeric-owner --exclude=node_modules --exclude=__pycache__ \
-        --transform "s,^,ringside-$version-source/,S" -I 'xz -T0 -3' -cf "$top/source.tar.xz" \
+        --transform "s,^,ringside-$version-source/,S" -I 'xz -9' -cf "$top/source.tar.xz" \
         .ci .clang-format .clang-tidy .flake8 .github .gitignore ARCHITECTURE.md CITATION.cff CMakeLists.txt \
         CMakePresets.json LICENSE README.md app engine packaging resources tests translations views
 }

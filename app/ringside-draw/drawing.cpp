@@ -4,13 +4,18 @@
 #include "views/scenario/background_estimates.h"
 #include "views/words/window_language.h"
 
+#include <iostream>
+
 namespace ringside {
 
 namespace {
 
 /// Before the application is made: no screen, and no remarks about that there is none.
 int& withoutScreen(int& count) {
-    qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
+    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext&, const QString& text) {
+        if (type == QtFatalMsg)
+            std::cerr << "ringside-cli: " << text.toStdString() << '\n';
+    });
     qputenv("QT_QPA_PLATFORM", "offscreen");
     return count;
 }
@@ -19,6 +24,7 @@ int& withoutScreen(int& count) {
 
 Drawing::Drawing()
     : m_application(withoutScreen(m_count), m_words) {
+    QApplication::setApplicationName(QStringLiteral("ringside-cli"));
     QApplication::setApplicationVersion(QStringLiteral(RINGSIDE_VERSION));
     BackgroundEstimates::instance().setBlocking(true);
     loadLanguage(QStringLiteral("en")); // as all words of this program; it has the plurals

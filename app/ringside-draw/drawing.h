@@ -3,6 +3,9 @@
 
 #include <QApplication>
 
+#include <filesystem>
+#include <string>
+
 namespace ringside {
 
 /// What drawing needs in a program without a window: an application on no screen. One at a time.
@@ -12,8 +15,9 @@ public:
 
 private:
     int m_count = 1;
-    char m_name[13] = "ringside-cli";
-    char* m_words[2] = {m_name, nullptr};
+    /// Qt 6.11 looks for qt.conf, and so for the portable archive's plugins, beside this path.
+    std::string m_program = std::filesystem::read_symlink("/proc/self/exe");
+    char* m_words[2] = {m_program.data(), nullptr};
     QApplication m_application;
 };
 
