@@ -199,7 +199,8 @@ if [ -n "$headless" ]; then
 fi
 add_readme
 
-tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -I 'xz -9' -cf "$work/archive" "${top##*/}"
+tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -I 'xz -T1 --lzma2=preset=2,dict=64MiB' \
+    -cf "$work/archive" "${top##*/}"
 cp "$work/archive" "$out.part"
 mv "$out.part" "$out"
 say "wrote $out ($(($(stat -c %s "$out") / 1000000)) MB)"
