@@ -14,7 +14,7 @@ namespace ringside {
 
 namespace {
 
-int rankCountOption(const char* option, std::string_view text, const char* otherValues) {
+int rankCountOption(const char* option, const std::string& text, const char* otherValues) {
     int count = 0;
     const char* const end = text.data() + text.size();
     if (std::from_chars(text.data(), end, count).ptr != end || count < 1
@@ -59,8 +59,7 @@ void LauncherOptions::addTo(CLI::App& command) {
 }
 
 int LauncherOptions::nodes() const {
-    return rankCountOption(
-        "--nnodes", std::string_view(m_nodes).substr(m_nodes.find(':') + 1), ", or MIN:MAX");
+    return rankCountOption("--nnodes", m_nodes.substr(m_nodes.find(':') + 1), ", or MIN:MAX");
 }
 
 int LauncherOptions::processesPerNode(int gpusPerNode) const {

@@ -11,6 +11,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 
 #include <QTest>
 
@@ -307,5 +308,4 @@ private slots:
 };
 
 QTEST_APPLESS_MAIN(Transformer)
-#include "engine/scenario/workload.h"
 #include "tst_transformer.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/error.h"
+#include "engine/base/text_encoding.h"
 #include "engine/submissions/gradebook_match.h"
 
 #include <QTest>
@@ -217,5 +218,4 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestGradebook)
-#include "engine/base/text_encoding.h"
 #include "tst_gradebook.moc"

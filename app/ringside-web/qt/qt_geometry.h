@@ -101,6 +101,15 @@ public:
     void setHeight(double height) { m_height = height; }
     void setTop(double y) { adjust(0, y - m_y, 0, 0); }
     void setBottom(double y) { m_height = y - m_y; }
+    /// For rectangles without a negative size.
+    QRectF operator|(const QRectF& other) const {
+        if (m_width == 0 && m_height == 0)
+            return other;
+        if (other.m_width == 0 && other.m_height == 0)
+            return *this;
+        const double x = std::min(m_x, other.m_x), y = std::min(m_y, other.m_y);
+        return {x, y, std::max(right(), other.right()) - x, std::max(bottom(), other.bottom()) - y};
+    }
     QRectF adjusted(double dx1, double dy1, double dx2, double dy2) const {
         return {m_x + dx1, m_y + dy1, m_width + dx2 - dx1, m_height + dy2 - dy1};
     }
