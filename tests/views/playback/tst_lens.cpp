@@ -2,6 +2,7 @@
 #include "tests/views/moment/synthetic_rounds.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
+#include "views/portable/moment/stops.h"
 #include "views/portable/words/number_text.h"
 
 #include <QComboBox>
@@ -386,4 +387,3 @@ private slots:
 
 QTEST_MAIN(TestLens)
 #include "tst_lens.moc"
-#include "views/portable/moment/stops.h"
