@@ -129,7 +129,8 @@ add_source() {
 }
 
 require_old_glibc() {
-    needed=$(find "$top/bin" "$lib" -type f ! -name qt.conf -exec "$environment"/bin/*-conda-linux-gnu-objdump -p {} + |
+    objdump=$(echo "$environment"/bin/*-conda-linux-gnu-objdump)
+    needed=$(find "$top/bin" "$lib" -type f ! -name qt.conf -exec "$objdump" -p {} + |
         sed -n 's/.* GLIBC_\([0-9.]*\)$/\1/p' | sort -V | tail -n 1)
     [ "$(printf '%s\n' "$needed" "$newest_glibc" | sort -V | tail -n 1)" = "$newest_glibc" ] ||
         fail "the programs need glibc $needed instead of $newest_glibc. Was $build made with build/env?"

@@ -36,7 +36,7 @@ class Float32Operations(TorchFunctionMode):
 def follow_cuda_autocast(session: Session) -> None:
     kind = torch.autocast
     original_init, original_enter, original_exit = kind.__init__, kind.__enter__, kind.__exit__
-    modes: list[contextlib.AbstractContextManager[Any]] = []
+    modes: list[Any] = []
 
     def init(autocast: Any, device_type: str, dtype: Any = None, *args: Any, **kwargs: Any) -> None:
         if device_type == "cuda" and not (is_called_by_pytorch() and type(autocast) is kind):
