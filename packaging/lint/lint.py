@@ -92,7 +92,7 @@ class Check:
 CHECKS = [
     Check("clang-format", "c++", lambda job: job.run("--dry-run", "-Werror", "--ferror-limit=1"), 14,
           covers_exempt=True),
-    Check("shellcheck", "shell", lambda job: job.run("--format=gcc")),
+    Check("shellcheck", "shell", lambda job: job.run("--format=gcc", "--external-sources")),
     Check("flake8", "python", Job.run),
     Check("mypy", "python", run_mypy, covers_tests=False),
     Check("eslint", "javascript", lambda job: job.run("--max-warnings=0", f"--config={HERE}/eslint.config.mjs"), 9),
