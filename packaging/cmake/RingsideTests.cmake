@@ -131,7 +131,7 @@ function(ringside_link_suite target)
     endforeach()
     set(batch ${RINGSIDE_TEST_DIR}/Unity/${target}_${index}.cpp)
     add_custom_command(OUTPUT ${batch} DEPENDS ${tests} ${script} VERBATIM
-      COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} "-DTESTS=${tests}" -DOUTPUT=${batch} -P ${script})
+      COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} "-DTESTS=${tests}" -DQT_VERSION=${Qt6_VERSION} -DOUTPUT=${batch} -P ${script})
     list(APPEND sources ${batch})
   endforeach()
 
