@@ -68,8 +68,9 @@ std::vector<NodeGroup> groupsOf(const Setup& setup, const std::vector<Rank>& nod
         const auto edit = [=](const Scenario& now, Step steps) {
             return withNormalNodes(now, nodes, setup.measuredSeconds, steps);
         };
-        return nodes.size() > 1 ? std::vector<NodeGroup>{{"named", "these together", edit}}
-                                : std::vector<NodeGroup>{};
+        if (nodes.size() <= 1)
+            return {};
+        return {{"named", "these together", edit}};
     }
     const Scenario& scenario = setup.scenario;
     const bool hasStragglers = !stragglersOfRun(scenario).empty();
