@@ -9,6 +9,7 @@ import re
 import sqlite3
 import subprocess
 import tempfile
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -59,6 +60,23 @@ def table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
 
 def argument_table(arguments: list[tuple[str, str]]) -> str:
     return table(["Argument", "Meaning"], ((f"`{name}`", prose(about)) for name, about in arguments))
+
+
+def command_sections(helps: list[Help]) -> str:
+    """An argument that three or more commands describe alike is described once, before the commands."""
+    counts = Counter(argument for one in helps for argument in one.arguments)
+    common: dict[str, str] = {}
+    for (name, about), count in counts.most_common():
+        if count >= 3:
+            common.setdefault(name, about)
+    sections = ["## Common arguments\n\n" + argument_table(sorted(common.items(), key=lambda row: row[0].lstrip("-")))]
+    for one in helps:
+        own = [(name, about) for name, about in one.arguments if common.get(name) != about]
+        shared = ", ".join(f"`{name.split()[0]}`" for name, about in one.arguments if common.get(name) == about)
+        sections.append(f"## {one.name}\n\n{prose(one.summary)}\n\n`{one.usage}`\n"
+                        + (f"\n[Common arguments](#common-arguments): {shared}.\n" if shared else "")
+                        + ("\n" + argument_table(own) if own else ""))
+    return "\n".join(sections)
 
 
 def roff(text: str) -> str:
@@ -122,8 +140,7 @@ def generate(programs: Path) -> dict[Path, str]:
     terms = json.loads((ROOT / "resources/glossary.json").read_text())
     scenarios = [line.split(maxsplit=1) for line in output(cli, "scenario", "list").splitlines()[1:]]
     sections = {
-        "commands": "\n".join(f"## {one.name}\n\n{prose(one.summary)}\n\n`{one.usage}`\n"
-                              + ("\n" + argument_table(one.arguments) if one.arguments else "") for one in helps),
+        "commands": command_sections(helps),
         "gui": argument_table(gui),
         "man_commands": "".join(f".SS {one.name}\n\\fB{roff(one.usage)}\\fR\n.PP\n{roff(one.summary)}\n"
                                 + roff_list(one.arguments) for one in helps),

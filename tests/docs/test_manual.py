@@ -14,7 +14,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/system"))
+from ddp_traces import Job  # noqa: E402
 from pytorch_support import TORCH_PYTHON, needs_pytorch  # noqa: E402
+from test_import import OSU, nccl  # noqa: E402
 
 DOCS = ROOT / "resources/docs"
 PAGES = sorted(DOCS.rglob("*.md"))
@@ -52,8 +54,12 @@ def write_examples(folder):
              "homework.py": re.search(r"(?s)```python\n(import torch.*?)```", PYTHON_API.read_text())[1],
              "my-lesson.md": (ROOT / "resources/lessons/round-the-ring.md").read_text(),
              "config.json": '{"model_type": "gpt2", "n_layer": 12, "n_embd": 768, "n_head": 12, "vocab_size": 50257}',
-             "exported.csv": "Student,ID,Homework (1)\nAda,1,\n"}
+             "exported.csv": "Student,ID,Homework (1)\nAda,1,\n", "my_solution.py": ring,
+             "autograder/submission/ring.py": ring, "autograder/results/results.json": "",
+             "all_reduce.log": nccl(Job().workers), "osu.txt": OSU}
+    files |= {f"traces/rank-{rank}.json": json.dumps(Job().trace(rank)) for rank in range(Job().workers)}
     for name, text in files.items():
+        Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
         Path(folder, name).write_text(text)
     with zipfile.ZipFile(Path(folder, "submissions.zip"), "w") as archive:
         archive.writestr("ada_1_5_ring.py", ring)
@@ -87,6 +93,12 @@ class Manual(unittest.TestCase):
         self.assertIn((DOCS / "index.md", ""), links(TOP[0]))
         self.assertEqual(set(PAGES) - {page for page, _ in links(DOCS / "index.md")}, {DOCS / "index.md"})
 
+    def test_only_commands_for_several_machines_are_not_run(self):
+        """tests/packaging/test_tutorial.py runs those of the PyTorch tutorial."""
+        unchecked = re.compile(r"(?m)^```text\n([^`\n].*\n)*?ringside-cli ")
+        skipped = {page.name for page in PAGES + TOP if unchecked.search(page.read_text())}
+        self.assertEqual(skipped, {"multi-host.md", "pytorch-tutorial.md"})
+
     def test_named_fields_exist(self):
         reference = (DOCS / "reference/scenario.md").read_text()
         for page in PAGES + TOP:
@@ -106,6 +118,7 @@ class Manual(unittest.TestCase):
             with self.subTest(page.name):
                 # The sandbox is optional, and has tests of its own.
                 script = VIDEO_EXPORT.sub("", script).replace(" --require-sandbox", "")
+                script = script.replace(" /autograder/", " autograder/")
                 self.shell(NEEDS_PYTORCH.split(script)[0])
 
     @needs_pytorch
