@@ -13,7 +13,7 @@ include(${PROJECT_SOURCE_DIR}/packaging/cmake/RingsideTests.cmake)
 
 add_library(test-paths STATIC support/paths.cpp)
 target_include_directories(test-paths PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(test-paths PUBLIC Qt6::Core)
+target_link_libraries(test-paths PUBLIC Qt6::Core ${CMAKE_DL_LIBS}) # dlsym is in libc only from glibc 2.34
 target_compile_definitions(test-paths PRIVATE RINGSIDE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" RINGSIDE_BINARY_DIR="${CMAKE_BINARY_DIR}")
 add_library(test-libraries INTERFACE)
 target_include_directories(test-libraries INTERFACE ${RINGSIDE_TEST_DIR}/moc)

@@ -1,4 +1,4 @@
-ringside_test(door STANDALONE LINK ${CMAKE_DL_LIBS})
+ringside_test(door STANDALONE)
 ringside_test(arithmetic)
 ringside_test(bounds)
 ringside_test(clock_fit)
