@@ -2,8 +2,8 @@
 // The command line. Scripts rely on its words, files and exit codes.
 #include "app/ringside-cli/command_line.h"
 
-#include "app/ringside-cli/command_overview.h"
 #include "app/ringside-cli/commands.h"
+#include "app/ringside-cli/help_format.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/input_guard.h"
 #include "engine/base/temporary_path.h"
@@ -134,6 +134,7 @@ int ringside::commandLine(int argc, char** argv) {
     program.set_help_flag("-h,--help", "Show this help and exit");
     program.require_subcommand(1);
     program.footer(footer);
+    useHelpFormat(program);
     ringside::Chosen chosen;
     for (const auto add :
         {ringside::addRunCommand, ringside::addJoinCommand, ringside::addGatherCommand,
@@ -146,7 +147,6 @@ int ringside::commandLine(int argc, char** argv) {
             ringside::addCheckCommand, ringside::addAssignmentCommand, ringside::addSystemCommand})
         add(program, chosen);
     refuseEmptyWords(program);
-    useCommandOverview(program);
     if (const auto code = readArguments(program, argc, argv))
         return *code;
     try {
