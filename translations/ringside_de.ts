@@ -10326,6 +10326,10 @@
         <translation>passt nicht</translation>
     </message>
     <message>
+        <source>%1 (no result)</source>
+        <translation>%1 (kein Ergebnis)</translation>
+    </message>
+    <message>
         <source>This workload does not have this result.</source>
         <translation>Dieser Workload hat dieses Ergebnis nicht.</translation>
     </message>

@@ -85,6 +85,14 @@ private slots:
         QCOMPARE(seen.size(), std::size_t(2));
     }
 
+    void aMissingBarIsNotABarOfHeightZero() {
+        SweepResults results = studyOf("ring,ps");
+        std::erase_if(
+            results.means, [](const SweepMean& mean) { return mean.values[0] == "ring"; });
+        QCOMPARE(sweepChart(results, "whole_epoch_s", "architecture.kind").x.names,
+            QStringList({"ring (no result)", "parameter server"}));
+    }
+
     void chartHasTrueCoordinatesAndLegendSymbols() {
         QTest::failOnWarning(QRegularExpression("Argument missing"));
         const Figure figure

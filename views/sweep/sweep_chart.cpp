@@ -326,6 +326,16 @@ private:
     std::optional<FieldScale> m_scale; ///< none: a result stands along x
 };
 
+/// An empty place on the axis would look like a bar of height zero.
+void labelMissingCategories(Figure& figure) {
+    QStringList& names = figure.x.names;
+    for (qsizetype place = 0; place < names.size(); ++place)
+        if (std::ranges::none_of(figure.series, [&](const FigureSeries& series) {
+                return std::ranges::count(series.points, double(place), &QPointF::x) > 0;
+            }))
+            names[place] = SweepChartText::tr("%1 (no result)").arg(names[place]);
+}
+
 /// Round numbers around the points and their intervals. Two runs may have an interval that is many
 /// times as long as all differences: it goes on beyond the plot.
 FigureAxis fittedAxis(const Figure& figure, Qt::Orientation along, bool fromZero) {
@@ -510,8 +520,10 @@ Figure sweepChart(
     figure.keyed = true;
     figure.marksApart = true;
     figure.emptyText.clear();
-    if (figure.x.panels.isEmpty())
+    if (figure.x.panels.isEmpty()) {
         figure.x = fieldAxis.value_or(fittedAxis(figure, Qt::Horizontal, false));
+        labelMissingCategories(figure);
+    }
     // Bars start at zero, which would hide a difference of two points of accuracy.
     figure.columns = series.isCategorical()
         && !(isQuality(result) && results.plan.base.name == accuracyPaperSweep);
