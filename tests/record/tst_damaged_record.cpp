@@ -285,9 +285,11 @@ static std::string journalThatNames(const std::string& file, const std::string& 
 
 /// Who sends a run file can send a journal along.
 void DamagedRecord::aJournalDeletesNoOtherFile() {
-    writeBytes(path("precious"), "of the user's");
+    // Recent versions of SQLite ignore a name that does not end as a super-journal's does.
+    const std::string precious = path("precious-mj123456978");
+    writeBytes(precious, "of the user's");
     writeBytes(path("sent"), m_good);
-    writeBytes(path("sent-journal"), journalThatNames(path("precious"), m_good));
+    writeBytes(path("sent-journal"), journalThatNames(precious, m_good));
     try {
         RunReader reader(path("sent"));
         QFAIL("was read");
@@ -295,7 +297,7 @@ void DamagedRecord::aJournalDeletesNoOtherFile() {
         QVERIFY2(
             QString::fromUtf8(error.what()).contains("would delete another file"), error.what());
     }
-    QCOMPARE(bytesOf(path("precious")), std::string("of the user's"));
+    QCOMPARE(bytesOf(precious), std::string("of the user's"));
 }
 
 void DamagedRecord::textsGiveATerminalNoOrders() {
