@@ -72,7 +72,10 @@ def main() -> int:
     log = ROOT / "build" / options.preset / "Testing/Temporary/LastTest.log"
     log.unlink(missing_ok=True)
     jobs = os.environ.get("JOBS") or str(len(os.sched_getaffinity(0)))
-    status = subprocess.call(["ctest", "--preset", options.preset, "--parallel", jobs, *arguments], cwd=ROOT)
+    # The tests expect English text and numbers, unless they choose a language themselves.
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("LC_", "LANG"))}
+    status = subprocess.call(["ctest", "--preset", options.preset, "--parallel", jobs, *arguments], cwd=ROOT,
+                             env=environment | {"LANG": "C.UTF-8"})
     functions.read(log.read_text(errors="replace") if log.exists() else "")
 
     print(f"\n{len(functions.executed)} test functions ran. Skipped:{'' if functions.skipped else ' none.'}")

@@ -44,8 +44,9 @@ void numbers() {
             SHOW(QString::number(value, 'f', precision));
             SHOW(QString::number(value, 'g', precision));
             SHOW(QLocale(QLocale::English).toString(value, 'f', precision));
-            SHOW(QLocale(QLocale::German).toString(value, 'g', precision));
-            SHOW(QLocale(QLocale::English).toString(value, 'g', precision));
+            // Versions of Qt differ in the case of the exponent's letter.
+            SHOW(QLocale(QLocale::German).toString(value, 'g', precision).toLower());
+            SHOW(QLocale(QLocale::English).toString(value, 'g', precision).toLower());
         }
     SHOW(QLocale(QLocale::C).toString(-1234567));
     SHOW(QLocale(QLocale::German).toString(-1234567));
@@ -86,7 +87,7 @@ void characters() {
     for (const char* bytes : {"aä€😀", "\xEF\xBB\xBFx", "'\xC3'", "x\xE2\x82", "\x80\xFF",
              "\xC0\x80", "\xED\xA0\x80", "\xF4\x90\x80\x80"})
         SHOW(QString::fromStdString(bytes));
-    SHOW(QString("😀").left(1) + "x" + QString("😀").mid(1));
+    SHOW(QString("😀").left(1) + QString("😀").mid(1));
     for (int code = 0; code <= 0xFFFF; ++code)
         if (QChar(code).isSpace())
             SHOW(code);

@@ -57,6 +57,8 @@ Figure withMarks(const std::vector<FigureMark>& marks) {
 class TestFigureAxes : public QObject {
     Q_OBJECT
 private slots:
+    void initTestCase() { QLocale::setDefault(QLocale::English); }
+
     void axesAreRound() {
         const FigureAxis axis = niceAxis(0, 47, 5);
         QCOMPARE(axis.low, 0.0);
