@@ -15,6 +15,7 @@
 #include "views/sweep/sweep_words.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <QPolygonF>
 
 #include <algorithm>
