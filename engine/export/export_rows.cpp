@@ -122,7 +122,7 @@ void writeWait(ExportTable& table, const WaitInterval& wait, bool causeHolds, in
     const bool explained = causeHolds && wait.cause != WaitCause::Unexplained;
     table.row({name(wait.node, workers), wait.begin, wait.end, wait.end - wait.begin,
         explained ? Cell(word(waitCauseLetters, wait.cause)) : Cell(), name(wait.blamed(), workers),
-        name(wait.linkPeer, workers)});
+        name(wait.slowReceiver ? wait.culprit : wait.linkPeer, workers)});
 }
 
 /// With stragglers, only the totals have causes: no single wait is the time that would disappear.

@@ -150,7 +150,7 @@ std::optional<WaitInterval> WaitCauses::stateAhead(const StateEvent& event) {
     ++own.settled;
     if (!waited)
         return std::nullopt;
-    return WaitInterval{event.node, ended.at, end, WaitCause::Link, message->from, message->to};
+    return linkWait({event.node, ended.at, end}, message->from, message->to);
 }
 
 /// All that happened up to here is in the record: every node has told of something later, or is
@@ -238,9 +238,12 @@ void WaitCauses::explain(Piece wait, std::vector<WaitInterval>& found) {
             end = queued;
             at = message->from;
             server = at >= m_workers ? at : server;
+        } else if (state->state == NodeState::Send && at < m_workers) {
+            found.push_back(linkWait({wait.node, begin, end}, at, receiverFrom(at, end)));
+            end = begin;
+            hops = 0;
         } else if (state->state == NodeState::Send) {
-            add(begin, at < m_workers ? WaitCause::Link : WaitCause::Hub, at,
-                receiverFrom(at, end));
+            add(begin, WaitCause::Hub, at, receiverFrom(at, end));
         } else {
             const MessageEvent* before = lastDeliveryBefore(at, end);
             add(before ? std::max(begin, before->delivered) : begin, WaitCause::Unexplained, noRank,
@@ -317,6 +320,15 @@ bool WaitCauses::hasSlowerLink(Rank rank, Rank other, Time moment) const {
     return links.rate[a] < links.rate[b] || links.latency[a] > links.latency[b];
 }
 
+WaitInterval WaitCauses::linkWait(Piece part, Rank sender, Rank receiver) const {
+    WaitInterval wait{part.node, part.begin, part.end, WaitCause::Link, sender, receiver};
+    // The cost of a server's slower link is a Hub wait.
+    wait.slowReceiver = m_scenario.cluster.emulate && receiver != noRank && receiver < m_workers
+        && hasSlowerLink(receiver, sender, part.begin)
+        && !hasSlowerLink(sender, receiver, part.begin);
+    return wait;
+}
+
 /// The queue comes first and the way itself after it, whatever segments were served in between.
 void WaitCauses::explainMessage(
     Piece part, const MessageEvent& message, std::vector<WaitInterval>& found) {
@@ -324,7 +336,7 @@ void WaitCauses::explainMessage(
     if (narrowedByServer(message) || metOthersAtServer(message))
         queueEnd = std::clamp(message.delivered - timeWithoutServer(message), part.begin, part.end);
     if (queueEnd < part.end)
-        found.push_back({part.node, queueEnd, part.end, WaitCause::Link, message.from, message.to});
+        found.push_back(linkWait({part.node, queueEnd, part.end}, message.from, message.to));
     const Rank server = serverOf(message);
     const Rank peer = server == message.from ? message.to : message.from;
     if (part.begin < queueEnd)

@@ -41,9 +41,13 @@ struct WaitInterval {
     /// Link, Hub: a worker was computing at normal speed, but had received its input later. It is
     /// the culprit of a Link wait and the linkPeer of a Hub wait.
     bool lateStart = false;
+    bool slowReceiver = false; ///< Link: the receiver's link is slower than the sender's
 
-    /// The culprit, or noRank for a wait on the node's own link or queue.
-    Rank blamed() const { return culprit != node ? culprit : noRank; }
+    /// The culprit or, for a link, its slower end; noRank for the node's own link or queue.
+    Rank blamed() const {
+        const Rank rank = slowReceiver ? linkPeer : culprit;
+        return rank != node ? rank : noRank;
+    }
     /// The other node that this one waited for, or noRank. A wait on the node's own link or queue
     /// is a wait for the peer at the other end.
     Rank waitedFor() const {
@@ -136,6 +140,7 @@ private:
     void explainServerWait(Piece part, const StateEvent& compute, std::vector<WaitInterval>&);
     Time medianComputeTime(Step step, Time before) const;
     bool hasSlowerLink(Rank rank, Rank other, Time moment) const;
+    WaitInterval linkWait(Piece part, Rank sender, Rank receiver) const;
     void explainMessage(Piece part, const MessageEvent&, std::vector<WaitInterval>&);
     Time timeWithoutServer(const MessageEvent&) const;
     bool narrowedByServer(const MessageEvent&) const;

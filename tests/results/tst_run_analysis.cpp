@@ -89,6 +89,20 @@ private slots:
         COMPARE_WITHIN(run.blame.chargedTo(2, WaitCause::Straggler).seconds(), 4 + 2 + 4, 0.01);
     }
 
+    /// Computing and the other links take no time, so every wait is one for the slow link.
+    void aSlowLinkIsNotBlamedOnItsSenders() {
+        for (const auto kind : {ArchitectureKind::Ring, ArchitectureKind::P2p,
+                 ArchitectureKind::Tree, ArchitectureKind::RecursiveDoubling}) {
+            Scenario scenario = onInstantLinks(analysedScenario(kind));
+            scenario.cluster.nodes = {{.node = "worker-2", .bandwidthBitsPerS = 1e7}};
+            scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 1e-6};
+            const RunResult run = analysed(scenario);
+            QVERIFY(run.blame.chargedTo(2).seconds() > 1);
+            for (const Rank healthy : {0, 1, 3})
+                COMPARE_WITHIN(run.blame.chargedTo(healthy).seconds(), 0, 1e-3);
+        }
+    }
+
     /// Eight workers push and pull 53,032 bytes each, at 12.5 MB/s.
     void theServersLinkIsBusyWhileItReceives() {
         Scenario scenario = analysedScenario(ArchitectureKind::Ps);
