@@ -318,6 +318,8 @@ RunVerdict PhaseAnalysis::verdict() const {
                   .seconds();
     }
     verdict.computeShare = all > 0 ? compute / all : 0;
+    if (scriptOf(m_scenario))
+        verdict.computeShare = std::min(1.0, m_totals.scriptComputeSeconds / stepSeconds());
     if (m_scenario.cluster.emulate && m_totals.duration > Time{})
         verdict.serverLinkBusy
             = std::min(1.0, m_totals.serverLinkBusy.seconds() / m_totals.duration.seconds());

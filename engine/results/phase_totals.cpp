@@ -2,6 +2,7 @@
 #include "engine/results/phase_totals.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/code/script_trace.h"
 
 #include <algorithm>
 #include <array>
@@ -72,6 +73,7 @@ PhaseTracker::PhaseTracker(const Scenario& scenario, Tracing tracing)
     , m_nodes(m_workers + std::max(serverCount(scenario), 0))
     , m_period(
           hasLocalSteps(scenario.architecture.kind) ? std::max(1, scenario.architecture.period) : 1)
+    , m_scriptSteps(scriptOf(scenario) ? scriptOf(scenario)->steps() : 0)
     , m_tracing(tracing)
     , m_states(static_cast<std::size_t>(m_nodes)) {
     if (tracing != Tracing::None)
@@ -127,6 +129,9 @@ void PhaseTracker::state(const StateEvent& event) {
         forEachPart(before->at, event.at, [&](PhaseTotals& totals, Time begin, Time end) {
             totals.accounts[rank].*stateTimes[static_cast<std::size_t>(before->state)]
                 += end - begin;
+            if (before->state == NodeState::Compute && before->step > 0
+                && before->step < m_scriptSteps)
+                m_sums[m_phases.indexAt(begin)].scriptCompute += end - begin;
         });
     if (!m_causes)
         return;
@@ -144,6 +149,7 @@ void PhaseTracker::step(const StepEvent& event) {
     const std::size_t phase = m_phases.indexAt(event.done - Time::fromPicoseconds(1));
     Pace& pace = m_sums[phase].paces[static_cast<std::size_t>(event.node)];
     ++pace.count;
+    pace.afterSetup += event.step > 0 ? 1 : 0;
     if (event.computeBegin < m_phases[phase].begin || (event.step + 1) % m_period != 0)
         return;
     if (pace.firstCount == 0) {
@@ -229,6 +235,19 @@ void PhaseTracker::countGradients(PhaseTotals& totals, const std::vector<Pace>& 
                 = static_cast<double>(told.gradients);
 }
 
+/// As in the run's summary, a step ends when its last rank ends it.
+void PhaseTracker::timeScriptSteps(PhaseTotals& totals, const Sums& sums) const {
+    const auto highest
+        = [&](auto member) { return std::ranges::max(sums.paces, {}, member).*member; };
+    const auto steps = [](const Pace& pace) { return pace.lastCount - pace.firstCount; };
+    const auto [fewest, most] = std::ranges::minmax(sums.paces, {}, steps);
+    if (totals.isWholeRun || steps(fewest) == steps(most))
+        totals.steadyStepSeconds = (highest(&Pace::last) - highest(&Pace::first)).seconds()
+            / static_cast<double>(steps(most));
+    totals.scriptComputeSeconds = sums.scriptCompute.seconds()
+        / static_cast<double>(m_workers * highest(&Pace::afterSetup));
+}
+
 PhaseTotals PhaseTracker::totals(std::size_t phase) const {
     const Sums& sums = m_sums[phase];
     const ClusterSettings& cluster = m_phases[phase].scenario.cluster;
@@ -239,6 +258,8 @@ PhaseTotals PhaseTracker::totals(std::size_t phase) const {
     if (phase + 1 == m_phases.size())
         useFinalAccounts(totals);
     countGradients(totals, sums.paces);
+    if (m_scriptSteps > 0 && totals.steadyStepSeconds > 0)
+        timeScriptSteps(totals, sums);
     for (Rank server = m_workers; cluster.emulate && server < m_nodes; ++server) {
         const double bitsPerS = linkOf(cluster, nodeName(server, m_workers))
                                     .bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS);

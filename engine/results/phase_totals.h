@@ -25,6 +25,8 @@ struct PhaseTotals {
     /// Seconds in which the workers compute one gradient each on average, in the steady state; 0
     /// if the phase is too short to tell.
     double steadyStepSeconds = 0;
+    /// A PyTorch script's mean compute time per worker and step, without its setup and its end.
+    double scriptComputeSeconds = 0;
     Time serverLinkBusy; ///< of the busiest server: it sends or receives
     std::int64_t contributions = 0, stale = 0, skipped = 0; ///< eager-SGD: per worker and round
 
@@ -60,6 +62,7 @@ private:
     /// A worker's gradients, and the first and last of them that mark a full period.
     struct Pace {
         std::int64_t count = 0, firstCount = 0, lastCount = 0;
+        std::int64_t afterSetup = 0; ///< the count without step 0
         Time first, last;
         double period() const;
     };
@@ -75,6 +78,7 @@ private:
         PhaseTotals totals;
         std::vector<Pace> paces; ///< by worker
         std::vector<LinkUse> servers;
+        Time scriptCompute; ///< of all workers, in the steps after the first
     };
 
     void addPhase();
@@ -83,10 +87,12 @@ private:
     void forEachPart(Time begin, Time end, Use);
     void useFinalAccounts(PhaseTotals&) const;
     void countGradients(PhaseTotals&, const std::vector<Pace>&) const;
+    void timeScriptSteps(PhaseTotals&, const Sums&) const;
 
     PhaseList m_phases;
     int m_workers, m_nodes;
     Step m_period; ///< steps after which the pattern of a run repeats
+    Step m_scriptSteps; ///< 0 without a PyTorch script
     Tracing m_tracing;
     std::optional<WaitCauses> m_causes;
     std::vector<Sums> m_sums; ///< by phase

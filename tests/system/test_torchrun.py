@@ -118,6 +118,21 @@ class Results(ScriptTest):
 
 @needs_pytorch
 class Times(ScriptTest):
+    def test_the_verdict_leaves_out_the_setup_and_the_end(self):
+        script = self.write("""
+            import time, ringside
+            time.sleep(0.3 * rank)
+            for step in range(4):
+                time.sleep(0.01)
+                if step > 0:
+                    dist.barrier()
+                ringside.mark_step()
+            time.sleep(0.2)
+            """)
+        result = self.result("torchrun", "--nproc-per-node", 2, *NETWORK, script)
+        self.assertAlmostEqual(result["verdict"]["total_s"], result["mean_step_s"], delta=1e-9)
+        self.assertIn("Workers compute for 10 ms of", result["verdict"]["text"])
+
     def test_collectives_take_their_closed_forms(self):
         self.check_times(self.closed_forms(10 ** 6, LATENCY), 10 ** 6, LATENCY, tolerance=0.03)
 
