@@ -1430,8 +1430,8 @@
         <translation>eigene Straggler</translation>
     </message>
     <message>
-        <source>epoch times extrapolated to the full data set</source>
-        <translation>Epochenzeiten auf den ganzen Datensatz hochgerechnet</translation>
+        <source>epoch times scaled to one complete pass</source>
+        <translation>Epochenzeiten auf einen vollen Durchlauf umgerechnet</translation>
     </message>
     <message>
         <source>delay grows with rank</source>
@@ -1649,8 +1649,8 @@
         <translation>Ein Lauf wurde vor seinem Ende angehalten oder ist gescheitert.</translation>
     </message>
     <message>
-        <source>s per epoch, extrapolated to the full data set</source>
-        <translation>s pro Epoche, auf den ganzen Datensatz hochgerechnet</translation>
+        <source>s per epoch, scaled to one complete pass</source>
+        <translation>s pro Epoche, auf einen vollen Durchlauf umgerechnet</translation>
     </message>
     <message>
         <source>time per full epoch</source>
@@ -2447,10 +2447,6 @@
     <message>
         <source>predicted</source>
         <translation>vorhergesagt</translation>
-    </message>
-    <message>
-        <source>straggler W%1 from here</source>
-        <translation>ab hier Straggler W%1</translation>
     </message>
 </context>
 <context>
@@ -5120,6 +5116,10 @@
         <source>approximate</source>
         <translation>genähert</translation>
     </message>
+    <message>
+        <source>straggler W%1 from here</source>
+        <translation>ab hier Straggler W%1</translation>
+    </message>
 </context>
 <context>
     <name>Options</name>
@@ -6280,8 +6280,8 @@
         <translation>Eager-SGD spart nichts gegenüber synchronen %1.</translation>
     </message>
     <message>
-        <source>In its rounds, %1 of the gradients are stale and %2 are skipped.</source>
-        <translation>In den Runden sind %1 der Gradienten veraltet und %2 ausgelassen.</translation>
+        <source>Of all contributions, %1 are stale and %2 are skipped.</source>
+        <translation>Von allen Beiträgen sind %1 veraltet und %2 ausgelassen.</translation>
     </message>
     <message>
         <source>No cost can be given after a message from %1 to %2 was lost.</source>
@@ -8249,12 +8249,12 @@
         <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten vor der nächsten Runde fertigstellen. Die Länge des Fensters ergibt sich aus den Verbindungen.</translation>
     </message>
     <message>
-        <source>mixed, 32-bit gradients</source>
-        <translation>gemischt, 32-Bit-Gradienten</translation>
+        <source>mixed (32-bit gradients)</source>
+        <translation>gemischt (32-Bit-Gradienten)</translation>
     </message>
     <message>
-        <source>mixed, 16-bit gradients</source>
-        <translation>gemischt, 16-Bit-Gradienten</translation>
+        <source>mixed (16-bit gradients)</source>
+        <translation>gemischt (16-Bit-Gradienten)</translation>
     </message>
     <message>
         <source>fp32</source>
@@ -10688,6 +10688,14 @@
     <message>
         <source>global batch %1</source>
         <translation>globaler Batch %1</translation>
+    </message>
+    <message>
+        <source>recomputation of %1 of the layers</source>
+        <translation>Neuberechnung von %1 der Schichten</translation>
+    </message>
+    <message>
+        <source>selective recomputation</source>
+        <translation>selektive Neuberechnung</translation>
     </message>
 </context>
 <context>

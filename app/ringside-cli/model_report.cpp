@@ -68,7 +68,7 @@ std::string modelLines(const RunResult& result) {
         + " (the run differs by "
         + deviationText(deviationFromModel(seconds, estimate->epoch.epochSeconds)) + ")\n";
     if (estimate->wholeFactor > 1)
-        text += "    extrapolated to the full data set, as in charts:  "
+        text += "    scaled to one complete pass, as in charts:  "
             + timeText(seconds * estimate->wholeFactor) + ' ' + kind + ", "
             + timeText(estimate->wholeEpochSeconds()) + ' ' + source + '\n';
     if (!estimate->formulaLimit.empty())

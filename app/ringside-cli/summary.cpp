@@ -4,6 +4,7 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/script_summary.h"
+#include "app/ringside-cli/transformer_output.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/architectures.h"
@@ -142,6 +143,9 @@ std::string workLines(const RunResult& result) {
             + " % of it";
     }
     text += epochNote(result, metrics);
+    if (supports(scenario, Capability::GpuCosts))
+        text += "\nlayout: " + transformerLayoutText(scenario)
+            + "\nprecision: " + precisionSummary(scenario);
     if (!supports(scenario, Capability::BuiltInMessages))
         text += "\ncommunication: " + scenario.python->fileName
             + "; predictions describe the built-in "
@@ -229,8 +233,8 @@ std::string eagerLines(const RunResult& result) {
         + fixedText(book.meanQuorum(), 2) + " of " + std::to_string(workers)
         + " workers, fresh contributions " + percentText(book.freshShare());
     if (longest > 0)
-        text += ", most rounds missed in a row " + std::to_string(longest) + " ("
-            + nodeName(whose, workers) + ")";
+        text += ", longest late streak " + std::to_string(longest) + " (" + nodeName(whose, workers)
+            + ")";
     if (seconds > 0)
         text += ", " + fixedText(static_cast<double>(book.rounds()) / seconds, 2) + " rounds/s, "
             + fixedText(runMetrics(result).samplesPerSecond, 0) + " samples/s";

@@ -50,16 +50,22 @@ std::string transformerHeading(const Scenario& scenario, const std::string& deta
         + '\n';
 }
 
-std::string transformerCaveat(const Scenario& scenario) {
+std::string precisionSummary(const Scenario& scenario) {
     const TransformerSettings& model = transformerOf(scenario);
     const ParameterBytes bytes = parameterBytes(model.precision);
-    const std::string assumptions = "Precision: " + std::string(textOf(model.precision)) + ", "
-        + std::to_string(bytes.total()) + " bytes per parameter (" + std::to_string(bytes.weight)
-        + " weights, " + std::to_string(bytes.gradient) + " gradients, "
-        + std::to_string(bytes.optimizer) + " Adam)"
-        + (model.precision == Precision::Float32 ? ", with TF32 matrix products" : "")
-        + "; --set precision=mixed|mixed-16|fp32|bf16 changes it.\n"
-        + (model.recomputeFraction < 1 ? "Full recomputation covers "
+    return std::string(textOf(model.precision)) + ", " + std::to_string(bytes.total())
+        + " bytes per parameter (" + std::to_string(bytes.weight) + " weights, "
+        + std::to_string(bytes.gradient) + " gradients, " + std::to_string(bytes.optimizer)
+        + " Adam)" + (model.precision == Precision::Float32 ? ", with TF32 matrix products" : "")
+        + (bytes.gradient > bytes.weight ? "; ZeRO-2 and ZeRO-3 send 16-bit gradients" : "");
+}
+
+std::string transformerCaveat(const Scenario& scenario) {
+    const TransformerSettings& model = transformerOf(scenario);
+    const std::string assumptions = "Precision: " + precisionSummary(scenario)
+        + ". --set precision=mixed|mixed-16|fp32|bf16 changes it.\n"
+        + (model.precision == Precision::Float32 ? "MFU refers to the 16-bit peak.\n" : "")
+        + (model.recomputeFraction < 1 ? "Where recompute is full, it covers "
                     + percentText(model.recomputeFraction) + " of the layers.\n"
                                        : "");
     const double slowdown = scenario.cluster.gpu.value_or(GpuSettings()).slowdown;

@@ -18,6 +18,8 @@ std::string transformerLayoutText(const Scenario&);
 std::string transformerHeading(const Scenario&, const std::string& details = {});
 /// Lines about the uncertainty of the times.
 std::string transformerCaveat(const Scenario&);
+/// "bf16, 8 bytes per parameter (2 weights, 2 gradients, 4 Adam)"
+std::string precisionSummary(const Scenario&);
 /// "Network: ...", without a line break.
 std::string clusterLinksText(const ClusterSettings&);
 

@@ -91,7 +91,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "Eager-SGD saves %1 of a synchronous run's %2.",
     "Eager-SGD adds %1 to a synchronous run's %2.",
     "Eager-SGD saves nothing of a synchronous run's %1.",
-    "In its rounds, %1 of the gradients are stale and %2 are skipped.",
+    "Of all contributions, %1 are stale and %2 are skipped.",
 };
 
 /// Differences below this fraction of the time are within the error of the extrapolation.

@@ -116,6 +116,16 @@ class Workloads(unittest.TestCase):
         cli("export lengths --what chart:study --to lengths.svg")
         self.assertIn("does not fit", (ROOT / "lengths.svg").read_text())
 
+    def test_results_state_precision_and_recomputation(self):
+        scenario = "llama-3-8b --set precision=bf16 --set recompute=full --set recompute_fraction=0.5"
+        self.assertRegex(cli(f"simulate {scenario}").stdout, r"50\.0 % of the layers\nprecision: bf16, 8 bytes")
+        for name, values in {"workers": "8,16", "recompute_fraction": "0.25,1"}.items():
+            cli(f"sweep {scenario} --vary {name}={values} --out by-{name}")
+            done = cli(f"export by-{name} --what chart:study --size 85mm --to by-{name}.svg")
+            caption = done.stdout + done.stderr
+            self.assertRegex(caption, "Llama 3 8B.*precision bf16.*H100")
+            self.assertEqual("recomputation of 50" in caption, name == "workers")
+
     def test_advice_for_a_transformer_is_per_step(self):
         step = json.loads(cli("inspect transformer.ringside --json").stdout)["mean_step_s"]
         text = cli("advise transformer.ringside").stdout

@@ -117,17 +117,6 @@ void addModelCurves(Figure& figure, const Modelled& model,
     }
 }
 
-/// A straggler exists only where its rank does, so the curves jump there.
-void markStraggler(Figure& figure, const Scenario& scenario) {
-    std::optional<Rank> first;
-    for (const Straggler& straggler : scenario.cluster.stragglers)
-        if (straggler.kind == StragglerKind::Fixed)
-            first = std::min(first.value_or(straggler.worker), straggler.worker);
-    if (first && *first > 1)
-        figure.marks.push_back(
-            {double(*first + 1), EpochTimeFigureText::tr("straggler W%1 from here").arg(*first)});
-}
-
 /// Simulated runs of studies, as hollow markers.
 void addSimulatedPoints(Figure& figure, const Scenario& scenario, const Measurements& measurements,
     const std::vector<ArchitectureKind>& kinds) {
@@ -301,7 +290,8 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     const Modelled model = modelled(scenario, measurements);
     if (model.computeSeconds) {
         addModelCurves(figure, model, kinds, workers, equation);
-        markStraggler(figure, scenario);
+        if (const std::optional<FigureMark> mark = stragglerMark(scenario))
+            figure.marks.push_back(*mark);
     }
     const std::size_t curves = figure.series.size();
     addSimulatedPoints(figure, scenario, measurements, kinds);

@@ -7,6 +7,7 @@
 #include "views/charts/model_curve.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -204,12 +205,19 @@ Figure unfittedFigure(ScalingQuantity quantity, const Scenario& scenario,
         explainModelCurves(figure);
     }
     figure.marks = {{std::log2(scenario.cluster.workers), workersText(scenario.cluster.workers)}};
+    if (const std::optional<FigureMark> mark = stragglerMark(scenario)) {
+        if (mark->x == scenario.cluster.workers)
+            figure.marks.clear();
+        figure.marks.push_back({std::log2(mark->x), mark->text});
+    }
     figure.stamps = QStringList{modelText(scenario), networkName(scenario),
         (splitsModel(scenario.architecture.kind)
                 ? ScalingFigureText::tr("batch size %1 per replica")
                 : ScalingFigureText::tr("batch size %1 per worker"))
             .arg(scenario.training.batch),
-        ScalingFigureText::tr("%1-bit gradients").arg(scenario.cluster.gradientBits),
+        supports(scenario, Capability::GpuCosts)
+            ? precisionText(scenario)
+            : ScalingFigureText::tr("%1-bit gradients").arg(scenario.cluster.gradientBits),
         stragglerText(scenario)};
     if (const auto gpus = scenario.cluster.gpusPerNode)
         figure.stamps << ScalingFigureText::tr("GPUs per node: %1").arg(*gpus);

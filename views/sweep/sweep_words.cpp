@@ -10,7 +10,10 @@
 #include "views/portable/words/number_text.h"
 
 #include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_input.h"
@@ -358,16 +361,49 @@ QString howItRuns(const SweepPlan& plan) {
     return plan.simulate ? SweepText::tr("simulated") : SweepText::tr("real processes");
 }
 
+static bool anyStartsWith(const PathSet& paths, std::string_view prefix) {
+    return std::ranges::any_of(
+        paths, [prefix](const std::string& path) { return path.starts_with(prefix); });
+}
+
+static QStringList commonTransformerSetup(const Scenario& base, const PathSet& paths) {
+    const auto varied = [&](std::string_view prefix) { return anyStartsWith(paths, prefix); };
+    const std::string sequence = "model.transformer.sequence",
+                      precision = "model.transformer.precision",
+                      fraction = "model.transformer.recompute_fraction";
+    const auto changesModel = [&](const std::string& path) {
+        return path.starts_with("model") && path != sequence && path != precision
+            && path != fraction;
+    };
+    QStringList words;
+    if (std::ranges::none_of(paths, changesModel))
+        words << modelText(base);
+    if (!varied(sequence))
+        words << sequenceText(base);
+    if (!varied(precision))
+        words << sweepValuePhrase(precision, std::string(textOf(transformerOf(base).precision)));
+    if (base.training.recompute != Recompute::None && !varied("training.recompute")
+        && !varied(fraction))
+        words << (base.training.recompute == Recompute::Full
+                ? SweepText::tr("recomputation of %1 of the layers")
+                      .arg(shareText(recomputedLayerFraction(base)))
+                : SweepText::tr("selective recomputation"));
+    if (!varied("cluster.gpu"))
+        words << (varied("cluster.workers") ? QString::fromStdString(gpuName(base.cluster))
+                                            : gpusText(base.cluster));
+    if (!varied("training") && !varied("cluster.workers") && !varied("architecture"))
+        words << SweepText::tr("global batch %1").arg(countText(globalBatch(base)));
+    words.removeAll(QString());
+    return words;
+}
+
 QString commonSetup(const SweepPlan& plan) {
     PathSet paths;
     for (const SweepAxis& axis : plan.axes)
         paths.insert(axis.path);
     for (const auto& [name, setup] : plan.setups)
         paths.merge(changedPaths(plan.base, setup));
-    const auto varied = [&](std::string_view prefix) {
-        return std::ranges::any_of(
-            paths, [prefix](const std::string& path) { return path.starts_with(prefix); });
-    };
+    const auto varied = [&](std::string_view prefix) { return anyStartsWith(paths, prefix); };
     QStringList words;
     if (!varied("architecture") && !varied("python"))
         words << architectureName(plan.base);
@@ -384,21 +420,8 @@ QString commonSetup(const SweepPlan& plan) {
     if (workload == Workload::Script)
         return (varied("cluster.gpu") ? words : words << deviceFact(plan.base))
             .join(QStringLiteral(", "));
-    if (workload == Workload::Transformer) {
-        const auto changesModel = [](const std::string& path) {
-            return path.starts_with("model") && path != "model.transformer.sequence"
-                && path != "model.transformer.precision";
-        };
-        if (std::ranges::none_of(paths, changesModel))
-            words << modelText(plan.base);
-        if (!varied("model.transformer.sequence"))
-            words << sequenceText(plan.base);
-        if (!varied("cluster.gpu") && !varied("cluster.workers"))
-            words << gpusText(plan.base.cluster);
-        if (!varied("training") && !varied("cluster.workers") && !varied("architecture"))
-            words << SweepText::tr("global batch %1").arg(countText(globalBatch(plan.base)));
-        return words.join(QStringLiteral(", "));
-    }
+    if (workload == Workload::Transformer)
+        return (words << commonTransformerSetup(plan.base, paths)).join(QStringLiteral(", "));
     if (!varied("cluster.compute") && plan.base.cluster.compute.kind == ComputeKind::PerSample)
         words << SweepText::tr("compute time %1 per sample")
                      .arg(durationText(plan.base.cluster.compute.seconds));

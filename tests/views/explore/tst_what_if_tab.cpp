@@ -5,6 +5,7 @@
 #include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/workload.h"
 #include "tests/support/adapted.h"
 #include "tests/support/paths.h"
 #include "views/advice/remedy_row.h"
@@ -16,10 +17,12 @@
 #include "views/explore/explore_window.h"
 #include "views/explore/layout_figures.h"
 #include "views/explore/layouts_page.h"
+#include "views/explore/scaling_figures.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/stage/stage_layout.h"
 #include "views/runs/result_table.h"
+#include "views/session/measurements.h"
 #include "views/session/short_simulation.h"
 #include "views/window/file_opener.h"
 #include "views/window/main_window.h"
@@ -185,6 +188,16 @@ private slots:
             QVERIFY2(notes().contains(part), qPrintable(notes()));
         QCOMPARE(
             scaling().curves()[0].points.at(3).forecast.stepSeconds, 128 * 2.759e-3 + 0.102228128);
+    }
+
+    void marksWhereTheStragglerJoins() {
+        Scenario scenario = resNet();
+        scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
+        showScaling(scenario);
+        const Figure figure
+            = yourEpochFigure(scenario, scaling().curves(), Measurements(), nullptr);
+        QCOMPARE(figure.marks.back().text, "straggler W3 from here");
+        QCOMPARE(figure.marks.back().x, std::log2(4.0));
     }
 
     void boundsLargeAnimations() {
@@ -357,5 +370,4 @@ private slots:
 };
 
 QTEST_MAIN(TestWhatIfTab)
-#include "engine/scenario/workload.h"
 #include "tst_what_if_tab.moc"

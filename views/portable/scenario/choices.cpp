@@ -410,7 +410,7 @@ QString dataText(const Scenario& scenario) {
 }
 
 QString wholeEpochText() {
-    return QCoreApplication::translate("Choices", "epoch times extrapolated to the full data set");
+    return QCoreApplication::translate("Choices", "epoch times scaled to one complete pass");
 }
 
 } // namespace ringside
