@@ -204,12 +204,10 @@ Figure unfittedFigure(ScalingQuantity quantity, const Scenario& scenario,
                 series.endLabel = networkName(scenario); // only the networks differ
         explainModelCurves(figure);
     }
-    figure.marks = {{std::log2(scenario.cluster.workers), workersText(scenario.cluster.workers)}};
-    if (const std::optional<FigureMark> mark = stragglerMark(scenario)) {
-        if (mark->x == scenario.cluster.workers)
-            figure.marks.clear();
-        figure.marks.push_back({std::log2(mark->x), mark->text});
-    }
+    const int workers = scenario.cluster.workers;
+    const FigureMark mark
+        = stragglerMark(scenario).value_or(FigureMark{double(workers), workersText(workers)});
+    figure.marks = {{std::log2(mark.x), mark.text}};
     figure.stamps = QStringList{modelText(scenario), networkName(scenario),
         (splitsModel(scenario.architecture.kind)
                 ? ScalingFigureText::tr("batch size %1 per replica")
@@ -288,7 +286,7 @@ Figure yourEpochFigure(const Scenario& scenario, ScalingCurves curves,
     Figure figure = unfittedFigure(quantity, scenario, curves, measurements);
     figure.title = hasEpochs ? ScalingFigureText::tr("Epoch time vs. workers")
                              : ScalingFigureText::tr("Throughput vs. workers");
-    double low = figure.marks.front().x, high = low;
+    double low = std::log2(scenario.cluster.workers), high = low;
     for (FigureSeries& series : figure.series) {
         if (series.architecture == own)
             series.endLabel.replace(
