@@ -1430,8 +1430,8 @@
         <translation>eigene Straggler</translation>
     </message>
     <message>
-        <source>epoch times scaled to one complete pass</source>
-        <translation>Epochenzeiten auf einen vollen Durchlauf umgerechnet</translation>
+        <source>epoch times corrected for the dropped last batch</source>
+        <translation>Epochenzeiten um den verworfenen Rest-Batch korrigiert</translation>
     </message>
     <message>
         <source>delay grows with rank</source>
@@ -1649,8 +1649,8 @@
         <translation>Ein Lauf wurde vor seinem Ende angehalten oder ist gescheitert.</translation>
     </message>
     <message>
-        <source>s per epoch, scaled to one complete pass</source>
-        <translation>s pro Epoche, auf einen vollen Durchlauf umgerechnet</translation>
+        <source>s per epoch, corrected for the dropped last batch</source>
+        <translation>s pro Epoche, um den verworfenen Rest-Batch korrigiert</translation>
     </message>
     <message>
         <source>time per full epoch</source>

@@ -90,7 +90,7 @@ std::string pageOf(const std::string& file, const Residuals& found) {
             + deviationText(deviationFromModel(found.measuredSeconds, found.printed->epochSeconds))
             + ")\n";
     if (found.wholeFactor > 1)
-        text += "epoch time scaled to one complete pass, as in charts: run "
+        text += "epoch time corrected for the dropped last batch, as in charts: run "
             + fixedText(found.measuredSeconds * found.wholeFactor, 4) + " s, predicted "
             + fixedText(found.model.epochSeconds * found.wholeFactor, 4) + " s\n";
     for (const std::string& note : found.notes)

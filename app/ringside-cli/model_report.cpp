@@ -68,7 +68,7 @@ std::string modelLines(const RunResult& result) {
         + " (the run differs by "
         + deviationText(deviationFromModel(seconds, estimate->epoch.epochSeconds)) + ")\n";
     if (estimate->wholeFactor > 1)
-        text += "    scaled to one complete pass, as in charts:  "
+        text += "    corrected for the dropped last batch, as in charts:  "
             + timeText(seconds * estimate->wholeFactor) + ' ' + kind + ", "
             + timeText(estimate->wholeEpochSeconds()) + ' ' + source + '\n';
     if (!estimate->formulaLimit.empty())

@@ -45,9 +45,9 @@ std::string scriptLines(const RunResult& result) {
     std::string text;
     if (const double step = runMetrics(result).stepSeconds; step > 0)
         text = "step time: " + timeText(step)
-            + (result.stepEnds.size() > 1 ? " (mean, without the first step)" : "") + "; "
-            + timeText(scriptStepCompute(*scriptOf(result.scenario), device))
-            + " without communication and stragglers\n";
+            + (result.stepEnds.size() > 1 ? " (mean, without the first step)" : "")
+            + "; at normal speed, the busiest rank computes for "
+            + timeText(scriptStepCompute(*scriptOf(result.scenario), device)) + '\n';
     text += "cluster: " + std::to_string(cluster.workers) + " x " + deviceText(device)
         + (cluster.gpusPerNode && rackCount(cluster) == 1 ? "; all in one node, linked at "
                                                           : "; network ")

@@ -189,6 +189,13 @@ std::string driftLine(const RunResult& result) {
     double largest = 0;
     for (const DriftEvent& event : result.drift)
         largest = std::max(largest, event.squaredDistance);
+    if (const auto death
+        = std::ranges::find(result.changes, ChangeAction::Depart, &ChangeEvent::action);
+        death != result.changes.end())
+        return "drift (squared distance from the weights without late gradients): at most "
+            + scientific(largest) + " until "
+            + nodeName(death->node, result.scenario.cluster.workers)
+            + " died, and not measured afterwards\n";
     const EagerBook& book = *result.eager;
     const DriftBounds mean = driftBounds(result.scenario, book, book.meanSquaredNorm());
     const DriftBounds most = driftBounds(result.scenario, book, book.largestSquaredNorm());

@@ -157,7 +157,7 @@ static std::string metricsTable(const SweepPlan& plan, const std::vector<SweepMe
         table.add(std::move(cells));
     }
     const char* const timeKey = supports(plan.base, Capability::Epochs)
-        ? "full epoch: epoch time scaled to one complete pass; "
+        ? "full epoch: epoch time corrected for the dropped last batch, not for skipped gradients; "
         : supports(plan.base, Capability::Samples) ? ""
                                                    : "step: mean without the first step; ";
     return table.text() + "Values are means over runs; +- gives the 95 % confidence interval.\n"

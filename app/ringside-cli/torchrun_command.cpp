@@ -126,7 +126,7 @@ void addTorchrunCommand(CLI::App& program, Chosen& chosen) {
         "PATH=VALUE")
         ->allow_extra_args(false);
     addValue(command, "--measured-step", arguments.measuredStep,
-        "Scale the device speed so that a step without communication takes this long, such as 35ms",
+        "Scale the device speed so that the busiest rank computes this long per step, such as 35ms",
         "TIME");
     addValue(
         command, "--steps", arguments.command.maxSteps, "End the script after this many steps", "N")

@@ -97,7 +97,8 @@ std::string explainWrongSum(const WrongElement& wrong, const Gradients& markedRe
         [&](const std::vector<float>& result) { return result[wrong.index]; });
     if (complete != markedResults.end())
         hint += ". W" + to_string(complete - markedResults.begin())
-            + " has the correct sum there, so check how it is distributed (the allgather)";
+            + " has the correct sum there, so check how it is distributed (the allgather), and "
+              "that every chunk is updated in place";
     return text + hint;
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/code/script_trace.h"
 
 #include <algorithm>
 #include <utility>
@@ -43,6 +44,14 @@ bool hasConstantTime(const ComputeSettings& compute) {
         return std::ranges::adjacent_find(compute.perWorker, std::not_equal_to())
             == compute.perWorker.end();
     return compute.kind == ComputeKind::Fixed || compute.kind == ComputeKind::PerSample;
+}
+
+/// The shards of a layer can differ in size, and a script's ranks can do different things.
+bool workCanDiffer(const Scenario& scenario, Rank one, Rank other) {
+    if (const ScriptTrace* script = scriptOf(scenario))
+        return script->ranks[static_cast<std::size_t>(one)]
+            != script->ranks[static_cast<std::size_t>(other)];
+    return splitsModel(executedKind(scenario));
 }
 
 } // namespace
@@ -268,7 +277,7 @@ void WaitCauses::explainCompute(
         wait.cause = WaitCause::Barrier;
     } else if (canBeSlower(compute, part.end)) {
         wait.cause = WaitCause::Straggler;
-    } else if (splitsModel(kind)) { // the shards of a layer can differ in size
+    } else if (workCanDiffer(m_scenario, part.node, compute.node)) {
         wait.cause = WaitCause::Compute;
     } else {
         wait.lateStart = true;

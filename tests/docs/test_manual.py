@@ -134,6 +134,11 @@ class Manual(unittest.TestCase):
         for line in lines:
             self.assertRegex(self.shell(line), f"(?m)^work: .*, {line.partition('  # ')[2]}$")
 
+    def test_the_example_with_a_dead_worker_claims_no_drift_bound(self):
+        output = self.shell(re.search(r".*on_death=continue.*\n.*", scripts()[DOCS / "guide/faults.md"])[0])
+        self.assertIn("until worker-3 died", output)
+        self.assertNotIn("holds", output)
+
     @unittest.skipUnless(shutil.which("ffmpeg"), "needs ffmpeg")
     def test_video_commands_of_the_guides_succeed(self):
         """Each needs the commands before it."""

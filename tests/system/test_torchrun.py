@@ -118,6 +118,18 @@ class Results(ScriptTest):
 
 @needs_pytorch
 class Times(ScriptTest):
+    def test_waiting_for_other_work_is_not_blamed_on_the_link(self):
+        script = self.write("""
+            import time, ringside
+            for step in range(4):
+                time.sleep(0.1 if rank == step % 2 else 0.01)
+                dist.barrier()
+                ringside.mark_step()
+            """)
+        for node in self.result("torchrun", "--nproc-per-node", 2, "--set", "cluster.latency_s=1us", script)["nodes"]:
+            self.assertAlmostEqual(node["wait_by_cause_s"]["G"], 2 * 0.09, delta=1e-4)
+            self.assertAlmostEqual(node["wait_by_cause_s"]["L"], 0, delta=1e-4)
+
     def test_the_verdict_leaves_out_the_setup_and_the_end(self):
         script = self.write("""
             import time, ringside

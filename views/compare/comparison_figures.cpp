@@ -120,7 +120,7 @@ Figure learningCurves(
 
 Figure epochTimes(const NamedRuns& runs) {
     Figure figure{.title = ComparisonText::tr("Time per epoch"),
-        .subtitle = ComparisonText::tr("s per epoch, scaled to one complete pass"),
+        .subtitle = ComparisonText::tr("s per epoch, corrected for the dropped last batch"),
         .emptyText = ComparisonText::tr("Appears after the first epoch.")};
     for (const NamedRun& named : runs) {
         const RunResult& result = named.run->result;

@@ -410,7 +410,8 @@ QString dataText(const Scenario& scenario) {
 }
 
 QString wholeEpochText() {
-    return QCoreApplication::translate("Choices", "epoch times scaled to one complete pass");
+    return QCoreApplication::translate(
+        "Choices", "epoch times corrected for the dropped last batch");
 }
 
 } // namespace ringside
