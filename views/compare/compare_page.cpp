@@ -465,6 +465,10 @@ std::vector<ExportItem> ComparePage::exportItems() const {
     return known.pairs.empty() ? std::vector<ExportItem>() : std::vector{comparisonExport(known)};
 }
 
+std::vector<DisplayedRun> ComparePage::displayed() const {
+    return isSweep() ? std::vector<DisplayedRun>() : m_replay->displayed();
+}
+
 Figure ComparePage::timelineFigure() const {
     return isSweep() ? Figure() : m_replay->timelineFigure();
 }

@@ -4,6 +4,7 @@
 #include "engine/library/library_entry.h"
 #include "views/compare/comparison_table.h"
 #include "views/compare/ready_made.h"
+#include "views/session/displayed_run.h"
 #include "views/sweep/sweep_runner.h"
 
 #include <QTimer>
@@ -58,6 +59,8 @@ public:
     RunSet results() const { return runSetOf(m_comparison, m_target); }
     std::vector<ExportItem> exportItems() const;
     Figure timelineFigure() const;
+    /// The lanes; none for a sweep.
+    std::vector<DisplayedRun> displayed() const;
     /// The variants, or a sample of the sweep's configurations.
     std::vector<Scenario> shownScenarios() const;
     /// Whether a change of the current scenario changes any of them.

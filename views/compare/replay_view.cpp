@@ -196,6 +196,14 @@ void ReplayView::drawCharts() {
             comparisonFigure(ComparisonChart(m_choices[index]->currentIndex()), runs, span));
 }
 
+std::vector<DisplayedRun> ReplayView::displayed() const {
+    std::vector<DisplayedRun> runs;
+    runs.reserve(m_lanes.size());
+    for (const VariantLane* lane : m_lanes)
+        runs.push_back(lane->displayed());
+    return runs;
+}
+
 Figure ReplayView::timelineFigure() const {
     return comparedTimelines(results(), m_range.from, m_range.to);
 }

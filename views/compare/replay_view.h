@@ -4,6 +4,7 @@
 #include "views/compare/comparison.h"
 #include "views/compare/comparison_figures.h"
 #include "views/portable/theme/theme.h"
+#include "views/session/displayed_run.h"
 #include "views/timeline/timeline_axis.h"
 
 #include <QTimer>
@@ -40,6 +41,7 @@ public:
     void present(int direction);
     /// The timelines as they are shown, for export.
     Figure timelineFigure() const;
+    std::vector<DisplayedRun> displayed() const;
 
 protected:
     void resizeEvent(QResizeEvent*) override;

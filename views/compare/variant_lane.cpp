@@ -94,6 +94,15 @@ bool VariantLane::isGrowing() const {
     return m_row.isPending() || loading;
 }
 
+DisplayedRun VariantLane::displayed() const {
+    DisplayedRun run
+        = displayedRun(m_replay->session, m_replay->player.slice(), Time::fromSeconds(m_seconds));
+    run.name = m_name;
+    if (m_row.isPending())
+        run.file.clear();
+    return run;
+}
+
 NamedRun VariantLane::results() const {
     const RunStore& store = m_replay->session.store();
     NamedRun named{m_name, m_row.run, &m_replay->timeline.lanes(), m_origin, store.rounds().size(),

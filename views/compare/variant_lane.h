@@ -4,6 +4,7 @@
 #include "views/compare/comparison_figures.h"
 #include "views/portable/theme/theme.h"
 #include "views/runs/run_queue.h"
+#include "views/session/displayed_run.h"
 #include "views/timeline/timeline_axis.h"
 
 #include <QWidget>
@@ -27,6 +28,7 @@ public:
     /// The results; while the run is in progress, those read so far.
     NamedRun results() const;
     bool isGrowing() const;
+    DisplayedRun displayed() const;
 
     /// The run's own time at which the shared clock is at 0.
     void setOrigin(double seconds) { m_origin = seconds; }

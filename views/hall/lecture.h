@@ -5,6 +5,7 @@
 #include "views/hall/recordings.h"
 #include "views/lesson/lesson_controller.h"
 #include "views/portable/lesson/answer_columns.h"
+#include "views/session/displayed_run.h"
 #include "views/session/session.h"
 
 #include <QElapsedTimer>
@@ -64,6 +65,8 @@ public:
 
     /// What the hall sees now.
     HallPage page() const;
+    /// The run on that page; it has no store if the page shows something else.
+    DisplayedRun displayed() const;
     TalkCues cues() const;
     TalkNext next() const;
     /// Of the question, or of the last one once it is asked.

@@ -19,6 +19,11 @@ HallPicture Lecture::panel() const {
     };
 }
 
+DisplayedRun Lecture::displayed() const {
+    const bool showsPanel = page().picture.target_type() == panel().target_type();
+    return showsPanel ? m_panels->displayed() : DisplayedRun();
+}
+
 HallPicture Lecture::chart(AnswerPicture picture) const {
     picture.theme = m_theme;
     picture.hue = m_theme.hue(m_controller.architecture());

@@ -262,6 +262,11 @@ void RunPanels::showPointer() {
         m_pointer);
 }
 
+DisplayedRun RunPanels::displayed() const {
+    return displayedRun(
+        m_session, m_player->slice(), m_player->hasSlice() ? m_player->moment() : Time());
+}
+
 double RunPanels::epochSeconds() const {
     if (m_starting)
         return 0;

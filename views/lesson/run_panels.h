@@ -4,6 +4,7 @@
 #include "engine/lesson/lesson.h"
 #include "views/figure/figure.h"
 #include "views/portable/theme/theme.h"
+#include "views/session/displayed_run.h"
 #include "views/session/measurements.h"
 #include "views/session/selection.h"
 #include "views/session/session.h"
@@ -64,6 +65,7 @@ public:
     /// read.
     void paint(QPainter& painter, const QRectF& area, double words) const;
     QString panel() const { return m_panel; }
+    DisplayedRun displayed() const;
 
 signals:
     /// The run has ended. `record` is empty when it did not come to its end; then there is a

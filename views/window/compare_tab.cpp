@@ -21,6 +21,7 @@ CompareTab::CompareTab(Workbench& bench, LibraryPanel* library, SetupBar* bar)
     , m_page(new LazyPage<ComparePage>([this] { return createPage(); })) {
     bench.tabs->setPage(Tab::Compare, m_page);
     bench.preloader.addPage(m_page);
+    bench.displayProviders[Tab::Compare] = [this] { return m_page->content().displayed(); };
     m_studyPoints->scan(bench.dataFolder("sweeps"));
 
     QMenu* menu = bench.menus.unlisted;

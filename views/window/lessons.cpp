@@ -7,6 +7,7 @@
 #include "views/lesson/lesson_dialogs.h"
 #include "views/lesson/lesson_list.h"
 #include "views/lesson/lesson_window.h"
+#include "views/lesson/run_panels.h"
 #include "views/lessonpage/lesson_page.h"
 #include "views/widgets/background.h"
 #include "views/widgets/save_dialog.h"
@@ -44,6 +45,7 @@ Lessons::Lessons(Workbench& bench)
     m_pages->addWidget(m_console);
     bench.tabs->setPage(Tab::Lessons, m_pages);
     bench.preloader.addPage(m_list);
+    bench.displayProviders[Tab::Lessons] = [this] { return std::vector{displayed()}; };
     QMenu* menu = bench.menus.lessons;
     menu->addAction(tr("All &lessons"), this, [this] { showPage(m_list); });
     menu->addAction(tr("Lesson &file..."), this, &Lessons::chooseFile);
@@ -55,6 +57,14 @@ Lessons::Lessons(Workbench& bench)
         if (!m_lesson->isVisible()) // else it is said there
             m_bench.say({sentence, true});
     });
+}
+
+DisplayedRun Lessons::displayed() const {
+    if (m_pages->currentWidget() == m_console)
+        return m_console->content().lecture().displayed();
+    if (m_pages->currentWidget() == m_lesson && m_lesson->content().panels().isVisibleTo(m_lesson))
+        return m_lesson->content().panels().displayed();
+    return {};
 }
 
 LessonList* Lessons::makeList() {

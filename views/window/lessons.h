@@ -34,6 +34,7 @@ private:
     ConsoleWindow* makeConsole();
     template <typename Content>
     Content& showPage(LazyPage<Content>* page);
+    DisplayedRun displayed() const;
     void chooseFile();
     void keepScene();
     StudentDialog* askForStudent();

@@ -23,11 +23,25 @@ Workbench::Workbench(
     , notice(new WindowNotice(window))
     , menus{} {
     measurements.follow(session);
+    displayProviders[Tab::Run] = [this] { return std::vector{shownRun()}; };
     QObject::connect(&session, &Session::runReplaced, &selection, &Selection::clear);
     QObject::connect(&selection, &Selection::changed, navigator, [this](const Selected& selected) {
         if (selected.node != noRank)
             navigator->setWorker(selected.node);
     });
+}
+
+DisplayedRun Workbench::shownRun() const {
+    return displayedRun(session, player->slice(), player->hasSlice() ? player->moment() : Time());
+}
+
+std::vector<DisplayedRun> Workbench::displayed() const {
+    const auto provider = displayProviders.find(tabs->current());
+    if (provider == displayProviders.end())
+        return {};
+    std::vector<DisplayedRun> runs = provider->second();
+    std::erase_if(runs, [](const DisplayedRun& run) { return !run.store; });
+    return runs;
 }
 
 QString Workbench::dataFolder(const QString& name) const {

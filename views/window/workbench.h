@@ -3,6 +3,7 @@
 
 #include "engine/advice/remedies.h"
 #include "views/playback/run_navigator.h"
+#include "views/session/displayed_run.h"
 #include "views/session/measurements.h"
 #include "views/session/selection.h"
 #include "views/session/session.h"
@@ -14,6 +15,10 @@
 #include "views/window/window_settings.h"
 
 #include <QMainWindow>
+
+#include <functional>
+#include <map>
+#include <vector>
 
 class QMenu;
 
@@ -31,6 +36,11 @@ struct Workbench {
     /// The cluster that questions are about: of the run on screen, with what was changed while it
     /// ran; else the set-up. It has no Python code, because the answers describe the architectures.
     Setup cluster() const;
+    /// The Run tab's run, whichever tab is open. It has no store if that tab shows no run.
+    DisplayedRun shownRun() const;
+    /// The runs on the current tab, each with a store: one on Run, the lanes of Compare, or the
+    /// run of a lesson.
+    std::vector<DisplayedRun> displayed() const;
     /// A folder beside the folder of saved runs.
     QString dataFolder(const QString& name) const;
 
@@ -51,6 +61,8 @@ struct Workbench {
         QMenu *file, *edit, *run, *view, *lessons, *help;
         QMenu* unlisted; ///< commands with a visible control: only their keys and the palette
     } menus;
+    /// What displayed() asks. A tab that shows runs adds its entry.
+    std::map<Tab, std::function<std::vector<DisplayedRun>()>> displayProviders;
 };
 
 } // namespace ringside
