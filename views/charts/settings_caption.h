@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/trace/events.h"
+
+#include <QString>
+
+#include <cstddef>
+
+namespace ringside {
+
+class RunStore;
+
+/// The values in effect during these phases of a run: its network and stragglers, and whatever else
+/// changed in it. "100 Mbit/s, 100 µs; no stragglers; from 3 s (step 112): one straggler × 4".
+QString phasesCaption(const RunStore& store, std::size_t first, std::size_t last);
+/// The same for the phases that these steps touch.
+QString settingsCaption(const RunStore& store, Step first, Step last);
+
+} // namespace ringside
