@@ -125,7 +125,8 @@ void ControlChannel::progress(const RunProgress& progress) {
     send(toLine({{"progress",
         {{"step", progress.step}, {"steps", progress.steps}, {"epoch", progress.epoch},
             {"epochs", progress.epochs}, {"cluster_s", progress.clusterS},
-            {"wall_s", progress.wallS}, {"wall_left_s", progress.wallLeftS}}}}));
+            {"wall_s", progress.wallS}, {"wall_left_s", progress.wallLeftS},
+            {"stalled", progress.stalled}}}}));
 }
 
 void ControlChannel::warning(const Remark& remark, const std::string& sentence) {

@@ -58,7 +58,9 @@ std::vector<PlannedFault> faultsFrom(const std::vector<PlannedFault>& faults, St
 /// Later planned changes are timed from the fork.
 Scenario withChangesFrom(Scenario parent, const ForkSource& source) {
     std::vector<ChangeEvent> before = source.changes;
-    std::erase_if(before, [&](const ChangeEvent& change) { return change.at > source.at; });
+    std::erase_if(before, [&](const ChangeEvent& change) {
+        return change.at > source.at || change.action != ChangeAction::Set;
+    });
     repeatChanges(parent, before);
     const auto isPast = [&](const PlannedChange& change) {
         return Time::fromSeconds(change.clusterS) <= source.at;

@@ -55,6 +55,9 @@ public:
     ControlAnswer set(const std::string& path, const std::string& value) override;
     /// Carries out what is due, and ends the run where nothing mends what a fault broke.
     void turn() override;
+    std::optional<Time> stalledUntil(bool quiet) const override {
+        return quiet && !m_run.time.paused() ? std::optional(m_run.time.now()) : std::nullopt;
+    }
 
 private:
     std::string atOnce(const std::string& action) override;

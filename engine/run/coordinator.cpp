@@ -159,7 +159,9 @@ void Coordinator::tellProgress() {
         progress.epochs = tracker->expectedEpochs();
         progress.epoch = std::min<Epoch>(progress.epochs, tracker->completed() + 1);
     }
-    progress.clusterS = m_journal->latest().seconds();
+    m_stalledUntil = stalledUntil();
+    progress.stalled = m_stalledUntil.has_value();
+    progress.clusterS = std::max(m_journal->latest(), m_stalledUntil.value_or(Time{})).seconds();
     progress.wallS = m_time->wallSeconds();
     if (progress.step > 0)
         progress.wallLeftS = progress.wallS * static_cast<double>(progress.steps - progress.step)
@@ -267,6 +269,8 @@ EndRow Coordinator::end(EndRow row) {
 void Coordinator::endTraining(EndRow& row, double wall) {
     double processor = processorSecondsSoFar() - m_processorBefore;
     row.cluster = std::max(m_journal->latest(), m_deaths->end());
+    if (row.outcome == Outcome::Stopped)
+        row.cluster = std::max(row.cluster, m_stalledUntil.value_or(Time{}));
     for (const RunNode& node : *m_nodes)
         if (node.final) {
             processor += node.final->account.processorSeconds;

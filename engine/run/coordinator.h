@@ -26,6 +26,7 @@ struct RunProgress {
     double clusterS = 0;
     double wallS = 0;
     double wallLeftS = 0; ///< estimate from what is done; 0 while unknown
+    bool stalled = false; ///< every node is blocked, while clusterS goes on
 };
 
 /// Who watches a run: command line, window.
@@ -134,6 +135,7 @@ private:
     bool mayBeMended() const;
     LiveControl* ordered();
     double wallSecondsOfStep() const;
+    std::optional<Time> stalledUntil() const;
     void tellProgress();
     void warn(const Remark&);
     std::string reasonOf(const Remark& end) const;
@@ -165,6 +167,7 @@ private:
     std::int64_t m_nextLook = 0, m_nextProgress = 0, m_lastStepSeen = 0;
     std::int64_t m_lastOrder = 0, m_excusedUntil = 0; ///< from being silent
     bool m_saidRecorderFailed = false;
+    std::optional<Time> m_stalledUntil; ///< as of the latest progress
     double m_processorBefore = 0;
 };
 

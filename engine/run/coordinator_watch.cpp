@@ -97,6 +97,14 @@ void Coordinator::lookAfterSilence() {
         m_scenario.cluster.workers);
 }
 
+std::optional<Time> Coordinator::stalledUntil() const {
+    constexpr double minQuietSeconds = 0.4, quietSteps = 3;
+    const std::int64_t since = std::max({m_lastStepSeen, m_lastOrder, m_time->origin()});
+    const double quiet = static_cast<double>(monotonicNanoseconds() - since) * 1e-9;
+    return m_control->stalledUntil(
+        quiet > minQuietSeconds && quiet > quietSteps * wallSecondsOfStep());
+}
+
 double Coordinator::wallSecondsOfStep() const {
     const double seconds = theory::stepSeconds(m_scenario.architecture.kind,
         theory::constantsOf(m_scenario, m_plan.samples, m_run.calibratedComputeS));

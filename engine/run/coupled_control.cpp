@@ -13,8 +13,16 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <utility>
 
 namespace ringside {
+
+namespace {
+
+constexpr std::int64_t rowsArriveWithin = 100'000'000; // ns
+
+} // namespace
 
 ControlAnswer CoupledControl::pause() {
     if (m_run.time.paused())
@@ -52,6 +60,7 @@ ControlAnswer CoupledControl::set(const std::string& field, const std::string& t
         return {false, listed(error)};
     }
     const ChangeMessage change{.path = path, .value = value, .at = m_leash.hold()};
+    m_latest = std::max(m_latest, change.at);
     m_changes.push_back(change);
     tellAll(change);
     const ChangeEvent event = changeEvent({change.at.seconds(), path, value});
@@ -99,11 +108,53 @@ ControlAnswer CoupledControl::inject(const PlannedFault& fault, bool planned) {
     return {true, "Scheduled at " + std::to_string(*fault.clusterS) + " s of cluster time."};
 }
 
+/// Whether a node is frozen or a link is cut.
+bool CoupledControl::hasOpenFault() const {
+    std::set<std::pair<Rank, Rank>> cuts;
+    for (const ChangeEvent& change : m_run.journal.changes())
+        if (change.action == ChangeAction::Cut)
+            cuts.insert(std::minmax(change.node, change.peer));
+        else if (change.action == ChangeAction::Heal)
+            cuts.erase(std::minmax(change.node, change.peer));
+    return !cuts.empty() || std::ranges::any_of(m_run.nodes, [](const RunNode& node) {
+        return node.frozenAt.has_value();
+    });
+}
+
+/// No node has an event, or none before the next planned fault.
+bool CoupledControl::isStalled() const {
+    const Time latest = m_leash.latest();
+    Time next = Time::max();
+    for (const PlannedFault& fault : m_planned)
+        if (const Time at = Time::fromSeconds(fault.clusterS.value_or(0));
+            comesByItself(fault.action) && at > latest)
+            next = std::min(next, at);
+    const Time reached = m_leash.reached();
+    return reached >= next && m_leash.allHaveObeyed() && !m_coupledDeaths.isOver()
+        && (reached == Time::max() || hasOpenFault());
+}
+
+void CoupledControl::watchStall(std::int64_t now) {
+    if (!isStalled())
+        m_stalledSince = 0;
+    else if (m_stalledSince == 0)
+        m_stalledSince = now;
+    m_stalled = m_stalledSince != 0 && now - m_stalledSince >= rowsArriveWithin;
+    if (m_stalled) // no row will come that records the latest command
+        m_run.journal.reach(std::min(m_latest, m_leash.clock()));
+}
+
+std::optional<Time> CoupledControl::stalledUntil(bool) const {
+    if (!m_stalled)
+        return std::nullopt;
+    return std::max(m_leash.latest(), std::min(m_leash.clock(), m_leash.reached()));
+}
+
 /// Nothing happens any more, and nobody can mend it.
 bool CoupledControl::standsForEver() const {
     const bool anyLost
         = std::ranges::count(m_run.nodes.effects(), ChangeAction::Drop, &ChangeEvent::action) > 0;
-    const bool codeIsStuck = m_run.scenario.python && m_run.nodes.effects().empty();
+    const bool codeIsStuck = m_run.scenario.python && m_stalled && !hasOpenFault();
     const bool mendable = m_run.mayBeMended() && !codeIsStuck
         && !(anyLost && isSynchronous(m_run.scenario.architecture.kind));
     return !mendable && !m_run.time.paused() && !m_deaths.reason() && !m_coupledDeaths.isBusy()
@@ -111,13 +162,13 @@ bool CoupledControl::standsForEver() const {
 }
 
 void CoupledControl::turn() {
-    constexpr std::int64_t moment = 100'000'000; // ns, in which all that was told comes
     const std::int64_t now = monotonicNanoseconds();
+    watchStall(now);
     if (!standsForEver())
         m_stillSince = 0;
     else if (m_stillSince == 0)
         m_stillSince = now;
-    if (m_stillSince == 0 || now - m_stillSince < moment)
+    if (m_stillSince == 0 || now - m_stillSince < rowsArriveWithin)
         return;
     Time end = m_leash.latest();
     for (const ChangeEvent& planned : plannedRows(m_run.scenario))
@@ -138,6 +189,9 @@ Remark CoupledControl::standstillReason() const {
         ++waiting;
     std::vector<ChangeEvent> effects = nodes.effects();
     std::ranges::stable_sort(effects, {}, &ChangeEvent::at);
+    if (m_run.scenario.python && !hasOpenFault()) // an earlier cut is not why the code is stuck
+        std::erase_if(
+            effects, [](const ChangeEvent& effect) { return effect.action == ChangeAction::Cut; });
     return waitsForEver(waiting, effects);
 }
 

@@ -20,6 +20,7 @@ public:
     ControlAnswer setPace(double) override;
     ControlAnswer set(const std::string& path, const std::string& value) override;
     void turn() override;
+    std::optional<Time> stalledUntil(bool quiet) const override;
 
 private:
     std::string atOnce(const std::string& action) override;
@@ -27,13 +28,18 @@ private:
     using LiveControl::tellAll;
     void tellAll(const ChangeMessage&) override;
     void plan(const ChangeEvent&);
+    bool hasOpenFault() const;
+    bool isStalled() const;
+    void watchStall(std::int64_t now);
     bool standsForEver() const;
     Remark standstillReason() const;
 
     CoupledDeaths& m_coupledDeaths;
     Leash& m_leash;
-    Time m_latest; ///< moment of a fault that was ordered for now: one comes after the other
+    Time m_latest; ///< moment of the latest command: a fault comes after the one before
     std::int64_t m_stillSince = 0; ///< ns; 0: something happens
+    std::int64_t m_stalledSince = 0; ///< ns; 0: not stalled
+    bool m_stalled = false; ///< for long enough that all rows have arrived
 };
 
 } // namespace ringside

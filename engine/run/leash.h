@@ -10,7 +10,8 @@
 namespace ringside {
 
 /// How far a coupled run may go: its pace, pauses, and standing still until all nodes know of a
-/// change. No result depends on it, and nothing here waits: standing still is a state.
+/// change. It decides only when a command takes effect, and nothing here waits: standing still is a
+/// state.
 class Leash {
 public:
     static constexpr double fullSpeed = std::numeric_limits<double>::infinity();
@@ -60,6 +61,9 @@ public:
     Time reached() const { return m_host.leash().reached(); }
     /// Nothing will happen any more.
     bool standsStill() const { return reached() == Time::max() && allHaveObeyed(); }
+    /// How far the pace has taken cluster time. It also advances while no node has an event, at
+    /// full speed like real time.
+    Time clock() const;
     /// The latest event that has happened.
     Time latest() const { return m_host.leash().latest(); }
     bool hasFinished(Rank rank) const { return m_host.leash().hasFinished(rank); }
@@ -80,6 +84,7 @@ private:
     HostLeash m_host;
     double m_pace;
     bool m_paused = false;
+    bool m_idle = false; ///< the last turn() found no event on any node
     std::vector<std::uint32_t> m_orders; ///< sent so far, by rank
     std::optional<Time> m_heldAt = Time{};
     Time m_stop = Time::max();

@@ -5,6 +5,7 @@
 #include "engine/run/run_time.h"
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,9 @@ public:
 
     /// To be called every few milliseconds. Throws RunFailed.
     virtual void turn() = 0;
+    /// The current cluster time, if every node is blocked as of the last turn(). `quiet`: no step
+    /// has ended for unusually long, which is all that a run without emulation can know.
+    virtual std::optional<Time> stalledUntil(bool quiet) const = 0;
     /// Before it begins, a new process hears what is still planned, and what was changed by hand.
     void sendPlans(Rank) const;
     /// All faults, those that came as orders, too.

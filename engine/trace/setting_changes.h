@@ -14,7 +14,8 @@ ChangeEvent changeEvent(const PlannedChange&);
 /// And back; nullopt where the row tells of something else, or comes from a file without such
 /// facts.
 std::optional<PlannedChange> plannedChange(const ChangeEvent&);
-/// Makes the scenario of a run repeat it: what was changed by hand becomes a planned change.
+/// Makes the scenario of a run repeat it: settings that were changed by hand become planned
+/// changes, and freezes and cuts that were resolved become planned faults.
 void repeatChanges(Scenario&, std::span<const ChangeEvent>);
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Processes that are coupled in virtual time do what the simulator does: their records are equal
 // row by row, whatever the host was doing.
+#include "engine/record/record.h"
 #include "tests/system/command_line.h"
 #include "tests/system/row_difference.h"
 
@@ -15,6 +16,8 @@ private slots:
     void runEqualsSimulation_data();
     void runEqualsSimulation();
     void whatIsChangedByHandCanBeRepeated();
+    void aStallByHandLastsAndCanBeRepeated_data();
+    void aStallByHandLastsAndCanBeRepeated();
 
 private:
     CommandLine m_commands;
@@ -378,6 +381,49 @@ void TestCliSameRows::whatIsChangedByHandCanBeRepeated() {
     const CallResult simulated = m_commands.call({"simulate", "--train", "--record", twin, run});
     QVERIFY2(simulated.code == 0, simulated.error.constData());
     QCOMPARE(difference(run, twin, "scenario"), QString()); // it has that change now
+}
+
+void TestCliSameRows::aStallByHandLastsAndCanBeRepeated_data() {
+    QTest::addColumn<QByteArray>("start");
+    QTest::addColumn<QByteArray>("end");
+    QTest::addColumn<QByteArray>("pace");
+    const QByteArray freeze = R"("action":"freeze")", resume = R"("action":"resume")";
+    QTest::newRow("freeze") << freeze << resume << QByteArray("2");
+    QTest::newRow("freeze, full speed") << freeze << resume << QByteArray(R"("full")");
+    QTest::newRow("cut") << QByteArray(R"("action":"cut","peer":"worker-2")")
+                         << QByteArray(R"("action":"heal","peer":"worker-2")") << QByteArray("2");
+}
+
+void TestCliSameRows::aStallByHandLastsAndCanBeRepeated() {
+    QFETCH(QByteArray, start);
+    QFETCH(QByteArray, end);
+    QFETCH(QByteArray, pace);
+    const QString run = m_commands.path("stall.ringside"), twin = m_commands.path("twin.ringside");
+    QFile::remove(run);
+    QFile::remove(twin);
+    const auto process = m_commands.start({"run", "first-run", "--control", "--pace", "0.2",
+        "--record", run, "--set", "training.steps=60"});
+    const auto reachesInStall = [&](double seconds) {
+        return awaitLine(*process, [seconds](const QJsonObject& line) {
+            return line["progress"]["stalled"].toBool()
+                && line["progress"]["cluster_s"].toDouble() > seconds;
+        });
+    };
+    QVERIFY(awaitStep(*process, 3));
+    process->write(R"({"do":"fault","node":"worker-1",)" + start + "}\n");
+    QVERIFY(reachesInStall(0));
+    process->write(R"({"do":"pace","value":)" + pace + "}\n");
+    QVERIFY(reachesInStall(1.5));
+    process->write(R"({"do":"fault","node":"worker-1",)" + end + "}\n");
+    const CallResult ran = ended(*process);
+    QVERIFY2(ran.code == 0, ran.error.constData());
+    const CallResult simulated = m_commands.call({"simulate", "--train", "--record", twin, run});
+    QVERIFY2(simulated.code == 0, simulated.error.constData());
+    QCOMPARE(difference(run, twin, "scenario"), QString());
+    RunReader reader(run.toStdString());
+    const std::vector<ChangeEvent> changes = reader.read().changes;
+    QCOMPARE(changes.size(), std::size_t(2));
+    QVERIFY(changes[1].at.seconds() > 1.5);
 }
 
 QTEST_GUILESS_MAIN(TestCliSameRows)
