@@ -8617,16 +8617,8 @@
         <translation>%1 (beendet diesen Lauf)</translation>
     </message>
     <message>
-        <source>Normal speed</source>
-        <translation>Normales Tempo</translation>
-    </message>
-    <message>
-        <source>Slow down %1 ×</source>
-        <translation>%1 × verlangsamen</translation>
-    </message>
-    <message>
         <source>Freeze</source>
-        <translation>Halten</translation>
+        <translation>Einfrieren</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -8643,10 +8635,6 @@
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>Links</source>
-        <translation>Links</translation>
     </message>
     <message>
         <source>The link between %1 and %2 is cut.</source>
@@ -9036,22 +9024,6 @@
         <translation>Beenden und neu starten (mit den Gewichten der anderen)</translation>
     </message>
     <message>
-        <source>servers do not compute gradients</source>
-        <translation>Server berechnen keine Gradienten</translation>
-    </message>
-    <message>
-        <source>already at this speed</source>
-        <translation>bereits dieses Tempo</translation>
-    </message>
-    <message>
-        <source>already frozen</source>
-        <translation>bereits eingefroren</translation>
-    </message>
-    <message>
-        <source>not frozen</source>
-        <translation>nicht eingefroren</translation>
-    </message>
-    <message>
         <source>Inject NaN gradient</source>
         <translation>NaN-Gradient einschleusen</translation>
     </message>
@@ -9060,20 +9032,8 @@
         <translation>Prozess ist beendet</translation>
     </message>
     <message>
-        <source>Cut (both directions)</source>
-        <translation>Trennen (beide Richtungen)</translation>
-    </message>
-    <message>
-        <source>already cut</source>
-        <translation>bereits getrennt</translation>
-    </message>
-    <message>
         <source>Reconnect</source>
         <translation>Wieder verbinden</translation>
-    </message>
-    <message>
-        <source>not cut</source>
-        <translation>nicht getrennt</translation>
     </message>
     <message>
         <source>Drop this message in the next step</source>
@@ -9796,10 +9756,6 @@
         <translation>%1 (startet den Lauf neu)</translation>
     </message>
     <message>
-        <source>no slowdown of its own</source>
-        <translation>keine eigene Verlangsamung</translation>
-    </message>
-    <message>
         <source>sending (server: also receiving)</source>
         <translation>sendet (Server: auch Empfang)</translation>
     </message>
@@ -9822,6 +9778,69 @@
     <message>
         <source>Model state and buffers</source>
         <translation>Modellzustand und Puffer</translation>
+    </message>
+    <message>
+        <source>%1; staleness up to %2</source>
+        <translation>%1; Staleness bis %2</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Trennen</translation>
+    </message>
+    <message>
+        <source>requires emulation</source>
+        <translation>nur mit Emulation</translation>
+    </message>
+</context>
+<context>
+    <name>StallText</name>
+    <message>
+        <source>%1 is frozen</source>
+        <translation>%1 ist eingefroren</translation>
+    </message>
+    <message>
+        <source>%1 is dead</source>
+        <translation>%1 ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>the link between %1 and %2 is cut</source>
+        <translation>der Link zwischen %1 und %2 ist getrennt</translation>
+    </message>
+    <message>
+        <source>a message from %1 to %2 was lost</source>
+        <translation>eine Nachricht von %1 an %2 ging verloren</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>blockiert</translation>
+    </message>
+    <message>
+        <source>stalled, because %1</source>
+        <translation>Stillstand, denn %1</translation>
+    </message>
+    <message>
+        <source>Training continues on %1, although %2.</source>
+        <translation>Das Training läuft auf %1 weiter, aber %2.</translation>
+    </message>
+    <message>
+        <source>The run ended while stalled: %1.</source>
+        <translation>Der Lauf endete im Stillstand: %1.</translation>
+    </message>
+    <message>
+        <source>Training is stalled: %1.</source>
+        <translation>Das Training steht still: %1.</translation>
+    </message>
+    <message>
+        <source>Blocked: %1.</source>
+        <translation>Blockiert: %1.</translation>
+    </message>
+    <message>
+        <source>not completed</source>
+        <translation>nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>läuft</translation>
     </message>
 </context>
 <context>
@@ -12713,6 +12732,29 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
 </context>
 <context>
+    <name>ringside::ClusterControls</name>
+    <message>
+        <source>normal</source>
+        <translation>normal</translation>
+    </message>
+    <message>
+        <source>%1× slower</source>
+        <translation>%1× langsamer</translation>
+    </message>
+    <message>
+        <source>Link between %1 and %2</source>
+        <translation>Link zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>Sets this worker&apos;s compute time</source>
+        <translation>Legt die Rechenzeit dieses Workers fest</translation>
+    </message>
+    <message>
+        <source>Starts a new run with this fault</source>
+        <translation>Startet einen neuen Lauf mit dieser Störung</translation>
+    </message>
+</context>
+<context>
     <name>ringside::ClusterMenu</name>
     <message>
         <source>Run on &amp;this computer again</source>
@@ -13956,6 +13998,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Close a dialog or message</source>
         <translation>Dialog oder Meldung schließen</translation>
+    </message>
+    <message>
+        <source>Shift+%1</source>
+        <translation>Umschalt+%1</translation>
+    </message>
+    <message>
+        <source>Select a link in the animation</source>
+        <translation>Einen Link in der Animation auswählen</translation>
     </message>
 </context>
 <context>
@@ -15478,6 +15528,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>press Run to allow the Python code first</source>
         <translation>drücken Sie zuerst „Start“, um den Python-Code zu erlauben</translation>
     </message>
+    <message>
+        <source>The command takes effect when the run resumes.</source>
+        <translation>Der Befehl wirkt, sobald der Lauf fortgesetzt wird.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::PageExportForm</name>
@@ -15569,14 +15623,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Tempo der Zeitlupe</translation>
     </message>
     <message>
-        <source>Pause the replay (Space)</source>
-        <translation>Zeitlupe anhalten (Leertaste)</translation>
-    </message>
-    <message>
-        <source>Start the replay (Space)</source>
-        <translation>Zeitlupe abspielen (Leertaste)</translation>
-    </message>
-    <message>
         <source>Sets the replay speed, from 0.01 to 100 times the default (keys 1 to 4). Training is not affected.</source>
         <translation>Tempo der Zeitlupe, vom 0,01- bis zum 100-Fachen des Standards (Tasten 1 bis 4). Ohne Einfluss auf den Lauf.</translation>
     </message>
@@ -15605,16 +15651,24 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Vor und Zurück springen</translation>
     </message>
     <message>
-        <source>Replay options</source>
-        <translation>Wiedergabeoptionen</translation>
-    </message>
-    <message>
         <source>latest steps</source>
         <translation>letzte Schritte</translation>
     </message>
     <message>
         <source>by hop</source>
         <translation>pro Hop</translation>
+    </message>
+    <message>
+        <source>%1 (1 s shows %2)</source>
+        <translation>%1 (1 s zeigt %2)</translation>
+    </message>
+    <message>
+        <source>Pause (Space)</source>
+        <translation>Pause (Leertaste)</translation>
+    </message>
+    <message>
+        <source>Resume (Space)</source>
+        <translation>Fortsetzen (Leertaste)</translation>
     </message>
 </context>
 <context>
@@ -15638,10 +15692,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Home End</source>
         <translation>Pos1 Ende</translation>
-    </message>
-    <message>
-        <source>Pause or resume the replay</source>
-        <translation>Zeitlupe anhalten oder fortsetzen</translation>
     </message>
     <message>
         <source>Previous or next mini-batch</source>
@@ -15686,6 +15736,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>The same with an animation</source>
         <translation>Dasselbe mit Animation</translation>
+    </message>
+    <message>
+        <source>Pause or resume</source>
+        <translation>Pausieren oder fortsetzen</translation>
     </message>
 </context>
 <context>
@@ -16102,10 +16156,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Jetzt &amp;zu Ende führen</translation>
     </message>
     <message>
-        <source>&amp;Pause training</source>
-        <translation>Training &amp;pausieren</translation>
-    </message>
-    <message>
         <source>Tr&amp;aining pace</source>
         <translation>Trainingste&amp;mpo</translation>
     </message>
@@ -16122,8 +16172,16 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Mit &amp;vollem Tempo trainieren</translation>
     </message>
     <message>
-        <source>Res&amp;ume training</source>
-        <translation>Training f&amp;ortsetzen</translation>
+        <source>&amp;Pause</source>
+        <translation>&amp;Pausieren</translation>
+    </message>
+    <message>
+        <source>Only the picture is paused: a measured run cannot wait.</source>
+        <translation>Nur das Bild ist pausiert: Ein gemessener Lauf kann nicht warten.</translation>
+    </message>
+    <message>
+        <source>Res&amp;ume</source>
+        <translation>F&amp;ortsetzen</translation>
     </message>
 </context>
 <context>
@@ -16243,12 +16301,16 @@ bei %2</translation>
         <translation>%1: ab %2, Dauer %3</translation>
     </message>
     <message>
-        <source>%1 of %L2 (time: %3 of %4)</source>
-        <translation>%1 von %L2 (Zeit: %3 von %4)</translation>
-    </message>
-    <message>
         <source>Shows the position in the whole run. Click or drag to seek.</source>
         <translation>Zeigt die Position im ganzen Lauf. Zum Springen klicken oder ziehen.</translation>
+    </message>
+    <message>
+        <source>%1, unfinished</source>
+        <translation>%1, unvollständig</translation>
+    </message>
+    <message>
+        <source>%1 of %L2</source>
+        <translation>%1 von %L2</translation>
     </message>
 </context>
 <context>

@@ -72,7 +72,7 @@ def pause_at(gui: Gui, steps: int, hops: int, finished: str = "finished in") -> 
     """Rewinds the replay of a short run, and moves it forward by whole steps and then by hops."""
     gui.wait_for(finished)
     gui.do("click", "Step back (Left)")
-    gui.ask("click", "Pause the replay (Space)")
+    gui.ask("click", "Pause (Space)")
     back, forward = "Step back (Left)", "Step forward (Right)"
     for stride, button, count in (("epoch", back, 12), ("step", forward, steps), ("hop", forward, hops)):
         gui.do("action", f"by {stride}")

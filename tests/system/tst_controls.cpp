@@ -4,6 +4,7 @@
 #include "tests/support/paths.h"
 #include "views/playback/playback_bar.h"
 #include "views/setup/setup_bar.h"
+#include "views/stage/cluster_controls.h"
 #include "views/stage/stage_view.h"
 #include "views/window/main_window.h"
 #include "views/window/run_page.h"
@@ -16,6 +17,7 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -70,6 +72,11 @@ class ControlsTest : public QObject {
         emit list(name)->activated(index);
     }
     void command(Rank worker, const QString& text) {
+        auto* controls = stage().findChild<ClusterControls*>();
+        controls->showFor(Selected::ofNode(worker));
+        for (QToolButton* button : controls->findChildren<QToolButton*>())
+            if (button->isVisible() && button->accessibleName().endsWith(": " + text))
+                return button->click();
         emit stage().menuWanted(Selected::ofNode(worker), {});
         const std::unique_ptr<QMenu> menu(qobject_cast<QMenu*>(QApplication::activePopupWidget()));
         QVERIFY(menu);
@@ -131,6 +138,7 @@ private slots:
         m_window->bench().player->setPlaying(false);
         setup().undoStack().undo();
         QCOMPARE(list("Stragglers")->currentText(), "no stragglers");
+        m_window->bench().player->setPlaying(true);
         QVERIFY(shows({0, 0, 0, 0}));
         setup().undoStack().redo();
         QVERIFY(shows({0, 0, 0, 4}));
@@ -142,9 +150,9 @@ private slots:
         start({"training.epochs=8"});
         QVERIFY(trains());
         QVERIFY(liveButton()->isChecked());
-        command(1, "Slow down 2");
+        command(1, "2× slower");
         choose("Network", "1 Gbit/s");
-        command(2, "Slow down 4");
+        command(2, "4× slower");
         QVERIFY(shows({0, 2, 4, 0}));
         session().finishNow();
         QVERIFY(ends());
@@ -241,7 +249,7 @@ private slots:
     void aSimulatedWorkloadIsSimulatedAgain() {
         start({"cluster.gradient_bytes=1e6", "training.steps=5"});
         QVERIFY(ends() && !session().failed());
-        command(1, "Slow down 2");
+        command(1, "2× slower");
         QVERIFY(ends() && shows({0, 2, 0, 0}));
         choose("Stragglers", "no stragglers");
         QVERIFY(ends() && shows({0, 0, 0, 0}));

@@ -36,6 +36,7 @@ RunTally::RunTally(const Scenario& scenario, const HostRow& host, std::function<
 
 void RunTally::add(const RunBatch& batch) {
     m_analysis.add(batch);
+    m_computes.addFreezes(batch.changes);
     for (const MessageEvent& message : batch.messages)
         m_book.message(message);
     for (const StateEvent& state : batch.states) {

@@ -85,6 +85,7 @@ HelpCard::HelpCard(const QMenuBar& menus, QWidget* parent)
         {tr("Esc"), tr("Clear the selection")}};
     const Keys controls{{tr("Tab"), tr("Go to the next control")},
         {QString::fromUtf8("↑ ↓"), tr("Change the value of a control")},
+        {tr("Shift+%1").arg(QString::fromUtf8("↑ ↓")), tr("Select a link in the animation")},
         {tr("Ctrl+C"), tr("Copy the chart or the rows")},
         {QStringLiteral("F2"), tr("Edit a run's name, tags and note")},
         {tr("Del"), tr("Move a run to the trash")}, {tr("Esc"), tr("Close a dialog or message")}};

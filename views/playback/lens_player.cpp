@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -45,6 +46,7 @@ void LensPlayer::setScenario(const Scenario& scenario) {
     m_glide.stop();
     m_next.reset();
     m_screen = 0;
+    setHeld(false);
     updateTimer();
 }
 
@@ -73,6 +75,30 @@ void LensPlayer::leapTo(const RoundSlice& slice, Time moment) {
     take(slice, moment);
 }
 
+void LensPlayer::startAt(const RoundSlice& slice, Time moment) {
+    if (slice.empty())
+        return;
+    m_next.reset();
+    take(slice, moment);
+    m_loopStart = moment;
+}
+
+void LensPlayer::holdAtEnd(const RoundSlice& latest) {
+    if (m_mode != LensMode::Live)
+        setMode(LensMode::Follow);
+    m_next.reset();
+    if (!latest.empty())
+        take(latest, latest.round.end);
+    setHeld(true);
+}
+
+void LensPlayer::setHeld(bool held) {
+    if (std::exchange(m_held, held) == held)
+        return;
+    updateTimer();
+    emit heldChanged(held);
+}
+
 void LensPlayer::showRound(const RoundSlice& slice, Time moment) {
     if (slice.empty())
         return;
@@ -99,6 +125,8 @@ void LensPlayer::take(const RoundSlice& slice, std::optional<Time> at) {
     m_clock = LensClock(m_slice, m_settings);
     m_stops.clear();
     m_screen = at ? screenOf(*at) : 0;
+    m_loopStart.reset();
+    setHeld(false);
     if (m_mode != LensMode::Live)
         emit sliceChanged(m_slice);
     updateTimer();
@@ -130,7 +158,7 @@ double LensPlayer::progress() const {
 }
 
 QString LensPlayer::badge() const {
-    if (m_slice.empty())
+    if (m_slice.empty() || m_held)
         return {};
     if (m_reduced)
         return tr("frame %1 of %2").arg(still() + 1).arg(stops().size());
@@ -142,6 +170,10 @@ QString LensPlayer::badge() const {
     return tr("1 s on screen = %1").arg(durationText(speed));
 }
 
+double LensPlayer::scale() const {
+    return m_slice.empty() || m_reduced || m_held ? 0 : m_clock.speedAt(m_screen);
+}
+
 QString LensPlayer::place() const {
     if (m_slice.empty())
         return {};
@@ -151,7 +183,7 @@ QString LensPlayer::place() const {
 }
 
 void LensPlayer::advance(double seconds) {
-    if (m_slice.empty())
+    if (m_slice.empty() || m_held)
         return;
     m_screen += seconds;
     if (m_screen >= loopSeconds()) {
@@ -162,7 +194,7 @@ void LensPlayer::advance(double seconds) {
             last ? setPlaying(false) : emit roundPlayed();
             return;
         }
-        m_screen = 0;
+        m_screen = m_loopStart && m_mode == LensMode::Follow ? screenOf(*m_loopStart) : 0;
         if (m_mode == LensMode::Follow && m_next) {
             const RoundSlice next = std::move(*m_next);
             m_next.reset();
@@ -180,7 +212,8 @@ void LensPlayer::show() {
 }
 
 void LensPlayer::updateTimer() {
-    const bool run = m_playing && m_shown && m_mode != LensMode::Live && !m_slice.empty();
+    const bool run
+        = m_playing && m_shown && !m_held && m_mode != LensMode::Live && !m_slice.empty();
     if (run == m_timer.isActive())
         return;
     if (run) {
@@ -197,6 +230,8 @@ void LensPlayer::setMode(LensMode mode) {
     // Nothing looped while the lens was off: it opens on the newest round.
     const bool opens = m_mode == LensMode::Live && m_next;
     m_mode = mode;
+    if (mode == LensMode::Replay || mode == LensMode::Freeze)
+        setHeld(false);
     emit modeChanged(mode);
     if (opens) {
         const RoundSlice next = std::move(*m_next);
@@ -246,6 +281,7 @@ void LensPlayer::seekTo(Time moment) {
     if (m_slice.empty())
         return;
     setPlaying(false);
+    setHeld(false);
     m_screen = screenOf(moment);
     show();
 }
@@ -254,6 +290,7 @@ void LensPlayer::seek(double share) {
     if (m_slice.empty())
         return;
     setPlaying(false);
+    setHeld(false);
     m_screen = std::clamp(share, 0.0, 1.0) * loopSeconds();
     show();
 }
@@ -262,6 +299,7 @@ void LensPlayer::step(int direction) {
     if (m_slice.empty() || direction == 0)
         return;
     setPlaying(false);
+    setHeld(false);
     const Time now = moment();
     const auto after = std::ranges::upper_bound(stops(), now);
     const auto before = std::ranges::lower_bound(stops(), now);

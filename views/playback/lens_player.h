@@ -37,6 +37,12 @@ public:
     /// Something worth seeing has happened there: that round comes at once, from this moment on.
     /// Only while following.
     void leapTo(const RoundSlice&, Time);
+    /// The same in any mode, also while paused. A repeat of the loop starts at that moment too.
+    void startAt(const RoundSlice&, Time);
+    /// Rests at the end of the latest round, which may be empty, without pausing: the run has no
+    /// newer one. Lasts until another moment is shown. Replay and Freeze give way to Follow.
+    void holdAtEnd(const RoundSlice& latest);
+    bool isHeld() const { return m_held; }
     /// No newer round will come: the newest one plays to its end and stands still there.
     void setLast(bool last) { m_last = last; }
     /// Shows a moment of any round at once. Live and Follow give way to Replay.
@@ -53,6 +59,8 @@ public:
     Time moment() const;
     /// "1 s on screen = 400 us", "folded: 18 ms of compute", "round complete".
     QString badge() const;
+    /// Cluster seconds per second on screen; 0 where the clock does not move.
+    double scale() const;
     /// "ring step 3 of 6 · round 813".
     QString place() const;
     /// Share of the loop that has been shown, 0..1.
@@ -87,11 +95,13 @@ signals:
     void sliceChanged(const ringside::RoundSlice& slice);
     void momentChanged(ringside::Time moment, const QString& badge);
     void playingChanged(bool playing);
+    void heldChanged(bool held);
     void modeChanged(ringside::LensMode mode);
 
 private:
     void take(const RoundSlice&, std::optional<Time> at = std::nullopt);
     double screenOf(Time) const;
+    void setHeld(bool held);
     void remakeClock();
     void updateTimer();
     void show();
@@ -110,6 +120,8 @@ private:
     bool m_shown = true;
     bool m_reduced = false;
     bool m_last = false;
+    bool m_held = false;
+    std::optional<Time> m_loopStart; ///< see startAt()
     double m_screen = 0;
     QTimer m_timer;
     QElapsedTimer m_since;

@@ -4,16 +4,27 @@
 #include "views/playback/playback_keys.h"
 #include "views/playback/playback_signs.h"
 #include "views/playback/run_scrubber.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
 
 #include <QActionGroup>
 #include <QBoxLayout>
-#include <QComboBox>
+#include <QEvent>
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>
 
 namespace ringside {
+
+namespace {
+
+/// "1× (1 s shows 3.32 ms)"; `scale` is in cluster seconds per second on screen, or 0.
+QString replaySpeedText(double factor, double scale) {
+    const QString speed = QStringLiteral("%L1×").arg(factor);
+    return scale > 0 ? PlaybackBar::tr("%1 (1 s shows %2)").arg(speed, durationText(scale)) : speed;
+}
+
+} // namespace
 
 PlaybackBar::PlaybackBar(RunNavigator* navigator, QWidget* parent)
     : QWidget(parent)
@@ -24,7 +35,7 @@ PlaybackBar::PlaybackBar(RunNavigator* navigator, QWidget* parent)
     , m_forward(makeStepButton(1, tr("Step forward (Right)")))
     , m_scrubber(new RunScrubber(navigator, this))
     , m_place(new ElidedLabel("secondary", this))
-    , m_speed(new QComboBox(this))
+    , m_speed(new QPushButton(this))
     , m_live(new QPushButton(tr("Live"), this)) {
     setObjectName(QStringLiteral("bottomBar"));
     setAttribute(Qt::WA_StyledBackground);
@@ -43,11 +54,10 @@ PlaybackBar::PlaybackBar(RunNavigator* navigator, QWidget* parent)
         button->setObjectName(QStringLiteral("transport"));
         row->addWidget(button);
     }
-    row->addWidget(m_scrubber, 2);
+    row->addWidget(m_scrubber, 3);
     row->addWidget(m_place, 1);
     row->addWidget(m_speed);
     row->addWidget(m_live);
-    row->addWidget(makeOptions());
 
     connect(m_pause, &QToolButton::clicked, m_player, &LensPlayer::togglePlaying);
     connect(m_live, &QPushButton::clicked, this, [this] {
@@ -58,6 +68,7 @@ PlaybackBar::PlaybackBar(RunNavigator* navigator, QWidget* parent)
     connect(m_player, &LensPlayer::sliceChanged, this, &PlaybackBar::refresh);
     connect(m_player, &LensPlayer::playingChanged, this, &PlaybackBar::refresh);
     connect(m_player, &LensPlayer::modeChanged, this, &PlaybackBar::refresh);
+    connect(m_player, &LensPlayer::heldChanged, this, &PlaybackBar::refresh);
     connect(navigator, &RunNavigator::replaced, this, &PlaybackBar::refresh);
     connect(navigator, &RunNavigator::grown, this, &PlaybackBar::showPosition);
     connect(navigator, &RunNavigator::grown, this, &PlaybackBar::showLive);
@@ -75,8 +86,7 @@ QToolButton* PlaybackBar::makeStepButton(int direction, const QString& name) {
     return button;
 }
 
-QToolButton* PlaybackBar::makeOptions() {
-    auto* menu = new QMenu(this);
+void PlaybackBar::addOptions(QMenu* menu) {
     const auto addMode = [this, menu](const QString& text, LensMode on, LensMode off) {
         QAction* action = menu->addAction(
             text, this, [this, on, off](bool checked) { m_player->setMode(checked ? on : off); });
@@ -97,29 +107,46 @@ QToolButton* PlaybackBar::makeOptions() {
         action->setCheckable(true);
         action->setChecked(stride == m_stride);
     }
-    auto* button = new QToolButton(this);
-    button->setObjectName(QStringLiteral("quiet"));
-    button->setText(QStringLiteral("⋯"));
-    button->setAccessibleName(tr("Replay options"));
-    button->setToolTip(button->accessibleName());
-    button->setPopupMode(QToolButton::InstantPopup);
-    button->setMenu(menu);
-    return button;
 }
 
 void PlaybackBar::makeSpeed() {
-    for (const double factor : {0.01, 0.05, 0.2, 0.5, 1.0, 2.0, 5.0, 25.0, 100.0})
-        m_speed->addItem(QStringLiteral("%L1×").arg(factor), factor);
-    const auto choose
-        = [this](double factor) { m_speed->setCurrentIndex(m_speed->findData(factor)); };
-    choose(1);
+    auto* menu = new QMenu(this);
+    auto* speeds = new QActionGroup(menu);
+    const auto choose = [this, speeds](double factor) {
+        for (QAction* action : speeds->actions())
+            action->setChecked(action->data().toDouble() == factor);
+        m_player->setSpeed(factor);
+        showPosition();
+    };
+    for (const double factor : {0.01, 0.05, 0.2, 0.5, 1.0, 2.0, 5.0, 25.0, 100.0}) {
+        QAction* action = speeds->addAction(menu->addAction(
+            replaySpeedText(factor, 0), this, [choose, factor] { choose(factor); }));
+        action->setCheckable(true);
+        action->setData(factor);
+        action->setChecked(factor == m_player->speed());
+    }
+    menu->addSeparator();
+    addOptions(menu);
+    m_speed->setMenu(menu);
     m_speed->setFocusPolicy(Qt::TabFocus); // after a click, Space still pauses
     m_speed->setAccessibleName(tr("Replay speed"));
     m_speed->setToolTip(tr("Sets the replay speed, from 0.01 to 100 times the default (keys 1 to "
                            "4). Training is not affected."));
-    connect(m_speed, &QComboBox::currentIndexChanged, this,
-        [this] { m_player->setSpeed(m_speed->currentData().toDouble()); });
+    fitSpeed();
     connect(new PlaybackKeys(m_navigator, this), &PlaybackKeys::speedChosen, this, choose);
+}
+
+/// The text changes with every frame, and must not move the other controls.
+void PlaybackBar::fitSpeed() {
+    const QFontMetrics metrics = fontMetrics();
+    m_speed->setFixedWidth(
+        metrics.horizontalAdvance(replaySpeedText(0.01, 8.88e-3)) + 2 * metrics.height());
+}
+
+void PlaybackBar::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
+        fitSpeed();
+    QWidget::changeEvent(event);
 }
 
 void PlaybackBar::setTheme(const Theme& theme) {
@@ -130,30 +157,36 @@ void PlaybackBar::setTheme(const Theme& theme) {
 void PlaybackBar::refresh() {
     const bool rates = m_player->mode() == LensMode::Live, playing = m_player->isPlaying();
     showLive();
-    m_speed->setEnabled(!rates);
     m_scrubber->setTheme(m_theme, m_theme.hue(m_navigator->store().scenario().architecture.kind));
     const std::pair<QToolButton*, PlaybackSign> signs[]{{m_back, PlaybackSign::Back},
         {m_pause, playing ? PlaybackSign::Pause : PlaybackSign::Play},
         {m_forward, PlaybackSign::Forward}};
     for (const auto& [button, sign] : signs) {
-        button->setEnabled(!rates && m_player->hasSlice());
+        if (button != m_pause)
+            button->setEnabled(!rates && m_player->hasSlice());
         button->setIcon(playbackSign(sign, m_theme.text, devicePixelRatioF()));
     }
-    m_pause->setToolTip(playing ? tr("Pause the replay (Space)") : tr("Start the replay (Space)"));
-    m_pause->setAccessibleName(m_pause->toolTip());
+    m_pause->setAccessibleName(playing ? tr("Pause (Space)") : tr("Resume (Space)"));
+    m_pause->setToolTip(m_pause->accessibleName());
     showPosition();
 }
 
 void PlaybackBar::showLive() {
-    const bool live = m_player->hasSlice() && m_navigator->isLive();
+    const bool live = (m_player->hasSlice() || m_player->isHeld()) && m_navigator->isLive();
     const LensMode mode = m_player->mode();
+    m_pause->setEnabled(m_navigator->canPause());
     m_live->setEnabled(live);
     m_live->setChecked(
-        live && (mode == LensMode::Live || (m_player->isPlaying() && mode == LensMode::Follow)));
+        live && m_player->isPlaying() && (mode == LensMode::Live || mode == LensMode::Follow));
 }
 
 void PlaybackBar::showPosition() {
-    m_place->setText(m_player->mode() == LensMode::Live ? tr("latest steps") : m_scrubber->place());
+    const bool rates = m_player->mode() == LensMode::Live && !m_player->isHeld();
+    m_place->setText(rates ? tr("latest steps") : m_scrubber->place());
+    const bool moves = !rates && m_player->hasSlice() && !m_player->isHeld();
+    if (!moves || m_player->scale() > 0)
+        m_scale = moves ? m_player->scale() : 0;
+    m_speed->setText(replaySpeedText(m_player->speed(), m_scale));
 }
 
 } // namespace ringside

@@ -6,8 +6,8 @@
 
 #include <QWidget>
 
-class QComboBox;
 class QLabel;
+class QMenu;
 class QPushButton;
 class QToolButton;
 
@@ -15,18 +15,22 @@ namespace ringside {
 
 class RunScrubber;
 
-/// The transport bar: step, play or pause, position, speed and Live. It controls the animation and
-/// never the training. Keys: see PlaybackKeys.
+/// The transport bar: step, play or pause, position, speed and Live. It controls the player, whose
+/// pause RunControls passes on to an emulated run. Keys: see PlaybackKeys.
 class PlaybackBar : public QWidget {
     Q_OBJECT
 public:
     explicit PlaybackBar(RunNavigator* navigator, QWidget* parent = nullptr);
     void setTheme(const Theme& theme);
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
     QToolButton* makeStepButton(int direction, const QString& name);
-    QToolButton* makeOptions();
+    void addOptions(QMenu* menu);
     void makeSpeed();
+    void fitSpeed();
     void refresh();
     void showLive();
     void showPosition();
@@ -35,12 +39,13 @@ private:
     LensPlayer* m_player;
     Theme m_theme = Theme::light();
     Stride m_stride = Stride::Stop;
+    double m_scale = 0; ///< the player's latest, while its clock moved
     QToolButton* m_back;
     QToolButton* m_pause;
     QToolButton* m_forward;
     RunScrubber* m_scrubber;
     QLabel* m_place;
-    QComboBox* m_speed;
+    QPushButton* m_speed;
     QPushButton* m_live;
 };
 

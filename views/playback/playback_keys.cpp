@@ -64,7 +64,7 @@ QList<KeyLine> PlaybackKeys::lines() {
     QList<QKeySequence> digits;
     for (int i = 0; i < int(std::size(speeds)); ++i)
         digits << QKeySequence(Qt::Key_1 + i);
-    return {{one(Qt::Key_Space), tr("Space"), tr("Pause or resume the replay")},
+    return {{one(Qt::Key_Space), tr("Space"), tr("Pause or resume")},
         {both(0), arrows, tr("Previous or next hop")},
         {{}, tr("PgUp PgDown"), tr("The same with an animation")}, // see PresenterRemote
         {both(Qt::AltModifier), tr("Alt+%1").arg(arrows), tr("Previous or next mini-batch")},
@@ -124,7 +124,7 @@ void PlaybackKeys::add(const QKeySequence& key) {
 void PlaybackKeys::pressSpace() {
     if (auto* button = qobject_cast<QAbstractButton*>(QApplication::focusWidget()))
         button->click();
-    else if (m_navigator->player()->hasSlice() && m_navigator->player()->mode() != LensMode::Live)
+    else if (m_navigator->canPause())
         m_navigator->player()->togglePlaying();
 }
 

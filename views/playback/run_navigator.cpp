@@ -43,6 +43,14 @@ RunNavigator::RunNavigator(const RunStore& store, LensPlayer* player, QObject* p
     , m_store(store)
     , m_player(player) {
     connect(player, &LensPlayer::roundPlayed, this, &RunNavigator::playOn);
+    connect(player, &LensPlayer::playingChanged, this, [this](bool playing) {
+        if (!playing)
+            return;
+        if (m_player->isHeld() && m_store.end()) // replays the last step of a run that stalled
+            m_player->startAt(RoundSlice(m_player->slice()), m_player->slice().round.begin);
+        if (std::exchange(m_followsOnResume, false))
+            resumeFollowing();
+    });
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(refreshMs);
 }
@@ -76,6 +84,11 @@ void RunNavigator::follow(Session& session) {
             hearOf(batch.changes);
     });
     connect(&session, &Session::rowsAhead, this, gather);
+    connect(&session, &Session::stallProgressed, this, gather);
+    connect(m_player, &LensPlayer::playingChanged, this, [this, gather] {
+        if (m_stall)
+            gather();
+    });
     connect(&session, &Session::stateChanged, this, [this, &session] { refresh(session); });
     connect(&m_refresh, &QTimer::timeout, this, [this, &session] { refresh(session); });
 }
@@ -86,8 +99,10 @@ void RunNavigator::replace(const Session& session) {
     m_player->setScenario(scenario);
     m_newest.reset();
     m_news.reset();
-    m_newsIsDeath = false;
+    m_newsKind = News::Other;
     m_change.reset();
+    m_stall.reset();
+    m_followsOnResume = false;
     setShown(shown);
     emit replaced(scenario);
     refresh(session);
@@ -95,16 +110,21 @@ void RunNavigator::replace(const Session& session) {
 
 void RunNavigator::refresh(const Session& session) {
     m_growing = session.isGrowing();
-    const auto newest = m_shown ? m_store.newestRound() : std::nullopt;
+    if (m_shown)
+        showStall(session.state() != SessionState::Idle);
+    // The steps that workers finish without a stalled one are newer than any complete round.
+    const bool waits = m_stall || m_player->isHeld() || m_newsKind == News::Recovery;
+    const auto newest = m_shown && !waits ? m_store.newestRound() : std::nullopt;
     if (newest && newest != m_newest) {
         const bool first = !std::exchange(m_newest, newest);
         m_player->setNewest(m_store.slice(*newest));
         if (first && session.state() != SessionState::Idle)
             m_player->openAtFirstMessage();
     }
-    if (m_shown) {
-        showChange();
+    if (m_shown && !m_stall) {
         showNews();
+        if (!m_player->isHeld())
+            showChange();
     }
     // A run that came to no good end shows how it ended, and not its last whole round for ever.
     m_player->setLast(m_shown && m_store.end() && m_store.end()->outcome == Outcome::Failed);
@@ -114,9 +134,11 @@ void RunNavigator::refresh(const Session& session) {
 void RunNavigator::hearOf(const std::vector<ChangeEvent>& changes) {
     for (const ChangeEvent& change : changes)
         if (changesCards(change.action)) {
+            if (change.action == ChangeAction::Kill || change.action == ChangeAction::Depart)
+                m_newsKind = News::Death;
+            else if (change.action == ChangeAction::Resume && !m_news)
+                m_newsKind = News::Recovery;
             m_news = std::min(m_news.value_or(change.at), change.at);
-            m_newsIsDeath = m_newsIsDeath || change.action == ChangeAction::Kill
-                || change.action == ChangeAction::Depart;
             m_change.reset(); // the animation jumps past it
         } else if (change.action == ChangeAction::Set || change.action == ChangeAction::Slow) {
             // One choice can change several settings. New compute times are the last to show.
@@ -138,6 +160,52 @@ void RunNavigator::showChange() {
         m_player->setNewest(m_store.slice(*newest));
 }
 
+/// No old step is replayed as live. A new stall also interrupts a paused or replayed animation.
+void RunNavigator::showStall(bool inProgress) {
+    const bool followed = inProgress || m_stall;
+    const std::optional<Stall> before
+        = std::exchange(m_stall, followed ? stallOf(m_store) : std::nullopt);
+    if (!m_stall) {
+        if (before) {
+            const std::vector<ChangeEvent>& changes = m_store.changes();
+            m_news = changes.empty() || changes.back().at <= before->since ? m_store.now()
+                                                                           : changes.back().at;
+            m_newsKind = News::Recovery;
+            m_change.reset();
+        }
+        return;
+    }
+    const bool isNew
+        = !before || before->isTotal() != m_stall->isTotal() || before->causes != m_stall->causes;
+    const LensMode mode = m_player->mode();
+    const bool follows = (mode == LensMode::Follow || mode == LensMode::Live)
+        && (m_player->isPlaying() || m_player->isHeld()) && inProgress;
+    if (!isNew && !follows)
+        return;
+    const std::vector<RoundRow>& rounds = m_store.rounds();
+    if ((m_stall->isTotal() || isNew || !showTrainingWorkers())
+        && (!m_player->isHeld() || (!rounds.empty() && m_newest != rounds.back().step))) {
+        m_newest = rounds.empty() ? std::nullopt : std::optional(rounds.back().step);
+        m_player->holdAtEnd(m_newest ? m_store.slice(*m_newest) : RoundSlice());
+    }
+    if (m_store.end())
+        m_player->setPlaying(false);
+}
+
+/// Plays a recent step of the slowest worker that still trains; false if it has none yet.
+bool RunNavigator::showTrainingWorkers() {
+    const Rank slowest = *std::ranges::min_element(m_stall->training, {},
+        [this](Rank worker) { return m_store.nodes()[static_cast<std::size_t>(worker)].step; });
+    const RoundSlice slice = m_store.recentStepOf(slowest, m_store.phases().last().begin);
+    if (slice.empty())
+        return false;
+    if (m_player->isHeld() || m_player->slice().round.begin < m_store.phases().last().begin)
+        m_player->startAt(slice, slice.round.begin);
+    else
+        m_player->setNewest(slice);
+    return true;
+}
+
 /// Whoever follows a run in slow motion is rounds behind it; a death must not wait for its turn.
 void RunNavigator::showNews() {
     const std::vector<RoundRow>& rounds = m_store.rounds();
@@ -148,16 +216,23 @@ void RunNavigator::showNews() {
         --round;
     // A death that ends the run follows the last complete round, whose final frame shows it.
     const RoundSlice slice = m_store.slice(round->step);
+    const News kind = std::exchange(m_newsKind, News::Other);
     // Just after a death, so that a paused frame shows it; other changes get a lead-in.
     const std::int64_t length = (slice.round.end - slice.round.begin).ps;
-    const Time moment = std::clamp(*m_news + Time{m_newsIsDeath ? length / 1000 : -length / 10},
-        slice.round.begin, slice.round.end);
-    if (m_player->mode() == LensMode::Follow && m_player->isPlaying())
-        m_player->leapTo(slice, moment);
-    else if (m_newsIsDeath && m_player->mode() != LensMode::Live)
-        m_player->showRound(slice, moment);
+    const std::int64_t offset = kind == News::Recovery ? 1
+        : kind == News::Death                          ? length / 1000
+                                                       : -length / 10;
+    const Time moment = std::clamp(*m_news + Time{offset}, slice.round.begin, slice.round.end);
+    const bool follows = m_player->mode() == LensMode::Follow && m_player->isPlaying();
     m_news.reset();
-    m_newsIsDeath = false;
+    if (m_player->isHeld() || (follows && kind == News::Recovery))
+        m_player->startAt(slice, moment);
+    else if (follows)
+        m_player->leapTo(slice, moment);
+    else if (kind == News::Death && m_player->mode() != LensMode::Live)
+        m_player->showRound(slice, moment);
+    if (const auto newest = m_store.newestRound(); newest && *newest > slice.round.step)
+        m_player->setNewest(m_store.slice(*newest));
 }
 
 void RunNavigator::beginRun() {
@@ -189,8 +264,8 @@ std::optional<std::size_t> RunNavigator::shownRound() const {
 
 std::optional<double> RunNavigator::position() const {
     const auto round = shownRound();
-    if (!round)
-        return std::nullopt;
+    if (!round) // a step that not all workers have finished comes after all rounds
+        return m_stall && rounds() > 0 ? std::optional(double(rounds())) : std::nullopt;
     return static_cast<double>(*round) + shareOf(m_player->slice().round, m_player->moment());
 }
 
@@ -237,15 +312,22 @@ void RunNavigator::goToEnd() {
 void RunNavigator::followLatest() {
     m_wanted.reset();
     m_player->setMode(LensMode::Follow);
+    m_followsOnResume = false;
     m_player->setPlaying(true);
-    const auto newest = m_shown ? m_store.newestRound() : std::nullopt;
+    if (m_stall && isLive()) {
+        showStall(true);
+        return emit grown();
+    }
+    const auto newest = m_shown && !m_player->isHeld() ? m_store.newestRound() : std::nullopt;
     if (const auto slice = newest ? sliceAtHand(*newest) : std::nullopt)
         m_player->leapTo(*slice, slice->round.begin);
 }
 
 void RunNavigator::resumeFollowing() {
     const LensMode mode = m_player->mode();
-    if (mode != LensMode::Live && (mode != LensMode::Follow || !m_player->isPlaying()))
+    if (!m_player->isPlaying() && isLive() && m_store.scenario().cluster.emulate)
+        m_followsOnResume = true;
+    else if (mode != LensMode::Live && (mode != LensMode::Follow || !m_player->isPlaying()))
         followLatest();
 }
 
@@ -357,8 +439,10 @@ void RunNavigator::playOn() {
     const auto round = shownRound();
     if (round && *round + 1 < rounds())
         return goTo(Target{.round = *round + 1, .place = Target::Place::Share, .play = true});
-    if (m_store.end() || !round)
+    if (m_store.end() || (!round && !m_stall))
         m_player->setPlaying(false);
+    else if (m_stall)
+        followLatest();
     else
         m_player->setMode(LensMode::Follow);
 }

@@ -2,8 +2,10 @@
 #pragma once
 
 #include "views/playback/lens_player.h"
+#include "views/portable/moment/stall.h"
 #include "views/session/session.h"
 
+#include <cstdint>
 #include <deque>
 #include <optional>
 
@@ -38,6 +40,11 @@ public:
     std::size_t roundAt(Time) const;
     /// Whether the run on screen is still in progress.
     bool isLive() const { return m_shown && m_growing && !m_store.end(); }
+    /// The stall of a run that was followed while in progress. While the player is held, the stage
+    /// shows the unfinished step.
+    const std::optional<Stall>& stall() const { return m_stall; }
+    /// Whether there is a replay or a run to pause.
+    bool canPause() const { return m_player->hasSlice() || (isLive() && !m_store.empty()); }
     /// Waiting for a round from the file.
     bool isWaiting() const { return m_wanted.has_value(); }
 
@@ -68,7 +75,8 @@ public:
     void goToEnd();
     /// Plays the latest complete step and follows the run from there.
     void followLatest();
-    /// The same if the replay is paused or elsewhere, so that the user's change will be seen.
+    /// The same if the replay is elsewhere, so that the user's change will be seen. A paused
+    /// emulated run stays paused, and this takes effect when it resumes.
     void resumeFollowing();
     /// Whose mini-batches count; worker 0 unless told.
     void setWorker(Rank worker);
@@ -110,6 +118,8 @@ private:
     void replace(const Session& session);
     void refresh(const Session& session);
     void hearOf(const std::vector<ChangeEvent>& changes);
+    void showStall(bool inProgress);
+    bool showTrainingWorkers();
     void showNews();
     void showChange();
     std::optional<std::size_t> shownRound() const;
@@ -138,7 +148,11 @@ private:
     /// When somebody died, came back, or was frozen or resumed in a run under way that the lens has
     /// not shown.
     std::optional<Time> m_news;
-    bool m_newsIsDeath = false; ///< a death also interrupts a paused or replayed animation
+    /// A death also interrupts a paused or replayed animation. A recovery has no lead-in.
+    enum class News : std::uint8_t { Other, Death, Recovery };
+    News m_newsKind = News::Other;
+    std::optional<Stall> m_stall;
+    bool m_followsOnResume = false;
     std::optional<ChangeEvent> m_change; ///< the latest setting or slowdown, until it is shown
     QTimer m_refresh; ///< gathers what many batches ask for
 };

@@ -97,16 +97,15 @@ double RunScrubber::positionAt(double x) const {
 }
 
 QString RunScrubber::place() const {
-    const auto position = m_navigator->position();
     const RunStore& store = m_navigator->store();
-    if (!position || m_navigator->rounds() == 0)
-        return {};
     const LensPlayer& player = *m_navigator->player();
-    return tr("%1 of %L2 (time: %3 of %4)")
-        .arg(roundText(player.slice().round.step))
-        .arg(store.rounds().back().step + 1)
-        .arg(durationText(player.moment().seconds()),
-            durationText(store.rounds().back().end.seconds()));
+    if (!m_navigator->position() || m_navigator->rounds() == 0)
+        return {};
+    const Step last = store.rounds().back().step;
+    if (player.isHeld() || player.slice().round.step > last)
+        return tr("%1, unfinished")
+            .arg(roundText(player.isHeld() ? last + 1 : player.slice().round.step));
+    return tr("%1 of %L2").arg(roundText(player.slice().round.step)).arg(last + 1);
 }
 
 /// A tick where each epoch begins, its number where it has room.

@@ -55,20 +55,17 @@ void RunWarnings::hear(const Remark& remark, const Crew& crew, Step rounds) {
 void RunWarnings::take(const ChangeEvent& change, const Crew& crew) {
     const bool death = change.action == ChangeAction::Depart;
     const bool returns = change.action == ChangeAction::Restart;
-    const bool freezes = change.action == ChangeAction::Freeze;
     std::erase_if(m_held, [&](const Held& held) {
         const bool over = held.death
             ? returns && change.sequel == Sequel::GoesOn
             : change.action == ChangeAction::Resume && saysNodeStands(held.topic);
         return over && held.node == change.node;
     });
-    if (!death && !returns && !freezes && change.action != ChangeAction::Drop)
+    if (!death && !returns && change.action != ChangeAction::Drop)
         return;
-    Held& held = hold(changeSentence(change, crew), freezes ? Topic::NodeStands : Topic::Other);
+    Held& held = hold(changeSentence(change, crew), Topic::Other);
     held.death = death;
     held.node = change.node;
-    if (freezes)
-        held.noted = change.at;
 }
 
 void RunWarnings::takeRows(const RunBatch& batch, const Crew& crew) {

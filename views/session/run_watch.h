@@ -43,6 +43,7 @@ public:
     void takeRows(const RunBatch& batch);
     /// A sentence; empty = nothing is wrong.
     QString warning() const;
+    bool isSilent() const { return m_silent; }
     QString lostRecord() const { return m_warnings.lostRecord(); }
 
 signals:

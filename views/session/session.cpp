@@ -4,6 +4,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/python_presenter.h"
+#include "views/portable/moment/stall.h"
 #include "views/session/run_settings.h"
 #include "views/session/session_files.h"
 #include "views/session/short_simulation.h"
@@ -153,6 +154,13 @@ void Session::readRound(Step step) {
         [tail = m_tail, generation = m_generation, step] { tail->readRound(generation, step); });
 }
 
+QString Session::warning() const {
+    if (m_state == SessionState::Idle)
+        return {};
+    const std::optional<Stall> stall = m_watch.isSilent() ? std::nullopt : stallOf(m_store);
+    return stall ? stallSentence(*stall, m_store) : m_watch.warning();
+}
+
 bool Session::showsScenario() const {
     if (m_store.empty())
         return false;
@@ -294,7 +302,7 @@ void Session::setState(SessionState state) {
     if (m_state == state)
         return;
     m_state = state;
-    m_paused = false;
+    m_paused = m_pauseRequested = false;
     watchRun();
     emit stateChanged();
 }

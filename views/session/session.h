@@ -43,11 +43,9 @@ public:
     bool failed() const { return m_failed; }
     /// Whether cluster time stands still; only while Running.
     bool paused() const { return m_paused; }
-    /// What is wrong with the run under way: the newest warning that still holds, or that the
-    /// coordinator has gone silent. Empty when nothing is, and when no run goes on.
-    QString warning() const {
-        return m_state == SessionState::Idle ? QString() : m_watch.warning();
-    }
+    /// What is wrong with the run under way: its stall, the newest warning that still holds, or
+    /// that the coordinator has gone silent. Empty when nothing is, and when no run goes on.
+    QString warning() const;
     /// Why the record of the run on screen is not whole, also after its end; empty = it is whole,
     /// or it was read from a file.
     QString lostRecord() const { return m_lostRecord; }
@@ -101,7 +99,7 @@ public:
     /// "action":"freeze"} or {"do":"set","path":...,"value":...}; ends in orderAnswered(), also
     /// when no run goes on.
     void order(const QJsonObject& order);
-    /// Lets cluster time stand still, or go on. Does nothing when it does so already.
+    /// Lets cluster time stand still, or go on. Does nothing if that was requested last.
     void setPaused(bool paused);
     /// Of this run and of those that follow.
     void setPace(double pace);
@@ -123,6 +121,8 @@ public:
 signals:
     void stateChanged();
     void warningChanged();
+    /// The store's blockedUntil() has advanced; no rows arrive during a stall.
+    void stallProgressed();
     void scenarioChanged();
     void consentNeeded();
     /// A timing study is about to be simulated as `reduced`; see short_simulation.h.
@@ -216,6 +216,7 @@ private:
     bool m_stopAsked = false;
     bool m_startedHere = false; ///< the run on screen, as opposed to an opened file
     bool m_paused = false;
+    bool m_pauseRequested = false; ///< m_paused follows once the coordinator has answered
     bool m_opening = false;
     bool m_awaitsScenario = false; ///< of the file that is being opened
     bool m_forking = false; ///< the run under way, or the last one, is a fork

@@ -5,6 +5,7 @@
 #include <QJsonObject>
 
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -18,7 +19,7 @@ void Session::order(const QJsonObject& order) {
 }
 
 void Session::setPaused(bool paused) {
-    if (m_state == SessionState::Running && paused != m_paused)
+    if (m_state == SessionState::Running && std::exchange(m_pauseRequested, paused) != paused)
         order(QJsonObject{
             {QStringLiteral("do"), paused ? QStringLiteral("pause") : QStringLiteral("resume")}});
 }

@@ -127,6 +127,11 @@ void Session::takeLine(const QJsonObject& line) {
     if (!progress.isEmpty())
         m_played.add(progress.value(QStringLiteral("cluster_s")).toDouble(),
             progress.value(QStringLiteral("wall_s")).toDouble());
+    if (progress.value(QStringLiteral("stalled")).toBool()) {
+        m_store.setBlockedUntil(
+            Time::fromSeconds(progress.value(QStringLiteral("cluster_s")).toDouble()));
+        emit stallProgressed();
+    }
     m_machines.hear(line);
     m_watch.hear(line);
 }

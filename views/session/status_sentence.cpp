@@ -2,6 +2,7 @@
 #include "views/session/status_sentence.h"
 
 #include "views/portable/moment/change_words.h"
+#include "views/portable/moment/stall.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
@@ -21,6 +22,11 @@ QString StatusSentence::beforeRun(const Scenario& scenario) {
 
 QString StatusSentence::ofRun(
     const RunStore& store, const RunTotals* totals, std::optional<Step> step) {
+    // An earlier step of a run that has ended keeps its verdict.
+    const bool isEarlier
+        = store.end() && step && !store.rounds().empty() && *step < store.rounds().back().step;
+    if (const std::optional<Stall> stall = isEarlier ? std::nullopt : stallOf(store))
+        return stallSentence(*stall, store);
     const std::size_t phase = store.phaseOf(step);
     QStringList sentences = phase + 1 == store.phases().size()
         ? departures(store.changes(), store.crew())

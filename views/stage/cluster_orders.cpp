@@ -3,9 +3,6 @@
 
 #include "views/portable/moment/stage_words.h"
 
-#include <algorithm>
-#include <iterator>
-
 namespace ringside {
 
 namespace {
@@ -63,40 +60,39 @@ QString restartWords(const Scenario& scenario, const ClusterDamage& damage, Rank
 
 } // namespace
 
+ClusterOrder freezeOrder(const Scenario& scenario, const ClusterDamage& damage, Rank node) {
+    const QString refusal
+        = damage.killed.contains(node) ? StageText::tr("process has exited") : QString();
+    if (damage.frozen.contains(node))
+        return {StageText::tr("Resume"), fault(scenario, node, "resume"), refusal};
+    return {StageText::tr("Freeze"), fault(scenario, node, "freeze"), refusal};
+}
+
+ClusterOrder cutOrder(const Scenario& scenario, const ClusterDamage& damage, Link link) {
+    if (damage.isCut(link))
+        return {StageText::tr("Reconnect"), linkFault(scenario, link, "heal"), {}};
+    const bool dead = damage.killed.contains(link.from) || damage.killed.contains(link.to);
+    return {StageText::tr("Cut"), linkFault(scenario, link, "cut"),
+        dead ? StageText::tr("process has exited") : QString()};
+}
+
 std::vector<ClusterOrder> nodeOrders(
     const Scenario& scenario, const ClusterDamage& damage, Rank node) {
-    std::vector<ClusterOrder> orders;
-    const bool frozen = damage.frozen.contains(node);
-    orders.push_back({StageText::tr("Freeze"), fault(scenario, node, "freeze"),
-        frozen ? StageText::tr("already frozen") : QString()});
-    orders.push_back({StageText::tr("Resume"), fault(scenario, node, "resume"),
-        frozen ? QString() : StageText::tr("not frozen")});
-    orders.push_back({killWords(scenario, damage, node), fault(scenario, node, "kill"), {}});
-    orders.push_back(
-        {withItsEnd(StageText::tr("Inject NaN gradient"), scenario), fault(scenario, node, "nan"),
-            node >= scenario.cluster.workers ? StageText::tr("servers do not compute gradients")
-                                             : QString()});
-    if (damage.killed.contains(node))
-        for (ClusterOrder& order : orders)
-            order.refusal = StageText::tr("process has exited");
-    const auto kill = std::ranges::find_if(orders, [](const ClusterOrder& order) {
-        return order.line.value(QStringLiteral("action")) == QLatin1String("kill");
-    });
-    orders.insert(std::next(kill),
+    const QString dead
+        = damage.killed.contains(node) ? StageText::tr("process has exited") : QString();
+    std::vector<ClusterOrder> orders{
+        {killWords(scenario, damage, node), fault(scenario, node, "kill"), dead},
         {restartWords(scenario, damage, node), fault(scenario, node, "restart"),
-            restartRefusal(scenario, node)});
+            restartRefusal(scenario, node)}};
+    if (node < scenario.cluster.workers)
+        orders.push_back({withItsEnd(StageText::tr("Inject NaN gradient"), scenario),
+            fault(scenario, node, "nan"), dead});
     return orders;
 }
 
-std::vector<ClusterOrder> linkOrders(
-    const Scenario& scenario, const ClusterDamage& damage, Link link) {
-    const bool cut = damage.isCut(link);
-    return {{StageText::tr("Cut (both directions)"), linkFault(scenario, link, "cut"),
-                cut ? StageText::tr("already cut") : QString()},
-        {StageText::tr("Reconnect"), linkFault(scenario, link, "heal"),
-            cut ? QString() : StageText::tr("not cut")},
-        {withItsEnd(StageText::tr("Drop the next message"), scenario),
-            linkFault(scenario, link, "drop"), {}}};
+ClusterOrder dropOrder(const Scenario& scenario, Link link) {
+    return {withItsEnd(StageText::tr("Drop the next message"), scenario),
+        linkFault(scenario, link, "drop"), {}};
 }
 
 ClusterOrder loseLikeOrder(const Scenario& scenario, const MessageEvent& message) {

@@ -16,11 +16,14 @@ struct ClusterOrder {
     QString refusal; ///< why it cannot act now; empty = it can
 };
 
-/// What can be done to a node: freeze, resume, kill, restart, spoil a gradient.
+/// Freezes a node, or resumes it if it is frozen.
+ClusterOrder freezeOrder(const Scenario&, const ClusterDamage&, Rank);
+/// Cuts a link in both directions, or reconnects it if it is cut.
+ClusterOrder cutOrder(const Scenario&, const ClusterDamage&, Link);
+/// What else can be done to a node: kill, restart, spoil a gradient.
 std::vector<ClusterOrder> nodeOrders(const Scenario&, const ClusterDamage&, Rank);
-/// What can be done to a link: cut and heal (both ways), drop the next message (its way).
-std::vector<ClusterOrder> linkOrders(const Scenario&, const ClusterDamage&, Link);
-
+/// Drops the next message in the link's direction.
+ClusterOrder dropOrder(const Scenario&, Link);
 /// Loses one message of the kind and part of this one, which has arrived, in a later round.
 ClusterOrder loseLikeOrder(const Scenario&, const MessageEvent&);
 

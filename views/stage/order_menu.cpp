@@ -10,7 +10,7 @@
 #include <QInputDialog>
 #include <QMenu>
 
-#include <algorithm>
+#include <vector>
 
 namespace ringside {
 
@@ -53,7 +53,7 @@ void addOrders(QMenu& menu, const std::vector<ClusterOrder>& orders, const Order
 
 void addLink(QMenu& menu, Link link, const OrderMenuState& state) {
     addHead(menu, linkName(link, state.scenario.cluster.workers), state);
-    addOrders(menu, linkOrders(state.scenario, state.damage, link), state);
+    addOrders(menu, {dropOrder(state.scenario, link)}, state);
 }
 
 /// What is drawn has arrived long ago; its like can still be lost, or the round be done again.
@@ -64,9 +64,8 @@ void addMessage(QMenu& menu, const Selected& thing, const OrderMenuState& state)
             .arg(longName(thing.link.from, workers), longName(thing.link.to, workers),
                 roundText(thing.round)),
         state);
-    std::vector<ClusterOrder> orders = linkOrders(state.scenario, state.damage, thing.link);
-    std::ranges::rotate(orders, orders.end() - 1); // to lose it comes first
-    orders.insert(orders.begin(), loseLikeOrder(state.scenario, thing.message));
+    const std::vector<ClusterOrder> orders{
+        loseLikeOrder(state.scenario, thing.message), dropOrder(state.scenario, thing.link)};
     if (state.repeatWithout)
         QObject::connect(
             menu.addAction(
@@ -91,35 +90,19 @@ void askFactor(Rank node, const OrderMenuState& state) {
     dialog->open();
 }
 
-void addSlowdowns(QMenu& menu, Rank worker, const OrderMenuState& state) {
-    const QString dead
-        = state.damage.killed.contains(worker) ? StageText::tr("process has exited") : QString();
-    const bool restarts = dead.isEmpty() && state.restartsFor
-        && state.restartsFor(withSlowdown(state.scenario, worker, 2));
-    const auto add = [&](const QString& text, const QString& refusal) {
-        return addCommand(menu,
-            restarts && refusal.isEmpty() ? StageText::tr("%1 (restarts the run)").arg(text) : text,
-            refusal, state);
-    };
-    for (const double factor : {2.0, 4.0, 1.0}) {
-        const bool isCurrent = dead.isEmpty() && slowdownOf(state.scenario, worker) == factor;
-        QAction* action = factor == 1
-            ? add(StageText::tr("Normal speed"),
-                isCurrent ? StageText::tr("no slowdown of its own") : dead)
-            : add(StageText::tr("Slow down %1 ×").arg(factor),
-                isCurrent ? StageText::tr("already at this speed") : dead);
-        QObject::connect(action, &QAction::triggered, &menu,
-            [set = state.setSlowdown, worker, factor] { set(worker, factor); });
-    }
-    QObject::connect(add(StageText::tr("Custom slowdown …"), dead), &QAction::triggered, &menu,
-        [worker, state] { askFactor(worker, state); });
+void addCustomSlowdown(QMenu& menu, Rank worker, const OrderMenuState& state) {
+    const QString refusal = state.slowdownRefusal(worker);
+    const QString text = StageText::tr("Custom slowdown …");
+    QObject::connect(addCommand(menu, refusal.isEmpty() ? state.withRestart(text, worker) : text,
+                         refusal, state),
+        &QAction::triggered, &menu, [worker, state] { askFactor(worker, state); });
 }
 
 void addNode(QMenu& menu, Rank node, const OrderMenuState& state) {
     const int workers = state.scenario.cluster.workers;
     addHead(menu, capital(longName(node, workers)), state);
     if (node < workers)
-        addSlowdowns(menu, node, state);
+        addCustomSlowdown(menu, node, state);
     addOrders(menu, nodeOrders(state.scenario, state.damage, node), state);
     if (state.askWhatIf) {
         menu.addSeparator();
@@ -127,20 +110,21 @@ void addNode(QMenu& menu, Rank node, const OrderMenuState& state) {
         QObject::connect(
             ask, &QAction::triggered, &menu, [ask = state.askWhatIf, node] { ask(node); });
     }
-    std::vector<Link> links;
-    for (const Link& link : linksOf(state.scenario))
-        if (link.from == node || link.to == node)
-            links.push_back(link);
-    if (links.empty())
-        return;
-    menu.addSeparator();
-    QMenu* all = menu.addMenu(StageText::tr("Links"));
-    for (const Link& link : links)
-        addOrders(*all->addMenu(linkName(link, workers)),
-            linkOrders(state.scenario, state.damage, link), state);
 }
 
 } // namespace
+
+QString OrderMenuState::slowdownRefusal(Rank worker) const {
+    if (!scenario.cluster.emulate && !needsSimulation(scenario))
+        return StageText::tr("requires emulation");
+    return damage.killed.contains(worker) ? StageText::tr("process has exited") : QString();
+}
+
+QString OrderMenuState::withRestart(const QString& text, Rank worker) const {
+    return restartsFor && restartsFor(withSlowdown(scenario, worker, 2))
+        ? StageText::tr("%1 (restarts the run)").arg(text)
+        : text;
+}
 
 bool fillOrderMenu(QMenu& menu, const Selected& thing, const OrderMenuState& state) {
     switch (thing.what) {

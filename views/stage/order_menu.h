@@ -10,7 +10,7 @@ class QMenu;
 
 namespace ringside {
 
-/// What decides what a menu of orders offers.
+/// What decides what a menu of orders and the ClusterControls offer.
 struct OrderMenuState {
     Scenario scenario;
     ClusterDamage damage;
@@ -26,11 +26,16 @@ struct OrderMenuState {
     std::function<void(Rank)> askWhatIf = {};
     /// Does the round of this message again, without it. Empty = not offered.
     std::function<void(const MessageEvent&)> repeatWithout = {};
+
+    /// Why the worker's speed cannot be set; empty if it can.
+    QString slowdownRefusal(Rank worker) const;
+    /// Adds a remark to the text of a slowdown if that would restart the run.
+    QString withRestart(const QString& text, Rank worker) const;
 };
 
-/// Fills a menu with what can be done to a node and its links, to a link or to a message. What
-/// cannot act now is there, disabled, with its reason. Returns false, and adds nothing, for
-/// anything else.
+/// Fills a menu with the rare commands for a node, a link or a message; ClusterControls has the
+/// common ones. What cannot act now is there, disabled, with its reason. Returns false, and adds
+/// nothing, for anything else.
 bool fillOrderMenu(QMenu&, const Selected&, const OrderMenuState&);
 
 } // namespace ringside

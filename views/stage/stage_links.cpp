@@ -145,7 +145,7 @@ void paintWaits(QPainter& painter, const StageStyle& style, const StageLayout& l
 void paintCuts(QPainter& painter, const StageStyle& style, const StageLayout& layout,
     const std::vector<Link>& links, const std::vector<Link>& cuts) {
     constexpr double along = 0.3; // the rate and the chevron stand in the middle
-    const double arm = 5.5 * style.scale;
+    const double arm = 8 * style.scale;
     for (const Link& link : links) {
         const Link key{std::min(link.from, link.to), std::max(link.from, link.to)};
         if (std::find(cuts.begin(), cuts.end(), key) == cuts.end())
@@ -157,7 +157,7 @@ void paintCuts(QPainter& painter, const StageStyle& style, const StageLayout& la
         painter.setBrush(style.theme.panel);
         painter.drawEllipse(centre, 2 * arm, 2 * arm);
         painter.setPen(
-            QPen(style.color(Ink::Straggler), 2.4 * style.scale, Qt::SolidLine, Qt::RoundCap));
+            QPen(style.color(Ink::Straggler), 4 * style.scale, Qt::SolidLine, Qt::RoundCap));
         painter.drawLine(centre - QPointF(arm, arm), centre + QPointF(arm, arm));
         painter.drawLine(centre - QPointF(arm, -arm), centre + QPointF(arm, -arm));
     }

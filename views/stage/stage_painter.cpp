@@ -126,7 +126,7 @@ void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool 
 }
 
 void StagePainter::paintInset(QPainter& painter, const StageFrame& frame) const {
-    if (m_layout.inset.isEmpty())
+    if (m_layout.inset.isEmpty() || frame.isUnfinished)
         return;
     if (m_memory.unsharded > 0)
         paintMemoryComparison(painter, m_frame, m_layout.inset, frame, m_memory);
@@ -263,7 +263,7 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     paintCuts(painter, m_style, m_layout, m_links, frame.cuts);
     // The traffic figure holds for the full cluster only.
     const bool withTraffic = caption.prompt.isEmpty() && !m_plain && !m_traffic.number.isEmpty()
-        && std::ranges::none_of(frame.nodes, &NodeFrame::dead);
+        && !frame.isUnfinished && std::ranges::none_of(frame.nodes, &NodeFrame::dead);
     paintCentre(painter, frame, withTraffic);
     paintInset(painter, frame);
     paintTrees(painter, frame, caption.highlighted);

@@ -68,6 +68,7 @@ void StageView::setScenario(const Scenario& scenario) {
     m_settingChanges.clear();
     m_appliedChanges = 0;
     m_slice = {};
+    m_unfinished.reset();
     m_annotator.setChanges({});
     m_annotator.setMachines({});
     showIdle();
@@ -98,7 +99,7 @@ void StageView::showIdle() {
 }
 
 void StageView::setStarting(bool starting) {
-    if (std::exchange(m_starting, starting) != starting && m_plane == Plane::Idle)
+    if (std::exchange(m_starting, starting) != starting && m_plane == Plane::Idle && !m_unfinished)
         showIdle();
 }
 
@@ -116,8 +117,26 @@ void StageView::setLive(const LiveState& live) {
     update();
 }
 
+void StageView::setUnfinished(std::optional<StageFrame> frame) {
+    if (!frame && !m_unfinished)
+        return;
+    m_unfinished = std::move(frame);
+    if (m_unfinished) {
+        clearCaption();
+        useSettingsAt(Time::max());
+    } else if (m_plane == Plane::Idle) {
+        return showIdle();
+    } else if (m_plane == Plane::Lens) {
+        useSettingsAt(m_slice.round.begin);
+    }
+    updateFrame(m_slice.round.end);
+    describe();
+    update();
+}
+
 void StageView::showStopped(const LatestCalls& calls) {
     m_plane = Plane::Stopped;
+    m_unfinished.reset();
     clearCaption();
     m_frame = stoppedCodeFrame(m_scenario, calls);
     describe();
@@ -155,7 +174,7 @@ void StageView::setMoment(Time moment, const QString& badge) {
         m_plane = Plane::Lens;
     if (m_plane != Plane::Lens)
         return;
-    m_caption.badge = badge;
+    m_caption.badge = m_showsScale ? badge : QString();
     updateFrame(moment);
     update();
 }
@@ -264,6 +283,9 @@ void StageView::pointAt(Rank node, const QString& number) {
 
 QString StageView::factsOf(Rank node) const {
     const int workers = m_scenario.cluster.workers;
+    if (m_unfinished && static_cast<std::size_t>(node) < m_frame.nodes.size())
+        return capital(longName(node, workers)) + u'\n'
+            + nodeInWords(m_frame.nodes[static_cast<std::size_t>(node)]);
     return m_plane == Plane::Lens ? nodeFacts(node, m_frame, m_slice, m_index)
         : m_plane == Plane::Live  ? nodeFacts(node, m_frame, m_live, workers)
                                   : longName(node, workers);
@@ -293,8 +315,8 @@ QString StageView::factsAt(const QPointF& point) const {
     const Link link = m_painter->linkAt(point, m_frame);
     if (link.from == noRank)
         return explained(writtenAt(point));
-    return m_plane == Plane::Lens ? linkFacts(link, m_frame, m_slice, m_index)
-                                  : linkFacts(link, m_frame, workers);
+    return m_plane == Plane::Lens && !m_unfinished ? linkFacts(link, m_frame, m_slice, m_index)
+                                                   : linkFacts(link, m_frame, workers);
 }
 
 void StageView::mousePressEvent(QMouseEvent* event) {

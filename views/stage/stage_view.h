@@ -13,6 +13,7 @@
 #include <QPixmap>
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace ringside {
@@ -43,6 +44,11 @@ public:
     /// Between Run and the first round the prompt says what is going on instead of asking for Run.
     void setStarting(bool starting);
     void setLive(const LiveState&);
+    /// The latest states of a run whose current step is not complete; see unfinishedFrame(). It
+    /// covers whatever else is set, until it is cleared.
+    void setUnfinished(std::optional<StageFrame> frame);
+    /// Whether the corner states the slow-motion scale. Off where a playback bar states it.
+    void setShowsScale(bool shows) { m_showsScale = shows; }
     /// Where Python code stood when it failed or deadlocked; stays until the lens moves.
     void showStopped(const LatestCalls&);
     /// The round for the lens; shows its beginning until setMoment().
@@ -71,6 +77,10 @@ public:
     int workers() const { return m_scenario.cluster.workers; }
     /// Where a node's card is; empty before the first picture.
     QRectF cardOf(Rank) const;
+    /// The node, message or link under a point.
+    Selected thingAt(const QPointF&) const;
+    /// The centre of a node's card or of a link.
+    QPointF placeOf(const Selected&) const;
     Rank selectedNode() const; ///< or whose wait is selected; noRank = none
     QString factsAt(const QPointF&) const override;
     QString wordsAt(const QPointF&) const override;
@@ -83,6 +93,8 @@ public:
 signals:
     void nodeClicked(int rank);
     void linkClicked(ringside::Link link);
+    /// The arrow keys have selected a node or a link.
+    void focusMoved(const ringside::Selected& thing);
     /// Somebody wants to do something to a node or a link: with the right button, or with the menu
     /// key for what is selected.
     void menuWanted(const ringside::Selected& thing, const QPoint& globalPosition);
@@ -104,9 +116,8 @@ private:
     void rebuild();
     void updateFrame(Time moment);
     void useSettingsAt(Time moment);
-    Selected thingAt(const QPointF&) const;
     QString writtenAt(const QPointF&) const;
-    QPointF placeOf(const Selected&) const;
+    void selectLink(int direction);
     void clearCaption();
     void setHighlighted(Rank);
     void paintSelected(QPainter&) const;
@@ -119,7 +130,8 @@ private:
     Scenario m_scenario; ///< with that many of them
     bool m_starting = false;
     bool m_asks = true;
-    bool m_following = false; ///< shows the newest step of a run that goes on
+    bool m_showsScale = true;
+    std::optional<StageFrame> m_unfinished;
     Plane m_plane = Plane::Idle;
     LiveState m_live;
     RoundSlice m_slice;

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <span>
 #include <utility>
+#include <vector>
 
 namespace ringside {
 
@@ -37,24 +38,20 @@ void StageView::useSettingsAt(Time moment) {
 
 /// Live, everything that has happened counts; in the lens, what had happened at its moment.
 void StageView::updateFrame(Time moment) {
-    if (m_plane == Plane::Live)
+    if (m_unfinished)
+        m_frame = m_annotator.annotatedLive(*m_unfinished);
+    else if (m_plane == Plane::Live)
         m_frame = m_annotator.annotatedLive(frameOf(m_live, m_scenario));
     else if (m_plane == Plane::Lens)
         m_frame = m_annotator.annotated(frameAt(m_slice, m_index, moment), m_slice);
     else
         for (NodeFrame& node : m_frame.nodes)
             node.machine = Crew(workers(), m_annotator.machines()).machineOf(node.rank);
-    if (!m_following || m_plane == Plane::Idle || !hasCommonRounds(m_scenario.architecture.kind))
-        return;
-    // No further step completes while a node is frozen, so the replay would never reach it.
-    StageFrame now = m_annotator.annotatedLive(m_frame);
-    if (std::ranges::any_of(now.nodes, &NodeFrame::frozen)) {
-        showBlocked(now, workers());
-        m_frame = std::move(now);
-    }
 }
 
 Selected StageView::thingAt(const QPointF& point) const {
+    if (!m_painter)
+        return {};
     if (const Rank rank = m_painter->nodeAt(point); rank != noRank)
         return Selected::ofNode(rank);
     if (const auto message
@@ -66,6 +63,8 @@ Selected StageView::thingAt(const QPointF& point) const {
 }
 
 QPointF StageView::placeOf(const Selected& thing) const {
+    if (!m_painter)
+        return {};
     const StageLayout& layout = m_painter->layout();
     if (thing.what == Selected::What::Link || thing.what == Selected::What::Message)
         return layout.path(thing.link).center();
@@ -88,15 +87,34 @@ void StageView::contextMenuEvent(QContextMenuEvent* event) {
     event->accept();
 }
 
-/// Up and down go from card to card; left and right belong to the playback.
+/// Up and down go from card to card, with Shift from link to link; left and right belong to the
+/// playback.
 void StageView::keyPressEvent(QKeyEvent* event) {
     const int way = event->key() == Qt::Key_Down ? 1 : event->key() == Qt::Key_Up ? -1 : 0;
     const auto nodes = static_cast<Rank>(m_frame.nodes.size());
-    if (way == 0 || !m_selection || m_plane == Plane::Idle || nodes == 0)
+    if (way == 0 || !m_selection || nodes == 0)
         return QWidget::keyPressEvent(event);
-    const Rank now = selectedNode();
-    const Rank next = now == noRank ? (way > 0 ? 0 : nodes - 1) : (now + way + nodes) % nodes;
-    m_selection->select(Selected::ofNode(next));
+    if (event->modifiers().testFlag(Qt::ShiftModifier)) {
+        selectLink(way);
+    } else {
+        const Rank now = selectedNode();
+        const Rank next = now == noRank ? (way > 0 ? 0 : nodes - 1) : (now + way + nodes) % nodes;
+        m_selection->select(Selected::ofNode(next));
+    }
+    emit focusMoved(m_selection->current());
+}
+
+/// Starts with the first link of the selected node.
+void StageView::selectLink(int direction) {
+    const std::vector<Link> links = linksOf(m_scenario);
+    if (links.empty())
+        return;
+    const Selected& now = m_selection->current();
+    const bool onLink = now.what == Selected::What::Link;
+    const auto first = std::ranges::lower_bound(links, onLink ? now.link : Link{now.node, noRank});
+    const auto count = std::ssize(links);
+    const auto index = first - links.begin() + (onLink || direction < 0 ? direction : 0);
+    m_selection->select(Selected::ofLink(links[static_cast<std::size_t>((index + count) % count)]));
 }
 
 void StageView::focusInEvent(QFocusEvent* event) {

@@ -54,12 +54,17 @@ void StageView::follow(RunNavigator* navigator) {
         if (navigator->isShown()) // also relabels a paused frame with the new rows
             setMachines(store.machines());
     });
-    const auto noteFollowing = [this, navigator, &store] {
-        const LensMode mode = navigator->player()->mode();
-        m_following = !store.end() && (mode == LensMode::Follow || mode == LensMode::Live);
+    const auto showUnfinished = [this, navigator, &store] {
+        const LensPlayer& player = *navigator->player();
+        // Data rates are those of complete steps.
+        const bool covers
+            = player.isHeld() || (navigator->stall() && player.mode() == LensMode::Live);
+        setUnfinished(covers && navigator->isShown()
+                ? std::optional(unfinishedFrame(store, navigator->stall()))
+                : std::nullopt);
     };
-    connect(navigator, &RunNavigator::grown, this, noteFollowing);
-    connect(navigator->player(), &LensPlayer::modeChanged, this, noteFollowing);
+    connect(navigator, &RunNavigator::grown, this, showUnfinished);
+    connect(navigator->player(), &LensPlayer::heldChanged, this, showUnfinished);
     connect(navigator->player(), &LensPlayer::modeChanged, this, showLive);
 }
 

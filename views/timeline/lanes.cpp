@@ -31,6 +31,7 @@ void Lanes::begin(const Scenario& scenario) {
 }
 
 void Lanes::appendAhead(const RunBatch& batch) {
+    m_computes.addFreezes(batch.changes);
     for (const StateEvent& event : batch.states)
         add(event);
     m_ahead += batch.states.size();
@@ -41,6 +42,7 @@ void Lanes::appendAhead(const RunBatch& batch) {
 void Lanes::append(const RunBatch& batch) {
     const std::size_t known = std::min(m_ahead, batch.states.size());
     m_ahead -= known;
+    m_computes.addFreezes(batch.changes);
     for (std::size_t i = known; i < batch.states.size(); ++i)
         add(batch.states[i]);
     for (const MessageEvent& message : batch.messages)

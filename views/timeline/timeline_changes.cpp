@@ -14,6 +14,16 @@ namespace {
 
 constexpr double tagHeight = 15, tagRise = 6, tagPadding = 4;
 
+/// Like the card of a frozen node: grey, with a snowflake.
+void paintFrozenSpan(QPainter& painter, const QRectF& box, const Theme& theme) {
+    const ActivityStyle& style = activityStyle(Activity::Frozen);
+    painter.setPen(QPen(theme.secondary, 1));
+    painter.setBrush(colorOf(style.fill, theme));
+    painter.drawRect(box.adjusted(0, 0.5, 0, -0.5));
+    if (const double size = std::min(box.height() - 4, 16.0); size >= 6 && box.width() > size)
+        paintSymbol(painter, style.icon, box.center(), size, theme);
+}
+
 } // namespace
 
 void TimelinePainter::paintAbsences(QPainter& painter, const TimelineScene& scene) const {
@@ -28,7 +38,10 @@ void TimelinePainter::paintAbsences(QPainter& painter, const TimelineScene& scen
         if (box.width() <= 0)
             continue;
         painter.fillRect(box, m_theme.panel);
-        paintAbsence(painter, box, absence.until.has_value(), m_theme);
+        if (absence.frozen)
+            paintFrozenSpan(painter, box.intersected(plot), m_theme);
+        else
+            paintAbsence(painter, box, absence.until.has_value(), m_theme);
     }
     painter.restore();
 }

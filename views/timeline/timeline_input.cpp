@@ -205,6 +205,8 @@ QString TimelineView::factsAt(const QPointF& pixel) const {
     if (lane && *lane < m_lanes.nodes() && laneDetail(m_axis, m_range, m_layout.plot.width()) < 0.5)
         return columnFacts(*lane, m_lanes, m_axis, m_axis.roundAt(timeAt(point.x() - 1)),
             m_axis.roundAt(timeAt(point.x() + 1)));
+    if (lane && damageAt(m_store.changes(), moment).frozen.contains(*lane))
+        return shortName(*lane, m_lanes.workers()) + u' ' + activityWord(Activity::Frozen);
     const auto index = lane && *lane < m_lanes.nodes() ? m_lanes.find(*lane, moment) : std::nullopt;
     if (!index)
         return {};

@@ -10,6 +10,7 @@
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/run_settings.h"
+#include "views/stage/cluster_controls.h"
 #include "views/stage/order_menu.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/background.h"
@@ -21,6 +22,7 @@
 #include <QMenu>
 #include <QString>
 
+#include <algorithm>
 #include <cmath>
 #include <utility>
 
@@ -31,6 +33,10 @@ namespace {
 struct WhatIfText {
     Q_DECLARE_TR_FUNCTIONS(WhatIfText)
 };
+
+bool hasSameTarget(const ChangeEvent& a, const ChangeEvent& b) {
+    return std::minmax(a.node, a.peer) == std::minmax(b.node, b.peer);
+}
 
 QString sentenceOf(const WhatIf& answer, const QString& node) {
     const QString simulated = WhatIfText::tr(
@@ -74,7 +80,8 @@ OrderMenus::OrderMenus(Workbench& bench, StageView* stage, InspectorView* inspec
     : QObject(bench.window)
     , m_bench(bench)
     , m_inspector(inspector)
-    , m_forks(forks) {
+    , m_forks(forks)
+    , m_controls(new ClusterControls(stage, [this] { return state(); })) {
     bench.menus.run->addSeparator();
     m_selected = bench.menus.run->addMenu(tr("S&election"));
     m_nodes = bench.menus.run->addMenu(tr("&Node"));
@@ -87,7 +94,13 @@ OrderMenus::OrderMenus(Workbench& bench, StageView* stage, InspectorView* inspec
         &bench.session, &Session::orderAnswered, this, [this](bool accepted, const QString& what) {
             m_ordered += accepted && what == QStringLiteral("fault");
         });
-    connect(&bench.session, &Session::runReplaced, this, [this] { m_ordered = 0; });
+    connect(&bench.session, &Session::runReplaced, this, [this] {
+        m_ordered = 0;
+        m_requested.clear();
+    });
+    connect(&bench.session, &Session::rowsArrived, this, &OrderMenus::forgetRequests);
+    connect(bench.navigator, &RunNavigator::grown, m_controls, &ClusterControls::refresh);
+    connect(&bench.session, &Session::scenarioChanged, m_controls, &ClusterControls::refresh);
     connect(&bench.session, &Session::rowsArrived, this, &OrderMenus::tellFaults);
     connect(&bench.session, &Session::rowsArrived, this, &OrderMenus::sendPending);
     connect(&bench.session, &Session::stateChanged, this, [this] {
@@ -102,7 +115,9 @@ OrderMenuState OrderMenus::state() {
     state.scenario = session.scenario();
     state.startsRun = session.state() == SessionState::Idle;
     if (!state.startsRun) {
-        state.damage = damageAt(session.store().changes(), Time::max());
+        std::vector<ChangeEvent> changes = session.store().changes();
+        changes.insert(changes.end(), m_requested.begin(), m_requested.end());
+        state.damage = damageAt(changes, Time::max());
         state.restartsFor
             = [this](const Scenario& scenario) { return !m_bench.setup.appliesLive(scenario); };
     }
@@ -136,8 +151,38 @@ void OrderMenus::give(const QJsonObject& order) {
         session.start();
     if (session.state() == SessionState::Idle) // a file is being opened
         return;
+    noteRequest(order);
     m_pending.push_back(order);
     sendPending();
+    if (session.paused())
+        m_bench.say({tr("The command takes effect when the run resumes.")});
+}
+
+/// A paused run records nothing, and a cut is recorded only when it holds a message back.
+void OrderMenus::noteRequest(const QJsonObject& order) {
+    const auto field = [&](const char* name) {
+        return order.value(QLatin1String(name)).toString().toStdString();
+    };
+    const int workers = m_bench.session.scenario().cluster.workers;
+    for (const ChangeAction action :
+        {ChangeAction::Freeze, ChangeAction::Resume, ChangeAction::Cut, ChangeAction::Heal}) {
+        if (field("action") != changeActionIds[static_cast<std::size_t>(action)])
+            continue;
+        const ChangeEvent request{.node = rankOf(field("node"), workers),
+            .peer = field("peer").empty() ? noRank : rankOf(field("peer"), workers),
+            .action = action};
+        std::erase_if(
+            m_requested, [&](const ChangeEvent& other) { return hasSameTarget(other, request); });
+        m_requested.push_back(request);
+    }
+}
+
+void OrderMenus::forgetRequests(const RunBatch& batch) {
+    for (const ChangeEvent& change : batch.changes)
+        std::erase_if(m_requested, [&](const ChangeEvent& request) {
+            return hasSameTarget(request, change)
+                && (request.action == change.action || change.action == ChangeAction::Kill);
+        });
 }
 
 /// A fault before the first complete step would leave the animation empty. A run that has stalled
@@ -206,13 +251,17 @@ void OrderMenus::askWhatIf(int rank) {
         });
 }
 
-/// What has come of an order is told as it is recorded: "Worker 2 was killed in round 12."
+/// What has come of an order is told as it is recorded: "Worker 2 was killed in round 12." The
+/// picture shows the faults that can be undone.
 void OrderMenus::tellFaults(const RunBatch& batch) {
     for (const ChangeEvent& change : batch.changes) {
-        if (m_ordered == 0 || change.action == ChangeAction::Set)
+        if (m_ordered == 0 || change.action == ChangeAction::Set
+            || change.action == ChangeAction::Pause || change.action == ChangeAction::Continue)
             continue;
         --m_ordered;
-        m_bench.say({changeSentence(change, m_bench.session.store().crew())});
+        if (change.action != ChangeAction::Freeze && change.action != ChangeAction::Resume
+            && change.action != ChangeAction::Cut && change.action != ChangeAction::Heal)
+            m_bench.say({changeSentence(change, m_bench.session.store().crew())});
     }
 }
 

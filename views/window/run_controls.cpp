@@ -10,6 +10,8 @@
 #include <QMainWindow>
 #include <QMenu>
 
+#include <utility>
+
 namespace ringside {
 
 RunControls::RunControls(Workbench& bench, RunBar* bar, const SetupPanel* setup)
@@ -23,10 +25,9 @@ RunControls::RunControls(Workbench& bench, RunBar* bar, const SetupPanel* setup)
     m_run->setShortcut(QKeySequence(Qt::Key_F5));
     m_stop = menu->addAction(tr("&Stop"), &session, &Session::stop);
     m_stop->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_F5));
-    m_pause = menu->addAction(
-        tr("&Pause training"), this, [&session] { session.setPaused(!session.paused()); });
+    m_pause = menu->addAction(tr("&Pause"), bench.player, &LensPlayer::togglePlaying);
     m_pause->setShortcut(QKeySequence(Qt::Key_F6));
-    m_finish = menu->addAction(tr("F&inish at full speed"), &session, &Session::finishNow);
+    m_finish = menu->addAction(tr("F&inish at full speed"), this, &RunControls::finish);
     m_finish->setShortcut(QKeySequence(Qt::Key_F7));
     addPaces(menu->addMenu(tr("Tr&aining pace")));
     connect(bench.tabs, &MainTabs::currentChanged, this, &RunControls::refresh);
@@ -35,6 +36,12 @@ RunControls::RunControls(Workbench& bench, RunBar* bar, const SetupPanel* setup)
         [this](const Scenario&, const QString& explanation) {
             m_bench.say({explanation, true});
         });
+    connect(bench.player, &LensPlayer::playingChanged, this, &RunControls::passOnPause);
+    connect(&session, &Session::stateChanged, this, [this, &session] {
+        const bool running = session.state() == SessionState::Running;
+        if (!std::exchange(m_running, running) && running) // it may have been paused while starting
+            passOnPause();
+    });
     connect(bench.navigator, &RunNavigator::grown, this, &RunControls::refresh);
     connect(&session.machines(), &JoinedMachines::changed, this, &RunControls::refresh);
 }
@@ -44,7 +51,7 @@ void RunControls::connectBar() {
     connect(m_bar, &RunBar::runPressed, this, &RunControls::start);
     connect(m_bar, &RunBar::stopPressed, &session, &Session::stop);
 
-    connect(m_bar, &RunBar::finishPressed, &session, &Session::finishNow);
+    connect(m_bar, &RunBar::finishPressed, this, &RunControls::finish);
     connect(m_setup->findChild<PredictionBox*>(), &PredictionBox::summaryChanged, m_bar,
         &RunBar::setPrediction);
     session.setPace(m_bench.settings.pace());
@@ -76,6 +83,22 @@ void RunControls::start() {
         m_bench.session.start();
 }
 
+void RunControls::finish() {
+    m_bench.session.finishNow();
+    if (!m_bench.player->isPlaying())
+        m_bench.navigator->followLatest();
+}
+
+void RunControls::passOnPause() {
+    Session& session = m_bench.session;
+    const bool paused = !m_bench.player->isPlaying();
+    if (session.store().scenario().cluster.emulate)
+        session.setPaused(paused);
+    else if (paused && session.state() == SessionState::Running)
+        m_bench.say({tr("Only the picture is paused: a measured run cannot wait.")});
+    refresh();
+}
+
 bool RunControls::canStart() const {
     // While a run stops the next one can be asked for already.
     const SessionState state = m_bench.session.state();
@@ -90,8 +113,8 @@ void RunControls::refresh() {
     for (QAction* action : m_paces->actions())
         action->setChecked(action->data().toDouble() == session.pace());
     m_stop->setEnabled(state == SessionState::Starting || state == SessionState::Running);
-    m_pause->setEnabled(state == SessionState::Running);
-    m_pause->setText(session.paused() ? tr("Res&ume training") : tr("&Pause training"));
+    m_pause->setEnabled(m_bench.navigator->canPause());
+    m_pause->setText(m_bench.player->isPlaying() ? tr("&Pause") : tr("Res&ume"));
     m_finish->setEnabled(session.canFinishNow());
     m_bar->showSession(session, m_setup->runnable());
 }

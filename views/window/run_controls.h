@@ -8,7 +8,8 @@ namespace ringside {
 class RunBar;
 class SetupPanel;
 
-/// Run, Stop, Pause, Finish now and the pace, in the bar and in the menu.
+/// Run, Stop, Pause, Finish now and the pace, in the bar and in the menu. An emulated run is paused
+/// whenever its picture is.
 class RunControls : public QObject {
     Q_OBJECT
 public:
@@ -20,6 +21,8 @@ private:
     bool canStart() const;
     /// With what is being typed, too: fields take it when they are left, and a key leaves none.
     void start();
+    void finish();
+    void passOnPause();
     void refresh();
 
     Workbench& m_bench;
@@ -27,6 +30,7 @@ private:
     const SetupPanel* m_setup; ///< knows whether a run could start
     QAction *m_run, *m_stop, *m_pause, *m_finish;
     QActionGroup* m_paces;
+    bool m_running = false;
 };
 
 } // namespace ringside

@@ -88,6 +88,7 @@ void RunPage::arrange() {
 
 void RunPage::connectViews() {
     m_animation->follow(m_bench.navigator);
+    m_animation->setShowsScale(false);
     m_animation->setSelection(&m_bench.selection);
     m_timeline->setSelection(&m_bench.selection);
     m_contributions->view()->setSelection(&m_bench.selection);

@@ -2,8 +2,10 @@
 #include "engine/collectives/group.h"
 #include "tests/views/moment/synthetic_rounds.h"
 #include "views/portable/moment/cluster_damage.h"
+#include "views/portable/moment/compute_history.h"
 #include "views/portable/moment/live_state.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/update_staleness.h"
 #include "views/portable/stage/stage_captions.h"
 #include "views/portable/stage/stage_facts.h"
 #include "views/portable/words/catalog_words.h"
@@ -206,6 +208,44 @@ private slots:
         QVERIFY(node(frame, 0).dead && !node(frame, 2).dead);
         QCOMPARE(node(frame, 0).action, QStringLiteral("dead"));
         QCOMPARE(node(frame, 0).detail, QStringLiteral("since t = 7 s"));
+    }
+
+    void aFreezeIsNoComputation() {
+        const auto at = [](double seconds) { return Time::fromSeconds(seconds); };
+        const std::vector<ChangeEvent> changes{
+            {.at = at(1.5), .node = 1, .action = ChangeAction::Freeze},
+            {.at = at(30), .node = 1, .action = ChangeAction::Resume}};
+        const std::vector<Absence> absences = absencesIn(changes);
+        QCOMPARE(absences.size(), std::size_t(1));
+        QVERIFY(absences[0].frozen && absences[0].from == at(1.5) && absences[0].until == at(30));
+        ComputeHistory history(2);
+        history.addFreezes(changes);
+        for (Step step = 0; const double start : {0.0, 1.0, 30.0, 31.0}) {
+            for (const Rank worker : {0, 1}) {
+                history.add({worker, at(start), NodeState::Compute, step});
+                if (worker == 0 || step != 1)
+                    history.add({worker, at(start + 1), NodeState::Wait, step});
+            }
+            ++step;
+        }
+        QCOMPARE(history.secondsAt(1, at(20)), 1.0);
+        QCOMPARE(history.meanFactors(), (std::vector{1.0, 1.0}));
+    }
+
+    void anAsynchronousServerShowsStaleness() {
+        UpdateStaleness staleness(syntheticScenario(ArchitectureKind::PsAsync, 2));
+        RunBatch rows;
+        rows.updates = {{.server = 2, .worker = 0, .at = Time{10}, .age = 1},
+            {.server = 2, .worker = 1, .at = Time{20}, .age = 7},
+            {.server = 2, .worker = 0, .at = Time{40}, .age = 2}};
+        staleness.add(rows);
+        StageFrame frame;
+        frame.at = Time{30};
+        frame.nodes = {{.rank = 0}, {.rank = 1}};
+        staleness.annotate(frame);
+        QCOMPARE(node(frame, 0).role, "staleness 1");
+        QCOMPARE(node(frame, 1).role, "staleness 7");
+        QVERIFY(frame.sentence.endsWith(u"staleness up to 7"));
     }
 
     void aDeathLastsUntilTheRestart() {

@@ -5,7 +5,7 @@
 #include "views/portable/moment/stops.h"
 #include "views/portable/words/number_text.h"
 
-#include <QComboBox>
+#include <QAction>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -348,12 +348,17 @@ private slots:
         RunNavigator navigator(store, &player);
         PlaybackBar bar(&navigator);
         bar.resize(1000, 92);
-        auto* live = bar.findChild<QPushButton*>();
+        auto* live = bar.findChild<QPushButton*>("toggle");
         QVERIFY(!live->isEnabled());
         player.setNewest(sampleRound(0));
         QVERIFY(live->isChecked());
-        bar.findChild<QComboBox*>()->setCurrentText("0.2×");
+        for (QAction* action : bar.findChildren<QAction*>())
+            if (action->text() == u"0.2×")
+                action->trigger();
         QCOMPARE(player.speed(), 0.2);
+        const QString speed = QString("0.2× (1 s shows %1)").arg(durationText(player.scale()));
+        QCOMPARE(
+            std::ranges::count(bar.findChildren<QPushButton*>(), speed, &QPushButton::text), 1);
         player.setMode(LensMode::Freeze);
         player.setPlaying(false);
         QVERIFY(!live->isChecked());

@@ -76,17 +76,6 @@ private slots:
         QVERIFY(warnings.newest().startsWith("Recording"));
     }
 
-    void aFreezeIsToldUntilItEnds() {
-        const auto stops = [](ChangeAction action) {
-            return rows({{.at = Time{5}, .node = 1, .action = action}});
-        };
-        RunWarnings warnings;
-        warnings.takeRows(stops(ChangeAction::Freeze), 4);
-        QVERIFY(warnings.newest().startsWith("Worker 1 is frozen"));
-        warnings.takeRows(stops(ChangeAction::Resume), 4);
-        QVERIFY(warnings.newest().isEmpty());
-    }
-
     void whoIsStartedAnewIsDeadNoMore() {
         const ChangeEvent restart{
             .node = 2, .peer = 0, .action = ChangeAction::Restart, .step = 30, .ownStep = 30};

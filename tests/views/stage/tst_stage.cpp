@@ -173,14 +173,12 @@ private slots:
                     return action;
             return nullptr;
         };
-        QVERIFY(!find(menu, "Slow down 2")->isEnabled());
-        QVERIFY(find(menu, "Slow down 2")->text().contains("already"));
-        QVERIFY(!find(menu, "Freeze")->isEnabled() && find(menu, "Resume")->isEnabled());
-        find(menu, "Slow down 4")->trigger();
-        QCOMPARE(slowed, (std::pair<Rank, double>{1, 4}));
-        find(menu, "Resume")->trigger();
-        QCOMPARE(given.at(0),
-            (QJsonObject{{"do", "fault"}, {"node", "worker-1"}, {"action", "resume"}}));
+        QVERIFY(!find(menu, "Freeze") && !find(menu, "Links")); // see ClusterControls
+        QVERIFY(!find(menu, "Restart")->isEnabled());
+        QCOMPARE(freezeOrder(scenario, damage, 1).line.value("action").toString(), "resume");
+        find(menu, "Kill")->trigger();
+        QCOMPARE(
+            given.at(0), (QJsonObject{{"do", "fault"}, {"node", "worker-1"}, {"action", "kill"}}));
         QVERIFY(!find(menu, "What if"));
         Rank asked = noRank;
         state.askWhatIf = [&](Rank rank) { asked = rank; };
@@ -200,9 +198,9 @@ private slots:
         state.askWhatIf = {};
         QMenu link;
         QVERIFY(fillOrderMenu(link, Selected::ofLink({1, 2}), state));
-        QVERIFY(!find(link, "Reconnect")->isEnabled());
-        find(link, "Cut")->trigger();
-        QCOMPARE(given[1],
+        find(link, "Drop the next message")->trigger();
+        QCOMPARE(given.at(1).value("action").toString(), "drop");
+        QCOMPARE(cutOrder(scenario, damage, {1, 2}).line,
             (QJsonObject{
                 {"do", "fault"}, {"node", "worker-1"}, {"action", "cut"}, {"peer", "worker-2"}}));
         QMenu message;
@@ -246,8 +244,8 @@ private slots:
         QMenu simulated;
         QVERIFY(fillOrderMenu(simulated, Selected::ofNode(0), state));
         QCOMPARE(simulated.actions().front()->text(), "Worker 0: a command starts a new run");
-        QVERIFY(find(simulated, "Slow down 2")->isEnabled());
-        QVERIFY(!find(simulated, "Freeze (requires real processes)")->isEnabled());
+        QVERIFY(find(simulated, "Custom slowdown")->isEnabled());
+        QVERIFY(!find(simulated, "Restart (requires real processes)")->isEnabled());
     }
 
     void menuOpensWithMouseAndKeys() {

@@ -9,6 +9,7 @@
 #include "views/code/source_panel.h"
 #include "views/code/source_view.h"
 #include "views/portable/lesson/prepared_lesson.h"
+#include "views/stage/cluster_controls.h"
 #include "views/stage/stage_view.h"
 #include "views/window/file_opener.h"
 #include "views/window/lessons.h"
@@ -185,11 +186,15 @@ private slots:
         const auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu && menu->actions().front()->text().contains(u"allow the Python code"));
         const auto isCommand = [](const QAction* action) {
-            return action->text().startsWith(u"Slow down") || action->text() == u"Freeze";
+            return action->text().startsWith(u"Custom slowdown")
+                || action->text().startsWith(u"Kill");
         };
-        QCOMPARE(std::ranges::count_if(menu->actions(), isCommand), 3);
+        QCOMPARE(std::ranges::count_if(menu->actions(), isCommand), 2);
         for (const QAction* action : menu->actions())
             QVERIFY(!isCommand(action) || !action->isEnabled());
+        auto* controls = window->findChild<ClusterControls*>();
+        controls->showFor(Selected::ofNode(1));
+        QVERIFY(controls->isHidden());
     }
 
     void embeddedCodeNeedsConsent_data() {

@@ -96,10 +96,15 @@ std::vector<Absence> absencesIn(std::span<const ChangeEvent> changes) {
             = change.action == ChangeAction::Kill || change.action == ChangeAction::Depart;
         const auto open = std::ranges::find_if(absences,
             [&](const Absence& absence) { return absence.node == change.node && !absence.until; });
-        if (death && open == absences.end()) // a kill and the departure that follows are one death
-            absences.push_back({change.node, change.at, {}});
-        else if (change.action == ChangeAction::Restart && open != absences.end())
+        const bool isOpen = open != absences.end();
+        const bool ends = isOpen
+            && (open->frozen ? death || change.action == ChangeAction::Resume
+                             : change.action == ChangeAction::Restart);
+        if (ends)
             open->until = change.at;
+        // A kill and the departure that follows are one death.
+        if ((death || change.action == ChangeAction::Freeze) && (!isOpen || ends))
+            absences.push_back({change.node, change.at, {}, !death});
     }
     return absences;
 }
@@ -128,19 +133,20 @@ void showBlocked(StageFrame& frame, int workers) {
     for (const NodeFrame& node : frame.nodes)
         if (node.frozen || node.dead)
             causes.insert(node.rank);
-    if (causes.empty())
+    if (causes.empty() && frame.cuts.empty())
         return;
     const QString names = nodeNames(causes, workers);
     for (NodeFrame& node : frame.nodes) {
         NodeFrame blocked{.rank = node.rank, .server = node.server};
         blocked.action = activityWord(Activity::Waiting);
-        blocked.detail = StageText::tr("for %1").arg(names);
+        blocked.detail = causes.empty() ? QString() : StageText::tr("for %1").arg(names);
         blocked.machine = node.machine;
         if (!causes.contains(node.rank))
             node = blocked;
         node.idle = node.frozen;
     }
-    frame.sentence = StageText::tr("all others wait for %1").arg(names);
+    if (!causes.empty())
+        frame.sentence = StageText::tr("all others wait for %1").arg(names);
     frame.messages.clear();
     frame.links.clear();
     frame.hop.clear();
@@ -151,11 +157,12 @@ void showDamage(StageFrame& frame, const ClusterDamage& damage) {
     for (NodeFrame& node : frame.nodes) {
         const double factor = damage.factorOf(node.rank);
         node.dead = false;
-        node.frozen = damage.frozen.contains(node.rank);
+        node.frozen = damage.frozen.contains(node.rank) || (frame.isUnfinished && node.frozen);
         if (const auto dead = damage.killed.find(node.rank); dead != damage.killed.end())
             showDead(node, dead->second);
+        node.frozen = node.frozen && !node.dead;
         if (node.frozen)
-            node.note = StageText::tr("frozen");
+            node.note = node.action = StageText::tr("frozen");
         node.damage = damage.killed.contains(node.rank) ? StageText::tr("killed")
             : damage.frozen.contains(node.rank)         ? StageText::tr("frozen")
             : factor != 1 ? StageText::tr("%1× slower").arg(QLocale().toString(factor, 'g', 3))

@@ -29,19 +29,20 @@ struct ClusterDamage {
 bool changesCards(ChangeAction);
 /// What holds at a moment, from the changes of a run in order of time.
 ClusterDamage damageAt(std::span<const ChangeEvent>, Time);
-/// The time in which a node was dead.
+/// The time in which a node was dead or frozen.
 struct Absence {
     Rank node = noRank;
     Time from;
-    std::optional<Time> until; ///< a new process takes part in its place
+    std::optional<Time> until; ///< a new process takes part in its place, or it resumes
+    bool frozen = false;
 };
-/// Of a whole run, in the order of the deaths.
+/// Of a whole run, in the order of their starts.
 std::vector<Absence> absencesIn(std::span<const ChangeEvent>);
 /// Marks the cards and links of a frame; marks of an earlier call are replaced.
 void showDamage(StageFrame&, const ClusterDamage&);
 
-/// Makes every other node wait for those that are frozen or dead, as they do in a synchronous step.
-/// Does nothing if there are none.
+/// Makes every other node wait for those that are frozen or dead, or for a cut link, as they do in
+/// a synchronous step. Does nothing if there are none.
 void showBlocked(StageFrame&, int workers);
 
 } // namespace ringside

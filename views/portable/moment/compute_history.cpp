@@ -63,6 +63,12 @@ void ComputeHistory::add(const StateEvent& event) {
     Worker& worker = m_workers[std::size_t(event.node)];
     std::optional<Gradient>& current = worker.current;
     const bool computes = event.state == NodeState::Compute;
+    if (worker.last.state == NodeState::Compute
+        && std::ranges::any_of(
+            worker.freezes, [&](Time at) { return worker.last.at <= at && at < event.at; }))
+        worker.interruptedStep = worker.last.step;
+    if (worker.interruptedStep == worker.currentStep)
+        current.reset();
     if (current) {
         Gradient& gradient = *current;
         const bool wasComputing = worker.last.state == NodeState::Compute;
@@ -86,6 +92,12 @@ void ComputeHistory::add(const StateEvent& event) {
         worker.currentStep = event.step;
     }
     worker.last = event;
+}
+
+void ComputeHistory::addFreezes(const std::vector<ChangeEvent>& changes) {
+    for (const ChangeEvent& change : changes)
+        if (change.action == ChangeAction::Freeze && std::size_t(change.node) < m_workers.size())
+            m_workers[std::size_t(change.node)].freezes.push_back(change.at);
 }
 
 void ComputeHistory::forgetBefore(Time moment) {

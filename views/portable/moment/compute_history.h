@@ -33,6 +33,9 @@ public:
     explicit ComputeHistory(const Scenario&);
     /// Events of one node must arrive in order of time. Events of servers are ignored.
     void add(const StateEvent& event);
+    /// A gradient that a freeze interrupts has no known compute time. Call this before adding the
+    /// states of the same batch.
+    void addFreezes(const std::vector<ChangeEvent>& changes);
     void forgetBefore(Time moment);
 
     /// Compute time of the latest gradient that the worker had started at `moment`; 0 if unknown.
@@ -57,6 +60,8 @@ private:
         Time totalDuration; ///< of all finished gradients
         double totalLoad = 0;
         StateEvent last;
+        std::vector<Time> freezes;
+        std::optional<Step> interruptedStep;
         double load = 1; ///< its fraction of the compute time of a replica
         std::vector<double>
             stepLoads; ///< of a PyTorch script, in place of that: seconds without stragglers

@@ -22,6 +22,7 @@ void ContributionRows::add(const RunBatch& batch) {
     // First who takes part: of a worker that came back there are rounds of both its processes.
     for (const ChangeEvent& change : batch.changes)
         take(change);
+    m_computes.addFreezes(batch.changes);
     for (const StateEvent& state : batch.states)
         m_computes.add(state);
     for (const RoundRow& round : batch.rounds)

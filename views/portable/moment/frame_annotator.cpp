@@ -4,6 +4,7 @@
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/eager_words.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/stall.h"
 #include "views/portable/words/number_text.h"
 
 #include <algorithm>
@@ -34,11 +35,14 @@ FrameAnnotator::FrameAnnotator(const Scenario& scenario)
     : m_workers(scenario.cluster.workers)
     , m_buffers(scenario)
     , m_residuals(scenario)
+    , m_staleness(scenario)
     , m_computes(scenario) { }
 
 void FrameAnnotator::add(const RunBatch& batch) {
     m_buffers.add(batch);
     m_residuals.add(batch);
+    m_staleness.add(batch);
+    m_computes.addFreezes(batch.changes);
     for (const StateEvent& state : batch.states)
         m_computes.add(state);
     for (const ChangeEvent& change : batch.changes)
@@ -80,8 +84,10 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
     if (std::ranges::count_if(frame.nodes, isLate) > maxLabels)
         for (std::size_t i = 0; i < frame.nodes.size(); ++i)
             frame.nodes[i].role = roles[i];
+    m_staleness.annotate(frame);
     if (m_failed && frame.at >= m_lastRoundEnd)
         showBlocked(frame, m_workers);
+    markStalled(frame, m_workers);
     return frame;
 }
 

@@ -4,12 +4,13 @@
 #include "views/portable/moment/compute_history.h"
 #include "views/portable/moment/left_overs.h"
 #include "views/portable/moment/send_buffers.h"
+#include "views/portable/moment/update_staleness.h"
 
 namespace ringside {
 
 /// Adds the labels that depend on the whole run to a frame: faults, stragglers, reasons for being
-/// late, eager-SGD contributions and compression residuals. The GUI, videos and web pages all label
-/// their frames with it.
+/// late, eager-SGD contributions, staleness and compression residuals. The GUI, videos and web
+/// pages all label their frames with it.
 class FrameAnnotator {
 public:
     FrameAnnotator() = default;
@@ -43,6 +44,7 @@ private:
     int m_workers = 0;
     SendBuffers m_buffers;
     LeftOvers m_residuals;
+    UpdateStaleness m_staleness;
     ComputeHistory m_computes;
     std::vector<ChangeEvent> m_changes; ///< by time
     std::vector<MachineRow> m_machines;

@@ -88,6 +88,8 @@ void RunStore::appendAhead(const RunBatch& batch) {
 
 void RunStore::append(const RunBatch& batch) {
     appendTables(batch);
+    if (!batch.end && !(batch.states.empty() && batch.messages.empty()))
+        m_blockedUntil.reset();
     appendStates(batch);
     appendMessages(batch);
     m_gradients += std::ssize(batch.steps);
@@ -232,6 +234,25 @@ RoundSlice RunStore::unfinishedSlice() const {
         .begin = last.end,
         .end = m_now,
         .lastArrival = m_now,
+        .tie = true});
+}
+
+RoundSlice RunStore::recentStepOf(Rank worker, Time from) const {
+    // The worker's latest step is left out, because messages are recorded only on delivery.
+    constexpr std::size_t needed = 3;
+    const std::deque<StateEvent>& states = m_states[static_cast<std::size_t>(worker)];
+    std::vector<StateEvent> starts;
+    for (auto state = states.rbegin();
+         state != states.rend() && state->at >= from && starts.size() < needed; ++state)
+        if (state->state == NodeState::Compute
+            && (starts.empty() || state->step != starts.back().step))
+            starts.push_back(*state);
+    if (starts.size() < needed)
+        return {};
+    return sliceOf({.step = starts[2].step,
+        .begin = starts[2].at,
+        .end = starts[1].at,
+        .lastArrival = starts[1].at,
         .tie = true});
 }
 

@@ -37,6 +37,9 @@ public:
     /// append() will bring them again with all rows between. Until it has caught up, rounds() and
     /// the like are ahead of messages and states.
     void appendAhead(const RunBatch& batch);
+    /// The coordinator reports that every node is blocked at this time. Any later activity ends it.
+    void setBlockedUntil(Time now) { m_blockedUntil = now; }
+    const std::optional<Time>& blockedUntil() const { return m_blockedUntil; }
     /// Whether appendAhead() is ahead of append().
     bool isAhead() const { return m_told.rounds < m_rounds.size(); }
     /// No run has been started or opened.
@@ -79,6 +82,9 @@ public:
     RoundSlice slice(Step step) const;
     /// The rows so far of the step after the last complete one.
     RoundSlice unfinishedSlice() const;
+    /// Without common rounds: all rows during a recent step of one worker, which began at `from` or
+    /// later. Empty if there is none yet.
+    RoundSlice recentStepOf(Rank worker, Time from) const;
     /// The newest so many, or fewer, by time.
     std::vector<RoundSlice> newestRounds(std::size_t most) const;
     /// Whether the messages of a round are still here.
@@ -133,6 +139,7 @@ private:
     std::int64_t m_forgotten = 0;
     std::int64_t m_gradients = 0;
     Time m_now;
+    std::optional<Time> m_blockedUntil;
 };
 
 } // namespace ringside

@@ -166,6 +166,7 @@ struct StageFrame {
     QString hop, hopPhase; ///< for the centre of a ring: "hop 3 of 6", "reduce-scatter"
     std::optional<Time> waitingSince; ///< while workers wait for others that still compute
     std::optional<PhaseBar> phases;
+    bool isUnfinished = false; ///< of a step that is not complete: only the states are known
 };
 
 /// What is happening, in one sentence: "Step 3: all others wait for W3".

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/session/selection.h"
+#include "views/stage/order_menu.h"
+
+#include <QFrame>
+#include <QPointF>
+#include <QTimer>
+
+#include <array>
+#include <functional>
+
+class QLabel;
+class QToolButton;
+
+namespace ringside {
+
+class StageView;
+
+/// The common commands for the node or link that the user points at or has moved the keyboard focus
+/// to: its speed, and Freeze or Cut. It floats over the stage, and is hidden otherwise.
+class ClusterControls : public QFrame {
+    Q_OBJECT
+public:
+    ClusterControls(StageView* stage, std::function<OrderMenuState()> state);
+
+    /// Shows the controls of a node or link; anything else hides them.
+    void showFor(const Selected& target);
+    /// The cluster or its settings have changed.
+    void refresh();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void enterEvent(QEnterEvent* event) override;
+
+private:
+    static constexpr std::array<double, 3> slowdowns{1, 2, 4};
+
+    QToolButton* addButton(const char* style);
+    void onPointerMoved(const QPointF& point);
+    void onFocusChanged(QWidget* before, QWidget* now);
+    void showPointed();
+    bool updateButtons(const OrderMenuState& state);
+    void place();
+
+    StageView* m_stage;
+    std::function<OrderMenuState()> m_state;
+    QLabel* m_name;
+    std::array<QToolButton*, slowdowns.size()> m_speeds{};
+    QToolButton* m_toggle;
+    QJsonObject m_toggleCommand;
+    Selected m_target;
+    QPointF m_anchor; ///< on a link
+    Selected m_focused; ///< with the keyboard
+    Selected m_pointed;
+    QPointF m_pointer;
+    QTimer m_delay; ///< lets the pointer cross other things on its way to the buttons
+};
+
+} // namespace ringside
