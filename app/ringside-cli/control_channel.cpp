@@ -95,7 +95,9 @@ void ControlChannel::take(std::string_view line) {
     const bool alone = word == "stop" || word == "pause" || word == "resume";
     if (!alone && word != "pace" && word != "set" && word != "fault")
         return complain("unknown command; use stop, pause, resume, pace, set or fault");
-    if (alone && json.size() != 1)
+    const bool hasRecord
+        = word == "pause" && json.contains("record") && json.at("record").is_boolean();
+    if (alone && json.size() != (hasRecord ? 2 : 1))
         return complain("{\"do\":\"" + word + "\"} takes no other field");
     ControlAnswer answer{true, "Stopping the run."};
     if (word != "stop")

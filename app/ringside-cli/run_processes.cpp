@@ -146,7 +146,7 @@ std::optional<double> paceOf(const nlohmann::json& value) {
 ControlAnswer obey(Coordinator& coordinator, const std::string& what, nlohmann::json order) {
     order.erase("do");
     if (what == "pause")
-        return coordinator.pause();
+        return coordinator.pause(order.value("record", true));
     if (what == "resume")
         return coordinator.resume();
     if (what == "fault")

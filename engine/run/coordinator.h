@@ -72,7 +72,7 @@ public:
     /// Live control, from a watch handler. None of these throws. `value` and `fault` are JSON, a
     /// fault as in the scenario; without "at" it comes at once. What is changed acts on all that
     /// begins from now on.
-    ControlAnswer pause();
+    ControlAnswer pause(bool recorded = true);
     ControlAnswer resume();
     ControlAnswer set(const std::string& path, const std::string& value);
     ControlAnswer fault(const std::string& fault);

@@ -127,8 +127,10 @@ LiveControl* Coordinator::ordered() {
     return trains() ? m_control.get() : nullptr;
 }
 
-ControlAnswer Coordinator::pause() {
+ControlAnswer Coordinator::pause(bool recorded) {
     LiveControl* const control = ordered();
+    if (control && !m_time->paused())
+        control->setRecordsPause(recorded);
     const ControlAnswer answer = control ? control->pause() : notNow();
     if (answer.accepted)
         m_observer.stateChanged(RunState::Paused, "");

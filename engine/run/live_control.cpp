@@ -73,7 +73,8 @@ void LiveControl::tellAll(const PlannedFault& fault) {
 }
 
 void LiveControl::record(Time at, ChangeAction action) {
-    m_run.journal.change({.at = at, .action = action});
+    if (m_recordsPause)
+        m_run.journal.change({.at = at, .action = action});
 }
 
 void LiveControl::sendPlans(Rank rank) const {

@@ -38,6 +38,8 @@ public:
 
     virtual ControlAnswer pause() = 0;
     virtual ControlAnswer resume() = 0;
+    /// Whether the next pause and its end get rows in the run file.
+    void setRecordsPause(bool records) { m_recordsPause = records; }
     virtual ControlAnswer setPace(double) = 0;
     /// `value`: JSON.
     virtual ControlAnswer set(const std::string& path, const std::string& value) = 0;
@@ -78,6 +80,8 @@ protected:
 
 private:
     std::string refusal(const PlannedFault&) const;
+
+    bool m_recordsPause = true;
 };
 
 } // namespace ringside

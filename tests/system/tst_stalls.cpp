@@ -240,6 +240,7 @@ private slots:
         pressPause(); // faster than the coordinator answers
         QTest::qWait(400);
         QVERIFY(player().isPlaying() && waitForPause(false));
+        QCOMPARE(store().changes().size(), std::size_t(1)); // a pause is no change
     }
 
     void aMeasuredRunSaysThatItCannotWait() {

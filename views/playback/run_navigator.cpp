@@ -180,6 +180,8 @@ void RunNavigator::showStall(bool inProgress) {
     const LensMode mode = m_player->mode();
     const bool follows = (mode == LensMode::Follow || mode == LensMode::Live)
         && (m_player->isPlaying() || m_player->isHeld()) && inProgress;
+    if (m_store.end() && (isNew || m_player->isHeld()))
+        m_player->setPlaying(false);
     if (!isNew && !follows)
         return;
     const std::vector<RoundRow>& rounds = m_store.rounds();
@@ -188,8 +190,6 @@ void RunNavigator::showStall(bool inProgress) {
         m_newest = rounds.empty() ? std::nullopt : std::optional(rounds.back().step);
         m_player->holdAtEnd(m_newest ? m_store.slice(*m_newest) : RoundSlice());
     }
-    if (m_store.end())
-        m_player->setPlaying(false);
 }
 
 /// Plays a recent step of the slowest worker that still trains; false if it has none yet.

@@ -18,10 +18,14 @@ void Session::order(const QJsonObject& order) {
     m_process->order(order);
 }
 
+/// A pause is part of watching a run, so the run file does not list it as a change.
 void Session::setPaused(bool paused) {
-    if (m_state == SessionState::Running && std::exchange(m_pauseRequested, paused) != paused)
-        order(QJsonObject{
-            {QStringLiteral("do"), paused ? QStringLiteral("pause") : QStringLiteral("resume")}});
+    if (m_state != SessionState::Running || std::exchange(m_pauseRequested, paused) == paused)
+        return;
+    if (paused)
+        order({{QStringLiteral("do"), QStringLiteral("pause")}, {QStringLiteral("record"), false}});
+    else
+        order({{QStringLiteral("do"), QStringLiteral("resume")}});
 }
 
 void Session::takePause(bool paused) {

@@ -263,7 +263,9 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     paintCuts(painter, m_style, m_layout, m_links, frame.cuts);
     // The traffic figure holds for the full cluster only.
     const bool withTraffic = caption.prompt.isEmpty() && !m_plain && !m_traffic.number.isEmpty()
-        && !frame.isUnfinished && std::ranges::none_of(frame.nodes, &NodeFrame::dead);
+        && !frame.isUnfinished && frame.cuts.empty()
+        && std::ranges::none_of(
+            frame.nodes, [](const NodeFrame& node) { return node.dead || node.frozen; });
     paintCentre(painter, frame, withTraffic);
     paintInset(painter, frame);
     paintTrees(painter, frame, caption.highlighted);

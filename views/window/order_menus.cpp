@@ -154,8 +154,11 @@ void OrderMenus::give(const QJsonObject& order) {
     noteRequest(order);
     m_pending.push_back(order);
     sendPending();
-    if (session.paused())
-        m_bench.say({tr("The command takes effect when the run resumes.")});
+    if (!session.paused())
+        return;
+    m_bench.say({tr("The command takes effect when the run resumes.")});
+    connect(m_bench.player, &LensPlayer::playingChanged, m_bench.notice,
+        &WindowNotice::dismissTransient, Qt::SingleShotConnection);
 }
 
 /// A paused run records nothing, and a cut is recorded only when it holds a message back.
@@ -255,8 +258,7 @@ void OrderMenus::askWhatIf(int rank) {
 /// picture shows the faults that can be undone.
 void OrderMenus::tellFaults(const RunBatch& batch) {
     for (const ChangeEvent& change : batch.changes) {
-        if (m_ordered == 0 || change.action == ChangeAction::Set
-            || change.action == ChangeAction::Pause || change.action == ChangeAction::Continue)
+        if (m_ordered == 0 || change.action == ChangeAction::Set)
             continue;
         --m_ordered;
         if (change.action != ChangeAction::Freeze && change.action != ChangeAction::Resume

@@ -39,7 +39,7 @@ RunControls::RunControls(Workbench& bench, RunBar* bar, const SetupPanel* setup)
     connect(bench.player, &LensPlayer::playingChanged, this, &RunControls::passOnPause);
     connect(&session, &Session::stateChanged, this, [this, &session] {
         const bool running = session.state() == SessionState::Running;
-        if (!std::exchange(m_running, running) && running) // it may have been paused while starting
+        if (!std::exchange(m_running, running) && running && !m_bench.player->isPlaying())
             passOnPause();
     });
     connect(bench.navigator, &RunNavigator::grown, this, &RunControls::refresh);
@@ -94,8 +94,10 @@ void RunControls::passOnPause() {
     const bool paused = !m_bench.player->isPlaying();
     if (session.store().scenario().cluster.emulate)
         session.setPaused(paused);
-    else if (paused && session.state() == SessionState::Running)
+    else if (session.state() == SessionState::Running && paused)
         m_bench.say({tr("Only the picture is paused: a measured run cannot wait.")});
+    else if (session.state() == SessionState::Running)
+        m_bench.notice->dismissTransient();
     refresh();
 }
 

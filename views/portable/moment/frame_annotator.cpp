@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/frame_annotator.h"
 
+#include "views/portable/moment/change_words.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/eager_words.h"
 #include "views/portable/moment/stage_words.h"
@@ -27,6 +28,25 @@ void setLateReason(NodeFrame& node, const QString& label, const QString& sentenc
     node.lateReason = sentence;
     if (node.role.isEmpty() && node.damage.isEmpty() && node.machine.isEmpty())
         node.role = label;
+}
+
+/// Without one of its messages, a synchronous step leaves every node waiting.
+void showFatalLoss(StageFrame& frame, const std::vector<ChangeEvent>& changes, int workers) {
+    const auto loss = std::ranges::find_if(changes, [](const ChangeEvent& change) {
+        return change.action == ChangeAction::Drop && change.sequel == Sequel::Fatal;
+    });
+    if (loss == changes.end())
+        return;
+    for (NodeFrame& node : frame.nodes)
+        node = {.rank = node.rank,
+            .server = node.server,
+            .action = activityWord(Activity::Waiting),
+            .machine = node.machine};
+    frame.number = loss->step;
+    frame.sentence = changeWords(*loss, workers);
+    frame.messages.clear();
+    frame.links.clear();
+    frame.hop.clear();
 }
 
 } // namespace
@@ -85,8 +105,10 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
         for (std::size_t i = 0; i < frame.nodes.size(); ++i)
             frame.nodes[i].role = roles[i];
     m_staleness.annotate(frame);
-    if (m_failed && frame.at >= m_lastRoundEnd)
+    if (m_failed && frame.at >= m_lastRoundEnd) {
+        showFatalLoss(frame, m_changes, m_workers);
         showBlocked(frame, m_workers);
+    }
     markStalled(frame, m_workers);
     return frame;
 }
