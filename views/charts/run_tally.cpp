@@ -69,9 +69,15 @@ void RunTally::addToPhase(const StateEvent& state) {
 void RunTally::addPhases(RunTotals& totals) const {
     AttributedWaits all;
     for (std::size_t index = 0; index < m_analysis.phases().size(); ++index) {
-        const PhaseTotals phase = m_analysis.totals(index);
-        const AttributedWaits waits = m_analysis.waits(index);
+        PhaseTotals phase = m_analysis.totals(index);
+        AttributedWaits waits = m_analysis.waits(index);
         all.add(waits);
+        for (const Disruption& fault : m_analysis.phases()[index].disruptions)
+            if (const auto node = std::size_t(fault.node); // it neither computes nor waits
+                fault.kind == Disruption::Kind::Frozen && node < phase.accounts.size()) {
+                phase.accounts[node] = {.node = fault.node};
+                waits.waits[node] = {};
+            }
         totals.phases.push_back(
             {{waits.waits, phase.accounts,
                  index < m_phaseComputes.size() ? m_phaseComputes[index].meanFactors()
