@@ -115,7 +115,8 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
 
 StageFrame FrameAnnotator::annotatedLive(StageFrame frame) const {
     markFaults(frame, Time::max());
-    markStragglers(frame, m_lastRoundEnd);
+    if (!frame.isUnfinished) // a straggler's outline would distract from the cause of a stall
+        markStragglers(frame, m_lastRoundEnd);
     return frame;
 }
 
