@@ -323,6 +323,10 @@ RunVerdict PhaseAnalysis::verdict() const {
     if (m_scenario.cluster.emulate && m_totals.duration > Time{})
         verdict.serverLinkBusy
             = std::min(1.0, m_totals.serverLinkBusy.seconds() / m_totals.duration.seconds());
+    if (m_totals.updates > 0)
+        verdict.staleness = RunVerdict::Staleness{
+            static_cast<double>(m_totals.stalenessSum) / static_cast<double>(m_totals.updates),
+            m_totals.maxStaleness};
     const bool isEagerRun = isEager(m_scenario.architecture.kind) && verdict.workers > 1;
     if (!m_counterfactuals || !(isEagerRun ? findEagerSaving(verdict) : findLargestCost(verdict))) {
         verdict.kind = RunVerdict::Kind::Observed;

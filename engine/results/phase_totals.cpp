@@ -169,6 +169,13 @@ void PhaseTracker::contribution(const ContributionEvent& event) {
         ++totals.stale;
 }
 
+void PhaseTracker::update(const UpdateEvent& event) {
+    PhaseTotals& totals = m_sums[m_phases.indexAt(event.at)].totals;
+    ++totals.updates;
+    totals.stalenessSum += event.age;
+    totals.maxStaleness = std::max(totals.maxStaleness, event.age);
+}
+
 void PhaseTracker::settle(bool all) {
     m_unsettled = 0;
     if (m_causes)

@@ -29,6 +29,8 @@ struct PhaseTotals {
     double scriptComputeSeconds = 0;
     Time serverLinkBusy; ///< of the busiest server: it sends or receives
     std::int64_t contributions = 0, stale = 0, skipped = 0; ///< eager-SGD: per worker and round
+    /// Asynchronous servers: the applied gradients, and the sum and maximum of their staleness.
+    std::int64_t updates = 0, stalenessSum = 0, maxStaleness = 0;
 
     double meanGradients() const;
     /// As steadyStepSeconds, but the mean of the whole run if the phase is one.
@@ -47,6 +49,7 @@ public:
     void snapshot(const Snapshot&) override { }
     void change(const ChangeEvent&) override;
     void contribution(const ContributionEvent&) override;
+    void update(const UpdateEvent&) override;
     /// Traces the waits that can be traced so far, or with `all` every wait that has ended.
     void settle(bool all);
     /// The run has ended. `accounts` are the nodes' own, which also cover rows that a very large

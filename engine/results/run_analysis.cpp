@@ -47,6 +47,8 @@ void RunAnalysis::add(const RunBatch& batch) {
         m_tracker.step(step);
     for (const ContributionEvent& contribution : batch.contributions)
         m_tracker.contribution(contribution);
+    for (const UpdateEvent& update : batch.updates)
+        m_tracker.update(update);
     if (!batch.accounts.empty())
         m_accounts = batch.accounts;
     if (batch.end)

@@ -50,6 +50,7 @@ enum class VerdictPhrase : std::uint8_t {
     EagerLoses,
     EagerEqual,
     EagerGradients,
+    Staleness,
     Count
 };
 
@@ -92,6 +93,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "Eager-SGD adds %1 to a synchronous run's %2.",
     "Eager-SGD saves nothing of a synchronous run's %1.",
     "Of all contributions, %1 are stale and %2 are skipped.",
+    "Mean staleness: %1 updates (max. %2).",
 };
 
 /// Differences below this fraction of the time are within the error of the extrapolation.
@@ -106,11 +108,12 @@ public:
         , m_language(language) { }
 
     std::string text() const {
+        const std::string all = sentences() + aboutStaleness();
         if (!m_verdict.since)
-            return sentences();
+            return all;
         return *m_verdict.since > Time{}
-            ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), sentences()})
-            : phrase(BeforeChange, {sentences()});
+            ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), all})
+            : phrase(BeforeChange, {all});
     }
 
 private:
@@ -171,6 +174,13 @@ private:
         return ' '
             + phrase(byStragglers(StragglerAdds, StragglersAdd, VaryingTimesAdd),
                 {seconds(*m_verdict.stragglerSeconds)});
+    }
+
+    std::string aboutStaleness() const {
+        const auto& staleness = m_verdict.staleness;
+        return staleness
+            ? ' ' + phrase(Staleness, {factor(staleness->mean), std::to_string(staleness->max)})
+            : std::string();
     }
 
     std::string disrupted() const {
@@ -253,6 +263,7 @@ nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
         return known ? nlohmann::ordered_json(value) : nlohmann::ordered_json();
     };
     const bool eager = verdict.kind == Kind::EagerSaving;
+    const auto& staleness = verdict.staleness;
     return {{"kind", verdictKindIds[static_cast<std::size_t>(verdict.kind)]},
         {"text", verdictText(verdict)}, {"since_s", verdict.since.value_or(Time{}).seconds()},
         {"per", verdict.unit == RunVerdict::Unit::PerStep ? "step" : "whole_epoch"},
@@ -263,7 +274,9 @@ nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
         {"server_link_busy", valueIf(verdict.serverLinkBusy > 0, verdict.serverLinkBusy)},
         {"saved_s", valueIf(eager, verdict.costSeconds)},
         {"stale_share", valueIf(eager, verdict.staleShare)},
-        {"skipped_share", valueIf(eager, verdict.skippedShare)}};
+        {"skipped_share", valueIf(eager, verdict.skippedShare)},
+        {"mean_staleness", staleness ? nlohmann::ordered_json(staleness->mean) : nullptr},
+        {"max_staleness", staleness ? nlohmann::ordered_json(staleness->max) : nullptr}};
 }
 
 } // namespace ringside

@@ -6,6 +6,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include <array>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -48,6 +49,12 @@ struct RunVerdict {
     int stragglers = 0; ///< workers that are slower on average; 0 if times only vary
     double serverLinkBusy = 0; ///< fraction of the time, for the busiest server
     double staleShare = 0, skippedShare = 0; ///< of eager-SGD's contributions
+    /// Of an asynchronous server's gradients, in updates since the worker pulled its weights.
+    struct Staleness {
+        double mean = 0;
+        std::int64_t max = 0;
+    };
+    std::optional<Staleness> staleness;
     double computeShare = 0; ///< of the workers' time
     /// Observed: the worker that the others waited for most, if it is slower than the median.
     /// Bubble: the worker with the largest part of the model, if the split is uneven.

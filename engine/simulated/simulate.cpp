@@ -67,7 +67,11 @@ public:
         if (m_phases)
             m_phases->change(event);
     }
-    void update(const UpdateEvent& event) override { m_journal.update(event); }
+    void update(const UpdateEvent& event) override {
+        m_journal.update(event);
+        if (m_phases)
+            m_phases->update(event);
+    }
     std::int64_t steps() const { return m_steps; } ///< of all workers
     std::optional<double> overlapEfficiency() {
         return m_overlap ? m_overlap->sums().efficiency() : std::nullopt;

@@ -63,6 +63,17 @@ double secondsForAllSamples(const Scenario& scenario) {
 class RunAnalysisTest : public QObject {
     Q_OBJECT
 private slots:
+    /// Between a worker's pull and its push, each of the three others pushes once.
+    void anAsynchronousServerReportsItsStaleness() {
+        const Scenario scenario = analysedScenario(ArchitectureKind::PsAsync);
+        for (const RunResult& run : {analysed(scenario), simulate(scenario, {.verdict = true})}) {
+            const RunVerdict verdict = verdictIn(run);
+            COMPARE_WITHIN(verdict.staleness.value_or(RunVerdict::Staleness()).mean, 3.0, 0.05);
+            QVERIFY(verdictText(verdict).ends_with(" Mean staleness: 3.0 updates (max. 3)."));
+        }
+        QVERIFY(!verdictIn(analysed(analysedScenario(ArchitectureKind::Ps))).staleness);
+    }
+
     /// Every step is 20 ms longer, and the three others wait that much longer.
     void aStragglerCostsItsExtraTime() {
         for (const auto kind : {ArchitectureKind::Ring, ArchitectureKind::P2p}) {
