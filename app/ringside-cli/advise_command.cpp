@@ -133,20 +133,20 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
 
 std::string toText(const Advice& advice, bool all) {
     std::vector<std::string> heads{"proposed change", timeHeading(advice.setup.scenario), ""};
-    if (advice.goal)
-        for (const std::string& head :
-            {"time to " + percentText(advice.goal->accuracy) + " accuracy", std::string("epochs")})
-            heads.push_back(head);
+    if (advice.goal) // the quantity that orders the rows comes first
+        heads.insert(heads.begin() + 1,
+            {"time to " + percentText(advice.goal->accuracy) + " accuracy", "epochs"});
     TextTable table(heads);
     const auto add = [&](const std::string& name, double seconds, const std::string& change,
                          const std::optional<Goal>& goal, bool tried) {
-        std::vector<std::string> cells{name, timeText(seconds), change};
+        std::vector<std::string> cells{name};
         if (advice.goal) {
             cells.push_back(goal ? timeText(goal->lowSeconds) + " to " + timeText(goal->seconds)
                     : tried      ? "not reached"
                                  : "not tried");
             cells.push_back(goal ? std::to_string(goal->epochs) : "");
         }
+        cells.insert(cells.end(), {timeText(seconds), change});
         table.add(std::move(cells));
     };
     add("(no change)" + memoryRemark(advice.setup.scenario), advice.epochSeconds, "", advice.goal,

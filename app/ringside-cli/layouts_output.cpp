@@ -57,6 +57,7 @@ nlohmann::ordered_json layoutToJson(const Layout& layout, const Scenario& scenar
         {"recompute", textOf(own.training.recompute)}, {"step_s", layout.stepSeconds},
         {"idle_fraction", layout.idleFraction}, {"peak_memory_bytes", layout.peakBytes()}});
     json.update(estimateJson(layout.memory, layout.verdict, layout.parts, layout.mfu));
+    json["time"]["waiting_s"] = layout.parts.waiting;
     json.update(
         Json{{"tie", layout.tied}, {"source", layout.simulated ? "simulated" : "approximate"},
             {"dropped_settings", layout.droppedSettings}, {"scenario", scenarioToJson(own)}});

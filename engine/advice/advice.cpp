@@ -77,12 +77,9 @@ bool Advice::losesOverlap(const Advised& row) const {
 /// Those that are equal, or never there, stay by epoch.
 void rankBy(Advice& advice, Ranking ranking) {
     advice.ranking = ranking;
-    const auto isUnranked
-        = [&](const Advised& row) { return ranking == Ranking::GoalTime && row.goalFromOneSeed; };
     std::ranges::sort(advice.rows, {}, [&](const Advised& row) {
-        return std::tuple(isUnranked(row), isUnranked(row) ? 0 : advice.secondsOf(row),
-            row.epochSeconds, row.remedy, row.setup.scenario.architecture.kind,
-            row.setup.scenario.architecture.schedule);
+        return std::tuple(advice.secondsOf(row), row.epochSeconds, row.remedy,
+            row.setup.scenario.architecture.kind, row.setup.scenario.architecture.schedule);
     });
     constexpr double worthwhile = 0.99; // or sending within a step is as good, and simpler
     const auto simpler = std::ranges::find(advice.rows, Remedy::Overlap, &Advised::remedy);

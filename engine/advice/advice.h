@@ -42,7 +42,7 @@ struct Advice {
     BySeed otherSeeds; ///< as in Advised
     std::optional<double> epochSecondsWithoutOverlap; ///< set if any row losesOverlap()
     bool simulated = false; ///< else by formula
-    std::vector<Advised> rows; ///< best first; by goal time, those with goalFromOneSeed follow
+    std::vector<Advised> rows; ///< by secondsOf(), also those with goalFromOneSeed
     std::optional<Goal> goal;
     Ranking ranking = Ranking::EpochTime; ///< of the rows
     /// What the ranking is by, of the set-up and of a row; infinite where the goal is not reached.

@@ -7,6 +7,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/partition/memory_footprint.h"
 #include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
@@ -147,13 +148,16 @@ std::vector<Layout> layoutCandidates(const Setup& common, ParallelGrid grid) {
     return candidates;
 }
 
-/// Divides the step time by the workers' mean compute time and bubble. The rest goes to the kinds
-/// of communication in proportion to their time on the links.
-void setStepParts(Layout& layout, double compute, double bubble) {
+/// Divides the step time by the workers' mean compute time and idle time. Only a pipeline has a
+/// bubble: its idle time that stragglers do not cause. The rest of the step goes to the kinds of
+/// communication in proportion to their time on the links.
+void setStepParts(Layout& layout, double compute, double idle, double idleForStragglers) {
     const Scenario& scenario = layout.setup.scenario;
-    const double rest = std::max(0.0, layout.stepSeconds - compute - bubble);
+    const double waiting = layout.grid.stages > 1 ? idleForStragglers : idle;
+    const double bubble = idle - waiting;
+    const double rest = std::max(0.0, layout.stepSeconds - compute - idle);
     layout.idleFraction = 1 - compute / layout.stepSeconds;
-    layout.parts = {.compute = compute, .bubble = bubble, .data = rest};
+    layout.parts = {.compute = compute, .bubble = bubble, .data = rest, .waiting = waiting};
     if (!splitsModel(scenario.architecture.kind))
         return;
     theory::StepParts sums;
@@ -169,7 +173,7 @@ void setStepParts(Layout& layout, double compute, double bubble) {
                  scale = links > 0 ? rest / links : 0;
     const double repeated = compute * sums.recomputation / sums.compute;
     layout.parts = {compute - repeated, repeated, bubble, scale * sums.tensor,
-        scale * sums.pipeline, scale * sums.data};
+        scale * sums.pipeline, scale * sums.data, waiting};
 }
 
 void addFormulaTimes(std::vector<Layout>& candidates) {
@@ -178,16 +182,25 @@ void addFormulaTimes(std::vector<Layout>& candidates) {
     const double stepSeconds = ComputeTimes(first.scenario, first.measuredSeconds).meanSeconds()
         * first.scenario.training.accumulationSteps;
     const theory::ComputeDraws draws = theory::computeDraws(first.scenario, first.measuredSeconds);
+    const Scenario normal = withoutStragglers(first.scenario);
+    const theory::ComputeDraws normalDraws = theory::computeDraws(normal, first.measuredSeconds);
+    const auto predict = [&](const Scenario& scenario, const theory::ComputeDraws& times) {
+        theory::Constants constants = theory::constantsOf(
+            scenario, 0, stepSeconds / scenario.training.accumulationSteps, times);
+        constants.stepsPerEpoch = 1;
+        return theory::predict(scenario.architecture.kind, constants).corrected;
+    };
     for (Layout& layout : candidates) {
         const Scenario& scenario = layout.setup.scenario;
-        theory::Constants constants = theory::constantsOf(
-            scenario, 0, stepSeconds / scenario.training.accumulationSteps, draws);
-        constants.stepsPerEpoch = 1;
-        const theory::Corrected step
-            = theory::predict(scenario.architecture.kind, constants).corrected;
+        const theory::Corrected step = predict(scenario, draws);
         layout.stepSeconds = step.epochSeconds;
-        if (step.epochSeconds > 0)
-            setStepParts(layout, step.computeSeconds, step.waitSeconds);
+        if (!(step.epochSeconds > 0))
+            continue;
+        const double normalWait = normal == first.scenario
+            ? step.waitSeconds
+            : predict(withoutStragglers(scenario), normalDraws).waitSeconds;
+        setStepParts(layout, step.computeSeconds, step.waitSeconds,
+            std::max(0.0, step.waitSeconds - normalWait));
     }
 }
 
@@ -216,13 +229,14 @@ void simulateLayout(Layout& layout, const KeepGoing& keepGoing) {
     for (const NodeAccount& account : result.accounts)
         compute += account.compute.seconds();
     layout.stepSeconds = seconds / static_cast<double>(steps);
-    double bubble = 0; // and waiting for stragglers
-    for (const WaitSums& waits : result.waits)
+    double idle = 0, forStragglers = 0;
+    for (const WaitSums& waits : result.waits) {
         for (std::size_t cause = 0; cause < waits.size(); ++cause)
-            bubble
-                += cause == static_cast<std::size_t>(WaitCause::Link) ? 0 : waits[cause].seconds();
+            idle += cause == static_cast<std::size_t>(WaitCause::Link) ? 0 : waits[cause].seconds();
+        forStragglers += waits[static_cast<std::size_t>(WaitCause::Straggler)].seconds();
+    }
     const double workerSteps = static_cast<double>(steps) * scenario.cluster.workers;
-    setStepParts(layout, compute / workerSteps, bubble / workerSteps);
+    setStepParts(layout, compute / workerSteps, idle / workerSteps, forStragglers / workerSteps);
     layout.simulated = true;
 }
 

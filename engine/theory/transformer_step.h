@@ -10,8 +10,11 @@ namespace ringside::theory {
 struct StepParts {
     double compute = 0, recomputation = 0, bubble = 0;
     double tensor = 0, pipeline = 0, data = 0; ///< communication, by kind of parallelism
+    double waiting = 0; ///< for slower workers; transformerStep() assumes that there are none
 
-    double total() const { return compute + recomputation + bubble + tensor + pipeline + data; }
+    double total() const {
+        return compute + recomputation + bubble + tensor + pipeline + data + waiting;
+    }
 };
 
 struct TransformerStep {

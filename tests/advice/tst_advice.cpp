@@ -208,7 +208,8 @@ void TestAdvice::oneSeedRanksNothingThatChangesTheTraining() {
         Advice advice = simulatedAdvice({scenario});
         addGoal(advice);
         QCOMPARE(advice.ranking, Ranking::GoalTime);
-        QVERIFY(std::ranges::is_partitioned(advice.rows, &Advised::learnsAlike));
+        QVERIFY(std::ranges::is_sorted(
+            advice.rows, {}, [&](const Advised& row) { return advice.secondsOf(row); }));
         const Advised* best = conclusionOf(advice).best;
         QVERIFY(best);
         QCOMPARE(best->remedy, Remedy::NormalNodes);

@@ -66,6 +66,18 @@ private slots:
         }
     }
 
+    /// Seven of eight workers wait for the 30 ms that the straggler needs longer.
+    void onlyAPipelineHasABubble() {
+        Setup setup = deepModel();
+        setup.scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
+        for (const Layout& layout : rankLayouts(setup, std::nullopt)) {
+            QCOMPARE(layout.parts.bubble > 0, layout.grid.stages > 1);
+            QVERIFY(std::abs(layout.parts.total() / layout.stepSeconds - 1) < 1e-9);
+            if (layout.grid.replicas == 8)
+                QVERIFY(std::abs(layout.parts.waiting / (0.03 * 7 / 8) - 1) < 0.1);
+        }
+    }
+
     void limitExcludesWholeReplicas() {
         constexpr double limit = 1e6; // the model state has 2 MB
         const std::vector<Layout> layouts = rankLayouts(deepModel(), limit);

@@ -19,6 +19,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace ringside {
 
@@ -33,12 +34,14 @@ AdvicePanel::AdvicePanel(const Measurements& measurements, const RunQueue& trial
     , m_trials(trials)
     , m_epochName(plainLabel({}, "secondary", this))
     , m_epoch(plainLabel({}, "epoch", this))
+    , m_partsName(plainLabel({}, "secondary", this))
     , m_parts(new EpochParts(this))
     , m_epochChoice(new ChoiceButton(tr("epoch time"), tr("Rank by epoch time")))
     , m_goalChoice(
           new ChoiceButton(tr("time to accuracy"), tr("Rank by time to a target accuracy")))
     , m_more(new ChoiceButton(tr("all architectures"), tr("Show every architecture")))
     , m_how(plainLabel({}, "secondary", this))
+    , m_quantity(plainLabel({}, "value", this))
     , m_list(new QVBoxLayout)
     , m_verdict(new QFrame)
     , m_question(plainLabel({}, "value", m_verdict))
@@ -75,7 +78,7 @@ QWidget* AdvicePanel::makeHead() {
     numbers->addWidget(m_epoch);
     auto* parts = new QVBoxLayout;
     parts->setSpacing(2);
-    parts->addWidget(plainLabel(tr("breakdown"), "secondary", head));
+    parts->addWidget(m_partsName);
     parts->addWidget(m_parts, 1);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins({});
@@ -97,6 +100,7 @@ QWidget* AdvicePanel::makeTitle() {
     m_how->setWordWrap(true);
     column->addLayout(row);
     column->addWidget(m_how);
+    column->addWidget(m_quantity);
     auto* group = new QButtonGroup(this);
     for (ChoiceButton* choice : {m_epochChoice, m_goalChoice}) {
         choice->setCheckable(true);
@@ -158,10 +162,8 @@ void AdvicePanel::choose(Ranking ranking) {
 
 QString AdvicePanel::howText() const {
     if (!supports(m_advice.setup.scenario, Capability::Training))
-        return tr("Each row changes one setting. This is a timing study: effects on accuracy are "
-                  "unknown.");
-    const QString how = tr(
-        "Each row changes one setting. Dashed bars are simulated; “Try it” starts a real run.");
+        return tr("This is a timing study: effects on accuracy are unknown.");
+    const QString how = tr("Dashed bars are simulated; “Try it” starts a real run.");
     if (m_growing && m_wanted == Ranking::GoalTime)
         return tr("Ranked by epoch time until the time to reach the target accuracy is known.")
             + u' ' + how;
@@ -185,8 +187,8 @@ void AdvicePanel::setAdvice(
     m_advice = asReported(advice);
     m_growing = growing && !advice.goal;
     m_forecast = forecast ? std::optional(asReported(*forecast)) : std::nullopt;
-    m_epochName->setText(tr("Current time %1").arg(perReportedPartText(scenario)));
-    m_epochChoice->setVisible(supports(scenario, Capability::Epochs));
+    m_epochChoice->setText(
+        supports(scenario, Capability::Epochs) ? tr("epoch time") : tr("step time"));
     if (advice.goal)
         rankBy(m_advice, m_wanted);
     m_goalChoice->setVisible(supports(advice.setup.scenario, Capability::Training));
@@ -197,32 +199,55 @@ void AdvicePanel::setAdvice(
     refresh();
 }
 
+void AdvicePanel::showQuantity() {
+    const QString perPart = perReportedPartText(m_advice.setup.scenario);
+    const bool byGoal = m_advice.goal && m_advice.ranking == Ranking::GoalTime;
+    const QString accuracy = m_advice.goal ? shareText(m_advice.goal->accuracy) : QString();
+    m_epochName->setText(byGoal ? tr("Current time to %1 accuracy").arg(accuracy)
+                                : tr("Current time %1").arg(perPart));
+    m_epoch->setText(
+        m_advice.epochSeconds > 0 ? durationText(m_advice.seconds()) : QStringLiteral("–"));
+    m_partsName->setText(tr("breakdown %1").arg(perPart));
+    m_quantity->setText(byGoal ? tr("Time to %1 accuracy with one change").arg(accuracy)
+                               : tr("Time %1 with one change").arg(perPart));
+}
+
+/// In the order of the times that they show.
+std::vector<const Advised*> AdvicePanel::visibleRows() const {
+    if (!(m_advice.epochSeconds > 0)) // the global batch exceeds the data set
+        return {};
+    std::multimap<double, const Advised*> bySeconds;
+    for (const Advised& row : m_advice.rows)
+        if (m_all || !row.behind)
+            bySeconds.emplace(shownSeconds(row, m_advice, m_measurements), &row);
+    std::vector<const Advised*> rows;
+    for (const auto& [seconds, row] : bySeconds)
+        rows.push_back(row);
+    return rows;
+}
+
 void AdvicePanel::refresh() {
     (m_advice.ranking == Ranking::GoalTime ? m_goalChoice : m_epochChoice)->setChecked(true);
     m_how->setText(howText());
-    std::vector<const Advised*> rows;
+    const std::vector<const Advised*> rows = visibleRows();
     double longest = m_advice.seconds();
-    for (const Advised& row : m_advice.rows)
-        if (m_all || !row.behind) {
-            rows.push_back(&row);
-            if (const double seconds = m_advice.secondsOf(row); std::isfinite(seconds))
-                longest = std::max(longest, seconds);
-        }
+    for (const Advised* row : rows)
+        if (const double seconds = m_advice.secondsOf(*row); std::isfinite(seconds))
+            longest = std::max(longest, seconds);
     longest = std::min(longest, 1.6 * m_advice.seconds());
-    if (!(m_advice.epochSeconds > 0)) // the global batch exceeds the data set
-        rows.clear();
     m_list->setEnabled(false); // each row that appears would lay out all of them
+    int place = 0;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         RemedyRow* row = rowAt(i);
-        row->setRow({int(i) + 1, *rows[i], longest}, m_advice, m_theme);
+        place += m_advice.ranking == Ranking::GoalTime && rows[i]->goalFromOneSeed ? 0 : 1;
+        row->setRow({place, *rows[i], longest}, m_advice, m_theme);
         row->setVisible(true);
     }
     for (std::size_t i = rows.size(); i < m_rows.size(); ++i)
         m_rows[i]->setVisible(false);
     m_list->setEnabled(true);
     m_list->activate();
-    m_epoch->setText(
-        m_advice.epochSeconds > 0 ? durationText(m_advice.epochSeconds) : QStringLiteral("–"));
+    showQuantity();
     m_parts->setForecast(m_forecast, m_theme);
     const Verdict verdict = verdictOf(m_advice);
     m_question->setText(verdict.question);

@@ -20,8 +20,8 @@ class Measurements;
 class RemedyRow;
 class RunQueue;
 
-/// The epoch of today in large figures and where it goes; below it what would help most, a row a
-/// change, the shortest first; last the answer to a question that many ask.
+/// One quantity, the epoch time or the time to an accuracy: its current value in large figures, and
+/// below it one row per change, shortest first. Last comes the answer to a common question.
 class AdvicePanel : public QFrame {
     Q_OBJECT
 public:
@@ -36,8 +36,7 @@ public:
     /// Creates a few hidden rows in advance. False when there are enough for typical advice.
     bool preloadStep();
     const std::vector<RemedyRow*>& rows() const { return m_rows; }
-    /// As it is ranked here: by the time to an accuracy once that is known, until somebody wants
-    /// short epochs.
+    /// As it is ranked here: by epoch time, unless the user chose the time to an accuracy.
     const Advice& advice() const { return m_advice; }
 
 signals:
@@ -53,6 +52,8 @@ private:
     RemedyRow* rowAt(std::size_t index);
     void choose(Ranking ranking);
     QString howText() const;
+    void showQuantity();
+    std::vector<const Advised*> visibleRows() const;
 
     const Measurements& m_measurements;
     const RunQueue& m_trials;
@@ -60,14 +61,15 @@ private:
     Advice m_advice;
     std::optional<Forecast> m_forecast;
     bool m_all = false; ///< also the architectures that are behind others
-    Ranking m_wanted = Ranking::GoalTime;
+    Ranking m_wanted = Ranking::EpochTime;
     bool m_growing = false;
-    QLabel *m_epochName, *m_epoch;
+    QLabel *m_epochName, *m_epoch, *m_partsName;
     EpochParts* m_parts;
     ChoiceButton* m_epochChoice;
     ChoiceButton* m_goalChoice;
     ChoiceButton* m_more;
     QLabel* m_how;
+    QLabel* m_quantity; ///< the heading of the rows' times
     QVBoxLayout* m_list;
     std::vector<RemedyRow*> m_rows; ///< those beyond the list's end are hidden
     QFrame* m_verdict;

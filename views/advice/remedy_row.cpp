@@ -84,6 +84,16 @@ void startTrial(RunQueue& trials, const Scenario& scenario) {
         trials.add({{trial}});
 }
 
+double shownSeconds(const Advised& row, const Advice& advice, const Measurements& measurements) {
+    constexpr double rounding = 1e-6; // must not reorder equal rows
+    // A run gives the epoch time; the number of epochs comes from the simulator.
+    const auto runs = runsOf(measurements, row.setup.scenario);
+    return advice.secondsOf(row)
+        * (runs && std::abs(runs->mean / row.epochSeconds - 1) > rounding
+                ? runs->mean / row.epochSeconds
+                : 1);
+}
+
 RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, QWidget* parent)
     : QWidget(parent)
     , m_measurements(measurements)
@@ -164,10 +174,8 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     const RunSetRow* trial = m_trials.find(trialScenario(m_scenario));
     if (trial && trial->state == RunState::Done) // it is among the measurements
         trial = nullptr;
-    const double today = advice.seconds(), promised = advice.secondsOf(row);
-    const bool reached = std::isfinite(promised);
-    // A run says what an epoch takes; how many it needs is the simulator's word.
-    const double seconds = runs ? promised * runs->mean / row.epochSeconds : promised;
+    const double today = advice.seconds(), seconds = shownSeconds(row, advice, m_measurements);
+    const bool reached = std::isfinite(seconds);
     const QString name = remedyName(row, advice.setup);
     const bool unranked = advice.ranking == Ranking::GoalTime && row.goalFromOneSeed;
     m_place->setText(unranked ? QStringLiteral("–") : QString::number(shown.place));

@@ -23,6 +23,9 @@ Scenario trialScenario(Scenario scenario);
 /// Does nothing if that trial is pending.
 void startTrial(RunQueue& trials, const Scenario& scenario);
 
+/// The ranked quantity of a row, corrected by its runs if their epoch time differs.
+double shownSeconds(const Advised&, const Advice&, const Measurements&);
+
 /// The bar of a row: an epoch with one thing changed, before a dotted line where the epoch of today
 /// ends. Dashed and pale: predicted or simulated. Solid: a run.
 class RemedyBar : public QWidget {

@@ -4,6 +4,7 @@
 #include "engine/advice/normal_nodes.h"
 #include "engine/scenario/workload.h"
 #include "views/advice/remedy_words.h"
+#include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
 
@@ -61,7 +62,8 @@ void SlowNodesPanel::setSlowNodes(std::optional<SlowNodes> slow, const Scenario&
     const bool pending = !slow && !stragglersOfRun(scenario).empty();
     m_bars->setVisible(slow || pending); // keeps its space while a slider moves
     m_button->setVisible(!pending && !(slow && !supports(scenario, Capability::Training)));
-    m_title->setText(slow ? tr("Time lost to %1").arg(slowNodesName(*slow, scenario))
+    m_title->setText(slow ? tr("Time lost to %1, %2")
+                                .arg(slowNodesName(*slow, scenario), perReportedPartText(scenario))
                           : tr("What would a straggler cost?"));
     const Verdict verdict = slow
         ? slowNodesVerdict(*slow, scenario)
@@ -109,10 +111,10 @@ void SlowNodesBars::paintEvent(QPaintEvent*) {
         = std::max({m_slow->with, m_slow->without, m_slow->withAlone, m_slow->withoutAlone});
     const double half = height() / 2.0;
     paintPair(painter,
-        {tr("Remove it"), tr("from your scenario"), m_slow->with, m_slow->without, lessText()},
+        {tr("Repair"), tr("in your scenario"), m_slow->with, m_slow->without, lessText()},
         QRectF(0, 0, width(), half), longest);
     paintPair(painter,
-        {tr("Add it"), tr("to an ideal cluster"), m_slow->withAlone, m_slow->withoutAlone,
+        {tr("Slow down"), tr("in an ideal cluster"), m_slow->withAlone, m_slow->withoutAlone,
             moreText()},
         QRectF(0, half, width(), half), longest);
 }
@@ -123,9 +125,9 @@ void SlowNodesBars::paintPair(
     QFont plain = font(), strong = font();
     plain.setPixelSize(fontInfo().pixelSize() - 1);
     strong.setWeight(QFont::DemiBold);
-    const double label = widest(plain, {tr("with it"), tr("without")});
-    const double words = std::max(widest(strong, {tr("Remove it"), tr("Add it")}),
-                             widest(plain, {tr("from your scenario"), tr("to an ideal cluster")}))
+    const double label = widest(plain, {tr("slow"), tr("normal")});
+    const double words = std::max(widest(strong, {tr("Repair"), tr("Slow down")}),
+                             widest(plain, {tr("in your scenario"), tr("in an ideal cluster")}))
         + 2 * gap;
     const double numbers = widest(strong, {lessText(), moreText()}) + gap;
     const double pitch = area.height() / 3, left = area.left() + words + label + gap;
@@ -145,8 +147,8 @@ void SlowNodesBars::paintPair(
         painter.fillRect(QRectF(left, middle - thick / 2, seconds * scale, thick), fill);
         write(left + seconds * scale + 8, middle, strong, m_theme.text, durationText(seconds));
     };
-    bar(first, pair.with, tr("with it"), m_theme.ink);
-    bar(second, pair.without, tr("without"), m_theme.soft(m_theme.ink, 0.28));
+    bar(first, pair.with, tr("slow"), m_theme.ink);
+    bar(second, pair.without, tr("normal"), m_theme.soft(m_theme.ink, 0.28));
     const double from = left + std::min(pair.with, pair.without) * scale;
     const double to = left + std::max(pair.with, pair.without) * scale;
     const QColor late = m_theme.legible(m_theme.culprit, 4.5);

@@ -112,8 +112,8 @@ Figure layoutTimeFigure(const LayoutReport& report, std::size_t selected) {
             && report.rows[row.index].status != LayoutStatus::Fits;
     });
     const double longest = longestRow(rows, &LayoutTableRow::time), unit = longest < 1 ? 1e-3 : 1;
-    Figure figure
-        = layoutBars(report, rows, &LayoutTableRow::time, timeBarParts(), layoutTimeFills, unit);
+    Figure figure = layoutBars(
+        report, rows, &LayoutTableRow::time, timeBarParts(report), layoutTimeFills, unit);
     figure.title = LayoutFigureText::tr("Step time by layout");
     for (const LayoutTableRow& row : rows)
         figure.bars.endTexts << (report.rows[row.index].status != LayoutStatus::Fits ? row.verdict

@@ -10,7 +10,7 @@ namespace ringside {
 inline constexpr std::array layoutMemoryFills{
     BarFill::Solid, BarFill::Hue, BarFill::Medium, BarFill::Pale, BarFill::Empty};
 inline constexpr std::array layoutTimeFills{BarFill::Computing, BarFill::Forward, BarFill::Waiting,
-    BarFill::Sending, BarFill::SendingPale, BarFill::SendingMedium};
+    BarFill::Sending, BarFill::SendingPale, BarFill::SendingMedium, BarFill::WaitHub};
 /// Gives the memory bars their hue.
 inline constexpr ArchitectureKind layoutHue = ArchitectureKind::Sharded;
 

@@ -59,7 +59,7 @@ void LayoutsTable::setLayouts(
     const bool isTransformer = supports(report.scenario, Capability::GpuCosts);
     const std::vector<BarPiece> memory
         = keyPieces(memoryBarParts(report), layoutMemoryFills, theme);
-    const std::vector<BarPiece> time = keyPieces(timeBarParts(), layoutTimeFills, theme);
+    const std::vector<BarPiece> time = keyPieces(timeBarParts(report), layoutTimeFills, theme);
     const double limit = report.memoryLimit.value_or(0);
     ResultTable table{{tr("Data × pipeline × tensor"),
                           isTransformer ? tr("Memory per GPU") : tr("Memory per worker"), QString(),

@@ -55,7 +55,7 @@ nlohmann::json playgroundLayouts(const Scenario& scenario) {
         {"capacity", capacity / table.memoryScale},
         {"capacityText", PlaygroundText::tr("GPU: %1").arg(gibibyteText(capacity)).toStdString()},
         {"memoryParts", barPartsJson(memoryBarParts(report))},
-        {"timeParts", barPartsJson(timeBarParts())}, {"rows", rows}};
+        {"timeParts", barPartsJson(timeBarParts(report))}, {"rows", rows}};
 }
 
 Scenario layoutScenario(const Scenario& scenario, std::size_t index) {

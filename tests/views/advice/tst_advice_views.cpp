@@ -7,6 +7,7 @@
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
 #include "views/advice/slow_nodes_panel.h"
+#include "views/portable/words/number_text.h"
 #include "views/runs/run_queue.h"
 #include "views/session/measurements.h"
 
@@ -54,6 +55,7 @@ private slots:
     void answersServersOrLinks();
     void explainsAnOversizedGlobalBatch();
     void ranksByTheTimeThatIsAskedFor();
+    void showsOneQuantityInItsOrder();
     void theNewestQuestionIsAnswered();
     void aClickRunsProcessesThatTakeAsLong();
     void saysWhyATrialFailed();
@@ -102,6 +104,39 @@ void TestAdviceViews::ranksByTheTimeThatIsAskedFor() {
     QCOMPARE(panel.rows().size(), inFront);
     QCOMPARE(panel.rows().front()->scenario(), advice.rows.front().setup.scenario);
     QVERIFY(says(*panel.rows().front(), remedyName(advice.rows.front(), advice.setup)));
+}
+
+void TestAdviceViews::showsOneQuantityInItsOrder() {
+    Scenario scenario = busyServer(4);
+    scenario.architecture.kind = ArchitectureKind::Ring;
+    scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
+    Advice advice = simulatedAdvice({scenario});
+    addGoal(advice);
+    const Measurements none;
+    const RunQueue trials(QStringLiteral("none"), {});
+    AdvicePanel panel(none, trials);
+    panel.setAdvice(advice, std::nullopt, false);
+    const auto shownTimes = [&] {
+        std::vector<double> times;
+        for (const RemedyRow* row : panel.rows())
+            if (const QString text = row->findChild<QLabel*>("lessonValue")->text();
+                !row->isHidden() && text.front().isDigit())
+                times.push_back(text.simplified().section(' ', 0, 0).toDouble()
+                    * (text.endsWith("ms") ? 1e-3 : 1));
+        return times;
+    };
+    const QLabel* headline = panel.findChild<QLabel*>("epoch");
+    QCOMPARE(headline->text(), durationText(advice.epochSeconds));
+    QVERIFY(says(panel, "Time per epoch with one change"));
+    QVERIFY(shownTimes().size() > 6 && std::ranges::is_sorted(shownTimes()));
+
+    for (QAbstractButton* button : panel.findChildren<QAbstractButton*>())
+        if (button->text().startsWith("time to"))
+            button->click();
+    QCOMPARE(headline->text(), durationText(advice.seconds()));
+    QVERIFY(advice.seconds() > 2 * advice.epochSeconds);
+    QVERIFY(says(panel, "accuracy with one change") && says(panel, "one seed"));
+    QVERIFY(shownTimes().size() > 6 && std::ranges::is_sorted(shownTimes()));
 }
 
 void TestAdviceViews::theNewestQuestionIsAnswered() {

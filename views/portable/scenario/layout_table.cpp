@@ -88,8 +88,8 @@ LayoutTableRow layoutTableRow(const LayoutReport& report, std::size_t index) {
                             .arg(microbatchSizeOf(layout.setup.scenario)),
         .memory = {memory.weights, memory.gradients, memory.optimizerState,
             memory.activations + memory.buffers, layout.memory.highBytes - memory.total()},
-        .time
-        = {time.compute, time.recomputation, time.bubble, time.tensor, time.pipeline, time.data},
+        .time = {time.compute, time.recomputation, time.bubble, time.tensor, time.pipeline,
+            time.data, time.waiting},
         .memoryText = rangeOfMemory(layout),
         .verdict = report.memoryLimit ? verdictWord(layout.verdict) : QString(),
         .timeText = (layout.simulated || layout.mfu ? QString() : QStringLiteral("≈ "))
@@ -102,7 +102,8 @@ LayoutTableRow layoutTableRow(const LayoutReport& report, std::size_t index) {
     row.memory.resize(memoryBarParts(report).size());
     row.memoryDetails
         = partsInWords(memoryBarParts(report), row.memory, layout.mfu ? gibibyteText : bytesText);
-    row.timeDetails = partsInWords(timeBarParts(), row.time, durationText);
+    row.time.resize(timeBarParts(report).size());
+    row.timeDetails = partsInWords(timeBarParts(report), row.time, durationText);
     return row;
 }
 
@@ -193,13 +194,16 @@ std::vector<LayoutBarPart> memoryBarParts(const LayoutReport& report) {
     return parts;
 }
 
-std::vector<LayoutBarPart> timeBarParts() {
-    return {{LayoutText::tr("compute"), QStringLiteral("C")},
+std::vector<LayoutBarPart> timeBarParts(const LayoutReport& report) {
+    std::vector<LayoutBarPart> parts{{LayoutText::tr("compute"), QStringLiteral("C")},
         {LayoutText::tr("recomputation"), QStringLiteral("R")},
         {LayoutText::tr("bubble"), QStringLiteral("B")},
         {LayoutText::tr("tensor allreduce"), QStringLiteral("T")},
         {LayoutText::tr("between stages"), QStringLiteral("P")},
         {LayoutText::tr("between replicas"), QStringLiteral("D")}};
+    if (!supports(report.scenario, Capability::GpuCosts))
+        parts.push_back({LayoutText::tr("waiting for stragglers"), QStringLiteral("S")});
+    return parts;
 }
 
 LayoutTable layoutTable(const LayoutReport& report) {

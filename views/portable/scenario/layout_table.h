@@ -15,8 +15,9 @@ struct LayoutBarPart {
 
 /// Weights, gradients, optimizer state, activations and, for a transformer, the uncertain rest.
 std::vector<LayoutBarPart> memoryBarParts(const LayoutReport&);
-/// Compute, recomputation, bubble, and tensor, pipeline and data-parallel communication.
-std::vector<LayoutBarPart> timeBarParts();
+/// Compute, recomputation, bubble, and tensor, pipeline and data-parallel communication. An MLP's
+/// workers can also wait for slower ones.
+std::vector<LayoutBarPart> timeBarParts(const LayoutReport&);
 
 struct LayoutTableRow {
     std::size_t index = 0; ///< in LayoutReport::rows
