@@ -134,6 +134,8 @@ Figure timelineFigure(const ChartData& data, StepRange steps) {
         {.word = PanelFigureText::tr(
              "a blue band under a computation is sending, and lines between lanes are messages; "
              "where states change too fast to be drawn, a lane shows their shares")}};
+    if (picture.lanes().isSharded())
+        figure.legend[1].word = StageText::tr("sending (AG allgather, RS reduce-scatter)");
     figure.picture = std::make_shared<TimelinePlot>(std::move(picture));
     describePanel(figure, data, timelineChartId, steps);
     return figure;

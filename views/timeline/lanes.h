@@ -38,6 +38,8 @@ public:
     int workers() const { return m_workers; }
     /// Whether the order in which workers finish computing matters; not where the model is split.
     bool hasArrivals() const { return m_hasArrivals; }
+    /// Whether the workers allgather and reduce-scatter shards of the model (ZeRO, FSDP).
+    bool isSharded() const { return m_isSharded; }
     int nodes() const { return static_cast<int>(m_lanes.size()); }
     bool empty() const { return m_total == 0; }
     std::size_t count() const { return m_total; }
@@ -90,7 +92,7 @@ private:
 
     std::size_t m_limit;
     int m_workers = 0;
-    bool m_hasArrivals = true;
+    bool m_hasArrivals = true, m_isSharded = false;
     std::vector<Lane> m_lanes;
     ComputeHistory m_computes;
     std::size_t m_total = 0;

@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 
 namespace ringside {
 
@@ -282,17 +283,17 @@ std::vector<TimelineChange> TimelineView::changesOnScreen() const {
 }
 
 /// Of rounds that are wide enough to tell their messages apart.
-std::vector<MessageEvent> TimelineView::messagesOnScreen() const {
+void TimelineView::addStepDetails(TimelineScene& scene, const TimelineLayout& layout) const {
     constexpr double roundWidth = 60; ///< pixels
     const std::size_t first = m_axis.roundAt(m_axis.timeAt(m_range.from)),
                       last = m_axis.roundAt(m_axis.timeAt(m_range.to));
-    std::vector<MessageEvent> messages;
     if (double(last - first) * roundWidth > std::max(m_layout.plot.width(), roundWidth))
-        return messages;
+        return;
     for (std::size_t round = first; round <= last; ++round)
-        if (const auto slice = m_navigator->sliceAtHand(m_axis.step(round)))
-            messages.insert(messages.end(), slice->messages.begin(), slice->messages.end());
-    return messages;
+        if (const auto slice = m_navigator->sliceAtHand(m_axis.step(round))) {
+            addShownMessages(scene.messages, slice->messages, layout);
+            std::ranges::copy(passesOf(*slice, m_lanes), std::back_inserter(scene.passes));
+        }
 }
 
 /// All but the playhead.
@@ -313,13 +314,14 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
     const bool message = m_selection && m_selection->current().what == Selected::What::Message;
     const auto selectedMessage
         = message ? std::optional(m_selection->current().message) : std::nullopt;
-    const TimelineScene scene{m_lanes, m_axis, m_range, waitsOnScreen(), selected, selectedLane(),
+    TimelineScene scene{m_lanes, m_axis, m_range, waitsOnScreen(), selected, selectedLane(),
         epochStarts(m_store.rounds(), m_store.epochs()), changesOnScreen(),
-        absencesIn(m_store.changes()),
-        layout.hasRoomForMessages() ? messagesOnScreen() : std::vector<MessageEvent>(),
-        selectedMessage, m_store.machines(), currentRound()};
-    paints.paintHeader(painter, subtitle, right, m_variantName);
-    paints.paintLegend(painter, m_lanes.nodes() > m_lanes.workers());
+        absencesIn(m_store.changes()), {}, selectedMessage, m_store.machines(), currentRound()};
+    // Without overlap, very thin lanes show nothing of the messages, which can be millions.
+    if (layout.labelEvery == 1 || m_lanes.isSharded()
+        || m_store.scenario().architecture.overlap != Overlap::None)
+        addStepDetails(scene, layout);
+    paints.paintHeader(painter, subtitle, paints.paintLegend(painter, scene, right), m_variantName);
     paints.paintScene(painter, scene);
     if (const QString words = sentence(); !words.isEmpty())
         paints.paintSentence(painter, words, right);

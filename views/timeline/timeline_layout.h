@@ -24,8 +24,10 @@ struct TimelineLayout {
     int nameColumns = 1;
     int labelEvery = 1; ///< with very many lanes only some names have room
 
-    /// On a thinner lane, a strip of overlapped communication would hide the computation.
-    bool hasRoomForMessages() const { return pitch >= 3; }
+    /// Strips of overlapped communication on all of very thin lanes would hide the computation, so
+    /// only the named ones get them.
+    bool showsMessagesOf(Rank rank) const { return rank % labelEvery == 0; }
+    bool namesCollectives() const { return box >= 11; }
     QRectF lane(Rank) const;
     /// The lane at this height, also left of the plot where its name stands.
     std::optional<Rank> laneAt(double y) const;

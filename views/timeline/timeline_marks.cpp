@@ -44,13 +44,18 @@ void TimelinePainter::paintMessages(QPainter& painter, const TimelineScene& scen
 
 void TimelinePainter::paintOverlap(QPainter& painter, const TimelineScene& scene, Rank rank,
     const std::vector<LaneBox>& boxes) const {
-    const QRectF lane = m_layout.lane(rank);
+    QRectF lane = m_layout.lane(rank);
+    double top = lane.top() + 0.68 * lane.height();
+    if (m_layout.labelEvery > 1) {
+        constexpr double thinnestStrip = 3;
+        lane.setHeight(thinnestStrip);
+        top = lane.top();
+    }
     for (const MessageEvent& message : scene.messages) {
         if (message.from != rank || info(message.kind).control)
             continue;
-        const Time sent = message.delivered - (message.firstBit - message.start);
-        const QRectF strip(QPointF(x(scene, message.start), lane.top() + 0.68 * lane.height()),
-            QPointF(x(scene, sent), lane.bottom() + 1));
+        const QRectF strip(QPointF(x(scene, message.start), top),
+            QPointF(x(scene, sentAt(message)), lane.bottom() + 1));
         const auto first = std::ranges::partition_point(
             boxes, [&](const LaneBox& box) { return lane.left() + box.right <= strip.left(); });
         for (auto box = first; box != boxes.end() && lane.left() + box->left < strip.right(); ++box)

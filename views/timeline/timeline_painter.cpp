@@ -82,11 +82,18 @@ void TimelinePainter::paintScene(QPainter& painter, const TimelineScene& scene) 
     paintRounds(painter, scene);
     paintNames(painter, scene);
     painter.setRenderHint(QPainter::Antialiasing, !m_screen);
-    for (Rank rank = 0; rank < scene.lanes.nodes(); ++rank)
-        paintLane(painter, scene, rank);
+    // Lanes with strips come last, because a strip on a very thin lane covers its neighbours.
+    for (const bool withStrips : {false, true})
+        for (Rank rank = 0; rank < scene.lanes.nodes(); ++rank)
+            if (m_layout.showsMessagesOf(rank) == withStrips)
+                paintLane(painter, scene, rank);
     painter.setRenderHint(QPainter::Antialiasing);
     paintAbsences(painter, scene);
     paintMessages(painter, scene);
+    if (scene.lanes.isSharded() && m_layout.namesCollectives())
+        for (Rank rank = 0; rank < scene.lanes.workers(); ++rank)
+            paintCollectives(painter, scene, rank);
+    paintPasses(painter, scene);
     paintAxis(painter, scene);
     paintChanges(painter, scene);
     paintSelection(painter, scene);
@@ -242,7 +249,8 @@ QRectF TimelinePainter::placeOf(const QRectF& lane, const LaneBox& box) const {
 
 void TimelinePainter::paintLane(QPainter& painter, const TimelineScene& scene, Rank rank) const {
     const QRectF lane = m_layout.lane(rank), pixels = painter.deviceTransform().mapRect(lane);
-    if (m_screen && qRound(pixels.top()) == qRound(pixels.bottom()))
+    if (m_screen && qRound(pixels.top()) == qRound(pixels.bottom())
+        && !m_layout.showsMessagesOf(rank))
         return; // among very many lanes, it covers no pixel
     const auto boxes = [&](LaneLook look) {
         return laneBoxes(scene.lanes, rank, scene.axis, scene.range, lane.width(), look);
@@ -257,7 +265,8 @@ void TimelinePainter::paintLane(QPainter& painter, const TimelineScene& scene, R
     painter.setOpacity(detail);
     const std::vector<LaneBox> intervals = boxes(LaneLook::Intervals);
     paintLane(painter, lane, intervals);
-    paintOverlap(painter, scene, rank, intervals);
+    if (m_layout.showsMessagesOf(rank))
+        paintOverlap(painter, scene, rank, intervals);
     painter.setOpacity(1);
 }
 

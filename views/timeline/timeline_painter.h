@@ -4,6 +4,7 @@
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/theme/theme.h"
 #include "views/timeline/lane_boxes.h"
+#include "views/timeline/step_details.h"
 #include "views/timeline/timeline_layout.h"
 #include "views/timeline/wait_finder.h"
 
@@ -37,6 +38,7 @@ struct TimelineScene {
     std::optional<MessageEvent> message = {}; ///< the one that is selected
     std::vector<MachineRow> machines = {}; ///< with their clocks
     std::optional<std::size_t> current = {}; ///< index of the round that the animation shows
+    std::vector<TimelinePass> passes = {}; ///< by time
 
     std::vector<Slowdown> stragglers() const {
         return lanes.computes().stragglers(axis.timeAt(range.from), axis.timeAt(range.to));
@@ -52,8 +54,9 @@ public:
     void paintScene(QPainter&, const TimelineScene&) const;
     void paintHeader(
         QPainter&, const QString& subtitle, double right, const QString& name = {}) const;
-    /// The three states, where the layout has a key.
-    void paintLegend(QPainter&, bool hasServers) const;
+    /// The states and marks, where the layout has a key. Otherwise the marks that the animation's
+    /// key does not explain stand in the header, before `right`; returns where they begin.
+    double paintLegend(QPainter&, const TimelineScene&, double right) const;
     /// Describes the selection: over the title if it fits before `right`, otherwise at the bottom.
     void paintSentence(QPainter&, const QString&, double right) const;
     /// A sentence in the middle, while there are no lanes.
@@ -64,6 +67,13 @@ public:
     double x(const TimelineScene&, Time) const;
 
 private:
+    /// A box in the colour of `state`, and its meaning.
+    struct LegendEntry {
+        QString text;
+        NodeState state = NodeState::Wait;
+        bool overlapped = false; ///< the box has a strip
+    };
+    std::vector<LegendEntry> legendOfMarks(const TimelineScene&) const;
     void paintNames(QPainter&, const TimelineScene&) const;
     void paintRounds(QPainter&, const TimelineScene&) const;
     QRectF currentLabelRect(const TimelineScene&) const;
@@ -74,6 +84,10 @@ private:
     void paintLane(QPainter&, const QRectF& lane, const std::vector<LaneBox>&) const;
     /// A strip under a computation, for as long as the node also sends.
     void paintOverlap(QPainter&, const TimelineScene&, Rank, const std::vector<LaneBox>&) const;
+    /// Names a sharded worker's allgathers and reduce-scatters where they have room.
+    void paintCollectives(QPainter&, const TimelineScene&, Rank) const;
+    void paintPasses(QPainter&, const TimelineScene&) const;
+    void paintLegendEntry(QPainter&, const QRectF& row, const LegendEntry&) const;
     QRectF placeOf(const QRectF& lane, const LaneBox&) const;
     void paintMessages(QPainter&, const TimelineScene&) const;
     void paintEnd(QPainter&, const TimelineScene&, const MessageEvent&) const;

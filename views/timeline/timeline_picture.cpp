@@ -4,6 +4,7 @@
 #include "views/portable/moment/change_words.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <tuple>
 
@@ -48,6 +49,8 @@ TimelinePicture::TimelinePicture(const Scenario& scenario, std::span<const Round
     m_lanes.begin(scenario);
     m_lanes.append(rows);
     m_axis.update(rows.rounds);
+    for (const RoundSlice& slice : slices)
+        std::ranges::copy(passesOf(slice, m_lanes), std::back_inserter(m_passes));
 }
 
 double TimelinePicture::preferredHeight() const {
@@ -65,11 +68,11 @@ void TimelinePicture::paint(QPainter& painter, const QRectF& area, const Theme& 
         .range = m_axis.rangeOf(first, last),
         .waits = noWaits,
         .changes = m_changes,
-        .absences = m_absences};
-    if (layout.hasRoomForMessages() && double(last - first) * minStepWidth <= layout.plot.width())
+        .absences = m_absences,
+        .passes = m_passes};
+    if (double(last - first) * minStepWidth <= layout.plot.width())
         for (std::size_t step = first; step <= last; ++step)
-            scene.messages.insert(
-                scene.messages.end(), m_messages[step].begin(), m_messages[step].end());
+            addShownMessages(scene.messages, m_messages[step], layout);
     const TimelinePainter paints(layout, theme, font, false);
     paints.paintScene(painter, scene);
     if (playhead)

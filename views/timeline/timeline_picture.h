@@ -26,6 +26,7 @@ private:
     Lanes m_lanes;
     TimelineAxis m_axis;
     std::vector<std::vector<MessageEvent>> m_messages; ///< by step, each once
+    std::vector<TimelinePass> m_passes;
     std::vector<TimelineChange> m_changes;
     std::vector<Absence> m_absences;
 };

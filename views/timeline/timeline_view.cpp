@@ -19,7 +19,6 @@ constexpr int refreshIntervalMs = 100;
 /// Lanes that follow a live run move no more often than this, so that they can be read.
 constexpr int liveIntervalMs = 1000;
 constexpr int fetchAfterMs = 120;
-constexpr std::size_t fittedRounds = 3;
 constexpr double longestRunSeconds = 1e7;
 
 } // namespace
@@ -115,7 +114,7 @@ void TimelineView::refresh() {
     if (m_axis.rounds() != known)
         m_finder.grown(known);
     // The animation can be ahead of the rows while a file is loading.
-    const bool filling = m_follows && (known < fittedRounds || currentRound() >= known);
+    const bool filling = m_follows && (known < fittedRounds() || currentRound() >= known);
     // What is on screen was complete before these rows came: nothing of it changes.
     const bool past
         = known > 2 && m_axis.timeAt(m_range.to) <= std::min(m_axis.begin(known - 2), m_lanesUntil);
@@ -195,6 +194,11 @@ AxisRange TimelineView::whole() const {
     return m_axis.rangeOf(0, m_axis.rounds() - 1);
 }
 
+/// A sharded model communicates for every layer, which only a single step has room to show.
+std::size_t TimelineView::fittedRounds() const {
+    return m_lanes.isSharded() && m_variantName.isEmpty() ? 1 : 3;
+}
+
 void TimelineView::fitNewest() {
     m_follows = true;
     m_wholeRun = false;
@@ -207,8 +211,8 @@ void TimelineView::fitNewest() {
 /// A round with those before it: all that is known when it has just been completed. The first
 /// rounds have those after them beside them.
 void TimelineView::fitAround(std::size_t round) {
-    const std::size_t first = round + 1 > fittedRounds ? round + 1 - fittedRounds : 0;
-    const std::size_t last = std::min(first + fittedRounds, m_axis.rounds()) - 1;
+    const std::size_t first = round + 1 > fittedRounds() ? round + 1 - fittedRounds() : 0;
+    const std::size_t last = std::min(first + fittedRounds(), m_axis.rounds()) - 1;
     AxisRange range = m_axis.rangeOf(first, std::max(round, last));
     if (round == currentRound()) // a step can end after the next one has begun
         range.to = std::max(range.to, m_axis.at(m_player->slice().round.end));

@@ -122,7 +122,8 @@ private:
     QString changeAt(double x) const;
     const std::vector<WaitInterval>& waitsOnScreen() const;
     std::vector<TimelineChange> changesOnScreen() const;
-    std::vector<MessageEvent> messagesOnScreen() const;
+    void addStepDetails(TimelineScene&, const TimelineLayout&) const;
+    std::size_t fittedRounds() const;
     void paintStill(QPainter&, const TimelineLayout&, bool screen) const;
 
     RunNavigator* m_navigator;
