@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/base/text_encoding.h"
 #include "engine/lesson/lesson_blocks.h"
+#include "engine/lesson/lesson_runs.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/relaxed_json.h"
 
@@ -46,13 +47,47 @@ nlohmann::ordered_json answerJson(const GivenAnswer& answer) {
                                : nlohmann::ordered_json(*values);
 }
 
+std::optional<AnswerOrigin> originIn(const nlohmann::json& object) {
+    const auto found = object.find("origin");
+    if (found == object.end() || !found->is_object())
+        return std::nullopt;
+    AnswerOrigin origin{textIn(*found, "student"), {}, textIn(*found, "file")};
+    const nlohmann::json variables = found->value("variables", nlohmann::json::object());
+    for (const auto& [name, values] : variables.items())
+        for (const nlohmann::json& value : values)
+            if (value.is_number())
+                origin.variables[name].push_back(value.get<double>());
+    return origin;
+}
+
 HandInEntry entryOf(const nlohmann::json& object) {
     return {std::string(trimmed(textIn(object, "lesson"))), textIn(object, "sha256"),
         foldedText(trimmed(textIn(object, "act"))), answerIn(object), textIn(object, "tag"),
-        textIn(object, "run"), textIn(object, "at")};
+        textIn(object, "run"), textIn(object, "at"), originIn(object)};
 }
 
 } // namespace
+
+AnswerOrigin answerOrigin(
+    const Lesson& lesson, const std::string& student, const std::string& file) {
+    AnswerOrigin origin{student, {}, file};
+    for (const DrawnValue& drawn : lesson.drawn)
+        origin.variables[drawn.name] = drawn.values;
+    return origin;
+}
+
+bool appliesTo(const HandInEntry& entry, std::string_view student) {
+    if (!entry.origin)
+        return true;
+    Lesson lesson;
+    lesson.name = entry.lesson;
+    for (const auto& [name, values] : entry.origin->variables)
+        lesson.drawn.push_back({name, values});
+    const auto valuesOf = [&](std::string_view id) {
+        return plainStudentId(id).empty() ? classValues(lesson) : studentValues(lesson, id);
+    };
+    return valuesOf(entry.origin->student) == valuesOf(student);
+}
 
 HandIn readHandIn(std::string_view text, std::vector<std::string>* remarks) {
     nlohmann::json json;
@@ -94,6 +129,9 @@ std::string handInText(const HandIn& handIn) {
         if (!entry.run.empty())
             object["run"] = entry.run;
         object["at"] = entry.at;
+        if (const auto& origin = entry.origin)
+            object["origin"] = {{"student", origin->student}, {"variables", origin->variables},
+                {"file", origin->file}};
         json["answers"].push_back(std::move(object));
     }
     return jsonText(json, 1) + '\n';

@@ -3,12 +3,22 @@
 
 #include "engine/lesson/answers.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace ringside {
+
+/// What selected the numbers of an answered question. Only the student's own copy stores it.
+struct AnswerOrigin {
+    std::string student; ///< the ID at that time; empty: none
+    std::map<std::string, std::vector<double>> variables; ///< the lesson's drawn values
+    std::string file; ///< empty: a built-in lesson
+    bool operator==(const AnswerOrigin&) const = default;
+};
+AnswerOrigin answerOrigin(const Lesson&, const std::string& student, const std::string& file = {});
 
 /// One thing that a student did in a lesson.
 struct HandInEntry {
@@ -19,6 +29,7 @@ struct HandInEntry {
     std::string tag; ///< of the thought behind it, as the student's program found it
     std::string run; ///< which one
     std::string at; ///< UTC, ISO 8601
+    std::optional<AnswerOrigin> origin = {}; ///< of a transfer
     bool operator==(const HandInEntry&) const = default;
 };
 
@@ -29,6 +40,9 @@ struct HandIn {
     std::string version; ///< of the program
     std::vector<HandInEntry> entries;
 };
+
+/// Whether the entry answers the question that this student gets.
+bool appliesTo(const HandInEntry&, std::string_view student);
 
 /// Reads "s1001.answers". Throws Error with a sentence when it is none.
 /// Problems that do not prevent reading are added to `remarks`.

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,6 +31,8 @@ struct LessonRun {
     std::vector<std::string> controls; ///< fields that the learner may change in this act
     Act act = Act::Situation; ///< when it is run
     int line = 0;
+    /// By control, the JSON values that a list offers; without them, they follow from the runs.
+    std::map<std::string, std::vector<std::string>> offered = {};
 };
 
 /// One of these values for each student; in class the first.

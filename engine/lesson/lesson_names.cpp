@@ -59,6 +59,10 @@ void NameCheck::checkRun(const LessonRun& run) {
     for (const std::string& path : run.controls)
         if (!hasSetting(scenario, path))
             m_faults.add(run.line, path + " is not a scenario field.");
+    for (const auto& [path, values] : run.offered)
+        for (const std::string& value : values)
+            if (const std::string setting = path + '=' + value; hasSetting(scenario, path))
+                m_faults.guard(run.line, [&] { withSetting(scenario, setting); });
     m_scenarios.emplace(run.name, std::move(scenario));
 }
 

@@ -81,6 +81,22 @@ void readDrawn(const Json& draw, int line, Lesson& lesson, LessonFaults& faults)
     }
 }
 
+/// A list of fields, or an object with a list of values for each. False if it is neither.
+bool readControls(const Json& controls, LessonRun& run) {
+    if (!controls.is_structured())
+        return false;
+    for (const auto& [key, item] : controls.items()) {
+        if (controls.is_array() ? !item.is_string() : !item.is_array())
+            return false;
+        run.controls.push_back(
+            canonicalFieldPath(controls.is_array() ? item.get<std::string>() : key));
+        if (controls.is_object())
+            for (const Json& value : item)
+                run.offered[run.controls.back()].push_back(jsonText(value));
+    }
+    return true;
+}
+
 LessonRun runOf(const std::string& name, const Json& fields, LessonFaults& faults, int line) {
     LessonRun run{.name = name, .line = line};
     for (const auto& [path, value] : fields.items())
@@ -88,13 +104,10 @@ LessonRun runOf(const std::string& name, const Json& fields, LessonFaults& fault
             run.from = value.get<std::string>();
         else if (path != "controls")
             run.fields.emplace_back(path, jsonText(value));
-        else if (value.is_array() && std::all_of(value.begin(), value.end(), [](const Json& field) {
-                     return field.is_string();
-                 }))
-            run.controls = value.get<std::vector<std::string>>();
-        else
-            faults.add(line, "\"controls\" must be a list of scenario fields.");
-    std::ranges::transform(run.controls, run.controls.begin(), canonicalFieldPath);
+        else if (!readControls(value, run))
+            faults.add(line,
+                "\"controls\" must be a list of scenario fields, or an object with a list of "
+                "values for each field.");
     return run;
 }
 

@@ -38,7 +38,7 @@ function ways(text, action = () => go(step + 1)) {
   add(words, 'p', '', { class: 'told', role: 'status' });
   return first;
 }
-const notice = text => setText(words.querySelector('.told[role]'), text);
+const notice = text => setText(words.querySelector('.told[role=status]'), text);
 
 function showSituation(act) {
   const known = mine.acts.Question.question.chart;
@@ -76,11 +76,16 @@ function showQuestion(name) {
     go(last ? step : step + 1);
   });
   if (!last) button(words.querySelector('.on'), say.skip, () => { delete given[name]; go(step + 1); });
+  if (last && answersTo(lesson.name).reopened) {
+    words.querySelector('h2').after(add(words, 'p', say['new-numbers'], { class: 'told', role: 'alert' }));
+    showHandIn();
+  }
 }
 function commit(name, question, answer) {
   const { tag } = thoughtBehind(question, answer);
+  const origin = { student: student.id, title: document.title.replace(/ – Ringside$/, ''), drawn: lesson.drawn, variant: host ? host.variant : lesson.variants.indexOf(mine) };
   given[name] = answer;
-  keep(name.toLowerCase(), { answer: typeof answer !== 'string' && answer.length === 1 ? answer[0] : answer, ...(tag && { tag }) });
+  keep(name.toLowerCase(), { answer: typeof answer !== 'string' && answer.length === 1 ? answer[0] : answer, ...(tag && { tag }), ...(name === 'Transfer' && { origin }) });
   if (name === 'Question') for (const run of mine.asked) keep('run', { run });
 }
 
@@ -155,15 +160,15 @@ function showFlip(act) {
 
 /** Settings to change, and a chart of their results. Without a host, all combinations were simulated in advance. */
 function addTries({ controls, tries, chart }, act) {
-  const fields = add(words, 'div', '', { class: 'fields' }), columns = [...chart.columns], most = 6;
+  const fields = add(words, 'div', '', { class: 'fields' }), columns = [...chart.columns], most = Math.max(6, columns.length + 2);
   const draw = () => redraw(columns.map(() => null));
   const showTry = found => {
     if (typeof found === 'string') return notice(say['no-run']);
     const [number, value, label] = found;
     notice(`${label.replace(/\n/g, ', ')}: ${amount(value, chart.unit)}`);
     if (!columns.some(column => column.label === label)) columns.push({ label, known: value, result: null, drawn: false });
-    if (columns.length > most) columns.splice(1, 1);
-    shown.high = Math.max(...columns.map(column => column.known)) * 1.15;
+    if (columns.length > most) columns.splice(chart.columns.length, 1);
+    shown.high = Math.max(chart.high, ...columns.map(column => column.known)) * 1.15;
     draw();
     presentRun(number);
   };
@@ -203,24 +208,51 @@ function idField(parent, key, text) {
   input.oninput = () => { student[key] = input.value.trim(); if (host) host.save(step); };
   return input;
 }
-/** True when the student has other numbers than before: what was answered to the last question was about those. */
+/** True when the student has other numbers than before. An answer for the earlier ones stays in the book. */
 function takeStudent(id) {
   const before = mine;
   student.id = id.trim();
   if (host) return host.takeStudent();
   mine = lesson.variants[variantOf(student.id)];
   if (mine === before) return false;
-  delete given.Transfer;
+  given.Transfer = keptTransfer();
   return true;
+}
+/** One row per lesson of the hand-in. */
+function handInRows(body) {
+  const text = entry => {
+    if (!entry) return say['not-answered'];
+    const answer = Array.isArray(entry.answer) ? say.curve : typeof entry.answer === 'number' ? decimal(entry.answer) : String(entry.answer);
+    const doubtful = entry.origin && !entry.origin.drawn && entry.lesson !== lesson.name && plainId(entry.origin.student) !== plainId(student.id);
+    return doubtful ? fill(say['other-id'], answer, entry.origin.student) : answer;
+  };
+  body.textContent = '';
+  for (const name of new Set(book.map(entry => entry.lesson))) {
+    const { prediction, transfer, reopened } = answersTo(name), line = add(body, 'tr');
+    add(line, 'th', book.find(entry => entry.lesson === name && entry.origin?.title)?.origin.title ?? name, { scope: 'row' });
+    add(line, 'td', text(prediction));
+    add(add(line, 'td'), reopened ? 'b' : 'span', reopened ? say.reopened : text(transfer));
+  }
+}
+function handInTable() {
+  const table = add(words, 'table', '', { id: 'contents' });
+  add(table, 'caption', say['file-holds']);
+  const head = add(add(table, 'thead'), 'tr'), body = add(table, 'tbody');
+  for (const text of [say.lesson, say.prediction, say['last-question']]) add(head, 'th', text, { scope: 'col' });
+  handInRows(body);
+  return () => handInRows(body);
 }
 function showHandIn() {
   add(words, 'h3', say['hand-in']);
   const fields = add(words, 'div', '', { class: 'fields' }), copy = document.createElement('textarea');
-  idField(fields, 'id', say['student-id']);
+  const id = idField(fields, 'id', say['student-id']);
   idField(fields, 'name', say.name);
+  const list = handInTable();
+  // Not at once: the page cannot be replaced while the field is losing the focus.
+  id.onchange = () => setTimeout(() => { if (takeStudent(id.value)) go(step); else list(); });
   const row = add(words, 'div', '', { class: 'on' }), ready = action => () => {
     if (!plainId(student.id)) return notice(say['id-first']);
-    if (takeStudent(student.id)) { go(0); return notice(say['new-numbers']); }
+    if (takeStudent(student.id)) return go(step);
     copy.value = handInText();
     copy.hidden = false;
     action();
@@ -233,7 +265,7 @@ function showHandIn() {
   words.append(copy);
   add(words, 'p', host && host.keepsAnswers ? say.kept : say['not-kept'], { class: 'quiet' });
   const other = add(words, 'label', say['other-lessons'] + ' ', { class: 'quiet' }), files = add(other, 'input', '', { type: 'file', multiple: '' });
-  files.onchange = () => [...files.files].forEach(file => file.text().then(takeBook).then(() => { if (host) host.save(step); notice(say.taken); }, () => notice(fill(say['not-taken'], file.name))));
+  files.onchange = () => [...files.files].forEach(file => file.text().then(takeBook).then(() => { if (host) host.save(step); list(); notice(say.taken); }, () => notice(fill(say['not-taken'], file.name))));
 }
 
 // ---- pictures -------------------------------------------------------------------------------------
@@ -242,8 +274,10 @@ function showHandIn() {
 function chartPlace(chart, own, over) {
   const place = add(words, 'figure', '', { class: 'chart' }), head = add(place, 'figcaption');
   add(head, 'b', chart.title);
-  add(head, 'span', chart.remark, { class: 'quiet' });
+  const key = add(head, 'span', '', { class: 'quiet key' });
   const draw = answer => {
+    key.textContent = chart.remark;
+    for (const [mark, text] of keyOf(chart, answer, over)) add(key, 'span', text, { class: mark });
     if (place.children.length > 1) place.lastChild.remove();
     place.append(answerChart(chart, answer, over, Math.max(260, place.clientWidth), 210));
   };

@@ -20,6 +20,13 @@ function spread(wanted, pitch, low) {
   return places;
 }
 
+/** The marks that a chart shows, each as its class in lesson.css and its meaning. */
+function keyOf({ columns }, own, over) {
+  const any = values => values.some(value => value !== null && value !== undefined);
+  return [[any(columns.map(column => column.known)), 'known', say.simulated], [any(own), 'own', say['your-answer']],
+    [over && any(columns.map(column => column.result)), 'result', say['the-run']]].filter(([shown]) => shown).map(([, ...entry]) => entry);
+}
+
 /** `own`: the answer by column. `over`: the runs have spoken. */
 function answerChart(chart, own, over, width, height) {
   const { columns, options, unit, high } = chart, pen = new SvgPen(width, height), lines = Math.max(...columns.map(column => column.label.split('\n').length));
@@ -54,7 +61,8 @@ function answerChart(chart, own, over, width, height) {
   });
   for (const [values, ink] of series) columns.forEach((column, i) => {
     if (values[i] === null || values[i] === undefined) return;
-    const shape = box(x(i) - 5, y(values[i]) - 5, 10, 10), lower = values === own && over && column.result > values[i];
+    const shape = values === own ? `M${x(i) - 7} ${y(values[i])}l7 -7l7 7l-7 7z` : box(x(i) - 5, y(values[i]) - 5, 10, 10);
+    const lower = values === own && over && column.result > values[i];
     pen.fill(shape, values === results ? ink : colour.panel);
     pen.stroke(shape, ink, 2);
     if (!options.length || i + 1 < columns.length) pen.text(amount(values[i], unit), x(i), y(values[i]) + (lower ? 15 : -14), 12, values === own ? colour.secondary : colour.text, values === results, 'center');

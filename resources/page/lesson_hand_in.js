@@ -31,9 +31,9 @@ function sha256(text) {
 
 const plainId = id => id.replace(/[ \t\n\v\f\r]/g, '').replace(/[A-Z]/g, letter => letter.toLowerCase());
 /** Place of a student's numbers among the lesson's variants; without an id those of a class. */
-function variantOf(id) {
-  return page.lesson.drawn.reduce((place, { name, count }) => {
-    const key = sha256(`${page.lesson.name}/${name}/${plainId(id)}`).slice(0, 8);
+function variantOf(id, { name: lessonName, drawn } = page.lesson) {
+  return drawn.reduce((place, { name, count }) => {
+    const key = sha256(`${lessonName}/${name}/${plainId(id)}`).slice(0, 8);
     return place * count + (plainId(id) ? key.reduce((rest, byte) => (rest * 256 + byte) % count, 0) : 0);
   }, 0);
 }
@@ -44,12 +44,32 @@ const student = { id: '', name: '' };
 function keep(act, more) {
   book.push({ lesson: lesson.name, sha256: lesson.sha256, act, ...more, at: new Date().toISOString().replace(/\.\d+/, '') });
 }
-const handInText = () => JSON.stringify({ 'ringside-answers': 1, student: student.id, name: student.name, version: lesson.version, answers: book }, null, 1) + '\n';
+/** Whether an entry answers the question that the current ID gives. One whose variables are unknown is kept: it may be right. */
+function applies({ lesson: name, origin }) {
+  const drawn = name === page.lesson.name ? page.lesson.drawn : origin?.drawn;
+  if (!origin || !drawn) return true;
+  return variantOf(student.id, { name, drawn }) === (origin.variant ?? variantOf(origin.student, { name, drawn }));
+}
+const handInText = () => JSON.stringify({ 'ringside-answers': 1, student: student.id, name: student.name, version: lesson.version,
+  answers: book.filter(applies).map(entry => ({ ...entry, origin: undefined })) }, null, 1) + '\n';
+
+/** The entries of a lesson that count. `reopened`: its last question was answered only for another ID's numbers. */
+function answersTo(name) {
+  const entries = act => book.filter(entry => entry.lesson === name && entry.act === act);
+  const transfer = entries('transfer').filter(applies).pop();
+  return { prediction: entries('question').pop(), transfer, reopened: !transfer && entries('transfer').length > 0 };
+}
+/** The answer to this lesson's last question that counts for the current ID, or undefined. */
+function keptTransfer() {
+  const answer = answersTo(page.lesson.name).transfer?.answer;
+  return typeof answer === 'number' ? [answer] : answer;
+}
 
 /** Answers of another lesson's page become part of this hand-in. */
 function takeBook(text) {
   const other = JSON.parse(text);
   if (other['ringside-answers'] !== 1 || !Array.isArray(other.answers)) throw new Error('another kind of file');
-  const known = new Set(book.map(entry => JSON.stringify(entry)));
-  book = [...other.answers.filter(entry => !known.has(JSON.stringify(entry))), ...book].sort((a, b) => a.at < b.at ? -1 : a.at > b.at ? 1 : 0);
+  const key = entry => JSON.stringify({ ...entry, origin: undefined }), known = new Set(book.map(key));
+  const marked = entry => (entry.act === 'transfer' ? { ...entry, origin: { student: String(other.student ?? '') } } : entry);
+  book = [...other.answers.filter(entry => !known.has(key(entry))).map(marked), ...book].sort((a, b) => a.at < b.at ? -1 : a.at > b.at ? 1 : 0);
 }

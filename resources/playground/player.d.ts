@@ -34,6 +34,7 @@ declare let colour: Record<string, string>, book: Entry[];
 declare const recorded: Run[], stages: Stage[], calm: MediaQueryList, font: string, student: StoredAnswers['student'];
 declare const learningChart: Chart, epochChart: Chart, workersChart: Chart;
 
+declare function keptTransfer(): unknown;
 declare function $(id: string): HTMLElement;
 declare function fill(text: string, ...values: unknown[]): string;
 declare function setText(element: Element, text: string): void;

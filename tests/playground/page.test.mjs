@@ -149,6 +149,16 @@ test('a lesson survives reloads and its hand-in gets full marks', async () => {
   const [header, row] = cli('lesson', 'grade', 's4711.answers').trim().split(/\r?\n/).map(line => line.split(','));
   const cell = name => row[header.indexOf(name)];
   assert.deepEqual(['student', 'points', 'of'].map(cell), ['s4711', '3', '3']);
+  // A mistyped ID reopens the question, and its correction restores the answer.
+  const listed = () => tab.text('#contents tbody td:last-child'), answer = await listed();
+  await tab.page.$eval('#student-id', field => { field.focus(); field.select(); });
+  await tab.page.keyboard.type('s4712');
+  await tab.reloadedBy(() => tab.page.keyboard.press('Tab'));
+  assert.equal(await listed(), 'answer again');
+  await tab.page.$eval('#student-id', field => { field.focus(); field.select(); });
+  await tab.page.keyboard.type('s4711');
+  await tab.reloadedBy(() => tab.page.keyboard.press('Tab'));
+  assert.equal(await listed(), answer);
   await tab.reloadedBy(() => tab.page.click('#explore'));
   await tab.waitForText('#summary', 'timing study');
 });

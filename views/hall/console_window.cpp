@@ -211,6 +211,7 @@ void ConsoleWindow::makeCards() {
     connect(m_showAnswer, &QCheckBox::clicked, this, &ConsoleWindow::refresh);
     auto* head = new QHBoxLayout;
     answers->removeWidget(m_answersTitle);
+    m_answersTitle->setWordWrap(true); // for the error of a try
     head->addWidget(m_answersTitle, 1);
     head->addWidget(m_showAnswer);
     answers->addLayout(head);
@@ -344,16 +345,17 @@ void ConsoleWindow::showControls() {
     m_answersTitle->setText(open ? tr("Try other settings")
             : hands > 0          ? tr("Votes: %1").arg(hands)
                                  : tr("Votes"));
-    if (compared == m_compared)
+    if (open && !m_lecture.tryError().isEmpty())
+        m_answersTitle->setText(m_lecture.tryError());
+    if (std::exchange(m_visit, m_lecture.visit()) == m_lecture.visit())
         return;
-    m_compared = compared;
     while (QLayoutItem* old = m_controls->takeAt(0)) {
         old->widget()->deleteLater();
         delete old;
     }
     if (!open)
         return;
-    auto* controls = new LessonControls(compared->scenario(), compared->controls());
+    auto* controls = new LessonControls(*compared);
     connect(controls, &LessonControls::edited, &m_lecture, &Lecture::tryScenario);
     m_controls->addWidget(controls);
 }

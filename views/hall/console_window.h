@@ -94,7 +94,7 @@ private:
     QLabel* m_answersTitle;
     QCheckBox* m_showAnswer = nullptr;
     QPushButton *m_goOn = nullptr, *m_again = nullptr, *m_black = nullptr;
-    const ComparedRuns* m_compared = nullptr; ///< whose controls are shown
+    int m_visit = -1; ///< Lecture::visit() of the controls on screen
     LessonPlace m_shown; ///< on screen
 };
 

@@ -33,7 +33,12 @@ Lecture::Lecture(const SessionPaths& paths, QObject* parent)
     connect(&m_controller, &LessonController::placeChanged, this, &Lecture::enter);
     connect(&m_controller, &LessonController::runStarted, this, &Lecture::changed);
     connect(&m_controller, &LessonController::replayProgressed, this, &Lecture::changed);
-    connect(&m_controller, &LessonController::tryFinished, this, &Lecture::changed);
+    const auto showTry = [this](const QString& error) {
+        m_tryError = error;
+        emit changed();
+    };
+    connect(&m_controller, &LessonController::tryFinished, this, [showTry] { showTry({}); });
+    connect(&m_controller, &LessonController::trySimulationFailed, this, showTry);
 }
 
 Lecture::~Lecture() = default;
@@ -104,6 +109,8 @@ void Lecture::goBack() {
 
 /// What a state needs before it can be seen.
 void Lecture::enter() {
+    ++m_visit;
+    m_tryError.clear();
     m_panels->pointAt({}, {});
     const Act act = place().act();
     if (place().looks()) {

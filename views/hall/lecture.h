@@ -77,6 +77,10 @@ public:
     /// What may be changed now, so that the hall can call out values.
     const ComparedRuns* compared() const { return m_controller.compared(); }
     void tryScenario(const Scenario& scenario) { m_controller.simulateTry(scenario); }
+    /// Why the latest try has no result; empty if it has one.
+    const QString& tryError() const { return m_tryError; }
+    /// Changes whenever a page is entered, which resets compared().
+    int visit() const { return m_visit; }
     /// Runs that were recorded before class; made when they are first wanted.
     Recordings& recordings();
     /// A recording is shown because the run would take too long here.
@@ -131,6 +135,8 @@ private:
     AnswerColumns m_columns;
     std::vector<TalkAnswer> m_answers, m_lastAnswers; ///< of the question, and of the last one
     QElapsedTimer m_clock;
+    QString m_tryError;
+    int m_visit = 0;
     bool m_black = false;
 };
 

@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
+#include "engine/lesson/lesson_files.h"
 #include "engine/lesson/lesson_runs.h"
 #include "views/widgets/background.h"
 
@@ -13,13 +14,49 @@
 #include <QFile>
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <mutex>
+#include <set>
 
 namespace ringside {
 
 namespace {
+
 constexpr std::size_t longestBook = 16 << 20;
+
+HandIn applicableAnswers(HandIn book) {
+    std::erase_if(
+        book.entries, [&](const HandInEntry& entry) { return !appliesTo(entry, book.student); });
+    for (HandInEntry& entry : book.entries)
+        entry.origin.reset();
+    return book;
 }
+
+/// Earlier releases stored no origins: their answers are for the ID of their book.
+void addMissingOrigins(HandIn& book) {
+    for (const BuiltInLesson& lesson : builtInLessons()) {
+        std::optional<AnswerOrigin> origin;
+        for (HandInEntry& entry : book.entries) {
+            if (entry.lesson != lesson.name || entry.act != "transfer" || entry.origin)
+                continue;
+            if (!origin) // reading a lesson takes time, and most have no variables
+                origin = lesson.text.find("\"draw\"") == std::string_view::npos
+                    ? AnswerOrigin{book.student, {}, {}}
+                    : answerOrigin(readBuiltInLesson(lesson), book.student);
+            entry.origin = origin;
+        }
+    }
+}
+
+void mergeAnswers(HandIn& book, const std::vector<HandInEntry>& entries) {
+    const std::vector<HandInEntry> known = book.entries;
+    for (const HandInEntry& entry : entries)
+        if (std::ranges::find(known, entry) == known.end())
+            book.entries.push_back(entry);
+    std::ranges::stable_sort(book.entries, {}, &HandInEntry::at);
+}
+
+} // namespace
 
 /// Whoever writes, writes what is the newest then: so the last one to write leaves the right text.
 struct AnswerBook::Pages {
@@ -40,7 +77,8 @@ struct AnswerBook::Pages {
 AnswerBook::AnswerBook(const QString& folder, QObject* parent)
     : QObject(parent)
     , m_folder(folder)
-    , m_content(readFrom(fileOf({})))
+    , m_all(readFrom(fileOf({})))
+    , m_content(applicableAnswers(m_all))
     , m_pages(std::make_shared<Pages>()) { }
 
 AnswerBook::~AnswerBook() = default;
@@ -77,23 +115,26 @@ HandIn AnswerBook::readFrom(const QString& file) {
     }
 }
 
-void AnswerBook::setStudent(const QString& id, const QString& name) {
-    const std::string before = plainStudentId(m_content.student);
+void AnswerBook::setStudent(const QString& id, const QString& name, IdChange change) {
+    const std::string before = plainStudentId(m_all.student);
     const std::string now = plainStudentId(id.toStdString());
-    if (before != now && !before.empty()) {
-        const std::string failure
-            = failureToWrite(fileOf(before).toStdString(), handInText(m_content));
+    if (before != now) {
+        addMissingOrigins(m_all);
+        const std::string failure = before.empty()
+            ? std::string()
+            : failureToWrite(fileOf(before).toStdString(), handInText(m_all));
         if (!failure.empty()) // the book has the only copy of them
             return emit failed(
                 tr("Cannot switch students because the answers of %1 could not be saved: %2")
-                    .arg(QString::fromStdString(m_content.student), failure.c_str()));
-        m_content = readFrom(fileOf(now));
-    } else if (before != now) {
-        std::erase_if(
-            m_content.entries, [](const HandInEntry& entry) { return entry.act == "transfer"; });
+                    .arg(QString::fromStdString(m_all.student), failure.c_str()));
+        HandIn next = readFrom(fileOf(now));
+        addMissingOrigins(next);
+        if (before.empty() || change == IdChange::Correction)
+            mergeAnswers(next, m_all.entries);
+        m_all = std::move(next);
     }
-    m_content.student = id.trimmed().toStdString();
-    m_content.name = name.trimmed().toStdString();
+    m_all.student = id.trimmed().toStdString();
+    m_all.name = name.trimmed().toStdString();
     keep();
     if (before != now)
         emit studentChanged();
@@ -101,7 +142,7 @@ void AnswerBook::setStudent(const QString& id, const QString& name) {
 
 void AnswerBook::add(HandInEntry entry) {
     entry.at = QDateTime::currentDateTimeUtc().toString(Qt::ISODate).toStdString();
-    m_content.entries.push_back(std::move(entry));
+    m_all.entries.push_back(std::move(entry));
     keep();
 }
 
@@ -113,18 +154,50 @@ std::optional<GivenAnswer> AnswerBook::newest(
     return std::nullopt;
 }
 
+std::vector<AnswerBook::LessonAnswers> AnswerBook::lessons() const {
+    std::vector<LessonAnswers> all;
+    std::set<std::string> run;
+    for (const HandInEntry& entry : m_all.entries) {
+        auto found = std::ranges::find(all, entry.lesson, &LessonAnswers::lesson);
+        if (found == all.end())
+            found = all.insert(all.end(), LessonAnswers{.lesson = entry.lesson});
+        if (entry.origin)
+            found->file = entry.origin->file;
+        if (entry.act == "run") {
+            run.insert(entry.lesson);
+        } else if (entry.act == "question" && entry.answer) {
+            if (!found->prediction)
+                found->predictedAfterRun = run.contains(entry.lesson);
+            found->prediction = entry.answer;
+        } else if (entry.act == "transfer" && entry.answer) {
+            if (appliesTo(entry, m_all.student))
+                found->transfer = entry.answer;
+            found->reopened = !found->transfer;
+        }
+    }
+    return all;
+}
+
+bool AnswerBook::isReopened(const std::string& lesson) const {
+    return std::ranges::any_of(
+        lessons(), [&](const LessonAnswers& one) { return one.lesson == lesson && one.reopened; });
+}
+
 void AnswerBook::keep() {
-    m_content.version = QCoreApplication::applicationVersion().toStdString();
+    m_all.version = QCoreApplication::applicationVersion().toStdString();
+    m_content = applicableAnswers(m_all);
     {
         const std::scoped_lock lock(m_pages->changing);
         m_pages->file = fileOf({});
-        m_pages->text = handInText(m_content);
+        m_pages->text = handInText(m_all);
     }
     emit changed();
     inBackground(
         this, [pages = m_pages] { return pages->write(); },
         [this](const std::string& failure) {
-            if (!failure.empty())
+            if (failure.empty())
+                emit saved();
+            else
                 emit failed(tr("Could not save your answer: %1").arg(failure.c_str()));
         });
 }

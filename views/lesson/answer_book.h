@@ -6,7 +6,11 @@
 #include <QObject>
 #include <QString>
 
+#include <cstdint>
 #include <memory>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace ringside {
 
@@ -19,12 +23,24 @@ public:
     explicit AnswerBook(const QString& folder, QObject* parent = nullptr);
     ~AnswerBook() override;
 
+    /// What is handed in: without the answers to questions that the current ID changes.
     const HandIn& content() const { return m_content; }
+    /// One lesson of the hand-in.
+    struct LessonAnswers {
+        std::string lesson, file; ///< `file` is empty for a built-in lesson, or if it is unknown
+        std::optional<GivenAnswer> prediction, transfer;
+        bool predictedAfterRun = false;
+        bool reopened = false; ///< the last question was answered only for another ID's numbers
+    };
+    /// In the order in which they were begun.
+    std::vector<LessonAnswers> lessons() const;
+    bool isReopened(const std::string& lesson) const;
     /// The id sets a student's own numbers; empty: those of a class.
     QString student() const { return QString::fromStdString(m_content.student); }
-    /// Last questions that were answered without an id were about other numbers: they are to be
-    /// answered again.
-    void setStudent(const QString& id, const QString& name);
+    enum class IdChange : std::uint8_t { OtherStudent, Correction };
+    /// The answers so far stay with a first or corrected ID. Those whose question the ID changes
+    /// are kept too, and count again if it changes back.
+    void setStudent(const QString& id, const QString& name, IdChange = IdChange::OtherStudent);
     /// Adds the time by itself.
     void add(HandInEntry entry);
     /// The newest answer to "question" or "transfer" of a lesson.
@@ -37,6 +53,7 @@ signals:
     void studentChanged();
     /// An answer could not be kept; why.
     void failed(const QString& sentence);
+    void saved();
 
 private:
     struct Pages;
@@ -45,7 +62,8 @@ private:
     void keep();
 
     QString m_folder;
-    HandIn m_content;
+    HandIn m_all; ///< as stored, with the origin of each answer
+    HandIn m_content; ///< derived from m_all
     std::shared_ptr<Pages> m_pages; ///< what another thread writes
 };
 

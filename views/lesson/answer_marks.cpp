@@ -3,6 +3,7 @@
 #include "views/lesson/answer_picture.h"
 
 #include "views/lesson/bar_painter.h"
+#include "views/lesson/chart_head.h"
 #include "views/theme/window_style.h"
 
 #include <QCoreApplication>
@@ -78,7 +79,7 @@ void AnswerPainter::paintAxes(QPainter& painter) const {
     const Theme& theme = m_picture.theme;
     if (inHall())
         return paintAudienceAxis(painter);
-    paintChartHead(painter, m_area, m_font, m_picture, m_picture.remark);
+    paintChartHead(painter, m_area, m_font, m_picture);
     painter.setFont(sized(13));
     for (double value = 0; value <= m_picture.axis.high * 1.001; value += m_picture.axis.step) {
         const double y = placeOf(0, value).y();
@@ -141,11 +142,12 @@ void AnswerPainter::paintMarks(QPainter& painter, const Series& series) const {
         const QPointF place = placeOf(i, *(columns[i].*series.value));
         const double above
             = series.filled ? (1 - m_picture.landed) * (place.y() - m_plot.top()) : 0;
-        painter.setPen(
-            QPen(series.pen.color(), m_line, Qt::SolidLine, Qt::SquareCap, Qt::MiterJoin));
-        painter.setBrush(series.filled ? series.pen.color() : m_picture.theme.panel);
-        painter.drawRect(
-            QRectF(place - QPointF(m_mark / 2, m_mark / 2 + above), QSizeF(m_mark, m_mark)));
+        const ValueSource source = series.filled ? ValueSource::Run
+            : series.value == &AnswerColumn::own ? ValueSource::Answer
+                                                 : ValueSource::Simulation;
+        paintValueMark(painter, m_picture, source,
+            QRectF(place - QPointF(m_mark / 2, m_mark / 2 + above), QSizeF(m_mark, m_mark)),
+            m_line);
         if (tellsValues() || (!inHall() && i + 1 < columns.size()))
             paintValue(painter, i, series.value); // else the letters say it
     }

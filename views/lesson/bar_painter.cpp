@@ -2,8 +2,8 @@
 #include "views/lesson/bar_painter.h"
 
 #include "views/figure/figure_frame.h"
+#include "views/lesson/chart_head.h"
 
-#include <QCoreApplication>
 #include <QFontMetricsF>
 
 #include <algorithm>
@@ -57,21 +57,10 @@ QStringList BarPainter::labelLines(std::size_t column) const {
     return lines;
 }
 
-QString BarPainter::remark() const {
-    QStringList marks;
-    if (std::ranges::any_of(
-            m_picture.columns, [](const AnswerColumn& c) { return c.known && !c.result; }))
-        marks += QCoreApplication::translate("AnswerChart", "dashed: simulated");
-    if (std::ranges::any_of(
-            m_picture.columns, [](const AnswerColumn& c) { return c.own.has_value(); }))
-        marks += QCoreApplication::translate("AnswerChart", "dotted: your answer");
-    return marks.join(QStringLiteral(", "));
-}
-
 void BarPainter::paint(QPainter& painter) const {
     painter.setRenderHint(QPainter::Antialiasing);
     if (!m_inHall)
-        paintChartHead(painter, m_area, m_font, m_picture, remark());
+        paintChartHead(painter, m_area, m_font, m_picture);
     for (std::size_t i = 0; i < m_picture.columns.size(); ++i)
         paintColumn(painter, i);
     painter.setPen(QPen(m_picture.theme.text, m_inHall ? 0.06 * m_words : 1.5));
@@ -137,29 +126,6 @@ void BarPainter::paintBar(QPainter& painter, const QRectF& place, double value, 
         && QFontMetricsF(painter.font()).horizontalAdvance(words) > bar.width();
     painter.drawText(QRectF(bar.left(), bar.top() - high, bar.width(), high),
         (leans ? Qt::AlignRight : Qt::AlignHCenter) | Qt::AlignVCenter | Qt::TextDontClip, words);
-}
-
-void paintChartHead(QPainter& painter, const QRectF& area, const QFont& words,
-    const AnswerPicture& picture, const QString& remark) {
-    const QRectF line(area.left() + 20, area.top() + 10, area.width() - 40, 28);
-    QFont font = words;
-    font.setWeight(QFont::DemiBold);
-    for (int pixels = 15; pixels > 10; --pixels) {
-        font.setPixelSize(pixels);
-        if (QFontMetricsF(font).horizontalAdvance(picture.title) <= line.width())
-            break;
-    }
-    painter.setFont(font);
-    painter.setPen(picture.theme.text);
-    painter.drawText(line, Qt::AlignVCenter, picture.title);
-    const double title = QFontMetricsF(font).horizontalAdvance(picture.title) + 12;
-    font.setPixelSize(13);
-    font.setWeight(QFont::Normal);
-    painter.setFont(font);
-    painter.setPen(picture.theme.secondary);
-    const bool beside = title + QFontMetricsF(font).horizontalAdvance(remark) < line.width();
-    painter.drawText(
-        beside ? line.adjusted(title, 1, 0, 0) : line.translated(0, 20), Qt::AlignVCenter, remark);
 }
 
 } // namespace ringside

@@ -15,7 +15,6 @@ public:
 
 private:
     QFont sized(double pixels, bool bold) const;
-    QString remark() const;
     QRectF slot(std::size_t column) const;
     QStringList labelLines(std::size_t column) const;
     void paintColumn(QPainter& painter, std::size_t column) const;
@@ -28,9 +27,5 @@ private:
     bool m_inHall;
     double m_words; ///< pixels
 };
-
-/// The title, as small as it must be to stay whole, and what the marks mean beside or below it.
-void paintChartHead(QPainter& painter, const QRectF& area, const QFont& words,
-    const AnswerPicture& picture, const QString& remark);
 
 } // namespace ringside

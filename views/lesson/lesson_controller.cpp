@@ -197,8 +197,10 @@ void LessonController::collectResult(const QString& record, ResultSource source)
 void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
     if (!m_compared)
         return;
+    if (m_state == RunState::Trying)
+        stopRuns();
     m_trySettings = scenario;
-    const int number = ++m_tries;
+    const int number = ++*m_tries;
     if (writeRecord && !m_tryFolder)
         m_tryFolder = std::make_shared<QTemporaryDir>();
     const QString record = writeRecord
@@ -206,11 +208,12 @@ void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
         : QString();
     inBackground(
         this,
-        [scenario, record, folder = m_tryFolder, train = m_compared->trains()] {
-            return simulatedTry(scenario, train, record);
+        [scenario, record, folder = m_tryFolder, train = m_compared->trains(), number,
+            latest = m_tries] {
+            return number == *latest ? simulatedTry(scenario, train, record) : Try();
         },
         [this, scenario, record, number, visit = m_visits](const Try& result) {
-            if (number != m_tries || visit != m_visits)
+            if (number != *m_tries || visit != m_visits)
                 return;
             if (!result.fault.isEmpty()) {
                 emit trySimulationFailed(result.fault);

@@ -8,6 +8,7 @@
 #include <QObject>
 #include <QTimer>
 
+#include <atomic>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -80,7 +81,8 @@ public:
 
     /// The runs and tries of the variation or the transfer question; null before them.
     const ComparedRuns* compared() const { return m_compared.get(); }
-    /// Simulates the user's settings. Only the latest try of the current page counts.
+    /// Simulates the user's settings. Only the latest try of the current page counts, and it
+    /// stops a run with earlier settings.
     void simulateTry(const Scenario& scenario, bool writeRecord = false);
     /// Runs the latest settings with real processes.
     void runTry();
@@ -123,7 +125,9 @@ private:
     std::vector<Clue> m_clues;
     LessonPlace m_place;
     /// A background result is stale if its counter has advanced.
-    int m_preparations = 0, m_visits = 0, m_tries = 0;
+    int m_preparations = 0, m_visits = 0;
+    /// Shared with the simulations, so that a slider's superseded values are skipped.
+    std::shared_ptr<std::atomic<int>> m_tries = std::make_shared<std::atomic<int>>(0);
 
     std::deque<std::string> m_pending; ///< the first is running, or its result is being read
     RunState m_state = RunState::Idle;

@@ -2,6 +2,7 @@
 #include "views/lesson/lesson_controls.h"
 
 #include "engine/catalog/catalog.h"
+#include "views/portable/lesson/compared_runs.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
@@ -12,18 +13,17 @@
 
 namespace ringside {
 
-LessonControls::LessonControls(
-    const Scenario& scenario, const std::vector<std::string>& paths, QWidget* parent)
+LessonControls::LessonControls(const ComparedRuns& settings, QWidget* parent)
     : QWidget(parent)
-    , m_scenario(scenario)
-    , m_request(ScenarioRequest::exactly(scenario)) {
+    , m_scenario(settings.scenario())
+    , m_request(ScenarioRequest::exactly(m_scenario)) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
-    for (const std::string& path : paths) {
+    for (const std::string& path : settings.controls()) {
         if (path == "architecture.kind")
             addKinds();
         if (path == "cluster.stragglers") {
-            addStragglers();
+            addStragglers(settings.offered(path));
             continue;
         }
         const ScenarioField* field = scenarioField(QString::fromStdString(path));
@@ -51,16 +51,20 @@ void LessonControls::addKinds() {
 }
 
 /// By name, as in the main window: the setting itself is a list of JSON objects.
-void LessonControls::addStragglers() {
+void LessonControls::addStragglers(const std::vector<std::string>& offered) {
     auto* list = new QComboBox;
     list->setAccessibleName(tr("Stragglers"));
-    const std::vector<Choice> choices = stragglerChoices(m_scenario);
+    const std::vector<Choice> choices = offered.empty()
+        ? stragglerChoices(m_scenario)
+        : settingChoices(m_scenario, "cluster.stragglers", offered);
     for (const Choice& choice : choices)
         list->addItem(choice.text);
     list->setCurrentIndex(matching(choices, m_scenario));
-    connect(list, &QComboBox::activated, this, [this](int index) {
-        Scenario changed = m_scenario;
-        stragglerChoices(m_scenario).at(static_cast<std::size_t>(index)).apply(changed);
+    connect(list, &QComboBox::activated, this, [this, choices](int index) {
+        // Applied to the start, because the listed values are valid only there.
+        Scenario listed = m_request.origin(), changed = m_scenario;
+        choices.at(static_cast<std::size_t>(index)).apply(listed);
+        changed.cluster.stragglers = listed.cluster.stragglers;
         take(changed);
     });
     layout()->addWidget(list);

@@ -13,21 +13,21 @@ class QComboBox;
 
 namespace ringside {
 
+class ComparedRuns;
 class FieldEditor;
 
 /// The few settings that a learner may change in an act; all others stay out of sight.
 class LessonControls : public QWidget {
     Q_OBJECT
 public:
-    LessonControls(
-        const Scenario& scenario, const std::vector<std::string>& paths, QWidget* parent = nullptr);
+    explicit LessonControls(const ComparedRuns& settings, QWidget* parent = nullptr);
 
 signals:
     void edited(const ringside::Scenario& scenario);
 
 private:
     void addKinds();
-    void addStragglers();
+    void addStragglers(const std::vector<std::string>& offered);
     void take(const Scenario& scenario);
 
     Scenario m_scenario;

@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
+#include "engine/lesson/lesson_runs.h"
 #include "views/charts/chart_catalog.h"
 #include "views/lesson/answer_book.h"
 #include "views/widgets/background.h"
@@ -17,6 +18,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QVBoxLayout>
 
 namespace ringside {
@@ -113,13 +115,14 @@ StudentDialog::StudentDialog(AnswerBook* book, QWidget* parent)
     : QDialog(parent)
     , m_book(book)
     , m_name(new QLineEdit(QString::fromStdString(book->content().name)))
-    , m_id(new QLineEdit(book->student())) {
+    , m_id(new QLineEdit(book->student()))
+    , m_correction(new QRadioButton(tr("I am &correcting my ID: keep my answers"), this))
+    , m_otherStudent(new QRadioButton(tr("I am &another student"), this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Name and student ID"));
     QLabel* why
         = wrappedLabel(tr("Enter your student ID exactly: your homework questions use numbers "
-                          "derived from it. If you have already answered a lesson's last question "
-                          "without your ID, answer that question again."),
+                          "derived from it."),
             "secondary", this);
     why->setMinimumWidth(360);
     auto* form = new QFormLayout;
@@ -127,19 +130,34 @@ StudentDialog::StudentDialog(AnswerBook* book, QWidget* parent)
     form->addRow(tr("Student ID"), m_id);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     const auto usable = [this, ok = buttons->button(QDialogButtonBox::Ok)] {
-        ok->setEnabled(!m_id->text().trimmed().isEmpty());
+        m_correction->setVisible(replacesId());
+        m_otherStudent->setVisible(replacesId());
+        ok->setEnabled(!m_id->text().trimmed().isEmpty()
+            && (!replacesId() || m_correction->isChecked() || m_otherStudent->isChecked()));
     };
+    for (const QRadioButton* choice : {m_correction, m_otherStudent})
+        connect(choice, &QRadioButton::toggled, this, usable);
     connect(m_id, &QLineEdit::textChanged, this, usable);
     usable();
     connect(buttons, &QDialogButtonBox::accepted, this, [this] {
-        m_book->setStudent(m_id->text(), m_name->text());
+        m_book->setStudent(m_id->text(), m_name->text(),
+            m_correction->isChecked() ? AnswerBook::IdChange::Correction
+                                      : AnswerBook::IdChange::OtherStudent);
         accept();
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto* column = new QVBoxLayout(this);
     column->addWidget(why);
     column->addLayout(form);
+    column->addWidget(m_correction);
+    column->addWidget(m_otherStudent);
     column->addWidget(buttons);
+}
+
+bool StudentDialog::replacesId() const {
+    const std::string before = plainStudentId(m_book->content().student);
+    return !before.empty() && before != plainStudentId(m_id->text().toStdString())
+        && !m_book->lessons().empty();
 }
 
 } // namespace ringside

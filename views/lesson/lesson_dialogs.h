@@ -7,6 +7,7 @@
 
 class QComboBox;
 class QLineEdit;
+class QRadioButton;
 
 namespace ringside {
 
@@ -41,9 +42,13 @@ public:
     explicit StudentDialog(AnswerBook* book, QWidget* parent = nullptr);
 
 private:
+    /// Whether the typed ID replaces one that has answers.
+    bool replacesId() const;
+
     AnswerBook* m_book;
     QLineEdit* m_name;
     QLineEdit* m_id;
+    QRadioButton *m_correction, *m_otherStudent;
 };
 
 } // namespace ringside

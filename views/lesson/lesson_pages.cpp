@@ -64,6 +64,8 @@ void LessonWindow::showQuestion(Act act) {
     if (before)
         m_answer->setAnswer(*before);
     showOwnAnswer();
+    if (transfer && m_book->isReopened(lesson()->lesson().name))
+        showError(tr("Your student ID changes the numbers of this question. Answer it again."));
     if (transfer && before)
         showTransferAnswer();
     else if (question.kind == QuestionKind::Curve)
@@ -160,6 +162,9 @@ void LessonWindow::keep(
         entry.tag
             = thoughtBehind(m_controller.question(place().act()), *given, lesson()->rehearsal())
                   .tag;
+    if (entry.act == "transfer")
+        entry.origin
+            = answerOrigin(content, m_book->content().student, source().file.toStdString());
     m_book->add(std::move(entry));
 }
 

@@ -47,6 +47,11 @@ public:
     void commit(const GivenAnswer& answer);
     /// The last question can be answered again: the newest answer counts.
     void takeBack() { m_transfer.reset(); }
+    /// Goes to the last question, unanswered.
+    void reopenTransfer() {
+        m_step = LessonStep::Transfer;
+        takeBack();
+    }
     /// To the next page; false at the end. The run's page is left when the run is over.
     bool goOn();
     /// To the page before, past the run's; false at the beginning.

@@ -114,11 +114,9 @@ void LessonWindow::addControls() {
     const ComparedRuns& compared = *m_controller.compared();
     if (compared.controls().empty())
         return;
-    auto* controls = new LessonControls(compared.scenario(), compared.controls());
+    auto* controls = new LessonControls(compared);
     connect(controls, &LessonControls::edited, this, [this](const Scenario& scenario) {
-        // A chart of one step follows the settings, so it needs a run file.
-        m_controller.simulateTry(
-            scenario, m_shown.panel == "schedule" || m_shown.panel == "memory-over-time");
+        m_controller.simulateTry(scenario, m_panels->parentWidget()->isVisibleTo(this));
     });
     m_pageWidget->layout()->addWidget(controls);
     if (!supports(compared.scenario(), Capability::Training))
@@ -126,9 +124,14 @@ void LessonWindow::addControls() {
     quietButton(tr("Run with real processes"), [this] {
         m_panels->parentWidget()->show();
         m_note->clear();
-        m_shown = {};
         m_controller.runTry();
     });
+}
+
+/// The panel in which a try is shown. The act's selection in it may not exist in another run.
+Place LessonWindow::triedPicture() const {
+    const Place picture = lesson()->picture(place().act(), place().isAnswered());
+    return {.panel = picture.panel.empty() ? "stage" : picture.panel};
 }
 
 void LessonWindow::showTries() {

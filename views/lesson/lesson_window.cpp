@@ -36,6 +36,14 @@ std::optional<GivenAnswer> keptAnswer(const AnswerBook& book, const Lesson& less
     return kept && canAnswer(*lesson.act(act).question, *kept) ? kept : std::nullopt;
 }
 
+LessonPlace resumedPlace(const AnswerBook& book, const Lesson& lesson) {
+    LessonPlace place(
+        keptAnswer(book, lesson, Act::Question), keptAnswer(book, lesson, Act::Transfer));
+    if (book.isReopened(lesson.name))
+        place.reopenTransfer();
+    return place;
+}
+
 } // namespace
 
 LessonWindow::LessonWindow(const SessionPaths& paths, AnswerBook* book, QWidget* parent)
@@ -65,7 +73,14 @@ LessonWindow::LessonWindow(const SessionPaths& paths, AnswerBook* book, QWidget*
     });
     connect(m_chart, &AnswerChart::drawn, this, [this] { m_note->clear(); });
     connect(m_book, &AnswerBook::studentChanged, this, [this] { open(source()); });
-    connect(m_book, &AnswerBook::failed, this, &LessonWindow::showError);
+    connect(m_book, &AnswerBook::failed, this, [this](const QString& sentence) {
+        showError(sentence);
+        m_saveError = m_note ? m_note->text() : QString();
+    });
+    connect(m_book, &AnswerBook::saved, this, [this] {
+        if (m_note && m_note->text() == m_saveError)
+            m_note->clear();
+    });
 }
 
 LessonWindow::~LessonWindow() = default;
@@ -80,8 +95,8 @@ void LessonWindow::connectController() {
     connect(&m_controller, &LessonController::tryFinished, this, [this](const QString& record) {
         if (!place().isAnswered()) // the note is the verdict then
             m_note->clear();
-        if (!record.isEmpty() && !m_panels->isRunning())
-            m_panels->look(m_shown, record);
+        if (!record.isEmpty())
+            m_panels->look(triedPicture(), record);
         showTries();
     });
     connect(&m_controller, &LessonController::trySimulationFailed, this, &LessonWindow::showError);
@@ -193,6 +208,12 @@ void LessonWindow::open(const LessonSource& source) {
     m_controller.open(source, m_book->student());
 }
 
+void LessonWindow::resume(const LessonSource& source) {
+    open(source);
+    if (lesson()) // it was open already
+        onPrepared();
+}
+
 void LessonWindow::showPreparation() {
     clearPage();
     m_title->clear(); // of the lesson before
@@ -212,8 +233,7 @@ void LessonWindow::onPrepared() {
     }
     m_seen.clear();
     dress();
-    m_controller.start({keptAnswer(*m_book, lesson()->lesson(), Act::Question),
-        keptAnswer(*m_book, lesson()->lesson(), Act::Transfer)});
+    m_controller.start(resumedPlace(*m_book, lesson()->lesson()));
 }
 
 void LessonWindow::showPage() {

@@ -42,6 +42,8 @@ public:
     void setReducedMotion(bool reduced);
     /// The lesson that is open keeps its page.
     void open(const LessonSource& source);
+    /// Opens the lesson at the page that its stored answers lead to.
+    void resume(const LessonSource& source);
     const LessonSource& source() const { return m_controller.source(); }
     /// None while a lesson is being prepared.
     PreparedLesson* lesson() const { return m_controller.lesson().get(); }
@@ -119,6 +121,7 @@ private:
     void showFlip();
     void addControls();
     void showTries();
+    Place triedPicture() const;
 
     LessonController m_controller;
     AnswerBook* m_book;
@@ -130,6 +133,7 @@ private:
     std::vector<QLabel*> m_clueTexts;
     std::set<std::size_t> m_seen; ///< clues that were followed
     bool m_looking = false; ///< on the page of the reason, which comes when all has been seen
+    QString m_saveError; ///< as m_note showed it
     Place m_shown; ///< what the panels show
 
     QLabel* m_title;

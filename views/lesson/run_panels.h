@@ -60,6 +60,8 @@ public:
     /// Cluster seconds of the first epoch so far; once it is over, those of an epoch on average.
     double epochSeconds() const;
     bool isEpochOver() const { return !m_starting && !m_session.store().epochs().empty(); }
+    /// Of the run on screen.
+    const Scenario& scenario() const { return m_session.store().scenario(); }
     const Selection& selection() const { return m_selection; }
     /// What is shown, as a picture for the hall. `words`: font size there of words that must be
     /// read.

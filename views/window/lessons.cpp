@@ -3,7 +3,10 @@
 
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "engine/lesson/grading.h"
+#include "engine/lesson/lesson_runs.h"
 #include "views/hall/console_window.h"
+#include "views/lesson/hand_in_dialog.h"
 #include "views/lesson/lesson_dialogs.h"
 #include "views/lesson/lesson_list.h"
 #include "views/lesson/lesson_window.h"
@@ -17,9 +20,21 @@
 #include <QFileDialog>
 #include <QMainWindow>
 #include <QMenu>
-#include <QStandardPaths>
+
+#include <utility>
 
 namespace ringside {
+
+namespace {
+
+constexpr const char* answerBookTopic = "answer-book";
+
+/// Replaces the outcome of the previous attempt at the same `topic`.
+WindowNotice::Message outcomeOf(const char* topic, const QString& text, bool failed = false) {
+    return {.text = text, .fault = failed, .topic = QString::fromLatin1(topic)};
+}
+
+} // namespace
 
 template <typename Content>
 Content& Lessons::showPage(LazyPage<Content>* page) {
@@ -55,7 +70,16 @@ Lessons::Lessons(Workbench& bench)
     menu->addAction(tr("&Hand in..."), this, &Lessons::handIn);
     connect(&m_answers, &AnswerBook::failed, this, [this](const QString& sentence) {
         if (!m_lesson->isVisible()) // else it is said there
-            m_bench.say({sentence, true});
+            m_bench.say(outcomeOf(answerBookTopic, sentence, true));
+    });
+    connect(&m_answers, &AnswerBook::saved, this,
+        [this] { m_bench.notice->withdraw(QString::fromLatin1(answerBookTopic)); });
+    connect(&m_answers, &AnswerBook::changed, this, [this] {
+        const auto& entries = m_answers.content().entries;
+        if (!entries.empty() && entries.back().act == "transfer"
+            && std::exchange(m_answeringAgain, false))
+            m_bench.say({tr("You can now hand in your answers."), false, tr("Hand in..."),
+                [this] { handIn(); }});
     });
 }
 
@@ -128,7 +152,7 @@ void Lessons::share(const LessonSource& source) {
 }
 
 void Lessons::writePage(const LessonSource& source, const QString& path) {
-    m_bench.say({tr("Exporting the page. This takes a few seconds.")});
+    m_bench.say(outcomeOf("lesson-page", tr("Exporting the page. This takes a few seconds.")));
     const auto write = [source, path] {
         try {
             writeLessonPage(source.read(), path.toStdString(), [](double) { return true; });
@@ -139,9 +163,10 @@ void Lessons::writePage(const LessonSource& source, const QString& path) {
     };
     inBackground(this, write, [this, path](const QString& fault) {
         if (fault.isEmpty())
-            m_bench.say({tr("Lesson saved to %1. Open it in any browser.").arg(path)});
+            m_bench.say(outcomeOf(
+                "lesson-page", tr("Lesson saved to %1. Open it in any browser.").arg(path)));
         else
-            m_bench.say({tr("Cannot save the page: %1").arg(fault), true});
+            m_bench.say(outcomeOf("lesson-page", tr("Cannot save the page: %1").arg(fault), true));
     });
 }
 
@@ -152,14 +177,17 @@ void Lessons::keepScene() {
     Scene scene;
     scene.scenario = m_bench.session.store().scenario();
     scene.round = m_bench.player->slice().round.step + 1;
+    const QDir own(QDir::cleanPath(m_bench.paths.runs + QStringLiteral("/..")));
     auto* dialog = new SceneDialog(scene,
-        QDir::cleanPath(m_bench.paths.runs + QStringLiteral("/../my-lesson.md")), m_bench.window);
+        (own.exists() ? own : QDir(documentsFolder())).filePath(QStringLiteral("my-lesson.md")),
+        m_bench.window);
     connect(dialog, &SceneDialog::kept, this, [this](const QString& file) {
+        m_bench.notice->withdraw(QStringLiteral("bookmark"));
         m_bench.say({tr("Bookmark saved to %1.").arg(file), false, tr("Open"),
             [this, file] { open(file); }});
     });
     connect(dialog, &SceneDialog::failed, this, [this](const QString& sentence) {
-        m_bench.say({tr("Cannot save the bookmark: %1").arg(sentence), true});
+        m_bench.say(outcomeOf("bookmark", tr("Cannot save the bookmark: %1").arg(sentence), true));
     });
     dialog->open();
 }
@@ -176,9 +204,24 @@ void Lessons::handIn() {
         connect(askForStudent(), &QDialog::accepted, this, &Lessons::handIn);
         return;
     }
-    const QDir documents(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
-    const QString name = documents.filePath(
-        QString::fromStdString(plainStudentId(m_answers.content().student)) + ".answers");
+    auto* dialog = new HandInDialog(m_answers, m_bench.window);
+    connect(dialog, &QDialog::accepted, this, &Lessons::chooseAnswersFile);
+    connect(dialog, &HandInDialog::answerRequested, this, &Lessons::answerAgain);
+    connect(dialog, &HandInDialog::studentRequested, this,
+        [this] { connect(askForStudent(), &QDialog::finished, this, &Lessons::handIn); });
+    dialog->open();
+}
+
+void Lessons::answerAgain(const LessonSource& source) {
+    m_answeringAgain = true;
+    m_lesson->content().resume(source);
+    showPage(m_lesson);
+}
+
+void Lessons::chooseAnswersFile() {
+    const std::string stem = studentFileName(plainStudentId(m_answers.content().student));
+    const QString name
+        = QDir(documentsFolder()).filePath(QString::fromStdString(stem + ".answers"));
     askWhereToSave(m_bench.window, tr("Hand in"), {tr("Answers (*.answers)")}, name,
         [this](const QString& path) { writeAnswers(path); });
 }
@@ -189,9 +232,11 @@ void Lessons::writeAnswers(const QString& path) {
     };
     inBackground(this, write, [this, path](const std::string& failure) {
         if (failure.empty())
-            m_bench.say({tr("Answers saved to %1. Hand in this file.").arg(path)});
+            m_bench.say(
+                outcomeOf("hand-in", tr("Answers saved to %1. Hand in this file.").arg(path)));
         else
-            m_bench.say({tr("Cannot save the answers: %1").arg(failure.c_str()), true});
+            m_bench.say(
+                outcomeOf("hand-in", tr("Cannot save the answers: %1").arg(failure.c_str()), true));
     });
 }
 

@@ -39,11 +39,14 @@ private:
     void keepScene();
     StudentDialog* askForStudent();
     void handIn();
+    void answerAgain(const LessonSource& source);
+    void chooseAnswersFile();
     void writePage(const LessonSource& source, const QString& path);
     void writeAnswers(const QString& path);
 
     Workbench& m_bench;
     AnswerBook m_answers;
+    bool m_answeringAgain = false; ///< Hand in continues after the next answer to a last question
     QStackedWidget* m_pages;
     LazyPage<LessonList>* m_list;
     LazyPage<LessonWindow>* m_lesson;

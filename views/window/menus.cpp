@@ -164,9 +164,12 @@ void FileMenu::write(const QString& path) {
               return failureToWrite(path, text + '\n');
           };
     inBackground(this, write, [this, path](const std::string& failure) {
+        const QString topic = QStringLiteral("save-scenario");
         if (!failure.empty())
-            return m_bench.say(
-                {tr("The scenario was not saved: %1").arg(QString::fromStdString(failure)), true});
+            return m_bench.say({.text = tr("The scenario was not saved: %1").arg(failure.c_str()),
+                .fault = true,
+                .topic = topic});
+        m_bench.notice->withdraw(topic);
         m_bench.setup.undoStack().setClean();
         remember(path);
     });

@@ -58,6 +58,7 @@ WindowNotice::WindowNotice(QWidget* parent)
 }
 
 void WindowNotice::say(const Message& message) {
+    withdraw(message.topic);
     const bool again = !isHidden() && m_text->text() == message.text;
     // What is not urgent is of now, or of no use; and nothing is worth being told twice.
     m_waiting.removeIf([&message](const Message& other) {
@@ -72,6 +73,14 @@ void WindowNotice::say(const Message& message) {
         showNext();
 }
 
+void WindowNotice::withdraw(const QString& topic) {
+    if (topic.isEmpty())
+        return;
+    m_waiting.removeIf([&topic](const Message& other) { return other.topic == topic; });
+    if (m_topic == topic)
+        dismiss();
+}
+
 QString WindowNotice::text() const {
     return isHidden() ? QString() : m_text->text();
 }
@@ -84,6 +93,7 @@ void WindowNotice::showNext() {
     }
     const Message message = m_waiting.takeFirst();
     m_stays = stays(message);
+    m_topic = message.topic;
     m_text->setText(message.text);
     setAccessibleDescription(message.text);
     m_action->setText(message.action);

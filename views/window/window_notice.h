@@ -27,10 +27,13 @@ public:
         QString otherAction = {}; ///< a second one; with it the card stays until it is answered
         std::function<void()> otherRun = {};
         QString close = {}; ///< instead of "Close"
+        QString topic = {}; ///< a later message on the same topic replaces this one
     };
     explicit WindowNotice(QWidget* parent);
 
     void say(const Message& message);
+    /// Closes the messages on a topic, such as the error of a save that has now succeeded.
+    void withdraw(const QString& topic);
     QString text() const;
     /// To the corner again; the parent has another size.
     void place();
@@ -49,6 +52,7 @@ private:
 
     QList<Message> m_waiting;
     bool m_stays = false; ///< a fault, or a question with a way to keep what is there
+    QString m_topic; ///< of the current message
     QWidget* m_part = nullptr;
     QLabel* m_text;
     QPushButton* m_action;

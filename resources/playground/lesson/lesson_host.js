@@ -10,7 +10,7 @@ class LessonHost {
     const saved = shell.stored.lessons[page.lesson.name], resumes = saved?.sha256 === page.lesson.sha256;
     this.step = resumes ? saved.step : 0;
     this.given = resumes ? saved.given : {};
-    if (resumes && saved.variant !== this.variant) delete this.given.Transfer; // it was about other values
+    if (resumes && saved.variant !== this.variant) this.given.Transfer = keptTransfer();
     this.keepsAnswers = shell.store(shell.stored);
     $('explore').onclick = () => shell.navigate({ lesson: null, compare: null, scenario: page.links[page.lesson.places.indexOf(recorded.indexOf(lead))] });
     $('forget').onclick = () => {
@@ -34,8 +34,7 @@ class LessonHost {
   takeStudent() {
     if (variantOf(student.id) === this.variant) return false;
     this.save(this.step);
-    // Without storage, only the address survives a reload.
-    if (this.keepsAnswers) location.reload(); else shell.navigate({ student: student.id });
+    location.reload();
     return true;
   }
 

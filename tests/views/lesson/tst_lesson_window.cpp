@@ -8,6 +8,8 @@
 #include "tests/views/lesson/answer_by_keys.h"
 #include "views/charts/chart_catalog.h"
 #include "views/lesson/answer_book.h"
+#include "views/lesson/chart_head.h"
+#include "views/lesson/lesson_controls.h"
 #include "views/lesson/run_panels.h"
 #include "views/widgets/background.h"
 #include "views/words/window_language.h"
@@ -102,8 +104,8 @@ void LessonWindowTest::answersOutliveTheProgram() {
     book.add(of("race", "question", std::string("B")));
     book.add(of("race", "transfer", std::string("A")));
     QVERIFY(book.isDone("race"));
-    book.setStudent("S 1001", "Ada"); // other numbers: the last question comes again
-    QVERIFY(!book.isDone("race") && book.newest("race", "question") == GivenAnswer("B"));
+    book.setStudent("S 1001", "Ada"); // this lesson is the same for every student
+    QVERIFY(book.isDone("race") && book.newest("race", "question") == GivenAnswer("B"));
     QCOMPARE(readAgain(), std::string("S 1001"));
     book.setStudent("s1002", "Bob"); // another one at the same computer
     QVERIFY(book.content().entries.empty());
@@ -115,7 +117,7 @@ void LessonWindowTest::answersOutliveTheProgram() {
     book.setStudent("王伟", "");
     QCOMPARE(book.content().entries.size(), std::size_t(1));
     book.setStudent("s1001", "Ada");
-    QCOMPARE(book.content().entries.size(), std::size_t(1));
+    QCOMPARE(book.content().entries.size(), std::size_t(2));
     QCOMPARE(readAgain(), std::string("s1001"));
     QFile damaged(folder.filePath("lessons.answers"));
     QVERIFY(damaged.open(QIODevice::WriteOnly) && damaged.write("{") == 1);
@@ -253,10 +255,22 @@ void LessonWindowTest::keysAloneSuffice() {
     QTRY_COMPARE_WITH_TIMEOUT(window.place().step(), LessonStep::Compare, 120000);
     keep("4-compare");
     QVERIFY(window.place().prediction().has_value());
+    const AnswerPicture& chart = window.findChild<AnswerChart*>()->picture();
+    if (window.findChild<AnswerChart*>()->isVisible()) { // the guess has its own mark and name
+        QVERIFY(!chart.remark.contains(':'));
+        const auto key = chartKey(chart);
+        QCOMPARE(std::ranges::count(key, ValueSource::Answer, &ChartKeyEntry::source), 1);
+    }
     QVERIFY(pageDownTo(LessonStep::Why));
     keep("5-why");
     QVERIFY(pageDownTo(LessonStep::Flip));
     keep("6-flip");
+    Scenario tried = ComparedRuns(*window.lesson(), Act::Flip).scenario();
+    QTRY_VERIFY_WITH_TIMEOUT(window.panels().scenario() == tried, 60000);
+    ++tried.seed;
+    emit window.findChild<LessonControls*>()->edited(tried);
+    QTRY_VERIFY_WITH_TIMEOUT(window.panels().scenario() == tried, 60000);
+    QCOMPARE(window.panels().panel().toStdString(), window.lesson()->picture(Act::Flip).panel);
     QTest::keyClick(&window, Qt::Key_PageUp);
     QCOMPARE(window.place().step(), LessonStep::Why);
     QVERIFY(pageDownTo(LessonStep::Transfer));

@@ -148,6 +148,50 @@ private slots:
         QCOMPARE(m_browser->requests().size(), 1); // the file itself
     }
 
+    /// An answer for other numbers leaves the file, and returns with its ID.
+    void aLateIdReopensTheQuestion() {
+        if (!m_browser)
+            QSKIP("needs the program chromium");
+        QVERIFY(m_browser->open(m_folder.filePath(QStringLiteral("lesson.html"))));
+        const auto enterId = [this](const char* id) {
+            QVERIFY(tabTo(QStringLiteral("#student-id")));
+            m_browser->value(QStringLiteral("document.activeElement.select()"));
+            type(QLatin1String(id));
+            m_browser->press(QStringLiteral("Tab"), 9);
+        };
+        const auto listed
+            = [this] { return text("document.querySelector('#contents tbody').innerText"); };
+        const auto answer = [this](const char* number) {
+            QVERIFY(tabTo(QStringLiteral("#words .number input")));
+            type(QLatin1String(number));
+            m_browser->press(QStringLiteral("Enter"), 13);
+        };
+        goOn();
+        m_browser->value(QStringLiteral("document.querySelector('#words .option').click()"));
+        goOn();
+        QCOMPARE(text("[...document.querySelectorAll('#words .key span')].map(key => "
+                      "key.className + ': ' + key.textContent).join()"),
+            QStringLiteral("known: simulated,own: your answer,result: result"));
+        for (int pages = 0; pages < 8 && text("document.querySelector('.number')+''") == "null";
+             ++pages)
+            goOn();
+        answer("1.25");
+        QVERIFY2(listed().simplified().endsWith("A 1.25"), qPrintable(listed()));
+
+        enterId("s1001");
+        QTRY_VERIFY(listed().simplified().endsWith("A answer again"));
+        QVERIFY(!text("ringside.handInText()").contains("transfer"));
+        answer("2.5");
+        enterId("s1002"); // mistyped
+        QTRY_VERIFY(listed().simplified().endsWith("A answer again"));
+        enterId("s1001");
+        QTRY_VERIFY(listed().simplified().endsWith("A 2.5"));
+        const HandIn handIn = readHandIn(text("ringside.handInText()").toStdString());
+        QCOMPARE(std::ranges::count(handIn.entries, "transfer", &HandInEntry::act), 1);
+        QVERIFY(!text("ringside.handInText()").contains("origin"));
+        QCOMPARE(m_browser->complaints(), QStringList());
+    }
+
     /// The page draws students' numbers by a SHA-256 of its own.
     void givesEachStudentTheSameNumbersAsTheWindow() {
         if (!m_browser)

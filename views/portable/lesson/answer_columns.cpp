@@ -123,10 +123,6 @@ void ColumnMaker::addRuns(const std::string& rightName) {
     const Place picture = m_lesson.picture(Act::Situation);
     m_all.picture.title
         = picture.panel == "epoch-time" ? QString::fromStdString(picture.words) : factTitle(fact);
-    if (runs.size() > 1) // a single point has no line
-        m_all.picture.remark = runs.size() == 2 && workers.size() == 2
-            ? LessonText::tr("hollow: simulated")
-            : LessonText::tr("dashed: simulated");
 }
 
 /// Runs that differ in their workers are called by these, the last one in full.

@@ -2,11 +2,15 @@
 #include "views/portable/lesson/compared_runs.h"
 
 #include "engine/base/error.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "views/portable/lesson/answer_columns.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
+
+#include <QCoreApplication>
+#include <QLocale>
 
 #include <algorithm>
 #include <cmath>
@@ -32,16 +36,29 @@ bool tells(const LessonAct& act, const std::string& fact) {
     return true; // it asks nothing
 }
 
+/// The same form for every factor, so that the entries of a list can be compared.
+QString triedStragglerText(const Scenario& scenario) {
+    const auto& stragglers = scenario.cluster.stragglers;
+    if (stragglers.size() != 1 || stragglers.front().kind != StragglerKind::Fixed
+        || stragglers.front().delayS > 0)
+        return stragglerText(scenario);
+    return QStringLiteral("%1 × %2").arg(QCoreApplication::translate("Choices", "one straggler"),
+        QLocale().toString(stragglers.front().factor, 'g', 6));
+}
+
 } // namespace
 
 ComparedRuns::ComparedRuns(PreparedLesson& lesson, Act act, bool answered) {
     m_picture.bars = true;
     if (const Place place = lesson.comparison(act); !place.run.empty())
         addRuns(lesson, place, answered);
+    const std::string panel = lesson.picture(act).panel;
+    m_showsTraining = panel == "loss" || needsTraining(panel);
     for (const LessonRun& run : lesson.lesson().runs)
         if (run.act == act && !run.controls.empty()) {
             m_scenario = lesson.rehearsal().scenario(run.name);
             m_controls = run.controls;
+            m_offered = run.offered;
             if (m_fact.empty())
                 compareEpochs(lesson, run.name);
         }
@@ -82,6 +99,11 @@ void ComparedRuns::addRuns(PreparedLesson& lesson, const Place& place, bool answ
     }
 }
 
+std::vector<std::string> ComparedRuns::offered(const std::string& path) const {
+    const auto found = m_offered.find(path);
+    return found == m_offered.end() ? std::vector<std::string>() : found->second;
+}
+
 void ComparedRuns::raise(double value) {
     if (std::isfinite(value))
         m_highest = std::max(m_highest, value);
@@ -120,10 +142,25 @@ QString controlWords(const Scenario& scenario, const std::vector<std::string>& p
         if (path == "architecture.kind")
             words += architectureShortName(scenario.architecture.kind);
         else if (path == "cluster.stragglers")
-            words += stragglerText(scenario);
+            words += triedStragglerText(scenario);
         else if (const ScenarioField* field = scenarioField(QString::fromStdString(path)))
             words += field->valueText(scenario);
     return words.join('\n');
+}
+
+std::vector<Choice> settingChoices(
+    const Scenario& start, const std::string& path, const std::vector<std::string>& values) {
+    std::vector<Choice> choices;
+    for (const std::string& value : values) {
+        std::string setting = path + '=';
+        setting += value;
+        try {
+            choices.push_back({controlWords(withSetting(start, setting), {path}),
+                [setting](Scenario& scenario) { scenario = withSetting(scenario, setting); }});
+        } catch (const ScenarioError&) { // it never goes with this act's run
+        }
+    }
+    return choices;
 }
 
 Try simulatedTry(const Scenario& scenario, bool train, const QString& record) {

@@ -3,6 +3,9 @@
 
 #include "views/portable/lesson/answer_data.h"
 #include "views/portable/lesson/prepared_lesson.h"
+#include "views/portable/scenario/choices.h"
+
+#include <map>
 
 namespace ringside {
 
@@ -23,10 +26,12 @@ public:
     const std::string& fact() const { return m_fact; }
     /// Paths of the settings that are open.
     const std::vector<std::string>& controls() const { return m_controls; }
+    /// The values that the lesson lists for a control, as JSON; empty if it lists none.
+    std::vector<std::string> offered(const std::string& path) const;
     /// The scenario from which changes begin.
     const Scenario& scenario() const { return m_scenario; }
-    /// Whether the model must be trained to know what a try comes to.
-    bool trains() const { return needsTraining(m_fact); }
+    /// Whether the model must be trained for a try's bar or for the act's picture.
+    bool trains() const { return needsTraining(m_fact) || m_showsTraining; }
     /// The same settings once more give their bar another value, or the real one.
     void add(const Scenario& scenario, const RunFacts& facts, bool real);
 
@@ -38,6 +43,8 @@ private:
     std::string m_fact;
     std::vector<std::string> m_runs; ///< of the first bars
     std::vector<std::string> m_controls;
+    std::map<std::string, std::vector<std::string>> m_offered;
+    bool m_showsTraining = false;
     Scenario m_scenario;
     AnswerPicture m_picture;
     double m_highest = 0;
@@ -45,6 +52,10 @@ private:
 
 /// The values of these settings, a line each.
 QString controlWords(const Scenario& scenario, const std::vector<std::string>& paths);
+
+/// One choice per JSON value of a setting, except for values that `start` cannot have.
+std::vector<Choice> settingChoices(
+    const Scenario& start, const std::string& path, const std::vector<std::string>& values);
 
 /// The simulator's answer to a try.
 struct Try {

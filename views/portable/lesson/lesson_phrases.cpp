@@ -39,6 +39,7 @@ constexpr std::pair<const char*, const char*> pages[]{
 
 constexpr std::pair<const char*, const char*> verdicts[]{
     {"you", QT_TRANSLATE_NOOP("LessonPageText", "you")},
+    {"your-answer", QT_TRANSLATE_NOOP("LessonPageText", "your answer")},
     {"the-run", QT_TRANSLATE_NOOP("LessonPageText", "result")},
     {"shortest-first", QT_TRANSLATE_NOOP("LessonPageText", "shortest epoch first")},
     {"run-says", QT_TRANSLATE_NOOP("LessonPageText", "Result: %1.")},
@@ -63,8 +64,15 @@ constexpr std::pair<const char*, const char*> homework[]{
             "leave this field empty.")},
     {"new-numbers",
         QT_TRANSLATE_NOOP("LessonPageText",
-            "The lesson now shows the values for this student ID. Answer the last question "
-            "again.")},
+            "Your student ID changes the numbers of this question. Answer it again.")},
+    {"file-holds", QT_TRANSLATE_NOOP("LessonPageText", "The file contains:")},
+    {"lesson", QT_TRANSLATE_NOOP("LessonPageText", "Lesson")},
+    {"prediction", QT_TRANSLATE_NOOP("LessonPageText", "Prediction")},
+    {"last-question", QT_TRANSLATE_NOOP("LessonPageText", "Last question")},
+    {"not-answered", QT_TRANSLATE_NOOP("LessonPageText", "not answered")},
+    {"reopened", QT_TRANSLATE_NOOP("LessonPageText", "answer again")},
+    {"curve", QT_TRANSLATE_NOOP("LessonPageText", "curve")},
+    {"other-id", QT_TRANSLATE_NOOP("LessonPageText", "%1, for student ID %2")},
     {"id-first", QT_TRANSLATE_NOOP("LessonPageText", "Enter your student ID first.")},
     {"save-answers", QT_TRANSLATE_NOOP("LessonPageText", "Save the answers")},
     {"copy-answers", QT_TRANSLATE_NOOP("LessonPageText", "Copy the answers")},

@@ -62,24 +62,36 @@ std::vector<double> numbersToTry(std::vector<double> numbers, bool whole) {
     return numbers;
 }
 
+/// The values that the lesson lists, and the one to start from, which may be a student's own.
+std::vector<Json> listedValues(const std::vector<std::string>& listed, const Json& start) {
+    std::vector<Json> values;
+    values.reserve(listed.size() + 1);
+    for (const std::string& text : listed)
+        values.push_back(parsedJson<Json>(text));
+    if (start.is_number() && std::ranges::count(values, start) == 0)
+        values.insert(std::ranges::upper_bound(values, start), start);
+    return values;
+}
+
 std::vector<Choice> choicesOf(
-    PreparedLesson& lesson, const std::string& path, const Scenario& start) {
-    if (path == "cluster.stragglers")
+    PreparedLesson& lesson, const std::string& path, const ComparedRuns& settings) {
+    const Scenario& start = settings.scenario();
+    const std::vector<std::string> listed = settings.offered(path);
+    if (listed.empty() && path == "cluster.stragglers")
         return stragglerChoices(start);
     std::vector<Json> inLesson{valueAt(start, path)};
+    if (inLesson.front().is_boolean())
+        inLesson.emplace_back(!inLesson.front().get<bool>());
     for (const LessonRun& run : lesson.lesson().runs)
         if (run.act != Act::Transfer)
             inLesson.push_back(valueAt(lesson.rehearsal().scenario(run.name), path));
-    std::vector<Choice> choices;
-    for (const Json& value : valuesToTry(inLesson)) {
-        const std::string setting = path + '=' + jsonText(value);
-        try {
-            const Scenario changed = withSetting(start, setting);
-            choices.push_back({controlWords(changed, {path}),
-                [setting](Scenario& scenario) { scenario = withSetting(scenario, setting); }});
-        } catch (const ScenarioError&) { // it never goes with this act's run
-        }
-    }
+    std::vector<std::string> values;
+    for (const Json& value :
+        listed.empty() ? valuesToTry(inLesson) : listedValues(listed, inLesson.front()))
+        values.push_back(jsonText(value));
+    std::vector<Choice> choices = settingChoices(start, path, values);
+    if (matching(choices, start) < 0)
+        choices.insert(choices.begin(), {controlWords(start, {path}), [](Scenario&) {}});
     return choices;
 }
 
@@ -99,10 +111,11 @@ Scenario combined(
 }
 
 Json tryOf(const std::vector<std::vector<Choice>>& choices, std::size_t number,
-    const ComparedRuns& settings, PlayedRuns& runs) {
+    const ComparedRuns& settings, const Place& picture, PlayedRuns& runs) {
     try {
         const Scenario scenario = combined(settings.scenario(), choices, number);
-        const PlayedRuns::Try& tried = runs.tried(scenario, settings.trains());
+        const PlayedRuns::Try& tried
+            = runs.tried(scenario, settings.trains(), picture.panel == "contributions");
         if (!tried.fault.isEmpty())
             return tried.fault.toStdString();
         return Json::array({tried.number, tried.facts.fact(settings.fact()).value,
@@ -133,8 +146,8 @@ Json simulateTry(PreparedLesson& lesson, Act act, std::size_t number, PlayedRuns
     const ComparedRuns settings(lesson, act, act != Act::Transfer);
     std::vector<std::vector<Choice>> choices;
     for (const std::string& path : settings.controls())
-        choices.push_back(choicesOf(lesson, path, settings.scenario()));
-    return tryOf(choices, number, settings, runs);
+        choices.push_back(choicesOf(lesson, path, settings));
+    return tryOf(choices, number, settings, lesson.picture(act), runs);
 }
 
 Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs, TryResults results) {
@@ -145,7 +158,7 @@ Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs, TryResults resul
     Json controls = Json::array(), tries = Json::array();
     std::size_t count = 1;
     for (const std::string& path : settings.controls()) {
-        choices.push_back(choicesOf(lesson, path, settings.scenario()));
+        choices.push_back(choicesOf(lesson, path, settings));
         Json words = Json::array();
         for (const Choice& choice : choices.back())
             words.push_back(choice.text.toStdString());
@@ -154,7 +167,7 @@ Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs, TryResults resul
         count *= choices.back().size();
     }
     for (std::size_t number = 0; results == TryResults::Included && number < count; ++number)
-        tries.push_back(tryOf(choices, number, settings, runs));
+        tries.push_back(tryOf(choices, number, settings, lesson.picture(act), runs));
     return {{"controls", controls}, {"tries", tries}, {"chart", chartJson(settings.picture(), {})}};
 }
 

@@ -6,6 +6,7 @@
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>
+#include <limits>
 #include <numeric>
 
 namespace ringside {
@@ -61,7 +62,7 @@ std::vector<std::string> PlayedRuns::scenarios() const {
     return texts;
 }
 
-const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train) {
+const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train, bool allRounds) {
     const auto [place, fresh]
         = m_tries.try_emplace((train ? "trained " : "") + scenarioToText(scenario, -1));
     if (!fresh)
@@ -73,7 +74,8 @@ const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train) {
               .toStdString();
     try {
         place->second.facts = RunFacts(simulate(scenario, options));
-        place->second.number = add(scenario, options.recordPath, triedRounds);
+        place->second.number = add(scenario, options.recordPath,
+            allRounds ? std::numeric_limits<std::size_t>::max() : triedRounds);
     } catch (const ScenarioError& error) { // these settings do not go together
         place->second.fault = QString::fromUtf8(error.what());
     }

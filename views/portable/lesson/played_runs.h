@@ -26,8 +26,9 @@ public:
         RunFacts facts;
         QString fault; ///< why there is no such run; empty: there is
     };
-    /// What comes of a scenario that somebody may try; only its first round is kept.
-    const Try& tried(const Scenario& scenario, bool train);
+    /// What comes of a scenario that somebody may try; only its first round is kept, unless
+    /// the picture needs `allRounds`.
+    const Try& tried(const Scenario& scenario, bool train, bool allRounds);
 
     /// Puts all into the page, those that are alike beside each other: so they pack to a third.
     /// Gives the place of each by its number.
