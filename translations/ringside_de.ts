@@ -456,10 +456,6 @@
         <translation>Sie</translation>
     </message>
     <message>
-        <source>dashed: simulated</source>
-        <translation>gestrichelt: simuliert</translation>
-    </message>
-    <message>
         <source>result</source>
         <translation>Ergebnis</translation>
     </message>
@@ -468,12 +464,20 @@
         <translation>%1, Ergebnis: %2</translation>
     </message>
     <message>
-        <source>dotted: your answer</source>
-        <translation>gepunktet: Ihr Tipp</translation>
-    </message>
-    <message>
         <source>result ✓</source>
         <translation>Ergebnis ✓</translation>
+    </message>
+    <message>
+        <source>simulated</source>
+        <translation>simuliert</translation>
+    </message>
+    <message>
+        <source>your answer</source>
+        <translation>Ihre Antwort</translation>
+    </message>
+    <message>
+        <source>run</source>
+        <translation>Lauf</translation>
     </message>
 </context>
 <context>
@@ -4208,6 +4212,10 @@
         <source>does not fit into GPU memory</source>
         <translation>passt nicht in den GPU-Speicher</translation>
     </message>
+    <message>
+        <source>waiting for stragglers</source>
+        <translation>Warten auf Straggler</translation>
+    </message>
 </context>
 <context>
     <name>LearningFigure</name>
@@ -4305,10 +4313,6 @@
     <message>
         <source>never</source>
         <translation>nie</translation>
-    </message>
-    <message>
-        <source>dashed: simulated</source>
-        <translation>gestrichelt: simuliert</translation>
     </message>
     <message>
         <source>Result of the run</source>
@@ -4418,10 +4422,6 @@
     <message>
         <source>Model FLOPs utilization</source>
         <translation>Model FLOPs Utilization</translation>
-    </message>
-    <message>
-        <source>hollow: simulated</source>
-        <translation>hohl: simuliert</translation>
     </message>
 </context>
 <context>
@@ -4559,10 +4559,6 @@
         <translation>Matrikelnummer</translation>
     </message>
     <message>
-        <source>The lesson now shows the values for this student ID. Answer the last question again.</source>
-        <translation>Die Lektion zeigt jetzt die Werte für diese Matrikelnummer. Beantworten Sie die letzte Frage erneut.</translation>
-    </message>
-    <message>
         <source>Enter your student ID first.</source>
         <translation>Geben Sie zuerst Ihre Matrikelnummer ein.</translation>
     </message>
@@ -4601,6 +4597,46 @@
     <message>
         <source>At x = %1 you predicted %2; the result is %3.</source>
         <translation>Bei x = %1 haben Sie %2 vorhergesagt; das Ergebnis ist %3.</translation>
+    </message>
+    <message>
+        <source>your answer</source>
+        <translation>Ihre Antwort</translation>
+    </message>
+    <message>
+        <source>Your student ID changes the numbers of this question. Answer it again.</source>
+        <translation>Ihre Matrikelnummer ändert die Werte dieser Frage. Beantworten Sie sie erneut.</translation>
+    </message>
+    <message>
+        <source>The file contains:</source>
+        <translation>Die Datei enthält:</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lektion</translation>
+    </message>
+    <message>
+        <source>Prediction</source>
+        <translation>Vorhersage</translation>
+    </message>
+    <message>
+        <source>Last question</source>
+        <translation>Letzte Frage</translation>
+    </message>
+    <message>
+        <source>not answered</source>
+        <translation>nicht beantwortet</translation>
+    </message>
+    <message>
+        <source>answer again</source>
+        <translation>erneut beantworten</translation>
+    </message>
+    <message>
+        <source>curve</source>
+        <translation>Kurve</translation>
+    </message>
+    <message>
+        <source>%1, for student ID %2</source>
+        <translation>%1, für Matrikelnummer %2</translation>
     </message>
 </context>
 <context>
@@ -6374,6 +6410,10 @@
     <message>
         <source>worker %1</source>
         <translation>Worker %1</translation>
+    </message>
+    <message>
+        <source>Mean staleness: %1 updates (max. %2).</source>
+        <translation>Mittlere Staleness: %1 Updates (max. %2).</translation>
     </message>
 </context>
 <context>
@@ -9791,6 +9831,26 @@
         <source>requires emulation</source>
         <translation>nur mit Emulation</translation>
     </message>
+    <message>
+        <source>sending (AG allgather, RS reduce-scatter)</source>
+        <translation>sendet (AG Allgather, RS Reduce-Scatter)</translation>
+    </message>
+    <message>
+        <source>overlapped sending</source>
+        <translation>sendet überlappt</translation>
+    </message>
+    <message>
+        <source>overlapped sending (1 worker in %1)</source>
+        <translation>sendet überlappt (jeder %1. Worker)</translation>
+    </message>
+    <message>
+        <source>AG allgather</source>
+        <translation>AG Allgather</translation>
+    </message>
+    <message>
+        <source>RS reduce-scatter</source>
+        <translation>RS Reduce-Scatter</translation>
+    </message>
 </context>
 <context>
     <name>StallText</name>
@@ -12359,16 +12419,8 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Nach der Zeit bis zur Zielgenauigkeit ordnen</translation>
     </message>
     <message>
-        <source>breakdown</source>
-        <translation>Aufteilung</translation>
-    </message>
-    <message>
         <source>For a fair comparison, eager-SGD processes as many samples per epoch as synchronous SGD.</source>
         <translation>Für einen fairen Vergleich verarbeitet Eager-SGD pro Epoche so viele Samples wie synchrones SGD.</translation>
-    </message>
-    <message>
-        <source>Each row changes one setting. Dashed bars are simulated; “Try it” starts a real run.</source>
-        <translation>Eine Änderung pro Zeile. Gestrichelte Balken sind simuliert; „Testen“ startet echte Prozesse.</translation>
     </message>
     <message>
         <source>Ranked by epoch time until the time to reach the target accuracy is known.</source>
@@ -12383,16 +12435,40 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Nach</translation>
     </message>
     <message>
-        <source>Each row changes one setting. This is a timing study: effects on accuracy are unknown.</source>
-        <translation>Eine Änderung pro Zeile. Dies ist eine Zeitstudie: Die Folgen für die Genauigkeit sind unbekannt.</translation>
-    </message>
-    <message>
         <source>Your scenario reaches %1 test accuracy between %2 and %3. One seed cannot rank the changes that alter the training.</source>
         <translation>Ihr Szenario erreicht %1 Testgenauigkeit zwischen %2 und %3. Ein Seed reicht nicht, um Änderungen zu ordnen, die das Training verändern.</translation>
     </message>
     <message>
         <source>Current time %1</source>
         <translation>Aktuelle Zeit %1</translation>
+    </message>
+    <message>
+        <source>This is a timing study: effects on accuracy are unknown.</source>
+        <translation>Dies ist eine Zeitstudie: Die Folgen für die Genauigkeit sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>Dashed bars are simulated; “Try it” starts a real run.</source>
+        <translation>Gestrichelte Balken sind simuliert; „Testen“ startet echte Prozesse.</translation>
+    </message>
+    <message>
+        <source>step time</source>
+        <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Current time to %1 accuracy</source>
+        <translation>Aktuelle Zeit bis %1 Genauigkeit</translation>
+    </message>
+    <message>
+        <source>breakdown %1</source>
+        <translation>Aufteilung %1</translation>
+    </message>
+    <message>
+        <source>Time to %1 accuracy with one change</source>
+        <translation>Zeit bis %1 Genauigkeit mit einer Änderung</translation>
+    </message>
+    <message>
+        <source>Time %1 with one change</source>
+        <translation>Zeit %1 mit einer Änderung</translation>
     </message>
 </context>
 <context>
@@ -13903,6 +13979,69 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     </message>
 </context>
 <context>
+    <name>ringside::HandInDialog</name>
+    <message>
+        <source>not answered</source>
+        <translation>nicht beantwortet</translation>
+    </message>
+    <message>
+        <source>curve</source>
+        <translation>Kurve</translation>
+    </message>
+    <message>
+        <source>Answers in the file</source>
+        <translation>Antworten in der Datei</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lektion</translation>
+    </message>
+    <message>
+        <source>Prediction</source>
+        <translation>Vorhersage</translation>
+    </message>
+    <message>
+        <source>Last question</source>
+        <translation>Letzte Frage</translation>
+    </message>
+    <message>
+        <source>%1, after the run</source>
+        <translation>%1, nach dem Lauf</translation>
+    </message>
+    <message>
+        <source>answer again</source>
+        <translation>erneut beantworten</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>Abgeben</translation>
+    </message>
+    <message>
+        <source>&amp;Change ID...</source>
+        <translation>&amp;Matrikelnummer ändern …</translation>
+    </message>
+    <message>
+        <source>The file for student ID %1 contains:</source>
+        <translation>Die Datei für Matrikelnummer %1 enthält:</translation>
+    </message>
+    <message>
+        <source>&amp;Save anyway...</source>
+        <translation>Trotzdem &amp;speichern …</translation>
+    </message>
+    <message>
+        <source>&amp;Save...</source>
+        <translation>&amp;Speichern …</translation>
+    </message>
+    <message>
+        <source>This ID changes the numbers of the questions marked “answer again”. Your earlier answers were for other numbers.</source>
+        <translation>Diese Matrikelnummer ändert die Werte der Fragen mit dem Vermerk „erneut beantworten“. Ihre früheren Antworten gelten für andere Werte.</translation>
+    </message>
+    <message>
+        <source>&amp;Answer again</source>
+        <translation>&amp;Erneut beantworten</translation>
+    </message>
+</context>
+<context>
     <name>ringside::HandsBox</name>
     <message>
         <source>Correct answer</source>
@@ -14473,6 +14612,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Summary</source>
         <translation>Zusammenfassung</translation>
     </message>
+    <message>
+        <source>The simulation is running.</source>
+        <translation>Die Simulation läuft.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::LensPlayer</name>
@@ -14811,6 +14954,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>The simulation is running.</source>
         <translation>Die Simulation läuft.</translation>
     </message>
+    <message>
+        <source>Your student ID changes the numbers of this question. Answer it again.</source>
+        <translation>Ihre Matrikelnummer ändert die Werte dieser Frage. Beantworten Sie sie erneut.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::Lessons</name>
@@ -14893,6 +15040,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>All &amp;lessons</source>
         <translation>Alle &amp;Lektionen</translation>
+    </message>
+    <message>
+        <source>You can now hand in your answers.</source>
+        <translation>Sie können Ihre Antworten jetzt abgeben.</translation>
+    </message>
+    <message>
+        <source>Hand in...</source>
+        <translation>Abgeben …</translation>
     </message>
 </context>
 <context>
@@ -16847,28 +17002,28 @@ bei %2</translation>
         <translation>%1 mehr</translation>
     </message>
     <message>
-        <source>with it</source>
-        <translation>mit</translation>
+        <source>Repair</source>
+        <translation>Reparieren</translation>
     </message>
     <message>
-        <source>without</source>
-        <translation>ohne</translation>
+        <source>in your scenario</source>
+        <translation>in Ihrem Szenario</translation>
     </message>
     <message>
-        <source>Remove it</source>
-        <translation>Entfernen</translation>
+        <source>Slow down</source>
+        <translation>Verlangsamen</translation>
     </message>
     <message>
-        <source>from your scenario</source>
-        <translation>aus Ihrem Szenario</translation>
+        <source>in an ideal cluster</source>
+        <translation>im idealen Cluster</translation>
     </message>
     <message>
-        <source>Add it</source>
-        <translation>Einfügen</translation>
+        <source>slow</source>
+        <translation>langsam</translation>
     </message>
     <message>
-        <source>to an ideal cluster</source>
-        <translation>in idealen Cluster</translation>
+        <source>normal</source>
+        <translation>normal</translation>
     </message>
 </context>
 <context>
@@ -16890,12 +17045,12 @@ bei %2</translation>
         <translation>Dieses Szenario hat keine Straggler.</translation>
     </message>
     <message>
-        <source>Time lost to %1</source>
-        <translation>Zeitverlust: %1</translation>
-    </message>
-    <message>
         <source>The cost of this scenario&apos;s stragglers has not been simulated.</source>
         <translation>Die Kosten der Straggler dieses Szenarios sind nicht simuliert.</translation>
+    </message>
+    <message>
+        <source>Time lost to %1, %2</source>
+        <translation>Zeitverlust %2: %1</translation>
     </message>
 </context>
 <context>
@@ -17109,8 +17264,16 @@ bei %2</translation>
         <translation>Matrikelnummer</translation>
     </message>
     <message>
-        <source>Enter your student ID exactly: your homework questions use numbers derived from it. If you have already answered a lesson&apos;s last question without your ID, answer that question again.</source>
-        <translation>Ihre Matrikelnummer bestimmt die Werte Ihrer Hausaufgabe; geben Sie sie daher genau ein. Haben Sie die letzte Frage einer Lektion ohne Matrikelnummer beantwortet, beantworten Sie sie erneut.</translation>
+        <source>I am &amp;correcting my ID: keep my answers</source>
+        <translation>Ich &amp;korrigiere meine Nummer: Antworten behalten</translation>
+    </message>
+    <message>
+        <source>I am &amp;another student</source>
+        <translation>Ich bin eine &amp;andere Person</translation>
+    </message>
+    <message>
+        <source>Enter your student ID exactly: your homework questions use numbers derived from it.</source>
+        <translation>Ihre Matrikelnummer bestimmt die Werte Ihrer Hausaufgabe; geben Sie sie daher genau ein.</translation>
     </message>
 </context>
 <context>

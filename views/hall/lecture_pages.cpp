@@ -72,7 +72,8 @@ HallPage Lecture::page() const {
         addQuestion(page);
         break;
     case LessonStep::Run:
-        page.headline = tr("Training is running.");
+        page.headline = lesson()->trains(Act::Question) ? tr("Training is running.")
+                                                        : tr("The simulation is running.");
         addRun(page);
         break;
     case LessonStep::Compare:

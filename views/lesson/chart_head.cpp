@@ -22,7 +22,7 @@ std::vector<ChartKeyEntry> chartKey(const AnswerPicture& picture) {
             {ValueSource::Answer, QCoreApplication::translate("AnswerChart", "your answer")});
     if (any([](const AnswerColumn& c) { return c.result.has_value(); }))
         key.push_back({ValueSource::Run,
-            picture.bars ? QCoreApplication::translate("AnswerChart", "real processes")
+            picture.bars ? QCoreApplication::translate("AnswerChart", "run")
                          : QCoreApplication::translate("AnswerChart", "result")});
     return key;
 }

@@ -108,7 +108,7 @@ HandInDialog::HandInDialog(const AnswerBook& book, QWidget* parent)
     if (reopened) {
         column->addWidget(wrappedLabel(
             tr("This ID changes the numbers of the questions marked “answer again”. Your earlier "
-               "answers do not fit them and would earn no points."),
+               "answers were for other numbers."),
             "plain", this));
         const LessonSource source = answeredSource(*open);
         first = buttons->addButton(tr("&Answer again"), QDialogButtonBox::ActionRole);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The run that answers the question, and what came of it.
-#include "engine/scenario/workload.h"
 #include "views/lesson/answer_picture.h"
 #include "views/lesson/lesson_window.h"
 #include "views/lesson/run_panels.h"
@@ -116,10 +115,7 @@ void LessonWindow::connectPanels() {
 
 void LessonWindow::showRun() {
     showProgress(0.75);
-    const bool simulated
-        = std::ranges::all_of(lesson()->runs(Act::Question), [this](const std::string& run) {
-              return !supports(lesson()->rehearsal().scenario(run), Capability::Training);
-          });
+    const bool simulated = !lesson()->trains(Act::Question);
     headline(simulated ? tr("The simulation is running.") : tr("Training is running."));
     m_seconds = plainLabel({}, "number", this);
     m_pageWidget->layout()->addWidget(m_seconds);

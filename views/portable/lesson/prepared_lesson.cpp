@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/words/number_text.h"
@@ -217,6 +218,12 @@ std::vector<std::string> PreparedLesson::runs(Act act) const {
         if (run.act == act)
             runs.push_back(run.name);
     return runs;
+}
+
+bool PreparedLesson::trains(Act act) {
+    return std::ranges::any_of(runs(act), [this](const std::string& run) {
+        return supports(m_rehearsal.scenario(run), Capability::Training);
+    });
 }
 
 QString PreparedLesson::words(const LessonQuestion& question, const GivenAnswer& answer) {

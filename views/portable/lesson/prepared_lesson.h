@@ -71,6 +71,8 @@ public:
     Place comparison(Act act) const;
     /// The runs that belong to an act, in their order.
     std::vector<std::string> runs(Act act) const;
+    /// False if all of them are timing studies, which are simulated.
+    bool trains(Act act);
     /// What is said of an answer: its words, or the number with its unit.
     QString words(const LessonQuestion& question, const GivenAnswer& answer);
     /// Epoch time of a run.
