@@ -4213,8 +4213,8 @@
         <translation>passt nicht in den GPU-Speicher</translation>
     </message>
     <message>
-        <source>waiting for stragglers</source>
-        <translation>Warten auf Straggler</translation>
+        <source>stragglers</source>
+        <translation>Straggler</translation>
     </message>
 </context>
 <context>

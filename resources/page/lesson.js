@@ -165,7 +165,7 @@ function addTries({ controls, tries, chart }, act) {
   const showTry = found => {
     if (typeof found === 'string') return notice(say['no-run']);
     const [number, value, label] = found;
-    notice(`${label.replace(/\n/g, ', ')}: ${amount(value, chart.unit)}`);
+    notice(`${label.replace(/\n/g, ', ')}: ${amount(value, chart.unit, 2)}`);
     if (!columns.some(column => column.label === label)) columns.push({ label, known: value, result: null, drawn: false });
     if (columns.length > most) columns.splice(chart.columns.length, 1);
     shown.high = Math.max(chart.high, ...columns.map(column => column.known)) * 1.15;

@@ -2,9 +2,9 @@
 // The chart of a question: what is known, the own answer, and what the run says. As views/lesson draws it.
 
 /** A number of the lesson with its unit; null is a time that never comes. */
-function amount(value, unit) {
+function amount(value, unit, decimals = 1) {
   if (value === null) return say.never;
-  if (unit === 's') return value < 1 ? duration(value) : `${decimal(value.toFixed(1))} s`;
+  if (unit === 's') return value < 1 ? duration(value) : `${decimal(value.toFixed(decimals))} s`;
   if (unit === '%') return `${decimal(+(value * 100).toPrecision(value < 0.1 ? 1 : 2))} %`;
   return decimal(+value.toPrecision(3)) + (unit ? ' ' + unit : '');
 }
@@ -65,7 +65,7 @@ function answerChart(chart, own, over, width, height) {
     const lower = values === own && over && column.result > values[i];
     pen.fill(shape, values === results ? ink : colour.panel);
     pen.stroke(shape, ink, 2);
-    if (!options.length || i + 1 < columns.length) pen.text(amount(values[i], unit), x(i), y(values[i]) + (lower ? 15 : -14), 12, values === own ? colour.secondary : colour.text, values === results, 'center');
+    if (!options.length || i + 1 < columns.length) pen.text(amount(values[i], unit, chart.apart ? 2 : 1), x(i), y(values[i]) + (lower ? 15 : -14), 12, values === own ? colour.secondary : colour.text, values === results, 'center');
   });
   pen.root.setAttribute('role', 'img');
   pen.root.removeAttribute('aria-hidden');

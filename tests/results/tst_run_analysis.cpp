@@ -132,7 +132,8 @@ private slots:
             analysedScenario(ArchitectureKind::PsAsync, {{.worker = 3, .factor = 2}}));
         scenario.architecture.quota = Quota::PerWorker;
         const RunResult run = analysed(scenario);
-        QCOMPARE(verdictText(verdictIn(run)), "The straggler costs 1 s of 2 s per epoch.");
+        QVERIFY(verdictText(verdictIn(run))
+                    .starts_with("The straggler costs 1 s of 2 s per epoch. Mean staleness: "));
         COMPARE_WITHIN(waitedFor(run, 0, WaitCause::Straggler), 0, 1e-3);
     }
 

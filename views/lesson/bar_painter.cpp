@@ -5,6 +5,7 @@
 #include "views/lesson/chart_head.h"
 
 #include <QFontMetricsF>
+#include <QLocale>
 
 #include <algorithm>
 #include <cmath>
@@ -18,6 +19,18 @@ constexpr double headOfBars = 60; ///< the hall has its headline instead
 constexpr double linePitch = 1.3; ///< in words
 constexpr double widestOfBars = 6; ///< in words; each of two beside each other
 
+/// With a third digit if two different times would otherwise read the same.
+QString barValueText(const AnswerPicture& picture, double value) {
+    for (const AnswerColumn& one : picture.columns)
+        for (const AnswerColumn& other : picture.columns)
+            if (picture.unit.sameUnit({0, 1}) && one.known && other.known && value >= 1
+                && std::isfinite(value)
+                && valueText(picture, *one.known) == valueText(picture, *other.known)
+                && std::abs(*one.known - *other.known) >= 0.01)
+                return QStringLiteral("%1 s").arg(QLocale().toString(value, 'f', 2));
+    return valueText(picture, value);
+}
+
 } // namespace
 
 BarPainter::BarPainter(
@@ -30,6 +43,17 @@ BarPainter::BarPainter(
     , m_words(m_inHall ? hallWords : 14) {
     if (!m_inHall)
         m_plot.adjust(16, headOfBars, -16, -12);
+    const auto labelsFit = [&] {
+        const QFontMetricsF metrics(sized(m_words, false));
+        for (std::size_t i = 0; i < picture.columns.size(); ++i)
+            for (const QString& line : labelLines(i))
+                if (metrics.horizontalAdvance(line) > slot(i).width() - 2)
+                    return false;
+        return true;
+    };
+    constexpr double smallestWords = 9;
+    while (!m_inHall && m_words > smallestWords && !labelsFit())
+        --m_words;
     qsizetype lines = 1;
     for (std::size_t i = 0; i < picture.columns.size(); ++i)
         lines = std::max(lines, labelLines(i).size());
@@ -117,10 +141,11 @@ void BarPainter::paintBar(QPainter& painter, const QRectF& place, double value, 
     painter.setBrush(brush);
     if (share > 0)
         painter.drawRect(bar);
-    painter.setFont(sized(m_inHall ? m_words : 15, m_inHall || pen.style() == Qt::SolidLine));
+    painter.setFont(
+        sized(m_inHall ? m_words : m_words + 1, m_inHall || pen.style() == Qt::SolidLine));
     painter.setPen(pen.style() == Qt::DotLine ? m_picture.theme.secondary : m_picture.theme.text);
     const double high = 1.5 * m_words;
-    const QString words = valueText(m_picture, value);
+    const QString words = barValueText(m_picture, value);
     // The run's bar follows at the right of the learner's.
     const bool leans = pen.style() == Qt::DotLine
         && QFontMetricsF(painter.font()).horizontalAdvance(words) > bar.width();

@@ -27,7 +27,7 @@ void Lanes::begin(const Scenario& scenario) {
     m_workers = std::max(scenario.cluster.workers, 0);
     m_computes = ComputeHistory(scenario);
     m_hasArrivals = !splitsModel(executedKind(scenario));
-    m_isSharded = executedKind(scenario) == ArchitectureKind::Sharded;
+    m_isSharded = scenario.architecture.kind == ArchitectureKind::Sharded;
     m_lanes.resize(static_cast<std::size_t>(m_workers + std::max(serverCount(scenario), 0)));
 }
 

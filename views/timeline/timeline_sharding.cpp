@@ -31,7 +31,7 @@ std::vector<CollectiveSpan> exposedCollectives(const TimelineScene& scene, Rank 
         if (spans.empty() || spans.back().kind != message.kind
             || computes(spans.back().end, message.start))
             spans.push_back({message.start, message.start, message.kind});
-        spans.back().end = std::max(spans.back().end, sentAt(message));
+        spans.back().end = std::max(spans.back().end, message.delivered);
     }
     return spans;
 }
@@ -41,7 +41,7 @@ std::vector<CollectiveSpan> exposedCollectives(const TimelineScene& scene, Rank 
 void TimelinePainter::paintCollectives(
     QPainter& painter, const TimelineScene& scene, Rank rank) const {
     const QRectF lane = m_layout.lane(rank);
-    painter.setFont(sized(10, true));
+    painter.setFont(sized(9, true));
     painter.setPen(Qt::white);
     const QFontMetricsF metrics(painter.font());
     for (const CollectiveSpan& span : exposedCollectives(scene, rank)) {
@@ -49,9 +49,10 @@ void TimelinePainter::paintCollectives(
         const double right = std::min(x(scene, span.end), lane.right());
         const QString name
             = span.kind == MessageKind::Gathered ? QStringLiteral("AG") : QStringLiteral("RS");
-        QRectF label(0, 0, metrics.horizontalAdvance(name) + 2, 11);
+        QRectF label(0, 0, metrics.horizontalAdvance(name), 11);
         if (label.width() > right - left)
             continue;
+        label.setWidth(std::min(label.width() + 6, right - left));
         label.moveCenter({(left + right) / 2, lane.center().y()});
         painter.fillRect(label, m_theme.fill(NodeState::Send));
         painter.drawText(label, Qt::AlignCenter | Qt::TextDontClip, name);

@@ -78,8 +78,10 @@ Lessons::Lessons(Workbench& bench)
         const auto& entries = m_answers.content().entries;
         if (!entries.empty() && entries.back().act == "transfer"
             && std::exchange(m_answeringAgain, false))
-            m_bench.say({tr("You can now hand in your answers."), false, tr("Hand in..."),
-                [this] { handIn(); }});
+            m_bench.say({.text = tr("You can now hand in your answers."),
+                .action = tr("Hand in..."),
+                .run = [this] { handIn(); },
+                .topic = QStringLiteral("hand-in")});
     });
 }
 

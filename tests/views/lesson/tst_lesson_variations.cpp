@@ -42,13 +42,16 @@ const std::map<std::string, std::function<bool(const Results&)>> answerable{
     {"where-time-goes", // on the slowest link, half the compute time gains less than 10 %
         [](const Results& r) { return r[0][1] < 1.1 * r[0][0]; }},
     {"one-server", // eight workers against four
-        [](const Results& r) { return turns(r, [](const auto& row) { return row[3] < row[2]; }); }},
+        [](const Results& r) {
+            return turns(r, [](const auto& row) { return 1.5 * row[3] < row[2]; });
+        }},
     {"second-server", [](const Results& r) { return r[0].size() >= 4; }},
     {"three-ways", // the ring against peer-to-peer
         [](const Results& r) { return turns(r, [](const auto& row) { return row[2] < row[0]; }); }},
-    {"bill-a-batch", // every batch size reaches the accuracy
+    {"bill-a-batch", // the best batch size is not at an end of the list
         [](const Results& r) {
-            return std::ranges::all_of(r, [](const auto& row) { return std::isfinite(row[0]); });
+            const auto best = std::ranges::min_element(r);
+            return best != r.begin() && best != r.end() - 1;
         }},
     {"one-slow-worker", // two stragglers within 10 % of each other lie around five healthy workers
         [](const Results& r) {
@@ -60,9 +63,9 @@ const std::map<std::string, std::function<bool(const Results&)>> answerable{
         [](const Results& r) {
             return r.back()[0] < 0.5 * r[0][0] && r.back().back() > 0.9 * r[0].back();
         }},
-    {"a-hundredth", // some fractions without error feedback are as accurate as 1 % with it
+    {"a-hundredth", // some fractions without error feedback come within a point of all values
         [](const Results& r) {
-            return turns(r, [&](const auto& row) { return row[0] >= r[1][1]; });
+            return turns(r, [&](const auto& row) { return row[0] >= r.back()[0] - 0.01; });
         }},
 };
 

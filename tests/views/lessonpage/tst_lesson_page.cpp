@@ -182,7 +182,7 @@ private slots:
         QTRY_VERIFY(listed().simplified().endsWith("A answer again"));
         QVERIFY(!text("ringside.handInText()").contains("transfer"));
         answer("2.5");
-        enterId("s1002"); // mistyped
+        enterId("s1005"); // mistyped
         QTRY_VERIFY(listed().simplified().endsWith("A answer again"));
         enterId("s1001");
         QTRY_VERIFY(listed().simplified().endsWith("A 2.5"));

@@ -19,6 +19,7 @@ RunBatch simulated(const Scenario& scenario) {
     batch.messages = trace.messages;
     batch.states = trace.states;
     batch.steps = trace.steps;
+    batch.memory = trace.holdings;
     batch.accounts = simulation.accounts();
     RoundBook book(gridOf(scenario), plan.stepsPerEpoch, plan.steps);
     for (const StepEvent& step : trace.steps)

@@ -6,14 +6,13 @@
 #include "engine/simulated/simulate.h"
 
 #include <algorithm>
-#include <limits>
 #include <numeric>
 
 namespace ringside {
 
 namespace {
 constexpr double shareOfPage = 0.05; ///< that one run may take of what a page of runs may hold
-constexpr std::size_t triedRounds = 1;
+constexpr std::size_t triedRounds = 1, triedContributionRounds = 40;
 } // namespace
 
 std::size_t PlayedRuns::hueOf(ArchitectureKind kind) {
@@ -62,7 +61,7 @@ std::vector<std::string> PlayedRuns::scenarios() const {
     return texts;
 }
 
-const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train, bool allRounds) {
+const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train, bool manyRounds) {
     const auto [place, fresh]
         = m_tries.try_emplace((train ? "trained " : "") + scenarioToText(scenario, -1));
     if (!fresh)
@@ -74,8 +73,8 @@ const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train, b
               .toStdString();
     try {
         place->second.facts = RunFacts(simulate(scenario, options));
-        place->second.number = add(scenario, options.recordPath,
-            allRounds ? std::numeric_limits<std::size_t>::max() : triedRounds);
+        place->second.number
+            = add(scenario, options.recordPath, manyRounds ? triedContributionRounds : triedRounds);
     } catch (const ScenarioError& error) { // these settings do not go together
         place->second.fault = QString::fromUtf8(error.what());
     }

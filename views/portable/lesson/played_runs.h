@@ -27,8 +27,8 @@ public:
         QString fault; ///< why there is no such run; empty: there is
     };
     /// What comes of a scenario that somebody may try; only its first round is kept, unless
-    /// the picture needs `allRounds`.
-    const Try& tried(const Scenario& scenario, bool train, bool allRounds);
+    /// the picture needs `manyRounds`.
+    const Try& tried(const Scenario& scenario, bool train, bool manyRounds);
 
     /// Puts all into the page, those that are alike beside each other: so they pack to a third.
     /// Gives the place of each by its number.

@@ -201,8 +201,8 @@ std::vector<LayoutBarPart> timeBarParts(const LayoutReport& report) {
         {LayoutText::tr("tensor allreduce"), QStringLiteral("T")},
         {LayoutText::tr("between stages"), QStringLiteral("P")},
         {LayoutText::tr("between replicas"), QStringLiteral("D")}};
-    if (!supports(report.scenario, Capability::GpuCosts))
-        parts.push_back({LayoutText::tr("waiting for stragglers"), QStringLiteral("S")});
+    if (std::ranges::any_of(report.rows, [](const Layout& row) { return row.parts.waiting > 0; }))
+        parts.push_back({LayoutText::tr("stragglers"), QStringLiteral("S")});
     return parts;
 }
 
