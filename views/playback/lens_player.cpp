@@ -198,6 +198,8 @@ void LensPlayer::advance(double seconds) {
         if (m_mode == LensMode::Follow && m_next) {
             const RoundSlice next = std::move(*m_next);
             m_next.reset();
+            if (m_loopStart && next.round.begin < *m_loopStart) // others began it during a stall
+                return startAt(next, *m_loopStart);
             take(next);
             return;
         }
