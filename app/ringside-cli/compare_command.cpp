@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
+#include "engine/base/error.h"
 #include "engine/base/shown_text.h"
 #include "engine/catalog/catalog.h"
 #include "engine/compare/run_comparison.h"
@@ -9,6 +10,7 @@
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/json_text.h"
 
+#include <algorithm>
 #include <cmath>
 #include <iostream>
 
@@ -19,6 +21,7 @@ namespace {
 struct CompareArguments {
     std::string first, second;
     std::optional<double> accuracy;
+    std::optional<int> firstPhase, secondPhase;
     bool json = false;
 };
 
@@ -70,7 +73,22 @@ std::string runLine(const char* which, const ComparedRun& run) {
         + (algorithmName(scenario).starts_with(run.title + " (") ? "" : run.title + ", ")
         + algorithmName(scenario) + ", " + std::to_string(workers)
         + (workers == 1 ? " worker, " : " workers, ") + stampText(run.result.run) + " ("
-        + shownText(run.path) + ")\n";
+        + shownText(run.path) + ")\n"
+        + (run.phase() ? "        phase " + std::to_string(run.phaseIndex + 1) + " of "
+                    + std::to_string(run.phases.size()) + ", " + phaseSpanText(*run.phase()) + '\n'
+                       : "");
+}
+
+ComparedRun readPhaseOfRun(const std::string& path, std::optional<int> phase, const char* option) {
+    ComparedRun run = readComparedRun(path);
+    const auto count = std::max<std::ptrdiff_t>(std::ssize(run.phases), 1);
+    if (phase && (*phase < 1 || *phase > count))
+        throw ScenarioError(option,
+            "must be from 1 to " + std::to_string(count) + ", the number of phases with steps in "
+                + shownText(path) + "; got " + std::to_string(*phase));
+    if (phase)
+        run.phaseIndex = std::size_t(*phase - 1);
+    return run;
 }
 
 std::string comparisonPage(const RunComparison& comparison) {
@@ -84,6 +102,8 @@ std::string comparisonPage(const RunComparison& comparison) {
         std::string name(row.name);
         if (row.id.starts_with("accuracy_") && comparison.targetAccuracy)
             name.replace(name.find("that accuracy"), 4, percentText(*comparison.targetAccuracy));
+        if (row.spansPhases)
+            name += " (all phases)";
         table.add({name, boundedText(row.firstLow, row.first, row.unit),
             boundedText(row.secondLow, row.second, row.unit), differenceText(row),
             factorText(row)});
@@ -100,8 +120,10 @@ std::string comparisonPage(const RunComparison& comparison) {
 }
 
 int compare(const CompareArguments& arguments) {
-    const RunComparison comparison = compareRuns(
-        readComparedRun(arguments.first), readComparedRun(arguments.second), arguments.accuracy);
+    const RunComparison comparison
+        = compareRuns(readPhaseOfRun(arguments.first, arguments.firstPhase, "--first-phase"),
+            readPhaseOfRun(arguments.second, arguments.secondPhase, "--second-phase"),
+            arguments.accuracy);
     std::cout << (arguments.json ? jsonText(comparisonToJson(comparison), 2) + '\n'
                                  : comparisonPage(comparison))
               << std::flush;
@@ -122,6 +144,10 @@ void addCompareCommand(CLI::App& program, Chosen& chosen) {
         "it (default: the highest whole percentage that both reached)",
         "SHARE")
         ->check(CLI::Range(0.0, 1.0));
+    addValue(command, "--first-phase", arguments.firstPhase,
+        "The phase to compare if the first run was changed, from 1 (default: the last with steps)",
+        "N");
+    addValue(command, "--second-phase", arguments.secondPhase, "The same for the second run", "N");
     command.add_flag("--json", arguments.json, "Print the comparison as JSON");
 }
 

@@ -4,6 +4,7 @@
 #include "engine/record/round_reader.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/partition/parallel_grid.h"
+#include "engine/trace/phases.h"
 
 #include <algorithm>
 
@@ -30,6 +31,18 @@ const std::string& origin(const ComparedRun& run) {
 
 } // namespace
 
+Scenario ComparedRun::settings() const {
+    if (phase())
+        return phase()->scenario;
+    // A fork inherits the changes of its parent as changes at time 0.
+    const auto isSetting = [](const ChangeEvent& change) {
+        return change.action == ChangeAction::Set || change.action == ChangeAction::Slow;
+    };
+    return std::ranges::any_of(result.changes, isSetting)
+        ? PhaseList(result.scenario, result.changes).last().scenario
+        : result.scenario;
+}
+
 Step roundsBefore(const ComparedRun& run) {
     return run.result.run.fork ? run.result.run.fork->round : 0;
 }
@@ -44,6 +57,8 @@ ComparedRun readComparedRun(const std::string& path) {
     run.result = resultFromRecord(path);
     run.result.eagerRounds = {};
     run.result.updates = {};
+    run.phases = readComparedPhases(path, run.result);
+    run.phaseIndex = run.phases.empty() ? 0 : run.phases.size() - 1;
     const LibraryEntry entry = readLibraryEntry(path);
     run.title = entry.title();
     run.standing = entry.standing;
@@ -52,10 +67,13 @@ ComparedRun readComparedRun(const std::string& path) {
     return run;
 }
 
-std::optional<TimeShares> timeShares(const RunResult& result) {
+std::optional<TimeShares> timeShares(const ComparedRun& run) {
+    const RunResult& result = run.result;
+    const ComparedPhase* phase = run.phase();
+    const std::vector<WaitSums>& waits = phase ? phase->waits : result.waits;
     TimeShares sums;
     double whole = 0;
-    for (const NodeAccount& account : result.accounts) {
+    for (const NodeAccount& account : phase ? phase->accounts : result.accounts) {
         if (account.node < 0 || account.node >= result.scenario.cluster.workers)
             continue;
         sums.compute += account.compute.seconds();
@@ -63,17 +81,18 @@ std::optional<TimeShares> timeShares(const RunResult& result) {
         sums.wait += account.wait.seconds();
         whole += (account.compute + account.exposedCommunication + account.wait + account.update)
                      .seconds();
-        if (gridOf(result.scenario).stages > 1 && result.end.outcome == Outcome::Finished) {
+        if (!phase && gridOf(result.scenario).stages > 1
+            && result.end.outcome == Outcome::Finished) {
             const double draining
                 = (result.end.cluster - account.finish).seconds(); // in the last step
             sums.waitByCause[static_cast<std::size_t>(WaitCause::Bubble)] += draining;
             sums.wait += draining;
             whole += draining;
         }
-        if (static_cast<std::size_t>(account.node) < result.waits.size())
+        if (static_cast<std::size_t>(account.node) < waits.size())
             for (std::size_t cause = 0; cause < waitCauseCount; ++cause)
                 sums.waitByCause[cause]
-                    += result.waits[static_cast<std::size_t>(account.node)][cause].seconds();
+                    += waits[static_cast<std::size_t>(account.node)][cause].seconds();
     }
     if (!(whole > 0))
         return std::nullopt;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/compare/compared_phase.h"
 #include "engine/library/library_entry.h"
 #include "engine/results/result.h"
 
@@ -19,6 +20,15 @@ struct ComparedRun {
     /// A fork: cluster seconds of its original at which it left; none: no fork, or that file is not
     /// where it was.
     std::optional<double> leftAtS;
+    /// Of a run that was changed; see readComparedPhases().
+    std::vector<ComparedPhase> phases;
+    std::size_t phaseIndex = 0; ///< the one that it stands for; readComparedRun() takes the last
+
+    /// The phase that its speed and time shares describe; null: they describe the whole run.
+    const ComparedPhase* phase() const { return phases.empty() ? nullptr : &phases[phaseIndex]; }
+    /// The settings in effect in that phase.
+    Scenario settings() const;
+    RunMetrics metrics() const { return phase() ? phase()->metrics : runMetrics(result); }
 };
 
 /// Rounds of the original that a fork goes on from; 0 for other runs.
@@ -37,7 +47,7 @@ struct TimeShares {
     std::array<double, waitCauseCount> waitByCause{};
 };
 /// Over all workers; nullopt when nothing has been told of them.
-std::optional<TimeShares> timeShares(const RunResult&);
+std::optional<TimeShares> timeShares(const ComparedRun&);
 /// Completed steps; rounds for the eager kinds.
 double roundsDone(const RunResult&);
 

@@ -73,11 +73,23 @@ public:
     ComparisonRows(RunComparison& comparison)
         : m_comparison(comparison) { }
 
+    /// `of` takes a RunResult: a quantity of the whole run.
     template <typename Of>
     void add(std::string_view id, std::string_view name, ComparedGroup group, ComparedUnit unit,
         Better better, Of of) {
-        ComparedQuantity row{id, name, group, unit, better, of(m_comparison.first.result),
-            of(m_comparison.second.result)};
+        const ComparedRun &first = m_comparison.first, &second = m_comparison.second;
+        ComparedQuantity row{id, name, group, unit, better, of(first.result), of(second.result)};
+        row.spansPhases = (first.phase() && row.first) || (second.phase() && row.second);
+        if (row.first || row.second)
+            m_comparison.quantities.push_back(row);
+    }
+
+    /// `of` takes a ComparedRun: a quantity of the phase that the run stands for.
+    template <typename Of>
+    void addOfPhase(std::string_view id, std::string_view name, ComparedGroup group,
+        ComparedUnit unit, Better better, Of of) {
+        const ComparedQuantity row{
+            id, name, group, unit, better, of(m_comparison.first), of(m_comparison.second)};
         if (row.first || row.second)
             m_comparison.quantities.push_back(row);
     }
@@ -99,16 +111,22 @@ private:
 void addSpeed(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Speed;
-    for (const MetricInfo& metric : metricTable())
-        if (!metric.comparisonId.empty())
+    for (const MetricInfo& metric : metricTable()) {
+        if (metric.id == Metric::Samples)
             rows.add(metric.comparisonId, metric.name, group, metric.unit, metric.better,
-                [&](const RunResult& r) -> Value {
-                    const Value value = metricValue(metric.id, r.scenario, runMetrics(r));
-                    const bool isKnown = metric.id == Metric::WholeEpochTime
-                        ? !r.epochs.empty()
-                        : metric.id == Metric::Samples || value > 0;
+                [&](const RunResult& r) {
+                    return metricValue(metric.id, r.scenario, runMetrics(r));
+                });
+        else if (!metric.comparisonId.empty())
+            rows.addOfPhase(metric.comparisonId, metric.name, group, metric.unit, metric.better,
+                [&](const ComparedRun& run) -> Value {
+                    const Value value = metricValue(metric.id, run.result.scenario, run.metrics());
+                    const bool isKnown = metric.id == Metric::WholeEpochTime && !run.phase()
+                        ? !run.result.epochs.empty()
+                        : value > 0;
                     return value && isKnown ? finite(*value) : std::nullopt;
                 });
+    }
     rows.add("cluster_s", "cluster time of the run", group, Seconds, Better::Neither,
         [](const RunResult& r) { return Value(r.end.cluster.seconds()); });
     rows.add(
@@ -121,24 +139,24 @@ void addTime(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Time;
     const auto share = [](auto member) {
-        return [member](const RunResult& r) -> Value {
+        return [member](const ComparedRun& r) -> Value {
             const auto shares = timeShares(r);
             return shares ? Value(member(*shares)) : std::nullopt;
         };
     };
-    rows.add("compute_share", "computing", group, Share, Better::Neither,
+    rows.addOfPhase("compute_share", "computing", group, Share, Better::Neither,
         share([](const TimeShares& s) { return s.compute; }));
-    rows.add("exposed_communication_share", "exposed communication", group, Share, Better::Less,
-        share([](const TimeShares& s) { return s.exposedCommunication; }));
-    rows.add("wait_share", "waiting", group, Share, Better::Less,
+    rows.addOfPhase("exposed_communication_share", "exposed communication", group, Share,
+        Better::Less, share([](const TimeShares& s) { return s.exposedCommunication; }));
+    rows.addOfPhase("wait_share", "waiting", group, Share, Better::Less,
         share([](const TimeShares& s) { return s.wait; }));
     constexpr std::array<std::string_view, waitCauseCount> names{"waiting: straggler",
         "waiting: link", "waiting: server queue", "waiting: barrier", "waiting: pipeline bubble",
         "waiting: gradient computation", "waiting: unexplained"};
     static_assert(!names.back().empty());
     for (std::size_t cause = 0; cause < names.size(); ++cause)
-        rows.add(waitShareIds[cause], names[cause], group, Share, Better::Less,
-            [cause](const RunResult& r) -> Value {
+        rows.addOfPhase(waitShareIds[cause], names[cause], group, Share, Better::Less,
+            [cause](const ComparedRun& r) -> Value {
                 const auto shares = timeShares(r);
                 return shares && shares->waitByCause[cause] > 0 ? Value(shares->waitByCause[cause])
                                                                 : std::nullopt;
@@ -149,7 +167,13 @@ void addTraffic(ComparisonRows& rows) {
     using enum ComparedUnit;
     constexpr auto group = ComparedGroup::Traffic;
     const auto perStep = [](auto combine) {
-        return [combine](const RunResult& r) {
+        return [combine](const ComparedRun& run) -> Value {
+            const RunResult& r = run.result;
+            // Settings do not change the payload of a step, but the loss of a worker does.
+            const auto departs
+                = std::ranges::count(r.changes, ChangeAction::Depart, &ChangeEvent::action);
+            if (run.phases.size() > 1 && departs > 0)
+                return std::nullopt;
             const Step steps = runMetrics(r).steps;
             double bytes = 0;
             for (const NodeAccount& account : r.accounts)
@@ -157,27 +181,28 @@ void addTraffic(ComparisonRows& rows) {
             return steps > 0 ? finite(bytes) : std::nullopt;
         };
     };
-    rows.add("bytes_per_round", "payload per step, all nodes", group, Bytes, Better::Less,
+    rows.addOfPhase("bytes_per_round", "payload per step, all nodes", group, Bytes, Better::Less,
         perStep(std::plus()));
-    rows.add("busiest_node_bytes_per_round", "payload per step, busiest sender", group, Bytes,
-        Better::Less, perStep(std::ranges::max));
+    rows.addOfPhase("busiest_node_bytes_per_round", "payload per step, busiest sender", group,
+        Bytes, Better::Less, perStep(std::ranges::max));
     rows.add("bytes_total", "payload of the run", group, Bytes, Better::Neither,
         [](const RunResult& r) { return finite(bytesSentIn(r)); });
 }
 
 void addMemory(ComparisonRows& rows) {
     const auto largest = [](Bytes NodeAccount::*amount) {
-        return [amount](const RunResult& result) {
+        return [amount](const ComparedRun& run) {
             double bytes = 0;
-            for (const NodeAccount& account : result.accounts)
+            for (const NodeAccount& account : run.result.accounts)
                 bytes = std::max(bytes, (account.*amount).value);
             return bytes > 0 ? Value(bytes) : std::nullopt;
         };
     };
-    rows.add("memory_peak_bytes", "peak model state, largest node", ComparedGroup::Memory,
+    rows.addOfPhase("memory_peak_bytes", "peak model state, largest node", ComparedGroup::Memory,
         ComparedUnit::Bytes, Better::Less, largest(&NodeAccount::memoryPeak));
-    rows.add("activation_peak_bytes", "peak activations, largest node", ComparedGroup::Memory,
-        ComparedUnit::Bytes, Better::Less, largest(&NodeAccount::activationPeak));
+    rows.addOfPhase("activation_peak_bytes", "peak activations, largest node",
+        ComparedGroup::Memory, ComparedUnit::Bytes, Better::Less,
+        largest(&NodeAccount::activationPeak));
 }
 
 void addLearning(ComparisonRows& rows, const Value& target) {
@@ -260,6 +285,15 @@ bool usedSameData(const RunResult& a, const RunResult& b) {
     return first == b.scenario.data && !checksumsDiffer(a.data.checksum, b.data.checksum);
 }
 
+/// A pause changes nothing, and a setting from time 0 on is one of the run's settings.
+bool wasChanged(const ComparedRun& run) {
+    return run.phase() || std::ranges::any_of(run.result.changes, [](const ChangeEvent& change) {
+        using enum ChangeAction;
+        return change.action != Pause && change.action != Continue && change.action != Set
+            && change.action != Slow;
+    });
+}
+
 std::vector<ComparisonCaution> cautionsFor(const ComparedRun& a, const ComparedRun& b) {
     const RunResult &x = a.result, &y = b.result;
     std::vector<ComparisonCaution> found;
@@ -286,7 +320,7 @@ std::vector<ComparisonCaution> cautionsFor(const ComparedRun& a, const ComparedR
         = [](const RunResult& r) { return r.ended && r.end.outcome != Outcome::Finished; };
     when(early(x) || early(y), ComparisonCaution::StoppedEarly);
     when(x.run.fork || y.run.fork, ComparisonCaution::Forked);
-    when(!x.changes.empty() || !y.changes.empty(), ComparisonCaution::Changed);
+    when(wasChanged(a) || wasChanged(b), ComparisonCaution::Changed);
     if (!firstCounts || !secondCounts)
         return found;
     when(isUnequalWork(samplesSinceStart(x), samplesSinceStart(y)), ComparisonCaution::UnequalWork);
@@ -301,14 +335,14 @@ std::optional<double> ComparedQuantity::difference() const {
 }
 
 std::optional<double> ComparedQuantity::factor() const {
-    return first && second && *first > 0 && *second > 0 && !firstLow && !secondLow
+    return first && second && *first > 0 && *second > 0 && !firstLow && !secondLow && !spansPhases
         ? Value(*second / *first)
         : std::nullopt;
 }
 
 std::optional<std::pair<double, double>> ComparedQuantity::factorRange() const {
-    if (!first || !second || (!firstLow && !secondLow) || !(firstLow.value_or(*first) > 0)
-        || !(secondLow.value_or(*second) > 0))
+    if (!first || !second || spansPhases || (!firstLow && !secondLow)
+        || !(firstLow.value_or(*first) > 0) || !(secondLow.value_or(*second) > 0))
         return std::nullopt;
     return std::pair(secondLow.value_or(*second) / *first, *second / firstLow.value_or(*first));
 }
@@ -323,7 +357,12 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
     comparison.first = std::move(first);
     comparison.second = std::move(second);
     const RunResult &a = comparison.first.result, &b = comparison.second.result;
-    comparison.differences = scenarioDifferences(a.scenario, b.scenario);
+    comparison.differences
+        = scenarioDifferences(comparison.first.settings(), comparison.second.settings());
+    for (const ScenarioDifference& row : scenarioDifferences(a.scenario, b.scenario))
+        if (row.path == "faults" // the settings of a phase have no plans
+            && std::ranges::count(comparison.differences, row.path, &ScenarioDifference::path) == 0)
+            comparison.differences.push_back(row);
     if (globalBatch(a.scenario) != globalBatch(b.scenario)
         && supports(a.scenario, Capability::Samples) && supports(b.scenario, Capability::Samples))
         comparison.differences.push_back({"global_batch", "global batch",

@@ -28,6 +28,8 @@ struct ComparedQuantity {
     std::optional<double> first, second;
     /// Set where a value is only an upper bound: the true one lies between this and it.
     std::optional<double> firstLow, secondLow;
+    /// It covers all phases of a changed run, so it belongs to no settings and has no factor.
+    bool spansPhases = false;
     /// Both are empty if a value is only a bound.
     std::optional<double> difference() const; ///< second - first
     std::optional<double> factor() const; ///< second / first; empty unless both are above 0
@@ -49,7 +51,7 @@ enum class ComparisonCaution : std::uint8_t {
     Unfinished, ///< at least one run has no end
     StoppedEarly, ///< at least one was stopped or failed
     Forked, ///< one goes on from a round of the other, or both from rounds of others
-    Changed, ///< at least one had faults or live changes
+    Changed, ///< at least one had faults or live changes; see ComparedRun::phase()
     UnequalWork, ///< they processed different numbers of samples
     DifferentBatches, ///< their global batches differ, and so does what they learn per epoch
     FirstDoesNotFit, ///< into its GPUs' memory

@@ -29,7 +29,7 @@ constexpr std::array<std::string_view, 12> cautionTexts{
     "One run was forked from an earlier run. Its steps and times start at the fork, but its epoch "
     "count includes the earlier run.",
     "A fault was injected or a setting was changed during one run.",
-    "The runs processed different numbers of samples, so their times and accuracies are not "
+    "The runs processed different numbers of samples, so their total times and accuracies are not "
     "directly comparable.",
     "The runs have different global batches, so they make different numbers of updates per epoch. "
     "This alone changes loss and accuracy.",
@@ -40,6 +40,16 @@ Json orNull(const std::optional<double>& value) {
     return value ? Json(*value) : Json();
 }
 
+Json comparedPhaseToJson(const ComparedRun& run) {
+    const ComparedPhase* phase = run.phase();
+    if (!phase)
+        return {};
+    return {{"number", run.phaseIndex + 1}, {"count", run.phases.size()},
+        {"begin_s", phase->begin.seconds()},
+        {"end_s", phase->end ? Json(phase->end->seconds()) : Json()},
+        {"first_step", phase->firstStep}, {"steps", phase->metrics.steps}};
+}
+
 Json runToJson(const ComparedRun& run) {
     constexpr std::array<std::string_view, 3> outcomes{"finished", "stopped", "failed"};
     return {{"file", run.path}, {"title", run.title},
@@ -47,7 +57,8 @@ Json runToJson(const ComparedRun& run) {
         {"started_at", run.result.run.startedAt},
         {"outcome",
             run.result.ended ? outcomes[static_cast<std::size_t>(run.result.end.outcome)]
-                             : std::string_view("unfinished")}};
+                             : std::string_view("unfinished")},
+        {"phase", comparedPhaseToJson(run)}};
 }
 
 } // namespace
@@ -73,7 +84,8 @@ nlohmann::ordered_json comparisonToJson(const RunComparison& comparison) {
             {"better", betterIds[static_cast<std::size_t>(row.better)]},
             {"first", orNull(row.first)}, {"second", orNull(row.second)},
             {"difference", orNull(row.difference())}, {"factor", orNull(row.factor())},
-            {"first_low", orNull(row.firstLow)}, {"second_low", orNull(row.secondLow)}});
+            {"first_low", orNull(row.firstLow)}, {"second_low", orNull(row.secondLow)},
+            {"spans_phases", row.spansPhases}});
     json["cautions"] = Json::array();
     for (const ComparisonCaution caution : comparison.cautions)
         json["cautions"].push_back({{"id", cautionIds[static_cast<std::size_t>(caution)]},

@@ -44,6 +44,7 @@ RunSet compareRunSet(const std::vector<ComparedRun>& runs, std::optional<double>
             if (row == set.quantities.end())
                 row = set.quantities.insert(
                     next, {quantity, std::vector<std::optional<double>>(runs.size())});
+            row->spansPhases = row->spansPhases || quantity.spansPhases;
             row->values.front() = quantity.first;
             row->values[index] = quantity.second;
             next = row + 1;

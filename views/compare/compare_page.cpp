@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/python_code.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/workload.h"
 #include "views/code/consent_dialog.h"
@@ -45,6 +46,14 @@ ReadyMadePair scriptPair(const Scenario& scenario) {
     setNetworkSpeed(slower.cluster, {std::max(1e3, link.bandwidthBitsPerS / 10), link.latencyS});
     return {.variants = {{}, Variant().withEdit(scenario, slower)},
         .charts = {ComparisonChart::StepTime, ComparisonChart::StepTimePerWorker}};
+}
+
+ReadyMadePair pairOfVariants(const std::vector<Variant>& variants) {
+    const std::optional<Scenario>& first = variants.front().origin;
+    const bool trains = first && supports(*first, Capability::Training);
+    return {.variants = variants,
+        .charts = {ComparisonChart::StepTime,
+            trains ? ComparisonChart::Quality : ComparisonChart::Waiting}};
 }
 
 /// The first variant takes a newly chosen architecture, unless the variants have it already.
@@ -123,6 +132,7 @@ void ComparePage::connectToolbar() {
         showGrid(name.isEmpty() ? std::nullopt : std::optional(sweepFromText(known->text)));
     });
     connect(m_toolbar, &CompareToolbar::sourceChosen, this, [this](RunSource source) {
+        m_usersSource.reset();
         change([source](Settings& settings) { settings.source = source; });
     });
     connect(m_toolbar, &CompareToolbar::seedsChanged, this, [this] { change([](Settings&) {}); });
@@ -200,6 +210,7 @@ void ComparePage::showPair(const ReadyMadePair& pair) {
         m_toolbar->clock()->setPlaying(m_autoplay);
         m_replay->setCharts(pair.charts);
         settings.variants = pair.variants;
+        settings.source = std::exchange(m_usersSource, std::nullopt).value_or(settings.source);
     });
     if (pair.needsStraggler && !m_sweep.running()
         && m_current.scenario().cluster.stragglers.empty())
@@ -214,7 +225,7 @@ void ComparePage::showVariants() {
 void ComparePage::showSavedRuns(QStringList files) {
     for (const QString& file : m_savedFiles)
         if (files.size() < 2 && !files.contains(file))
-            files << file;
+            files.prepend(file); // the earlier run is the baseline
     if (files.size() < 2) {
         m_message = tr("The library has fewer than two runs. Choose a file under \"Saved run\" in "
                        "a variant's menu.");
@@ -232,10 +243,27 @@ void ComparePage::showScenarios(const std::vector<Scenario>& scenarios) {
     for (const Scenario& scenario : scenarios)
         if (variants.size() < 2 || std::ranges::count(variants, Variant{.origin = scenario}) == 0)
             variants.push_back({.origin = scenario});
-    showPair({.variants = variants,
-        .charts = {ComparisonChart::StepTime,
-            !supports(scenarios.front(), Capability::Training) ? ComparisonChart::Waiting
-                                                               : ComparisonChart::Quality}});
+    showPair(pairOfVariants(variants));
+}
+
+void ComparePage::runScenarios(const std::vector<Scenario>& scenarios) {
+    if (m_sweep.running())
+        return change({}); // says so
+    std::vector<Variant> variants;
+    variants.reserve(scenarios.size());
+    for (const Scenario& scenario : scenarios)
+        variants.push_back({.origin = scenario});
+    const bool simulates = std::ranges::all_of(scenarios, [](const Scenario& scenario) {
+        return scenario.cluster.emulate && scenario.cluster.compute.kind != ComputeKind::Measured
+            && (!scenario.python || scriptOf(scenario));
+    });
+    const RunSource usersSource = m_usersSource.value_or(m_comparison.settings().source);
+    m_usersSource = simulates ? RunSource::Simulated : RunSource::Processes; // showPair() takes it
+    showPair(pairOfVariants(variants));
+    m_usersSource = usersSource;
+    if (!m_comparison.hasAllResults() && !m_comparison.running())
+        start();
+    refresh();
 }
 
 void ComparePage::showGrid(const std::optional<SweepPlan>& plan) {

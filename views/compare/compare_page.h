@@ -44,6 +44,9 @@ public:
     void showSavedRuns(QStringList files = {});
     /// Adds the later scenarios to the variants if the first one is their baseline already.
     void showScenarios(const std::vector<Scenario>& scenarios);
+    /// Compares exactly these scenarios, and starts what has no results yet. Emulated ones are
+    /// simulated, which gives the same times sooner.
+    void runScenarios(const std::vector<Scenario>& scenarios);
     /// Leaves a sweep for the variants.
     void showVariants();
     /// The form of a sweep over settings; by default for the current scenario.
@@ -94,6 +97,7 @@ private:
     Theme m_theme = Theme::light();
     bool m_autoplay = true, m_grid = false;
     double m_target = 0;
+    std::optional<RunSource> m_usersSource; ///< while runScenarios() has chosen another
     QString m_message; ///< shown until the next change
     QTimer m_refresh;
     CompareToolbar* m_toolbar;

@@ -25,14 +25,29 @@ Scenario withoutName(Scenario scenario) {
     return scenario;
 }
 
+std::optional<std::size_t> phaseWithSettings(
+    const ComparedRun& run, const std::optional<Scenario>& settings) {
+    for (std::size_t index = run.phases.size(); index-- > 0;)
+        if (run.phases[index].scenario == settings)
+            return index;
+    return std::nullopt;
+}
+
 } // namespace
+
+QString Comparison::Entry::label() const {
+    return run ? nameWithPhase(name, *run) : name;
+}
 
 Comparison::Comparison(
     const Measurements& measurements, const QString& coordinator, const QString& runs)
     : m_measurements(measurements)
     , m_queue(coordinator, runs) {
     m_queue.setConcurrent(true);
-    connect(&m_queue, &RunQueue::changed, this, &Comparison::changed);
+    connect(&m_queue, &RunQueue::changed, this, [this] {
+        attachRuns();
+        emit changed();
+    });
     connect(&m_queue, &RunQueue::rowEnded, this, &Comparison::onRowEnded);
 }
 
@@ -65,9 +80,25 @@ void Comparison::onRowEnded(const RunSetRow& ended) {
     if (ended.source != RunSource::Saved || !ended.run)
         return;
     for (Variant& variant : m_settings.variants)
-        if (variant.runFile == ended.run->path)
-            variant.origin = ended.scenario;
+        if (variant.runFile == ended.run->path && !phaseWithSettings(*ended.run, variant.origin))
+            variant.origin = ended.run->settings();
     adaptAll();
+}
+
+void Comparison::attachRuns() {
+    for (std::size_t index = 0; index < m_entries.size(); ++index) {
+        const RunSetRow* known = row(index);
+        std::shared_ptr<const ComparedRun>& run = m_entries[index].run;
+        run = known ? known->run : nullptr;
+        const Variant& variant = m_settings.variants[index];
+        const auto phase = run && !variant.runFile.empty() ? phaseWithSettings(*run, variant.origin)
+                                                           : std::nullopt;
+        if (phase && *phase != run->phaseIndex) {
+            auto chosen = std::make_shared<ComparedRun>(*run);
+            chosen->phaseIndex = *phase;
+            run = std::move(chosen);
+        }
+    }
 }
 
 void Comparison::adaptAll() {
@@ -95,6 +126,7 @@ void Comparison::adaptAll() {
     }
     noteCommonChanges(base.adapted().scenario);
     shortenTimingStudies();
+    attachRuns();
     for (std::size_t index = 0; const QString& name : variantNames(scenarios()))
         m_entries[index++].name = name;
 }

@@ -10,7 +10,8 @@ namespace ringside {
 class Measurements;
 
 /// The variants of the Compare page, their scenarios and their runs. It has no widgets.
-/// A variant keeps its run as long as its scenario stays the same.
+/// A variant keeps its run as long as its scenario stays the same. A saved run that was changed
+/// stands for its last phase with the settings of Variant::origin.
 class Comparison : public QObject {
     Q_OBJECT
 
@@ -26,6 +27,11 @@ public:
         QString name;
         Scenario scenario;
         QString error; ///< why it cannot run
+        /// Its results, standing for the chosen phase; null until the run file has been read.
+        std::shared_ptr<const ComparedRun> run;
+
+        /// The name of its results: with their phase, if the run has several.
+        QString label() const;
     };
 
     Comparison(const Measurements& measurements, const QString& coordinator, const QString& runs);
@@ -59,6 +65,7 @@ private:
     void adaptAll();
     void noteCommonChanges(const Scenario& current);
     void shortenTimingStudies();
+    void attachRuns();
     void onRowEnded(const RunSetRow& ended);
 
     const Measurements& m_measurements;

@@ -8,7 +8,6 @@
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"
 #include "views/figure/figure_markers.h"
-#include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
@@ -49,9 +48,8 @@ void addSeries(Figure& figure, const NamedRun& named, const QList<QPointF>& poin
 void addStamps(Figure& figure, const NamedRuns& runs, const char* id) {
     for (const NamedRun& named : runs) {
         const RunResult& result = named.run->result;
-        QStringList words{longRunText(*named.run), networkText(result.scenario),
-            stragglerText(result.scenario),
-            changedText(result.changes, result.scenario.cluster.workers)};
+        const Scenario settings = named.run->settings();
+        QStringList words{longRunText(*named.run), networkText(settings), stragglerText(settings)};
         words.removeAll(QString());
         figure.stamps << named.name + QStringLiteral(": ") + words.join(QStringLiteral(", "));
         const QString side
@@ -85,6 +83,22 @@ void fitAxes(Figure& figure, bool overEpochs, bool fromZero, const QString& yLab
     separateMarkers(figure.series);
 }
 
+/// The curve of a changed run covers all its phases, whereas its name describes one.
+void markChanges(Figure& figure, const ComparedRun& run, bool overEpochs, double shift) {
+    figure.subtitle = ComparisonText::tr("all phases");
+    for (const Time change : {run.phase()->begin, run.phase()->end.value_or(Time{})}) {
+        double epochs = 0;
+        for (const EpochRow& epoch : run.result.epochs)
+            if (epoch.begin <= change && epoch.end > epoch.begin)
+                epochs = double(epoch.epoch)
+                    + std::min(1.0,
+                        (change - epoch.begin).seconds() / (epoch.end - epoch.begin).seconds());
+        if (change > Time{})
+            figure.marks.push_back({overEpochs ? epochs : change.seconds() + shift,
+                ComparisonText::tr("change at %1").arg(durationText(change.seconds()))});
+    }
+}
+
 Figure learningCurves(
     const NamedRuns& runs, bool loss, bool overEpochs, const ComparisonSpan& span) {
     Figure figure{
@@ -99,6 +113,8 @@ Figure learningCurves(
                 std::isfinite(value)
                 && (overEpochs || row.at.seconds() - named.origin <= span.recorded))
                 points << QPointF(overEpochs ? double(row.epoch) : row.at.seconds() + shift, value);
+        if (named.run->phase() && !points.isEmpty())
+            markChanges(figure, *named.run, overEpochs, shift);
         addSeries(figure, named, points);
         if (shift > 0 && !overEpochs)
             figure.subtitle = ComparisonText::tr("seconds since the parent run started");
@@ -126,8 +142,12 @@ Figure epochTimes(const NamedRuns& runs) {
         const RunResult& result = named.run->result;
         const double whole = wholeEpochFactor(result.scenario, result.run.samples);
         QList<QPointF> points;
+        const ComparedPhase* phase = named.run->phase();
         for (const EpochRow& epoch : result.epochs)
-            points << QPointF(double(epoch.epoch + 1), whole * (epoch.end - epoch.begin).seconds());
+            if (!phase
+                || (epoch.begin >= phase->begin && epoch.end <= phase->end.value_or(Time::max())))
+                points << QPointF(
+                    double(epoch.epoch + 1), whole * (epoch.end - epoch.begin).seconds());
         addSeries(figure, named, points);
     }
     fitAxes(figure, true, true, ComparisonText::tr("Epoch time (s)"));
@@ -145,6 +165,8 @@ Figure waitingTimes(const NamedRuns& runs, double seconds) {
     for (const NamedRun& named : runs) {
         workers = std::max(workers, named.lanes->workers());
         seconds = std::min(seconds, named.lanes->now().seconds() - named.origin);
+        if (const ComparedPhase* phase = named.run->phase(); phase && phase->end)
+            seconds = std::min(seconds, phase->end->seconds() - named.origin);
     }
     if (runs.empty() || seconds <= 0)
         return figure;
@@ -202,13 +224,33 @@ void appendStepRow(FigureBars& bars, const QString& name, const std::vector<doub
     bars.endTexts << durationText(std::reduce(parts.begin(), parts.end()) / 1e3);
 }
 
+/// The mean time that a worker's account covers; it includes the steps that a change cut.
+double accountedSeconds(const ComparedPhase& phase) {
+    const int workers = phase.scenario.cluster.workers;
+    Time sum;
+    for (const NodeAccount& account : phase.accounts)
+        if (account.node < workers)
+            sum += account.compute + account.update + account.exposedCommunication + account.wait;
+    return sum.seconds() / workers;
+}
+
 /// The mean over workers `first` to `last` - 1, in milliseconds per step.
-void addStepRow(FigureBars& bars, const QString& name, const RunResult& result, std::size_t first,
+void addStepRow(FigureBars& bars, const QString& name, const ComparedRun& run, std::size_t first,
     std::size_t last) {
+    const RunResult& result = run.result;
+    const ComparedPhase* phase = run.phase();
+    if (phase && phase->metrics.steps == 0)
+        return;
     const auto& steady = result.steadyState;
-    const std::vector<NodeAccount>& accounts = steady ? steady->accounts() : result.accounts;
-    const std::vector<WaitSums>& waits = steady ? steady->waits() : result.waits;
-    const double steps = steady ? double(steady->steps()) : std::max(roundsDone(result), 1.0);
+    const std::vector<NodeAccount>& accounts = phase ? phase->accounts
+        : steady                                     ? steady->accounts()
+                                                     : result.accounts;
+    const std::vector<WaitSums>& waits = phase ? phase->waits
+        : steady                               ? steady->waits()
+                                               : result.waits;
+    const double steps = phase ? accountedSeconds(*phase) / phase->metrics.stepSeconds
+        : steady               ? double(steady->steps())
+                               : std::max(roundsDone(result), 1.0);
     const double scale = 1e3 / steps / double(last - first);
     std::vector<double> parts(bars.parts.size());
     for (std::size_t rank = first; rank < last; ++rank) {
@@ -253,7 +295,7 @@ Figure stepTimes(const NamedRuns& runs, bool perWorker) {
             if (isPartial)
                 addStepRowSoFar(bars, name, named, first, last);
             else
-                addStepRow(bars, name, result, std::size_t(first), std::size_t(last));
+                addStepRow(bars, name, *named.run, std::size_t(first), std::size_t(last));
         };
         if (workers > 0)
             add(named.name, 0, workers);

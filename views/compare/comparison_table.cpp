@@ -23,6 +23,21 @@ void addHeading(ResultTable& table, const QString& title) {
     table.rows.push_back({{{title}}, ResultRow::Style::Heading});
 }
 
+const ComparedRun& runOfVariant(const RunSet& results, std::size_t index) {
+    return index == 0 ? results.pairs.front().first : results.pairs[index - 1].second;
+}
+
+/// The settings that the results describe, and the faults that were planned for those runs.
+std::vector<Scenario> comparedSettings(const Comparison& comparison, const RunSet& results) {
+    std::vector<Scenario> scenarios = comparison.scenarios();
+    for (std::size_t index = 0; !results.pairs.empty() && index < scenarios.size(); ++index) {
+        const ComparedRun& run = runOfVariant(results, index);
+        scenarios[index] = run.settings();
+        scenarios[index].faults = run.result.scenario.faults;
+    }
+    return scenarios;
+}
+
 void addDifferences(
     ResultTable& table, const std::vector<Scenario>& scenarios, const RunSet& results) {
     std::vector<ScenarioDifference> differences;
@@ -60,8 +75,8 @@ void addQuantity(ResultTable& table, const QString& name, const RunSetQuantity& 
         if (value && (!best || (*value < *best) == (quantity.better == Better::Less)))
             best = value;
     }
-    const bool ranked = !areBounds && quantity.better != Better::Neither && texts.size() > 1
-        && std::ranges::count(quantity.values, std::optional<double>()) == 0;
+    const bool ranked = !areBounds && !quantity.spansPhases && quantity.better != Better::Neither
+        && texts.size() > 1 && std::ranges::count(quantity.values, std::optional<double>()) == 0;
     for (ResultCell& cell : row.cells)
         if (ranked && cell.text == valueText(best, quantity.unit))
             cell = {cell.text, ComparisonText::tr("%1 (better)").arg(cell.text), true};
@@ -70,14 +85,16 @@ void addQuantity(ResultTable& table, const QString& name, const RunSetQuantity& 
     table.rows.push_back(std::move(row));
 }
 
-void addPredictions(ResultTable& table, const Comparison& comparison) {
+void addPredictions(ResultTable& table, const Comparison& comparison, const RunSet& results) {
     RunSetQuantity epoch{{.unit = ComparedUnit::Seconds, .better = Better::Less}, {}};
     for (const Comparison::Entry& entry : comparison.entries()) {
-        const auto known = entry.error.isEmpty()
-                && supports(entry.scenario, Capability::BuiltInMessages)
-                && supports(entry.scenario, Capability::Epochs)
-            ? forecast(modelled(entry.scenario, comparison.measurements()),
-                entry.scenario.architecture.kind, entry.scenario.cluster.workers)
+        const ComparedPhase* phase = results.pairs.empty() ? nullptr : entry.run->phase();
+        const Scenario& scenario = phase ? phase->scenario : entry.scenario;
+        const auto known = entry.error.isEmpty() && (!phase || phase->disruptions.empty())
+                && supports(scenario, Capability::BuiltInMessages)
+                && supports(scenario, Capability::Epochs)
+            ? forecast(modelled(scenario, comparison.measurements()), scenario.architecture.kind,
+                scenario.cluster.workers)
             : std::nullopt;
         epoch.values.push_back(known ? std::optional(known->epochSeconds) : std::nullopt);
     }
@@ -94,9 +111,10 @@ QString speedupText(const std::optional<double>& baseline, const std::optional<d
 }
 
 QString resultText(const RunSet& results, std::size_t index, double target) {
-    const RunResult& first = results.pairs.front().first.result;
-    const RunResult& result = index == 0 ? first : results.pairs[index - 1].second.result;
-    const QString quality = result.evaluations.empty()
+    const ComparedRun& run = runOfVariant(results, index);
+    const RunResult& result = run.result;
+    // What a changed run has learned belongs to none of its phases.
+    const QString quality = result.evaluations.empty() || run.phase()
         ? QString()
         : qualityText(result.scenario, qualityOf(result.scenario, result.evaluations.back()));
     if (target > 0 && !quality.isEmpty()) {
@@ -115,6 +133,24 @@ QString resultText(const RunSet& results, std::size_t index, double target) {
                .arg(valueText(time->values[index], ComparedUnit::Seconds))
         + speedupText(index > 0 ? time->values.front() : std::nullopt, time->values[index])
         + (quality.isEmpty() ? QString() : QStringLiteral(", ") + quality);
+}
+
+/// Where the phases of changed runs begin and end.
+void addExportedPhases(FigureTable& table, const RunSet& results) {
+    QVariantList begins(table.columns.size()), ends(table.columns.size());
+    for (std::size_t index = 0; index <= results.pairs.size(); ++index) {
+        const ComparedRun& run = runOfVariant(results, index);
+        if (!run.phase())
+            continue;
+        const qsizetype column = qsizetype(index) + (index < 2 ? 2 : 4);
+        begins[column] = run.phase()->begin.seconds();
+        ends[column] = run.phase()->end.value_or(run.result.end.cluster).seconds();
+        begins[0] = "phase_begin_s";
+        ends[0] = "phase_end_s";
+        begins[1] = ends[1] = "s";
+    }
+    if (begins[0].isValid())
+        table.rows.insert(table.rows.end(), {begins, ends});
 }
 
 /// For more than two runs, each further run adds a column after those of the first two.
@@ -141,6 +177,7 @@ FigureTable exportedTable(const RunSet& results) {
             cells[2] = QString::fromStdString(row.first);
             cells[index == 0 ? 3 : qsizetype(index) + 5] = QString::fromStdString(row.second);
         }
+    addExportedPhases(table, results);
     return table;
 }
 
@@ -148,11 +185,10 @@ FigureTable exportedTable(const RunSet& results) {
 
 RunSet runSetOf(const Comparison& comparison, double target) {
     std::vector<ComparedRun> runs;
-    for (std::size_t index = 0; index < comparison.entries().size(); ++index) {
-        const RunSetRow* row = comparison.row(index);
-        if (!row || !row->run)
+    for (const Comparison::Entry& entry : comparison.entries()) {
+        if (!entry.run)
             return {};
-        runs.push_back(*row->run);
+        runs.push_back(*entry.run);
     }
     const bool ofAccuracy = target > 0 && !isRegression(runs.front().result.scenario);
     return compareRunSet(runs, ofAccuracy ? std::optional(target) : std::nullopt);
@@ -161,20 +197,22 @@ RunSet runSetOf(const Comparison& comparison, double target) {
 ResultTable comparisonTable(const Comparison& comparison, const RunSet& results) {
     ResultTable table{{QString()}, {}};
     for (const Comparison::Entry& entry : comparison.entries())
-        table.columns << entry.name;
+        table.columns << (results.pairs.empty() ? entry.name : entry.label());
     if (comparison.entries().size() == 2)
         table.columns << ComparisonText::tr("Difference") << ComparisonText::tr("Ratio");
-    addDifferences(table, comparison.scenarios(), results);
+    addDifferences(table, comparedSettings(comparison, results), results);
     if (std::ranges::any_of(comparison.scenarios(),
             [](const Scenario& scenario) { return supports(scenario, Capability::Epochs); }))
-        addPredictions(table, comparison);
+        addPredictions(table, comparison, results);
     std::optional<ComparedGroup> group;
     for (const RunSetQuantity& quantity : results.quantities) {
         if (std::exchange(group, quantity.group) != quantity.group)
             addHeading(table, groupName(quantity.group));
         const bool isCause = std::ranges::count(waitShareIds, quantity.id) > 0;
+        const QString name = quantityName(quantity, results.targetAccuracy);
         addQuantity(table,
-            QString(isCause ? 4 : 0, u' ') + quantityName(quantity, results.targetAccuracy),
+            QString(isCause ? 4 : 0, u' ')
+                + (quantity.spansPhases ? ComparisonText::tr("%1 (all phases)").arg(name) : name),
             quantity);
     }
     return table;
@@ -183,11 +221,13 @@ ResultTable comparisonTable(const Comparison& comparison, const RunSet& results)
 QString comparisonSummary(const Comparison& comparison, const RunSet& results, double target) {
     QStringList parts;
     for (std::size_t index = 0; !results.pairs.empty() && index <= results.pairs.size(); ++index) {
-        const RunResult& result
-            = (index == 0 ? results.pairs.front().first : results.pairs[index - 1].second).result;
+        const ComparedRun& run = runOfVariant(results, index);
+        std::optional<RunVerdict> verdict = run.phase() ? run.phase()->verdict : run.result.verdict;
+        if (verdict)
+            verdict->since.reset(); // the label names the phase
         parts << QStringLiteral("%1: %2. %3")
-                     .arg(comparison.entries()[index].name, resultText(results, index, target),
-                         result.verdict ? verdictWords(*result.verdict) : QString());
+                     .arg(comparison.entries()[index].label(), resultText(results, index, target),
+                         verdict ? verdictWords(*verdict) : QString());
     }
     return parts.join(u'\n');
 }

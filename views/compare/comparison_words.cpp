@@ -68,10 +68,30 @@ QString factorNumber(double factor) {
 
 } // namespace
 
+QString phaseWords(const ComparedPhase& phase) {
+    const QString begin = durationText(phase.begin.seconds());
+    const QString end = durationText(phase.end.value_or(Time{}).seconds());
+    QStringList parts{!phase.end   ? ComparisonText::tr("from %1").arg(begin)
+            : phase.begin > Time{} ? ComparisonText::tr("from %1 to %2").arg(begin, end)
+                                   : ComparisonText::tr("until %1").arg(end)};
+    for (const Disruption& disruption : phase.disruptions)
+        if (disruption.kind == Disruption::Kind::Dead)
+            parts << ComparisonText::tr("without %1")
+                         .arg(shortName(disruption.node, phase.scenario.cluster.workers));
+    if (parts.size() == 1 && !phase.disruptions.empty())
+        parts << ComparisonText::tr("after a fault");
+    return parts.join(QStringLiteral(", "));
+}
+
+QString nameWithPhase(const QString& name, const ComparedRun& run) {
+    return run.phase() ? QStringLiteral("%1 (%2)").arg(name, phaseWords(*run.phase())) : name;
+}
+
 QString shortRunText(const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
-    return ComparisonText::tr("%1, %2").arg(
-        architectureShortName(scenario), workersText(scenario.cluster.workers));
+    return nameWithPhase(ComparisonText::tr("%1, %2").arg(architectureShortName(scenario),
+                             workersText(scenario.cluster.workers)),
+        run);
 }
 
 QString longRunText(const ComparedRun& run) {
@@ -220,8 +240,9 @@ QString cautionWords(ComparisonCaution caution) {
         return ComparisonText::tr("One run was forked from an earlier run. Its times start at the "
                                   "fork, but its epoch count includes the earlier training.");
     case ComparisonCaution::UnequalWork:
-        return ComparisonText::tr("The runs processed different numbers of samples, so their times "
-                                  "and accuracies are not directly comparable.");
+        return ComparisonText::tr(
+            "The runs processed different numbers of samples, so their total times "
+            "and accuracies are not directly comparable.");
     case ComparisonCaution::DifferentBatches:
         return ComparisonText::tr("The runs have different global batches, so they make different "
                                   "numbers of updates per epoch. This alone changes loss and "
@@ -233,7 +254,8 @@ QString cautionWords(ComparisonCaution caution) {
     case ComparisonCaution::Changed:
         break;
     }
-    return ComparisonText::tr("During one run, faults were injected or settings were changed.");
+    return ComparisonText::tr(
+        "One run was changed while it trained, so its accuracy belongs to no single setting.");
 }
 
 QString chanceWords(const RunComparison& comparison) {
@@ -241,7 +263,7 @@ QString chanceWords(const RunComparison& comparison) {
     const std::int64_t tests = knownTestCount(comparison.first.result.scenario);
     const bool sameTests
         = comparison.first.result.scenario.data == comparison.second.result.scenario.data;
-    if (!accuracy || !accuracy->difference() || tests == 0 || !sameTests)
+    if (!accuracy || !accuracy->difference() || accuracy->spansPhases || tests == 0 || !sameTests)
         return {};
     const double difference = std::abs(*accuracy->difference());
     const auto pictures = std::llround(difference * double(tests));

@@ -108,8 +108,10 @@ void ReplayView::refresh() {
     std::vector<int> ids;
     for (std::size_t index = 0; index < count; ++index) {
         const RunSetRow* row = m_comparison.row(index);
-        m_lanes[index]->setRun(entries[index].name, entries[index].scenario, row);
+        m_lanes[index]->setRun(entries[index], row);
+        const auto& run = entries[index].run;
         ids.push_back(row ? row->id : 0);
+        ids.push_back(run && run->phase() ? int(run->phaseIndex) : -1);
     }
     if (std::exchange(m_rowIds, ids) != ids)
         setFirstStep(m_firstStep);
@@ -137,7 +139,7 @@ NamedRuns ReplayView::results() const {
     return runs;
 }
 
-/// A fork and its original start together, at the fork.
+/// A fork and its original start together, at the fork. A changed run starts with its phase.
 void ReplayView::alignLanes() {
     const NamedRuns runs = results();
     double start = 0;
@@ -147,8 +149,8 @@ void ReplayView::alignLanes() {
         const NamedRun named = lane->results();
         const double shift = named.run ? forkSeconds(runs, named) : 0;
         const Step before = shift > 0 ? roundsBefore(*named.run) : 0;
-        lane->setOrigin(
-            std::max(named.run ? start - shift : 0, lane->stepStart(m_firstStep - before)));
+        lane->setOrigin(std::max({named.run ? start - shift : 0,
+            lane->stepStart(m_firstStep - before), lane->phaseStart()}));
     }
 }
 

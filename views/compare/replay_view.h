@@ -63,7 +63,7 @@ private:
     std::array<ChartPanel*, 2> m_charts{};
     std::array<QComboBox*, 2> m_choices{};
     QTimer m_redraw;
-    std::vector<int> m_rowIds;
+    std::vector<int> m_rowIds; ///< and their phases
     AxisRange m_range{0, 0}; ///< of all timelines
     double m_target = 0;
     Step m_firstStep = 0;

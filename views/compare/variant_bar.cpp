@@ -6,6 +6,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
+#include "views/compare/variant_names.h"
 #include "views/library/library_words.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/scenario_field.h"
@@ -134,6 +135,8 @@ QString VariantBar::statusText(std::size_t index) const {
     const RunSetRow* row = m_comparison.row(index);
     if (!row || row->state == RunState::Failed)
         return row ? row->error : m_comparison.entries()[index].error;
+    if (const auto& run = m_comparison.entries()[index].run; run && run->phase())
+        return phaseWords(*run->phase());
     if (row->source == RunSource::Saved)
         return row->run ? QString::fromStdString(row->run->title) : tr("reading …");
     if (row->isPending())
@@ -161,6 +164,7 @@ void VariantBar::edit(std::size_t index, const std::function<void(Scenario&)>& c
 void VariantBar::fillMenu(QMenu* menu, std::size_t index) {
     menu->clear();
     qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+    addPhaseMenu(menu, index);
     addSettingMenus(menu, index);
     menu->addAction(tr("Other settings …"), this, [this, index] { showAllSettings(index); });
     menu->addSeparator();
@@ -182,6 +186,35 @@ void VariantBar::fillMenu(QMenu* menu, std::size_t index) {
                 emit edited(fewer);
             })
         ->setEnabled(variants.size() > 2);
+}
+
+/// Of a saved run that was changed. The last of several phases with equal settings stands for them.
+void VariantBar::addPhaseMenu(QMenu* menu, std::size_t index) {
+    const Variant& variant = m_comparison.settings().variants[index];
+    const auto& run = m_comparison.entries()[index].run;
+    if (!run || variant.runFile.empty())
+        return;
+    std::vector<const ComparedPhase*> phases;
+    std::vector<Scenario> settings;
+    for (auto phase = run->phases.begin(); phase != run->phases.end(); ++phase)
+        if (std::ranges::count(
+                phase + 1, run->phases.end(), phase->scenario, &ComparedPhase::scenario)
+            == 0) {
+            phases.push_back(&*phase);
+            settings.push_back(phase->scenario);
+        }
+    if (phases.size() < 2)
+        return;
+    QMenu* list = menu->addMenu(tr("Phase"));
+    for (std::size_t place = 0; const QString& name : variantNames(settings)) {
+        const ComparedPhase* phase = phases[place++];
+        const Variant chosen{.origin = phase->scenario, .runFile = variant.runFile};
+        QAction* action
+            = list->addAction(menuText(QStringLiteral("%1 (%2)").arg(name, phaseWords(*phase))),
+                this, [this, index, chosen] { replace(index, chosen); });
+        action->setCheckable(true);
+        action->setChecked(phase == run->phase());
+    }
 }
 
 void VariantBar::addSettingMenus(QMenu* menu, std::size_t index) {

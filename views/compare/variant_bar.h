@@ -40,6 +40,7 @@ private:
     void refresh();
     void addSlot();
     void fillMenu(QMenu* menu, std::size_t index);
+    void addPhaseMenu(QMenu* menu, std::size_t index);
     void addSettingMenus(QMenu* menu, std::size_t index);
     void addSourceMenus(QMenu* menu, std::size_t index);
     void edit(std::size_t index, const std::function<void(Scenario&)>& change);

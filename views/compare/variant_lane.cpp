@@ -11,6 +11,8 @@
 
 #include <QVBoxLayout>
 
+#include <limits>
+
 namespace ringside {
 
 struct VariantLane::Replay {
@@ -70,15 +72,17 @@ void VariantLane::setTheme(const Theme& theme) {
     m_replay->timeline.setTheme(theme);
 }
 
-void VariantLane::setRun(const QString& name, const Scenario& scenario, const RunSetRow* row) {
+void VariantLane::setRun(const Comparison::Entry& entry, const RunSetRow* row) {
+    const Scenario& scenario = entry.scenario;
     const RunSetRow next = row ? *row : RunSetRow{.scenario = scenario, .state = RunState::Failed};
     if (m_opened && next.id != m_row.id)
         createReplay();
     if (!m_opened && (next.id != m_row.id || scenario != m_row.scenario || m_name.isEmpty()))
         m_animation->setScenario(scenario);
-    m_name = name;
+    m_name = entry.label();
     m_row = next;
-    m_replay->timeline.setVariantName(name);
+    m_row.run = entry.run;
+    m_replay->timeline.setVariantName(m_name);
     const bool isPipeline = splitsModel(executedKind(scenario)) && gridOf(scenario).stages > 1;
     m_schedule->setVisible(isPipeline);
     m_replay->timeline.setVisible(!isPipeline);
@@ -98,6 +102,7 @@ DisplayedRun VariantLane::displayed() const {
     DisplayedRun run
         = displayedRun(m_replay->session, m_replay->player.slice(), Time::fromSeconds(m_seconds));
     run.name = m_name;
+    run.origin = Time::fromSeconds(m_origin);
     if (m_row.isPending())
         run.file.clear();
     return run;
@@ -127,16 +132,29 @@ double VariantLane::stepStart(Step step) const {
         : rounds[std::size_t(std::min<Step>(step, std::ssize(rounds)) - 1)].end.seconds();
 }
 
+double VariantLane::phaseStart() const {
+    return m_row.run && m_row.run->phase() ? stepStart(m_row.run->phase()->firstStep) : 0;
+}
+
+/// Just before the end of that phase's last step; unlimited if no other phase follows.
+double VariantLane::phaseEnd() const {
+    const ComparedPhase* phase = m_row.run ? m_row.run->phase() : nullptr;
+    return phase && phase->end ? stepStart(phase->firstStep + phase->metrics.steps) - 1e-9
+                               : std::numeric_limits<double>::max();
+}
+
 double VariantLane::recordedSeconds() const {
     if (m_replay->navigator.rounds() == 0)
         return 0;
     const RunStore& store = m_replay->session.store();
     const Time end = store.end() ? store.end()->cluster : store.rounds().back().end;
-    return std::max(0.0, end.seconds() - m_origin);
+    return std::max(0.0, std::min(end.seconds(), phaseEnd()) - m_origin);
 }
 
 double VariantLane::stepSeconds() const {
     const std::vector<RoundRow>& rounds = m_replay->session.store().rounds();
+    if (m_row.run && m_row.run->phase() && m_row.run->phase()->metrics.steps > 0)
+        return m_row.run->phase()->metrics.stepSeconds;
     return rounds.empty() ? 0 : rounds.back().end.seconds() / double(rounds.size());
 }
 
@@ -149,6 +167,7 @@ std::optional<double> VariantLane::stopBeside(double seconds, int direction) con
 
 void VariantLane::setTime(double seconds, AxisRange range) {
     m_seconds = seconds + m_origin;
+    m_seconds = std::min(m_seconds, phaseEnd()); // its name does not hold beyond
     m_range = {range.from + m_origin, range.to + m_origin};
     if (m_replay->navigator.rounds() > 0)
         m_replay->navigator.goTo(Time::fromSeconds(m_seconds));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/compare/comparison.h"
 #include "views/compare/comparison_figures.h"
 #include "views/portable/theme/theme.h"
 #include "views/runs/run_queue.h"
@@ -24,7 +25,7 @@ public:
 
     void setTheme(const Theme& theme);
     /// Shows the scenario at rest until the row's file has a step. `row` may be null.
-    void setRun(const QString& name, const Scenario& scenario, const RunSetRow* row);
+    void setRun(const Comparison::Entry& entry, const RunSetRow* row);
     /// The results; while the run is in progress, those read so far.
     NamedRun results() const;
     bool isGrowing() const;
@@ -34,6 +35,8 @@ public:
     void setOrigin(double seconds) { m_origin = seconds; }
     /// The run's own time at the start of this step, or of its last one.
     double stepStart(Step step) const;
+    /// The same for the first step of the phase that the run stands for.
+    double phaseStart() const;
     /// Up to where it can be replayed, and the mean step time; 0 before the first step.
     double recordedSeconds() const;
     double stepSeconds() const;
@@ -49,6 +52,7 @@ signals:
 
 private:
     struct Replay;
+    double phaseEnd() const;
     void createReplay();
     void onArrived();
     void showSchedule();

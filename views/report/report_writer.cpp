@@ -5,12 +5,14 @@
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
 #include "engine/catalog/catalog.h"
+#include "engine/compare/compared_run.h"
 #include "engine/results/code_hash.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "views/portable/scenario/choices.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"
 
@@ -131,21 +133,29 @@ void ReportFolder::addRunTable(ReportPage& page) const {
         QStringLiteral("weights"));
     for (const auto& run : m_runs) {
         requireGoing();
-        const RunResult result = resultFromRecord(run->file);
-        const RunMetrics metrics = runMetrics(result);
+        const ComparedRun compared = readComparedRun(run->file);
+        const RunResult& result = compared.result;
+        const RunMetrics metrics = compared.metrics();
+        const QString phase = compared.phase()
+            ? QStringLiteral(" (%1: %2; %3)")
+                  .arg(QString::fromStdString(phaseSpanText(*compared.phase())),
+                      networkText(compared.settings()), stragglerText(compared.settings()))
+            : QString();
         const auto seconds = [&](Metric metric) {
             const double value = metricValue(metric, result.scenario, metrics).value_or(0);
             return number(value > 0 ? value : NAN, value < 0.1 ? 6 : 4);
         };
         const auto& tests = result.evaluations;
-        addRow({{run->title()
+        addRow({{run->title() + phase
                         + (memoryExcess(result.scenario)
                                 ? QStringLiteral(" (does not fit into GPU memory)")
                                 : QString()),
                     run->folder},
                    {run->fileName()}, {seconds(Metric::StepTime)}},
             seconds(Metric::WholeEpochTime),
-            number(tests.empty() ? NAN : tests.back().testAccuracy, 4),
+            number(tests.empty() ? NAN : tests.back().testAccuracy, 4)
+                + (compared.phase() && !tests.empty() ? QStringLiteral(" (all phases)")
+                                                      : QString()),
             QString::fromStdString(result.end.weightsSha256).left(12));
     }
     page.heading(QStringLiteral("Runs"));

@@ -27,8 +27,9 @@ DisplayedRun displayedRun(const Session& session, const RoundSlice& slice, Time 
     if (!session.showsScenario())
         return run;
     run.store = &store;
+    run.recordPath = session.recordPath();
     if (!session.isGrowing())
-        run.file = session.recordPath();
+        run.file = run.recordPath;
     if (!store.rounds().empty()) {
         run.firstStep = store.rounds().front().step;
         run.lastStep = store.rounds().back().step;

@@ -20,8 +20,10 @@ struct DisplayedRun {
     QString name; ///< "Ring allreduce", or the name of a variant
     const RunStore* store = nullptr; ///< null while the view shows a scenario that has not run
     QString file; ///< empty if there is none or it still grows
+    QString recordPath; ///< the same, also while it grows
     std::optional<Step> step; ///< on screen
     Time moment; ///< on screen, in the run's own cluster time
+    Time origin; ///< its own time at which a clock that several runs share is at 0
     Step firstStep = 0, lastStep = -1; ///< the complete steps
     Scenario scenario; ///< as the run began, or the one that has not run
 

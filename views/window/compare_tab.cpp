@@ -105,6 +105,10 @@ void CompareTab::compare(const QString& first, const QString& second) {
 }
 
 void CompareTab::compareScenarios(const std::vector<Scenario>& scenarios) {
+    page().runScenarios(scenarios);
+}
+
+void CompareTab::addScenarios(const std::vector<Scenario>& scenarios) {
     page().showScenarios(scenarios);
 }
 

@@ -27,7 +27,10 @@ public:
     void runBuiltInSweep(std::string_view name);
     /// Compares two run files; by default the displayed run and the newest other one.
     void compare(const QString& first = {}, const QString& second = {});
+    /// Shows exactly these scenarios with their results, and leaves the setup as it is.
     void compareScenarios(const std::vector<Scenario>& scenarios);
+    /// Adds the later scenarios to the variants if the first one is their baseline already.
+    void addScenarios(const std::vector<Scenario>& scenarios);
 
 signals:
     /// Describes the work in progress; empty if there is none.

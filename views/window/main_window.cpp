@@ -177,7 +177,7 @@ void MainWindow::makeParts() {
     connect(scaling, &ScalingRuns::busy, status, &StatusStrip::setElsewhere);
     connect(calibration, &AutoCalibration::busy, status, &StatusStrip::setElsewhere);
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);
-    connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::compareScenarios);
+    connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addScenarios);
     connect(whatIf, &WhatIfTab::explainWanted, explanation, &RunExplanation::explainPoint);
     connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainPoint);
     connect(status, &StatusStrip::explainWanted, explanation, &RunExplanation::explainRun);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two runs side by side in their window: recorded in virtual time, so that every number is known.
 #include "engine/record/recorder.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/timing_report.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/compare/compare_page.h"
@@ -65,7 +66,7 @@ private slots:
         window.showSavedRuns();
         QTRY_VERIFY(!window.results().pairs.empty());
         window.setLibrary({runs[1], runs[0]});
-        QCOMPARE(window.results().pairs[0].first.path, runs[0].path);
+        QCOMPARE(window.results().pairs[0].first.path, runs[1].path); // the earlier one
     }
 
     void everyNumberIsTheCommandLines() {
@@ -119,14 +120,68 @@ private slots:
         QVERIFY(!shareOrigin(original, fork));
     }
 
-    void chartsSayWhichRunWasChanged() {
-        ComparedRun slowed = readComparedRun(m_four.toStdString());
-        slowed.result.changes.push_back(
-            {.at = Time::fromSeconds(2), .node = 3, .action = ChangeAction::Slow, .factor = 4});
-        const Figure figure = comparisonFigure(ComparisonChart::StepTime,
-            namedRuns(compareRuns(slowed, readComparedRun(m_eight.toStdString()))));
-        QVERIFY2(figure.stamps[0].contains("changed at 2"), qPrintable(figure.stamps[0]));
-        QVERIFY(!figure.stamps[1].contains("changed"));
+    /// The class tutorial's last two runs. A ring step takes 20 ms, or 80 ms with the straggler,
+    /// plus 14 hops of 0.63 ms, and an epoch has 25 steps.
+    void aChangedRunStandsForItsLastPhase() {
+        ComparePage window(m_none, {}, {});
+        window.setReducedMotion(true);
+        showTutorial(window);
+        const RunSet results = window.results();
+        const ComparedQuantity* epoch = results.quantity("whole_epoch_s");
+        QVERIFY(std::abs(*epoch->first - 2.21) < 0.012);
+        QVERIFY(std::abs(1 / *epoch->factor() - 2.8) < 0.05);
+        QCOMPARE(results.pairs[0].differences.front().path, "architecture.kind");
+        QCOMPARE(std::ranges::count(
+                     results.pairs[0].differences, "cluster.stragglers", &ScenarioDifference::path),
+            0);
+        QVERIFY(std::abs(*results.quantity("compute_share")->first - 27.5 / 88.8) < 0.02);
+        QVERIFY(
+            results.quantity("cluster_s")->spansPhases && !results.quantity("cluster_s")->factor());
+
+        const QString summary = comparisonSummary(window.comparison(), results, 0);
+        QVERIFY2(summary.startsWith("Ring (from 1.5 s): 2.21 s per epoch. The straggler"),
+            qPrintable(summary));
+        for (const ResultRow& row : comparisonTable(window.comparison(), results).rows)
+            if (row.cells[0].text == "time per full epoch") // of the model and of the run
+                QCOMPARE(row.cells[1].text, "2.21 s");
+
+        const Figure bars
+            = comparisonFigure(ComparisonChart::StepTime, namedRuns(results.pairs[0]));
+        QVERIFY2(bars.bars.endTexts[0].startsWith("88."), qPrintable(bars.bars.endTexts[0]));
+        QVERIFY2(
+            bars.stamps[0].contains("from 1.5 s") && bars.stamps[0].contains("one straggler × 4"),
+            qPrintable(bars.stamps[0]));
+
+        QTRY_VERIFY(window.displayed()[0].step > 0);
+        QCOMPARE(window.displayed()[0].phase(), std::size_t(1));
+        QCOMPARE(window.displayed()[0].settings().cluster.stragglers.size(), std::size_t(1));
+    }
+
+    void anotherPhaseCanBeChosen() {
+        ComparePage window(m_none, {}, {});
+        showTutorial(window);
+        Comparison::Settings settings = window.comparison().settings();
+        settings.variants[1] = settings.variants[0];
+        settings.variants[0].origin = window.results().pairs[0].first.phases.front().scenario;
+        window.comparison().setSettings(settings);
+        const RunSet results = window.results();
+        QVERIFY(std::abs(*results.quantity("whole_epoch_s")->first - 0.721) < 0.004);
+        QVERIFY(std::abs(*results.quantity("whole_epoch_s")->second - 2.21) < 0.012);
+        QCOMPARE(window.comparison().entries()[0].label(), "No stragglers (until 1.5 s)");
+    }
+
+    /// A fork inherits its parent's changes at time 0. A phase without steps has no results.
+    void changesAtTheStartAndAtTheEnd() {
+        const QString early = m_folder.filePath("early.ringside"),
+                      late = m_folder.filePath("late.ringside");
+        record(tutorialRing(0, 1), early);
+        const ComparedRun slowed = readComparedRun(early.toStdString());
+        QVERIFY(!slowed.phase());
+        QCOMPARE(slowed.settings().cluster.stragglers.size(), std::size_t(1));
+        record(tutorialRing(0.71, 1), late);
+        const ComparedRun normal = readComparedRun(late.toStdString());
+        QVERIFY(normal.phase() && normal.settings().cluster.stragglers.empty());
+        QVERIFY(std::abs(normal.metrics().wholeEpochSeconds - 0.721) < 0.004);
     }
 
     void chartsAndTimelinesAreWritten() {
@@ -205,6 +260,31 @@ private slots:
     }
 
 private:
+    static Scenario tutorialRing(double stragglerFromS, int epochs) {
+        Scenario ring = scenarioFromJson(builtInScenarios().front().text);
+        ring.cluster.workers = 8;
+        ring.training.epochs = epochs;
+        ring.changes = {
+            {stragglerFromS, "cluster.stragglers", R"([{"kind":"fixed","worker":3,"factor":4}])"}};
+        return ring;
+    }
+    void showTutorial(ComparePage& window) {
+        const QString ring = m_folder.filePath("ring.ringside"),
+                      solo = m_folder.filePath("solo.ringside");
+        if (!QFileInfo::exists(ring)) {
+            record(tutorialRing(1.5, 5), ring);
+            Scenario eager = tutorialRing(0, 5);
+            eager.changes.clear();
+            eager.cluster.stragglers = {{.worker = 3, .factor = 4}};
+            eager.architecture.kind = ArchitectureKind::EagerSolo;
+            eager.training.epochBy = EpochBy::Samples;
+            record(eager, solo);
+        }
+        window.resize(1200, 620);
+        window.show();
+        window.showSavedRuns({ring, solo});
+        QTRY_VERIFY_WITH_TIMEOUT(!window.results().pairs.empty(), 30000);
+    }
     void show(ComparePage& window, const QString& second = {}) {
         window.resize(1200, 620);
         window.show();

@@ -128,6 +128,19 @@ private slots:
         QVERIFY2(labels().contains("⚠") && labels().contains("batch"), qPrintable(labels()));
     }
 
+    void twoScenariosGetTheirResultsWithoutAClick() {
+        const Scenario four = shortScenario(), eight = shortScenario({"cluster.workers=8"});
+        m_page->showScenarios({four, shortScenario({"cluster.workers=2"})});
+        m_page->runScenarios({four, eight});
+        QCOMPARE(names(), (QStringList{"4 workers", "8 workers"}));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->results().pairs.empty(), 120000);
+        QVERIFY(std::abs(*m_page->results().quantity("whole_epoch_s")->second - 0.721) < 0.004);
+        m_page->runScenarios({eight, four}); // reuses the results
+        QVERIFY(!m_page->comparison().running() && !m_page->results().pairs.empty());
+        m_page->showScenarios({four, eight});
+        QCOMPARE(m_page->comparison().settings().source, RunSource::Processes);
+    }
+
     void followsTheScenarioArchitecture() {
         using enum ArchitectureKind;
         for (const ArchitectureKind kind : {Ring, EagerSolo, Ps, Ring}) {
