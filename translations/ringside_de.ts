@@ -1972,6 +1972,46 @@
         <source>A later run would not fit into the memory of real GPUs.</source>
         <translation>Ein weiterer Lauf würde nicht in den Speicher echter GPUs passen.</translation>
     </message>
+    <message>
+        <source>all phases</source>
+        <translation>alle Phasen</translation>
+    </message>
+    <message>
+        <source>change at %1</source>
+        <translation>Änderung bei %1</translation>
+    </message>
+    <message>
+        <source>%1 (all phases)</source>
+        <translation>%1 (alle Phasen)</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>ab %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>without %1</source>
+        <translation>ohne %1</translation>
+    </message>
+    <message>
+        <source>after a fault</source>
+        <translation>nach einem Ausfall</translation>
+    </message>
+    <message>
+        <source>The runs processed different numbers of samples, so their total times and accuracies are not directly comparable.</source>
+        <translation>Die Läufe haben unterschiedlich viele Samples verarbeitet; Gesamtzeiten und Genauigkeiten sind daher nicht direkt vergleichbar.</translation>
+    </message>
+    <message>
+        <source>One run was changed while it trained, so its accuracy belongs to no single setting.</source>
+        <translation>Ein Lauf wurde während des Trainings geändert; seine Genauigkeit gehört daher zu keiner einzelnen Einstellung.</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonTable</name>
@@ -2634,6 +2674,14 @@
     <message>
         <source>A timeline or contribution matrix can only be exported again from its run file.</source>
         <translation>Eine Zeitleiste oder Beitragsmatrix lässt sich nur aus ihrer Laufdatei erneut exportieren.</translation>
+    </message>
+    <message>
+        <source>To keep the plot readable, the page is %1 x %2 mm and the text %3 pt.</source>
+        <translation>Damit das Diagramm lesbar bleibt, misst die Seite %1 x %2 mm und die Schrift %3 pt.</translation>
+    </message>
+    <message>
+        <source>To keep the plot readable, the text is %1 pt.</source>
+        <translation>Damit das Diagramm lesbar bleibt, misst die Schrift %1 pt.</translation>
     </message>
 </context>
 <context>
@@ -12767,6 +12815,14 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Steps</source>
         <translation>Schritte</translation>
     </message>
+    <message>
+        <source>Chart to export</source>
+        <translation>Zu exportierendes Diagramm</translation>
+    </message>
+    <message>
+        <source>To keep the text readable, a PNG has %1 dpi.</source>
+        <translation>Damit die Schrift lesbar bleibt, hat ein PNG %1 dpi.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ChartPanel</name>
@@ -13410,6 +13466,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>Test data for PyTorch</source>
         <translation>Testdaten für PyTorch</translation>
     </message>
+    <message>
+        <source>Run to export</source>
+        <translation>Zu exportierender Lauf</translation>
+    </message>
 </context>
 <context>
     <name>ringside::Drawer</name>
@@ -13678,6 +13738,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <source>What to export</source>
         <translation>Art des Exports</translation>
     </message>
+    <message>
+        <source>Slides</source>
+        <translation>Folien</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ExportForm</name>
@@ -13715,6 +13779,26 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Video export</source>
         <translation>Videoexport</translation>
+    </message>
+    <message>
+        <source>Export a chart, data, a video, slides or a web page</source>
+        <translation>Diagramm, Daten, Video, Folien oder Webseite exportieren</translation>
+    </message>
+    <message>
+        <source>No run is on screen. Start or open one first.</source>
+        <translation>Es wird kein Lauf angezeigt. Starten oder öffnen Sie zuerst einen.</translation>
+    </message>
+    <message>
+        <source>This run has no complete step: %1.</source>
+        <translation>Dieser Lauf hat keinen vollständigen Schritt: %1.</translation>
+    </message>
+    <message>
+        <source>This export needs a finished run. Stop this one or let it finish: %1.</source>
+        <translation>Dieser Export braucht einen beendeten Lauf. Stoppen Sie diesen oder warten Sie sein Ende ab: %1.</translation>
+    </message>
+    <message>
+        <source>No chart on screen can be exported.</source>
+        <translation>Kein angezeigtes Diagramm lässt sich exportieren.</translation>
     </message>
 </context>
 <context>
@@ -17845,6 +17929,10 @@ bei %2</translation>
         <source>Run a PyTorch script with File &gt; Open first, and then choose its saved run.</source>
         <translation>Führen Sie ein PyTorch-Skript zuerst mit Datei &gt; Öffnen aus und wählen Sie dann seinen gespeicherten Lauf.</translation>
     </message>
+    <message>
+        <source>Phase</source>
+        <translation>Phase</translation>
+    </message>
 </context>
 <context>
     <name>ringside::VideoExportForm</name>
@@ -17943,6 +18031,22 @@ bei %2</translation>
     <message>
         <source>Slides, one per hop (*.pdf)</source>
         <translation>Folien, eine pro Hop (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Steps of the first run, %1</source>
+        <translation>Schritte des ersten Laufs, %1</translation>
+    </message>
+    <message>
+        <source>Slides in the PDF, one per hop: %1</source>
+        <translation>Folien im PDF, eine pro Hop: %1</translation>
+    </message>
+    <message>
+        <source>ffmpeg is not installed, so only PNG frames can be saved, not MP4 or GIF.</source>
+        <translation>ffmpeg ist nicht installiert, daher lassen sich nur PNG-Bilder speichern, nicht MP4 oder GIF.</translation>
+    </message>
+    <message>
+        <source>Save slides</source>
+        <translation>Folien speichern</translation>
     </message>
 </context>
 <context>

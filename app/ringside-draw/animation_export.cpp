@@ -4,12 +4,11 @@
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
 #include "engine/base/error.h"
+#include "views/export/animated_runs.h"
 #include "views/export/stage_animation.h"
 #include "views/figure/figure_style.h"
 
 #include <QFileInfo>
-
-#include <algorithm>
 
 namespace ringside {
 
@@ -45,30 +44,6 @@ AnimationStyle styleFrom(const ChartOptions& options) {
     return style;
 }
 
-/// Adds the steps of a run that overlap the animation's cluster time, or else its last step.
-void addRunBeside(StageAnimation& animation, const std::string& runFile) {
-    RunReader reader(runFile, RowsRead::AllButMessages);
-    std::vector<RoundRow> rows;
-    readBatches(reader, [&](const RunBatch& batch) {
-        rows.insert(rows.end(), batch.rounds.begin(), batch.rounds.end());
-    });
-    if (rows.empty())
-        throw FileError(runFile + " has no complete step to animate.");
-    const auto stepAt = [&](qsizetype frame) {
-        return std::find_if(rows.begin(), rows.end() - 1,
-            [at = animation.moment(frame)](const RoundRow& row) { return row.end > at; })
-            ->step;
-    };
-    const Step first = stepAt(0), last = stepAt(animation.frames() - 1);
-    if (last - first >= mostRounds)
-        throw ScenarioError("--rounds", "spans more than 1000 steps of " + runFile);
-    RoundReader roundReader(runFile, reader.scenario());
-    std::vector<RoundSlice> rounds;
-    for (Step step = first; step <= last; ++step)
-        rounds.push_back(roundFromFile(roundReader, reader.scenario(), step));
-    animation.addBeside(reader.scenario(), std::move(rounds), readAnnotator(runFile));
-}
-
 } // namespace
 
 bool exportAnimation(const std::vector<std::string>& runFiles, const std::string& path,
@@ -76,7 +51,6 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
     constexpr std::size_t maxRuns = 4;
     if (runFiles.size() > maxRuns)
         throw ScenarioError("FILE", "An animation shows at most 4 runs side by side.");
-    const std::string& runFile = runFiles.front();
     const QString target = QString::fromStdString(path);
     const QString ending = QFileInfo(target).suffix().toLower();
     if (ending != QStringLiteral("mp4") && ending != QStringLiteral("gif")
@@ -89,22 +63,16 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
     style.timeline = options.timeline;
     Interruption interruption; // before the first thread
     const Drawing drawing;
-    RunReader reader(runFile, RowsRead::AllButMessages);
-    RoundReader roundReader(runFile, reader.scenario());
-    std::vector<RoundSlice> rounds;
-    for (Step step = range.first; step <= range.last; ++step)
-        if (RoundSlice slice = roundFromFile(roundReader, reader.scenario(), step); !slice.empty())
-            rounds.push_back(std::move(slice));
-    if (Step(rounds.size()) != range.last - range.first + 1) {
-        std::size_t count = 0;
-        readBatches(reader, [&](const RunBatch& batch) { count += batch.rounds.size(); });
+    std::vector<AnimatedRun> runs;
+    runs.reserve(runFiles.size());
+    for (const std::string& file : runFiles)
+        runs.push_back({.file = file});
+    readAnimatedSteps(runs, range.first, range.last);
+    if (std::ssize(runs.front().slices) != range.last - range.first + 1)
         throw ScenarioError("--rounds",
-            "includes steps that are not in the run file, which has " + std::to_string(count)
-                + " complete steps");
-    }
-    StageAnimation animation(reader.scenario(), std::move(rounds), readAnnotator(runFile), style);
-    for (std::size_t i = 1; i < runFiles.size() && animation.frames() > 0; ++i)
-        addRunBeside(animation, runFiles[i]);
+            "includes steps that are not in the run file, which has "
+                + std::to_string(runs.front().stepEnds.size()) + " complete steps");
+    const StageAnimation animation = animationOf(runs, style);
     bool stopped = false; // a signal after the last frame comes too late to stop anything
     const QString fault = writeAnimation(animation, target, [&](qsizetype) {
         stopped = interruption.arrived();

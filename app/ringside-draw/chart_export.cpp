@@ -215,11 +215,19 @@ bool statesHeight(const ChartOptions& options) {
 /// Saves the figure and prints its caption. Returns the style with the page's final height.
 FigureStyle saveWithCaption(
     const Figure& figure, FigureStyle style, const QString& path, bool fitHeight) {
-    if (fitHeight)
-        style = withFittedHeight(figure, style);
+    const bool isTable = path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive);
+    if (fitHeight) {
+        const FigureStyle fitted = withFittedHeight(figure, style);
+        style = withReadablePlot(figure, fitted);
+        if (style != fitted && !isTable)
+            say("note: " + readabilityText(fitted, style).toStdString());
+    } else if (!isTable && !hasReadablePlot(figure, style)) {
+        say("warning: the plot is too small to be read. Give only a width as --size, or a smaller "
+            "font.");
+    }
     if (const QString error = saveFigure(figure, style, path); !error.isEmpty())
         throw FileError(error.toStdString());
-    if (!figure.isEmpty() && !path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive))
+    if (!figure.isEmpty() && !isTable)
         std::cout << figureCaption(figure).toStdString() << '\n';
     return style;
 }

@@ -154,7 +154,7 @@ QString figure(const Disk& disk, const QString& name) {
 QString page(const Disk& disk) {
     QDialog dialog;
     WritingBox box(&dialog);
-    PageExportForm form(box, disk.run(), [] { return PageMoment{}; });
+    PageExportForm form(box, {disk.run()}, [] { return PageMoment{}; });
     QSignalSpy written(&box, &WritingBox::written);
     form.write(disk.path("old.html"));
     return said(written);

@@ -36,6 +36,7 @@ ChartExportForm::ChartExportForm(
     , m_preview(new QLabel(this))
     , m_chart(new QComboBox(this)) {
     m_preview->setAlignment(Qt::AlignCenter);
+    m_chart->setAccessibleName(tr("Chart to export"));
     for (const ExportableChart& entry : m_charts)
         m_chart->addItem(entry.figure.title);
     QFormLayout* form = createLayout(m_preview);
@@ -104,15 +105,30 @@ void ChartExportForm::chooseSteps() {
         setStatus(figure.emptyText);
 }
 
-/// At the width of a preset, the height follows the chart.
 void ChartExportForm::showChart() {
     m_description->setPlainText(figureCaption(chart().figure));
+    fitHeight();
+    changed();
+}
+
+/// At the width of a preset, the height follows the chart and the texts around it.
+void ChartExportForm::fitHeight() {
+    const auto index = std::size_t(m_preset->currentIndex());
     FigureStyle style = figureStyle();
-    if (const auto index = std::size_t(m_preset->currentIndex()); index < sizePresets().size()) {
-        style.millimetres = sizePresets()[index].millimetres;
-        style = withFittedHeight(chart().figure, style);
-    }
-    showStyle(style);
+    if (m_heightIsTyped || index >= sizePresets().size() || !faultOf(style).isEmpty())
+        return;
+    style.millimetres = sizePresets()[index].millimetres;
+    const QSignalBlocker quiet(m_height);
+    m_height->setValue(withFittedHeight(chart().figure, style).millimetres.height() / m_shownUnit);
+}
+
+FigureStyle ChartExportForm::readableStyle() {
+    constexpr double minTextPixels = 8;
+    fitHeight();
+    FigureStyle style = withReadablePlot(chart().figure, figureStyle());
+    style.dotsPerInch
+        = std::max(style.dotsPerInch, int(std::ceil(minTextPixels * 72 / style.fontPoints)));
+    return style;
 }
 
 const ExportableChart& ChartExportForm::chart() const {
@@ -145,6 +161,7 @@ void ChartExportForm::applyPreset(int index) {
     if (index >= int(sizePresets().size()))
         return;
     const SizePreset& preset = sizePresets()[std::size_t(index)];
+    m_heightIsTyped = false;
     showStyle(
         withFittedHeight(chart().figure, withPreset(QLatin1String(preset.id), figureStyle())));
 }
@@ -181,9 +198,13 @@ void ChartExportForm::changed() {
 }
 
 void ChartExportForm::drawPreview() {
-    FigureStyle shown = figureStyle();
-    if (!faultOf(shown).isEmpty())
+    if (!faultOf(figureStyle()).isEmpty())
         return;
+    FigureStyle shown = readableStyle();
+    if (const QString note = readabilityText(figureStyle(), shown); !note.isEmpty())
+        setStatus(note);
+    else if (shown.dotsPerInch != m_dpi->value())
+        setStatus(tr("To keep the text readable, a PNG has %1 dpi.").arg(shown.dotsPerInch));
     // Only the resolution differs from the saved file.
     const double ratio = devicePixelRatioF();
     const QSizeF available
@@ -215,11 +236,11 @@ void ChartExportForm::choosePath() {
 
 void ChartExportForm::write(const QString& path) {
     FigureRecipe recipe = chart().recipe;
-    recipe.style = figureStyle();
+    recipe.style = readableStyle();
     recipe.name = QFileInfo(path).completeBaseName();
     QString error = saveFigure(chart().figure, recipe.style, path);
     if (error.isEmpty())
-        emit styleUsed(recipe.style);
+        emit styleUsed(figureStyle());
     if (error.isEmpty() && !chart().runFile.isEmpty())
         error = keepRecipe(chart().runFile, recipe);
     setStatus(error.isEmpty() ? tr("Saved to %1.").arg(path) : error);
@@ -227,7 +248,7 @@ void ChartExportForm::write(const QString& path) {
 
 void ChartExportForm::copy() {
     QGuiApplication::clipboard()->setMimeData(
-        figureMimeData(chart().figure, figureStyle()).release());
+        figureMimeData(chart().figure, readableStyle()).release());
     box().say(tr("Copied to the clipboard as image, vector graphic and data."));
     emit styleUsed(figureStyle());
 }
@@ -263,7 +284,10 @@ void ChartExportForm::makeSizeRows(QFormLayout* form) {
     connect(m_look, &QComboBox::activated, this, &ChartExportForm::changed);
     connect(m_dpi, &QSpinBox::valueChanged, this, &ChartExportForm::changed);
     connect(m_width, &QDoubleSpinBox::valueChanged, this, &ChartExportForm::changed);
-    connect(m_height, &QDoubleSpinBox::valueChanged, this, &ChartExportForm::changed);
+    connect(m_height, &QDoubleSpinBox::valueChanged, this, [this] {
+        m_heightIsTyped = m_heightIsTyped || !m_filling;
+        changed();
+    });
 }
 
 void ChartExportForm::makeCopyRows(QFormLayout* form) {
@@ -274,6 +298,7 @@ void ChartExportForm::makeCopyRows(QFormLayout* form) {
     auto* figureButton = new QPushButton(tr("&Copy figure"), this);
     auto* captionButton = new QPushButton(tr("Copy capti&on"), this);
     auto* buttons = new QHBoxLayout;
+    buttons->setSpacing(6);
     buttons->addWidget(figureButton);
     buttons->addWidget(captionButton);
     form->addRow(tr("Ca&ption"), m_description);

@@ -57,6 +57,9 @@ private:
     void showChart();
     const ExportableChart& chart() const;
     FigureStyle figureStyle() const;
+    /// The same with the changes that keep the figure readable: what is shown, saved and copied.
+    FigureStyle readableStyle();
+    void fitHeight();
     void applyPreset(int index);
     void showStyle(const FigureStyle& style);
     void changed();
@@ -85,6 +88,7 @@ private:
     QTimer m_timer;
     int m_previewRequests = 0; ///< only the newest preview is shown
     bool m_filling = false;
+    bool m_heightIsTyped = false; ///< otherwise it follows the chart and the options
 };
 
 } // namespace ringside

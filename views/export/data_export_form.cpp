@@ -12,6 +12,7 @@
 #include "views/portable/scenario/workload_view.h"
 #include "views/widgets/background.h"
 
+#include <QComboBox>
 #include <QDir>
 #include <QFileInfo>
 #include <QFormLayout>
@@ -117,11 +118,13 @@ QString runExportCommand(
 } // namespace
 
 DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
-    const std::vector<ExportableChart>& charts, QString runFile, QString cli)
+    const std::vector<ExportableChart>& charts, const std::vector<DisplayedRun>& runs,
+    QString whyNoRuns, QString cli)
     : ExportForm(box)
     , m_items(std::move(items))
-    , m_runFile(std::move(runFile))
+    , m_whyNoRuns(std::move(whyNoRuns))
     , m_cli(std::move(cli))
+    , m_run(new QComboBox(this))
     , m_list(new QListWidget(this))
     , m_table(new QTableView(this))
     , m_model(new FigureTableModel(this)) {
@@ -146,7 +149,15 @@ DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
     m_table->setTabKeyNavigation(false);
     m_table->verticalHeader()->hide();
     m_table->horizontalHeader()->setResizeContentsPrecision(20);
-    createLayout(m_table)->addRow(m_list);
+    for (const DisplayedRun& run : runs)
+        m_run->addItem(run.name, QFileInfo(run.file).absoluteFilePath());
+    m_run->setAccessibleName(tr("Run to export"));
+    m_run->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    QFormLayout* form = createLayout(m_table);
+    form->addRow(m_run);
+    form->addRow(m_list);
+    m_run->setVisible(runs.size() > 1);
+    connect(m_run, &QComboBox::currentIndexChanged, this, &DataExportForm::updatePreview);
     connect(m_list, &QListWidget::currentRowChanged, this, &DataExportForm::updatePreview);
     m_list->setCurrentRow(0);
 }
@@ -159,18 +170,23 @@ const ExportItem& DataExportForm::selectedItem() const {
     return m_items[std::size_t(m_list->currentRow())];
 }
 
+QString DataExportForm::selectedRunFile() const {
+    return m_run->currentData().toString();
+}
+
 void DataExportForm::showTable(const FigureTable& table, const QString& status) {
     m_model->setTable(table);
     m_table->resizeColumnsToContents();
-    setStatus(status, selectedId().isEmpty() || !m_runFile.isEmpty());
+    setStatus(status, selectedId().isEmpty() || m_whyNoRuns.isEmpty());
 }
 
 void DataExportForm::updatePreview() {
     const QString id = selectedId();
+    m_run->setEnabled(!id.isEmpty() && id != u"report"); // a report has all runs
     if (id.isEmpty())
         return showTable(selectedItem().table, {});
-    if (m_runFile.isEmpty())
-        return showTable({}, tr("This export needs a finished run. Finish or open one first."));
+    if (!m_whyNoRuns.isEmpty())
+        return showTable({}, m_whyNoRuns);
     if (id == u"report")
         return showTable({{tr("Contents"), tr("Formats")},
                              {{tr("Report with captions and commands"), "Markdown, HTML"},
@@ -178,7 +194,7 @@ void DataExportForm::updatePreview() {
                                  {tr("Scenario and tables"), "JSON, CSV"}}},
             tr("Creates a new folder."));
     showTable({}, tr("Reading the run …"));
-    const auto read = [id, runFile = m_runFile]() -> TablePreview {
+    const auto read = [id, runFile = selectedRunFile()]() -> TablePreview {
         try {
             if (isTensorExport(id))
                 return readTensorPreview(id, runFile);
@@ -187,8 +203,8 @@ void DataExportForm::updatePreview() {
             return {{}, QString::fromUtf8(error.what())};
         }
     };
-    inBackground(this, read, [this, id](const TablePreview& preview) {
-        if (id == selectedId())
+    inBackground(this, read, [this, id, runFile = selectedRunFile()](const TablePreview& preview) {
+        if (id == selectedId() && runFile == selectedRunFile())
             showTable(preview.table, preview.status);
     });
 }
@@ -214,8 +230,14 @@ void DataExportForm::write(const QString& path) {
         const QString error = selectedItem().save(path);
         return setStatus(error.isEmpty() ? tr("Saved to %1.").arg(path) : error);
     }
-    QStringList arguments = id == u"report" ? QStringList{id} : QStringList{"export", "--what", id};
-    arguments << QFileInfo(m_runFile).absoluteFilePath() << "--to" << path;
+    QStringList arguments{"export", "--what", id, selectedRunFile()};
+    if (id == u"report") {
+        arguments = {id};
+        for (int index = 0; index < m_run->count(); ++index)
+            if (const QString file = m_run->itemData(index).toString(); !arguments.contains(file))
+                arguments << file;
+    }
+    arguments << "--to" << path;
     box().write(path, [cli = m_cli, arguments, path](const WritingBox::GoesOn& keepGoing) {
         // The command does not know which other files are open here.
         if (const std::string conflict = outputConflict(path.toStdString()); !conflict.empty())

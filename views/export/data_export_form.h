@@ -3,7 +3,9 @@
 
 #include "views/export/chart_export_form.h"
 #include "views/figure/export_item.h"
+#include "views/session/displayed_run.h"
 
+class QComboBox;
 class QListWidget;
 class QTableView;
 
@@ -15,9 +17,10 @@ class FigureTableModel;
 class DataExportForm : public ExportForm {
     Q_OBJECT
 public:
-    /// `runFile` is empty if there is no finished run. `cli` is the path of ringside-cli.
+    /// `whyNoRuns` is empty if `runs` are all finished. `cli` is the path of ringside-cli.
     DataExportForm(WritingBox& box, std::vector<ExportItem> items,
-        const std::vector<ExportableChart>& charts, QString runFile, QString cli);
+        const std::vector<ExportableChart>& charts, const std::vector<DisplayedRun>& runs,
+        QString whyNoRuns, QString cli);
 
     void choosePath() override;
     void write(const QString& path) override;
@@ -26,12 +29,14 @@ private:
     /// The selected item's name on the command line; empty for an ExportItem.
     QString selectedId() const;
     const ExportItem& selectedItem() const;
+    QString selectedRunFile() const;
     void updatePreview();
     void showTable(const FigureTable& table, const QString& status);
 
     std::vector<ExportItem> m_items;
-    QString m_runFile;
+    QString m_whyNoRuns;
     QString m_cli;
+    QComboBox* m_run; ///< the names and files of the runs; hidden for a single one
     QListWidget* m_list;
     QTableView* m_table;
     FigureTableModel* m_model;

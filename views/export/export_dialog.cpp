@@ -22,7 +22,8 @@ ExportDialog::ExportDialog(Check check, Factory factory, QWidget* parent)
     , m_reason(wrappedLabel({}, "plain", this))
     , m_box(new WritingBox(this)) {
     setWindowTitle(tr("Export"));
-    for (const QString& title : {tr("Chart"), tr("Data"), tr("Video"), tr("Web page")}) {
+    for (const QString& title :
+        {tr("Chart"), tr("Data"), tr("Video"), tr("Slides"), tr("Web page")}) {
         const int index = m_tabs->addTab(title);
         new QShortcut(Qt::ALT | Qt::Key(Qt::Key_1 + index), this, this,
             [this, index] { m_tabs->setCurrentIndex(index); });
@@ -43,7 +44,8 @@ ExportDialog::ExportDialog(Check check, Factory factory, QWidget* parent)
     column->addWidget(m_box);
     connect(m_tabs, &QTabBar::currentChanged, this, &ExportDialog::refresh);
     connect(m_box, &WritingBox::saveWanted, this, [this] { form()->choosePath(); });
-    resize(fittedSize(*this, {1040, 600}));
+    const QSize wanted(1040, 630);
+    resize(fittedSize(*this, parent ? wanted.boundedTo(parent->size()) : wanted));
     m_tabs->setFocus();
 }
 

@@ -13,7 +13,7 @@ class QTabBar;
 
 namespace ringside {
 
-enum class ExportKind { Chart, Data, Video, Page };
+enum class ExportKind { Chart, Data, Video, Slides, Page };
 
 /// The export dialog: one tab per ExportKind and one Save button. Forms are created on first use.
 class ExportDialog : public QDialog {
@@ -40,7 +40,7 @@ private:
     QStackedWidget* m_stack;
     QLabel* m_reason;
     WritingBox* m_box;
-    std::array<ExportForm*, 4> m_forms{};
+    std::array<ExportForm*, 5> m_forms{};
 };
 
 } // namespace ringside

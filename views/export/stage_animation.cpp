@@ -5,8 +5,10 @@
 #include "views/playback/lens_player.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
+#include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/scenario/setting_differences.h"
 #include "views/stage/stage_painter.h"
 #include "views/timeline/timeline_picture.h"
 
@@ -18,6 +20,16 @@
 
 namespace ringside {
 
+namespace {
+
+bool hasPayloadInTransit(const RoundSlice& slice, Time moment) {
+    return std::ranges::any_of(slice.messages, [moment](const MessageEvent& message) {
+        return !info(message.kind).control && message.start <= moment && moment < message.delivered;
+    });
+}
+
+} // namespace
+
 std::shared_ptr<const FrameAnnotator> readAnnotator(const std::string& runFile) {
     RunReader reader(runFile, RowsRead::AllButMessages);
     auto annotator = std::make_shared<FrameAnnotator>(reader.scenario());
@@ -26,8 +38,11 @@ std::shared_ptr<const FrameAnnotator> readAnnotator(const std::string& runFile) 
 }
 
 StageAnimation::StageAnimation(const Scenario& scenario, std::vector<RoundSlice> rounds,
-    std::shared_ptr<const FrameAnnotator> annotator, const AnimationStyle& style)
+    std::shared_ptr<const FrameAnnotator> annotator, const AnimationStyle& style,
+    const QString& name)
     : m_scenario(scenario)
+    , m_name(name.isEmpty() ? architectureName(scenario) : name)
+    , m_phases(scenario, annotator->changes())
     , m_annotator(std::move(annotator))
     , m_style(style)
     , m_font(QGuiApplication::font()) {
@@ -39,9 +54,13 @@ StageAnimation::StageAnimation(const Scenario& scenario, std::vector<RoundSlice>
 }
 
 void StageAnimation::addRound(RoundSlice slice) {
+    std::vector<Time> hops;
     if (m_style.stopsOnly) {
-        for (const Time stop : stopsOf(slice))
+        for (const Time stop : stopsOf(slice)) {
             m_moments.push_back({m_rounds.size(), stop, {}});
+            if (hasPayloadInTransit(slice, stop))
+                hops.push_back(stop);
+        }
     } else {
         LensPlayer player; // the window's own: same clock, same words
         player.setShown(false);
@@ -56,23 +75,24 @@ void StageAnimation::addRound(RoundSlice slice) {
             m_moments.push_back({m_rounds.size(), player.moment(), player.badge()});
         }
     }
-    Round round{std::move(slice), {}};
+    Round round{std::move(slice), {}, std::move(hops)};
     round.index = SliceIndex(round.slice, m_scenario);
     m_rounds.push_back(std::move(round));
 }
 
 void StageAnimation::addBeside(const Scenario& scenario, std::vector<RoundSlice> rounds,
-    std::shared_ptr<const FrameAnnotator> annotator) {
-    StageAnimation other(scenario, std::move(rounds), std::move(annotator), m_style);
-    if (other.m_rounds.empty())
+    std::shared_ptr<const FrameAnnotator> annotator, const QString& name, Time offset) {
+    StageAnimation other(scenario, std::move(rounds), std::move(annotator), m_style, name);
+    if (m_rounds.empty() || other.m_rounds.empty())
         return;
+    other.m_offset = offset;
     if (m_style.stopsOnly)
-        addStops(other.m_moments);
+        addStops(other);
     m_beside.push_back(std::move(other));
     for (StageAnimation& beside : m_beside) {
         beside.m_moments.clear();
         for (const Moment& moment : m_moments)
-            beside.m_moments.push_back(beside.momentAt(moment.at));
+            beside.m_moments.push_back(beside.momentAt(moment.at + beside.m_offset));
     }
 }
 
@@ -88,11 +108,13 @@ StageAnimation::Moment StageAnimation::momentAt(Time time) const {
 }
 
 /// Adds those of another run that fall within this one's steps.
-void StageAnimation::addStops(const std::vector<Moment>& stops) {
-    for (const Moment& stop : stops)
-        if (const Moment own = momentAt(stop.at);
-            own.at == stop.at && std::ranges::count(m_moments, stop.at, &Moment::at) == 0)
+void StageAnimation::addStops(const StageAnimation& other) {
+    for (const Moment& stop : other.m_moments) {
+        const Time at = stop.at - other.m_offset;
+        if (const Moment own = momentAt(at);
+            own.at == at && std::ranges::count(m_moments, at, &Moment::at) == 0)
             m_moments.push_back(own);
+    }
     std::ranges::stable_sort(
         m_moments, {}, [](const Moment& moment) { return std::pair(moment.round, moment.at); });
 }
@@ -113,15 +135,41 @@ QString StageAnimation::source() const {
     return text;
 }
 
-QString StageAnimation::title() const {
-    return QStringLiteral("%1 · %2").arg(
-        architectureName(m_scenario), workersText(m_scenario.cluster.workers));
+QString StageAnimation::title(qsizetype frame) const {
+    const std::size_t index = frame < frames() ? m_phases.indexAt(moment(frame)) : 0;
+    const Scenario& settings = m_phases[index].scenario;
+    QStringList values = mainSettings(settings);
+    if (m_name.contains(architectureShortName(settings), Qt::CaseInsensitive))
+        values.removeFirst();
+    values << settingDifferences(m_phases[index == 0 ? m_phases.size() - 1 : 0].scenario, settings);
+    values.removeDuplicates();
+    values.removeIf(
+        [&](const QString& value) { return m_name.contains(value, Qt::CaseInsensitive); });
+    return (QStringList{m_name} + values).join(QStringLiteral(" · "));
 }
 
 StageFrame StageAnimation::content(qsizetype number) const {
     const Moment& moment = m_moments[std::size_t(number)];
     const Round& round = m_rounds[moment.round];
-    return m_annotator->annotated(frameAt(round.slice, round.index, moment.at), round.slice);
+    StageFrame frame
+        = m_annotator->annotated(frameAt(round.slice, round.index, moment.at), round.slice);
+    if (m_style.stopsOnly)
+        nameHop(frame, round);
+    return frame;
+}
+
+/// A ring counts its own hops. Elsewhere, every stop with messages in transit is one.
+void StageAnimation::nameHop(StageFrame& frame, const Round& round) const {
+    if (frame.sentence.isEmpty() || round.hops.empty()
+        || !hasPayloadInTransit(round.slice, frame.at))
+        return;
+    const auto nearest = std::ranges::min_element(
+        round.hops, {}, [&](Time hop) { return std::abs((hop - frame.at).ps); });
+    const QString hop = frame.hop.isEmpty()
+        ? StageText::tr("hop %1 of %2").arg(nearest - round.hops.begin() + 1).arg(round.hops.size())
+        : frame.hop;
+    if (!frame.sentence.contains(hop))
+        frame.sentence = QStringLiteral("%1, %2").arg(hop, frame.sentence);
 }
 
 QImage StageAnimation::frame(qsizetype number) const {
@@ -133,33 +181,47 @@ QImage StageAnimation::frame(qsizetype number) const {
 
 void StageAnimation::paint(QPainter& painter, qsizetype number) const {
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
-    const QSize size(m_style.pixels.width() / int(m_beside.size() + 1), m_style.pixels.height());
+    const int width = m_style.pixels.width() / int(m_beside.size() + 1);
+    // The stage's texts are made for some 750 pixels of width.
+    const double scale = std::max(1.0, width / 960.0);
+    const QSizeF size = QSizeF(width, m_style.pixels.height()) / scale;
+    const int titleLines = size.width() >= 900 ? 1 : size.width() >= 400 ? 2 : 3;
     painter.fillRect(QRect({}, m_style.pixels), theme.panel);
     for (std::size_t i = 0; i <= m_beside.size(); ++i) {
         painter.save();
-        painter.translate(double(i) * size.width(), 0);
+        painter.translate(double(i) * width, 0);
         if (i > 0)
-            painter.fillRect(0, 0, 1, size.height(), theme.border);
-        (i == 0 ? *this : m_beside[i - 1]).paintPanel(painter, number, size);
+            painter.fillRect(0, 0, 1, m_style.pixels.height(), theme.border);
+        painter.scale(scale, scale);
+        painter.setPen(theme.text);
+        (i == 0 ? *this : m_beside[i - 1]).paintPanel(painter, number, size, titleLines);
         painter.restore();
     }
 }
 
-void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSize pixels) const {
+/// Returns its height, which is the same in every frame. A long title gets a smaller font.
+double StageAnimation::paintTitle(
+    QPainter& painter, qsizetype number, double width, int lines) const {
+    constexpr int flags = Qt::AlignLeft | Qt::AlignBottom | Qt::TextWordWrap, minPixels = 8;
+    QFont font = m_font;
+    font.setPixelSize(int(std::clamp(width / 48, 11.0, 18.0)));
+    font.setWeight(QFont::DemiBold);
+    const QRectF box(14, 0, width - 28, (0.4 + 1.4 * lines) * font.pixelSize());
+    const QString text = title(number);
+    while (font.pixelSize() > minPixels
+        && QFontMetricsF(font).boundingRect(box, flags, text).height() > box.height())
+        font.setPixelSize(font.pixelSize() - 1);
+    painter.setFont(font);
+    painter.drawText(box, flags, text);
+    return box.height();
+}
+
+void StageAnimation::paintPanel(
+    QPainter& painter, qsizetype number, QSizeF size, int titleLines) const {
     const Moment& moment = m_moments[std::size_t(number)];
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
-    // The stage's texts are made for some 750 pixels of width.
-    const double scale = std::max(1.0, pixels.width() / 960.0);
-    painter.scale(scale, scale);
-    const QRectF area(QPointF(), QSizeF(pixels) / scale);
-    const double titleHeight = std::clamp(area.width() / 28, 14.0, 34.0);
-    QFont font = m_font;
-    font.setPixelSize(int(titleHeight * 0.6));
-    font.setWeight(QFont::DemiBold);
-    painter.setFont(font);
-    painter.setPen(theme.text);
-    painter.drawText(
-        QRectF(14, 0, area.width() - 14, titleHeight), Qt::AlignLeft | Qt::AlignBottom, title());
+    const QRectF area(QPointF(), size);
+    const double titleHeight = paintTitle(painter, number, area.width(), titleLines);
     const double timelineHeight
         = m_timeline ? std::min(m_timeline->preferredHeight(), 0.3 * area.height()) : 0;
     StagePainter stage(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/trace/phases.h"
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/round_slice.h"
 #include "views/portable/moment/stage_index.h"
@@ -31,17 +32,19 @@ struct AnimationStyle {
 };
 
 /// Rounds of a run as a row of pictures of the stage, on the clock of the playback: the same slow
-/// motion, folds and holds as in the window. Making it needs the thread of the application; frame()
-/// may be called on any thread.
+/// motion, folds and holds as in the window. It may be made and painted on any thread.
 class StageAnimation {
 public:
+    /// `name`: by default that of the architecture.
     StageAnimation(const Scenario& scenario, std::vector<RoundSlice> rounds,
-        std::shared_ptr<const FrameAnnotator> annotator, const AnimationStyle& style);
+        std::shared_ptr<const FrameAnnotator> annotator, const AnimationStyle& style,
+        const QString& name = {});
 
-    /// Adds a run to the right. Each frame shows it at the same cluster time as this run, so
+    /// Adds a run to the right. Each frame shows it at this run's cluster time plus `offset`, so
     /// `rounds` should cover that time. Does nothing without rounds.
     void addBeside(const Scenario& scenario, std::vector<RoundSlice> rounds,
-        std::shared_ptr<const FrameAnnotator> annotator);
+        std::shared_ptr<const FrameAnnotator> annotator, const QString& name = {},
+        Time offset = {});
 
     qsizetype frames() const { return qsizetype(m_moments.size()); }
     double seconds() const { return double(frames()) / m_style.framesPerSecond; }
@@ -50,8 +53,10 @@ public:
     QString source() const;
     /// The cluster time that a frame shows.
     Time moment(qsizetype frame) const { return m_moments[std::size_t(frame)].at; }
-    /// The architecture and the number of workers, shown above every frame.
-    QString title() const;
+    /// The run's name and the settings in effect, shown above a frame.
+    QString title(qsizetype frame = 0) const;
+    /// The runs to the right, with the same frames.
+    const std::vector<StageAnimation>& beside() const { return m_beside; }
     /// What a frame shows, with all its labels.
     StageFrame content(qsizetype frame) const;
     QImage frame(qsizetype frame) const;
@@ -67,14 +72,20 @@ private:
     struct Round {
         RoundSlice slice;
         SliceIndex index;
+        std::vector<Time> hops; ///< for slides: the stops with a payload in transit
     };
     void addRound(RoundSlice slice);
-    void addStops(const std::vector<Moment>& stops);
+    void addStops(const StageAnimation& other);
+    void nameHop(StageFrame& frame, const Round& round) const;
+    double paintTitle(QPainter& painter, qsizetype frame, double width, int lines) const;
     Moment momentAt(Time time) const;
     /// This run's part of a frame.
-    void paintPanel(QPainter& painter, qsizetype frame, QSize pixels) const;
+    void paintPanel(QPainter& painter, qsizetype frame, QSizeF size, int titleLines) const;
 
     Scenario m_scenario;
+    QString m_name;
+    PhaseList m_phases;
+    Time m_offset; ///< of a run beside another: its time minus the other's
     std::shared_ptr<const FrameAnnotator> m_annotator;
     AnimationStyle m_style;
     QFont m_font;

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/video_export_form.h"
 
-#include "engine/record/round_reader.h"
 #include "views/portable/moment/lens_clock.h"
-#include "views/portable/moment/run_store.h"
 #include "views/widgets/background.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDoubleSpinBox>
-#include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLocale>
@@ -18,203 +15,196 @@
 namespace ringside {
 
 namespace {
-constexpr QSize videoPreviewSize(720, 405);
+
 constexpr Step maxVideoSteps = 50; ///< the command line has no limit
 
-/// Reads the empty slices from the run file. Returns an error message, or an empty string.
-QString readRounds(const QString& runFile, const Scenario& scenario, Step first,
-    std::vector<RoundSlice>& slices, std::shared_ptr<const FrameAnnotator>& annotator) {
-    try {
-        if (!annotator)
-            annotator = readAnnotator(runFile.toStdString());
-        RoundReader reader(runFile.toStdString(), scenario);
-        for (std::size_t i = 0; i < slices.size(); ++i)
-            if (slices[i].empty())
-                slices[i] = roundFromFile(reader, scenario, first + Step(i));
-    } catch (const std::exception& error) {
-        return QString::fromUtf8(error.what());
-    }
-    return {};
+/// A few frames per step suffice to find one in the middle.
+StageAnimation previewAnimation(const std::vector<AnimatedRun>& runs, AnimationStyle style) {
+    style.framesPerSecond = 2;
+    style.speed = 1;
+    return animationOf(runs, style);
 }
 
 } // namespace
 
-QImage previewFrame(const Scenario& scenario, const RoundSlice& slice,
-    std::shared_ptr<const FrameAnnotator> annotator, bool dark, bool timeline) {
-    const StageAnimation video(scenario, {slice}, std::move(annotator),
-        {.framesPerSecond = 2, .dark = dark, .timeline = timeline});
+std::vector<AnimatedRun> animatedRuns(const std::vector<DisplayedRun>& runs) {
+    std::vector<AnimatedRun> animated;
+    animated.reserve(runs.size());
+    for (const DisplayedRun& run : runs)
+        animated.push_back(
+            {.file = run.recordPath.toStdString(), .name = run.name, .origin = run.origin});
+    return animated;
+}
+
+QImage previewFrame(std::vector<AnimatedRun> runs, Step step, bool dark) {
+    try {
+        readAnimatedSteps(runs, step, step);
+    } catch (const std::exception&) {
+        return {}; // saving reports the error
+    }
+    const StageAnimation video = previewAnimation(runs, {.dark = dark});
     return video.frames() > 0 ? video.frame(video.frames() / 2) : QImage();
 }
 
-VideoExportForm::VideoExportForm(WritingBox& box, const RunStore& store, const QString& runFile,
-    Step round, double speed, bool dark)
+VideoExportForm::VideoExportForm(
+    WritingBox& box, const std::vector<DisplayedRun>& runs, const AnimationStyle& initial)
     : ExportForm(box)
-    , m_store(store)
-    , m_runFile(runFile) {
-    if (runFile.isEmpty())
-        m_annotator = std::make_shared<FrameAnnotator>(store.scenario());
-    makeForm(round, speed, dark);
-    showLength();
+    , m_slides(initial.stopsOnly)
+    , m_runs(animatedRuns(runs)) {
+    makeForm(runs.front(), initial);
+    prepare();
 }
 
-void VideoExportForm::makeForm(Step round, double speed, bool dark) {
+void VideoExportForm::makeForm(const DisplayedRun& run, const AnimationStyle& initial) {
+    m_preview = new QLabel(this);
+    m_preview->setAlignment(Qt::AlignCenter);
+    QFormLayout* form = createLayout(m_preview);
     m_from = new QSpinBox(this);
     m_to = new QSpinBox(this);
-    const bool whole = !m_runFile.isEmpty() && !m_store.rounds().empty();
-    const Step oldest = whole ? m_store.rounds().front().step : m_store.oldestRound().value_or(0),
-               newest = m_store.newestRound().value_or(0);
     for (QSpinBox* end : {m_from, m_to}) {
-        end->setRange(int(oldest) + 1, int(std::max(oldest, newest)) + 1);
-        end->setValue(int(round) + 1);
-        connect(end, &QSpinBox::valueChanged, this, &VideoExportForm::showLength);
+        end->setRange(int(run.firstStep) + 1, int(run.lastStep) + 1);
+        end->setValue(int(run.step.value_or(run.firstStep)) + 1);
+        if (m_runs.size() > 1)
+            end->setToolTip(tr("Steps of the first run, %1").arg(run.name));
+        connect(end, &QSpinBox::valueChanged, this, &VideoExportForm::prepare);
     }
-    m_speed = new QDoubleSpinBox(this);
-    m_speed->setRange(0.01, 100);
-    m_speed->setDecimals(2);
-    m_speed->setValue(speed);
-    m_speed->setPrefix(tr("x "));
-    m_speed->setToolTip(tr("1 = default slow-motion speed; 2 = twice as fast"));
-    connect(m_speed, &QDoubleSpinBox::valueChanged, this, &VideoExportForm::showLength);
+    form->addRow(tr("&From step"), m_from);
+    form->addRow(tr("&To step"), m_to);
+    if (!m_slides) {
+        m_speed = new QDoubleSpinBox(this);
+        m_speed->setRange(0.01, 100);
+        m_speed->setDecimals(2);
+        m_speed->setValue(initial.speed);
+        m_speed->setPrefix(tr("x "));
+        m_speed->setToolTip(tr("1 = default slow-motion speed; 2 = twice as fast"));
+        connect(m_speed, &QDoubleSpinBox::valueChanged, this, &VideoExportForm::prepare);
+        form->addRow(tr("S&peed"), m_speed);
+    }
     m_size = new QComboBox(this);
     m_size->addItem(tr("1280 x 720 px"), QSize(1280, 720));
     m_size->addItem(tr("1920 x 1080 px"), QSize(1920, 1080));
     m_size->addItem(tr("960 x 540 px"), QSize(960, 540));
     m_look = new QComboBox(this);
     m_look->addItems({tr("Light"), tr("Dark")});
-    m_look->setCurrentIndex(dark ? 1 : 0);
-    m_preview = new QLabel(this);
-    m_preview->setAlignment(Qt::AlignCenter);
-    QFormLayout* form = createLayout(m_preview);
-    m_preview->setMinimumSize(videoPreviewSize);
-    form->addRow(tr("&From step"), m_from);
-    form->addRow(tr("&To step"), m_to);
-    form->addRow(tr("S&peed"), m_speed);
+    m_look->setCurrentIndex(initial.dark ? 1 : 0);
     form->addRow(tr("Si&ze"), m_size);
     form->addRow(tr("Sty&le"), m_look);
     m_timeline = new QCheckBox(tr("&Include the timeline"), this);
     form->addRow(m_timeline);
-    connect(m_timeline, &QCheckBox::toggled, this, &VideoExportForm::updatePreview);
-    connect(m_look, &QComboBox::currentIndexChanged, this, &VideoExportForm::updatePreview);
+    connect(m_timeline, &QCheckBox::toggled, this, &VideoExportForm::prepare);
+    connect(m_size, &QComboBox::currentIndexChanged, this, &VideoExportForm::prepare);
+    connect(m_look, &QComboBox::currentIndexChanged, this, &VideoExportForm::prepare);
 }
 
 AnimationStyle VideoExportForm::videoStyle() const {
     AnimationStyle style;
     style.pixels = m_size->currentData().toSize();
-    style.speed = m_speed->value();
+    style.speed = m_speed ? m_speed->value() : 1;
     style.dark = m_look->currentIndex() == 1;
+    style.stopsOnly = m_slides;
     style.timeline = m_timeline->isChecked();
     return style;
 }
 
-/// Steps that are no longer in memory are read on a pool thread.
-void VideoExportForm::gather() {
-    const Step first = m_from->value() - 1;
-    m_range = {m_from->value(), m_to->value()};
-    m_error.clear();
-    m_slices.clear();
-    m_slices.resize(std::size_t(m_to->value() - first));
-    bool complete = m_annotator != nullptr;
-    for (std::size_t i = 0; i < m_slices.size(); ++i)
-        if (m_store.holds(first + Step(i)))
-            m_slices[i] = m_store.slice(first + Step(i));
-        else
-            complete = complete && m_runFile.isEmpty();
-    if (complete)
-        return onLoaded({m_slices, {}, m_annotator});
-    setStatus(tr("Loading steps …"), false);
-    const auto work = [runFile = m_runFile, scenario = m_store.scenario(), first, slices = m_slices,
-                          annotator = m_annotator]() mutable -> Gathered {
-        const QString error = readRounds(runFile, scenario, first, slices, annotator);
-        return {slices, error, annotator};
-    };
-    inBackground(this, work, [this, range = m_range](const Gathered& found) {
-        if (range == m_range)
-            onLoaded(found);
-    });
-}
-
-void VideoExportForm::onLoaded(const Gathered& found) {
-    m_slices = found.slices;
-    m_error = found.error;
-    std::erase_if(m_slices, [](const RoundSlice& slice) { return slice.empty(); });
-    m_annotator = found.annotator;
-    m_reading = false;
-    showLength();
-    updatePreview();
-}
-
-/// Renders the middle frame of the first round on a pool thread.
-void VideoExportForm::updatePreview() {
-    const int request = ++m_previewRequest;
-    if (m_reading)
-        return;
-    if (m_slices.empty() || !m_annotator)
-        return m_preview->clear();
-    const auto render
-        = [scenario = m_store.scenario(), slice = m_slices.front(), annotator = m_annotator,
-              style = videoStyle(), ratio = devicePixelRatioF()] {
-              QImage image = previewFrame(scenario, slice, annotator, style.dark, style.timeline);
-              if (!image.isNull())
-                  image = image.scaled(
-                      videoPreviewSize * ratio, Qt::KeepAspectRatio, Qt::SmoothTransformation);
-              image.setDevicePixelRatio(ratio);
-              return image;
-          };
-    inBackground(this, render, [this, request](const QImage& image) {
-        if (request == m_previewRequest)
-            m_preview->setPixmap(QPixmap::fromImage(image));
-    });
-}
-
-void VideoExportForm::showLength() {
+/// Reads the chosen steps and renders the preview, one job at a time.
+void VideoExportForm::prepare() {
+    m_outdated = m_preparing;
     if (m_to->value() < m_from->value())
         return setStatus(tr("The last step must not be before the first."), false);
     if (m_to->value() - m_from->value() >= maxVideoSteps)
         return setStatus(tr("Select at most %1 steps.").arg(maxVideoSteps), false);
-    if (m_range != std::pair(m_from->value(), m_to->value())) {
-        m_reading = true;
-        return gather();
-    }
-    if (m_reading)
+    const std::pair range(m_from->value(), m_to->value());
+    if (range != m_range)
+        setStatus(tr("Loading steps …"), false);
+    if (std::exchange(m_preparing, true))
         return;
+    const auto work = [runs = m_runs, range, reads = range != m_range, style = videoStyle()] {
+        Prepared prepared{.runs = runs};
+        try {
+            if (reads)
+                readAnimatedSteps(prepared.runs, range.first - 1, range.second - 1);
+            const StageAnimation video = previewAnimation(prepared.runs, style);
+            prepared.frames = video.frames();
+            if (video.frames() > 0) // within the first step
+                prepared.preview
+                    = video.frame(video.frames() / (range.second - range.first + 1) / 2);
+        } catch (const std::exception& error) {
+            prepared.error = QString::fromUtf8(error.what());
+        }
+        return prepared;
+    };
+    inBackground(this, work, [this, range](const Prepared& prepared) {
+        m_preparing = false;
+        m_runs = prepared.runs;
+        m_range = prepared.error.isEmpty() ? range : std::pair(0, 0);
+        m_outdated ? prepare() : onPrepared(prepared);
+    });
+}
+
+void VideoExportForm::onPrepared(const Prepared& prepared) {
+    m_frame = prepared.preview;
+    showPreview();
+    if (!prepared.error.isEmpty())
+        return setStatus(prepared.error, false);
+    if (prepared.frames == 0)
+        return setStatus(tr("No messages are loaded for these steps."), false);
+    if (m_slides)
+        return setStatus(tr("Slides in the PDF, one per hop: %1").arg(prepared.frames));
     LensSettings lens;
     lens.factor = m_speed->value();
     double seconds = 0;
-    for (const RoundSlice& slice : m_slices)
+    for (const RoundSlice& slice : m_runs.front().slices)
         seconds += LensClock(slice, lens).duration();
-    if (!m_error.isEmpty() || seconds <= 0)
-        return setStatus(
-            m_error.isEmpty() ? tr("No messages are loaded for these steps.") : m_error, false);
     QString status = tr("Duration: %1 s, including fast-forwards and pauses")
                          .arg(QLocale().toString(seconds, 'f', 1));
     if (!animationEndings().contains(QStringLiteral("mp4")))
         status += u'\n'
-            + tr("ffmpeg is not installed, so only PDF slides and PNG frames can be saved, not MP4 "
-                 "or GIF.");
+            + tr("ffmpeg is not installed, so only PNG frames can be saved, not MP4 or GIF.");
     setStatus(status);
 }
 
+void VideoExportForm::showPreview() {
+    if (m_frame.isNull())
+        return m_preview->clear();
+    const double ratio = devicePixelRatioF();
+    QPixmap pixmap = QPixmap::fromImage(
+        m_frame.scaled(m_preview->size() * ratio, Qt::KeepAspectRatio, Qt::SmoothTransformation));
+    pixmap.setDevicePixelRatio(ratio);
+    m_preview->setPixmap(pixmap);
+}
+
+void VideoExportForm::resizeEvent(QResizeEvent* event) {
+    ExportForm::resizeEvent(event);
+    showPreview();
+}
+
 void VideoExportForm::choosePath() {
-    const QStringList endings = animationEndings();
+    if (m_slides)
+        return askForPath(
+            tr("Save slides"), {tr("Slides, one per hop (*.pdf)")}, QStringLiteral("slides"));
     QStringList filters;
-    for (const QString& ending : endings)
-        filters << (ending == QStringLiteral("mp4") ? tr("Video (*.mp4)")
-                : ending == QStringLiteral("gif")   ? tr("Animated GIF (*.gif)")
-                : ending == QStringLiteral("pdf")   ? tr("Slides, one per hop (*.pdf)")
-                                                    : tr("Image sequence (*.png)"));
+    if (animationEndings().contains(QStringLiteral("mp4")))
+        filters << tr("Video (*.mp4)") << tr("Animated GIF (*.gif)");
+    filters << tr("Image sequence (*.png)");
     askForPath(tr("Save animation"), filters, QStringLiteral("animation"));
 }
 
 void VideoExportForm::write(const QString& path) {
     AnimationStyle style = videoStyle();
-    style.stopsOnly = QFileInfo(path).suffix().toLower() == QStringLiteral("pdf");
-    const auto video
-        = std::make_shared<StageAnimation>(m_store.scenario(), m_slices, m_annotator, style);
-    box().write(path, [video, path](const WritingBox::GoesOn& goesOn) {
-        return writeAnimation(*video, path, [&](qsizetype frames) {
-            return goesOn(double(frames) / double(std::max<qsizetype>(1, video->frames())));
+    style.stopsOnly = m_slides || path.endsWith(QStringLiteral(".pdf"), Qt::CaseInsensitive);
+    const auto work = [runs = m_runs, first = m_from->value() - 1, last = m_to->value() - 1, style,
+                          path](const WritingBox::GoesOn& goesOn) mutable {
+        try {
+            readAnimatedSteps(runs, first, last);
+        } catch (const std::exception& error) {
+            return QString::fromUtf8(error.what());
+        }
+        const StageAnimation video = animationOf(runs, style);
+        return writeAnimation(video, path, [&](qsizetype frames) {
+            return goesOn(double(frames) / double(std::max<qsizetype>(1, video.frames())));
         });
-    });
+    };
+    box().write(path, work);
 }
 
 } // namespace ringside

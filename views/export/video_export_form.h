@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/export/animated_runs.h"
 #include "views/export/stage_animation.h"
+#include "views/session/displayed_run.h"
 #include "views/widgets/export_form.h"
 
 #include <utility>
@@ -15,49 +17,51 @@ class QSpinBox;
 
 namespace ringside {
 
-class RunStore;
+/// The runs on screen, as readAnimatedSteps() takes them.
+std::vector<AnimatedRun> animatedRuns(const std::vector<DisplayedRun>& runs);
+/// The middle frame of a step of the first run, or a null image if it cannot be read. Blocks.
+QImage previewFrame(std::vector<AnimatedRun> runs, Step step, bool dark);
 
-/// The middle frame of a step's animation, or a null image if it has none. Thread-safe.
-QImage previewFrame(const Scenario& scenario, const RoundSlice& slice,
-    std::shared_ptr<const FrameAnnotator> annotator, bool dark, bool timeline = false);
-
-/// Exports steps of the displayed run as a video. Frames are rendered on a pool thread.
+/// Exports steps of the displayed runs, side by side, as a video or as slides. It reads their files
+/// and renders the frames on a pool thread.
 class VideoExportForm : public ExportForm {
     Q_OBJECT
 public:
-    /// Steps that `store` no longer holds are read from `runFile`, which may be empty.
-    VideoExportForm(WritingBox& box, const RunStore& store, const QString& runFile, Step round,
-        double speed, bool dark);
+    /// The steps are those of the first of `runs`, which all have steps. Of `initial`, it takes the
+    /// speed, the theme, and whether to make slides.
+    VideoExportForm(
+        WritingBox& box, const std::vector<DisplayedRun>& runs, const AnimationStyle& initial);
 
     void choosePath() override;
     void write(const QString& path) override;
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
-    struct Gathered {
-        std::vector<RoundSlice> slices;
+    /// What the pool thread has read and rendered.
+    struct Prepared {
+        std::vector<AnimatedRun> runs;
         QString error;
-        std::shared_ptr<const FrameAnnotator> annotator;
+        QImage preview;
+        qsizetype frames = 0;
     };
     AnimationStyle videoStyle() const;
-    void makeForm(Step round, double speed, bool dark);
-    void gather();
-    void onLoaded(const Gathered& found);
-    void showLength();
-    void updatePreview();
+    void makeForm(const DisplayedRun& run, const AnimationStyle& initial);
+    void prepare();
+    void onPrepared(const Prepared& prepared);
+    void showPreview();
 
-    const RunStore& m_store;
-    QString m_runFile;
-    std::pair<int, int> m_range{0, 0}; ///< of the rounds gathered, or under way
-    bool m_reading = false;
-    std::vector<RoundSlice> m_slices;
-    QString m_error; ///< of reading them
-    std::shared_ptr<const FrameAnnotator> m_annotator;
-    int m_previewRequest = 0; ///< only the latest preview is shown
+    bool m_slides;
+    std::vector<AnimatedRun> m_runs;
+    std::pair<int, int> m_range{0, 0}; ///< of the steps that m_runs hold
+    bool m_preparing = false, m_outdated = false; ///< an option has changed meanwhile
+    QImage m_frame;
     QCheckBox* m_timeline = nullptr;
     QLabel* m_preview = nullptr;
     QSpinBox* m_from = nullptr;
     QSpinBox* m_to = nullptr;
-    QDoubleSpinBox* m_speed = nullptr;
+    QDoubleSpinBox* m_speed = nullptr; ///< null for slides
     QComboBox* m_size = nullptr;
     QComboBox* m_look = nullptr;
 };

@@ -65,6 +65,8 @@ public:
     QRectF legendRect() const;
     /// Pixels that the legend takes above the plot; 0 if it is inside.
     double legendHeight() const { return m_legendHeight; }
+    /// The size left for the plot, which may be negative. Unlike plotArea(), it is always current.
+    QSizeF plotSize() const { return m_area.size(); }
     /// Of numbers and titles at the axes.
     QColor axisColour() const;
     QPointF toScene(const QPointF& value) const;

@@ -19,6 +19,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLocale>
 #include <QMimeData>
 #include <QPainter>
 #include <QPdfWriter>
@@ -38,6 +39,7 @@ constexpr double unitsPerInch = 96; ///< of the drawing; SVG's pixel
 /// that this comes out as the points that were asked for.
 constexpr double drawnTextPixels = 11;
 constexpr int pdfDotsPerInch = 1200;
+constexpr double minPageMillimetres = 20, maxPageMillimetres = 2000;
 
 double scaleOf(const FigureStyle& style) {
     return style.fontPoints / 72 * unitsPerInch / drawnTextPixels;
@@ -94,6 +96,32 @@ void dress(FigureChart& chart, const Figure& figure, const FigureStyle& style) {
     chart.setFigure(paper, style.theme());
     if (chart.legendHeight() > 0 && !paper.series.empty() && !freeSpaceForLegend(chart, paper))
         chart.setFigure(paper, style.theme());
+}
+
+/// The height at which a plot looks right, in the drawing's pixels.
+double preferredPlotHeight(const Figure& figure) {
+    constexpr qsizetype maxNamedBars = 40;
+    if (figure.picture)
+        return figure.picture->preferredHeight();
+    const qsizetype rows = std::max(figure.bars.rows.size(), figure.matrix.rows.size());
+    if (rows == 0)
+        return 10 * drawnTextPixels;
+    return 1.3 * drawnTextPixels
+        * double(figure.bars.spans.empty() ? std::min(rows, maxNamedBars) : rows);
+}
+
+double millimetresOf(double pixels, const FigureStyle& style) {
+    return pixels * scaleOf(style) / unitsPerInch * millimetresPerInch;
+}
+
+/// By how many of the drawing's pixels the plot is too small to be read; negative if it is larger.
+QSizeF plotShortfall(const Figure& figure, const FigureStyle& style) {
+    constexpr double maxNeededHeight = 40 * drawnTextPixels; // more rows are thinned out
+    FigureChart chart;
+    dress(chart, figure, style);
+    const QSizeF needed((figure.picture ? 18 : 8) * drawnTextPixels,
+        std::min((figure.picture ? 0.8 : 0.65) * preferredPlotHeight(figure), maxNeededHeight));
+    return needed - chart.plotSize();
 }
 
 /// Draws into a device whose unit is 1/96 inch.
@@ -253,23 +281,70 @@ QImage figureImage(const Figure& original, const FigureStyle& style) {
 }
 
 FigureStyle withFittedHeight(const Figure& figure, FigureStyle style) {
-    constexpr double rowHeight = 1.3 * drawnTextPixels, maxMillimetres = 2000;
-    constexpr qsizetype maxNamedBars = 40;
+    constexpr double legendInPage = 2.6 * drawnTextPixels;
+    constexpr int passes = 3; // on a page that is much too low, the legend has no place yet
     if (style.millimetres == sizeFromText(QStringLiteral("slide")))
         return style;
-    FigureChart chart;
-    dress(chart, figure, style);
-    const qsizetype rows = figure.bars.rows.size();
-    double missing = rows == 0 ? chart.legendHeight() - 2 * rowHeight : 0;
-    if (rows > 0 && (rows <= maxNamedBars || !figure.bars.spans.empty()))
-        missing = double(rows) * rowHeight - chart.plotArea().height();
-    if (figure.picture) // it may also need less
-        missing = figure.picture->preferredHeight() - chart.plotArea().height();
-    const double added = (figure.picture ? missing : std::max(0.0, missing)) * scaleOf(style)
-        / unitsPerInch * millimetresPerInch;
-    style.millimetres.setHeight(
-        std::min(style.millimetres.height() + std::ceil(added), maxMillimetres));
+    for (int pass = 0; pass < passes; ++pass) {
+        FigureChart chart;
+        dress(chart, figure, style);
+        double missing = preferredPlotHeight(figure) - chart.plotSize().height();
+        if (pass == 0 && !figure.series.empty())
+            missing = std::max(missing, chart.legendHeight() - legendInPage);
+        if (missing <= 0 && (pass > 0 || !figure.picture)) // a picture may also need less
+            break;
+        style.millimetres.setHeight(
+            std::clamp(style.millimetres.height() + std::ceil(millimetresOf(missing, style)),
+                minPageMillimetres, maxPageMillimetres));
+    }
     return style;
+}
+
+bool hasReadablePlot(const Figure& figure, const FigureStyle& style) {
+    if (figure.isEmpty())
+        return true;
+    const QSizeF missing = plotShortfall(figure, style);
+    return missing.width() <= 0 && missing.height() <= 0;
+}
+
+FigureStyle withReadablePlot(const Figure& figure, FigureStyle style) {
+    constexpr double minPoints = 5, pointStep = 0.5;
+    constexpr int maxEnlargements = 5;
+    if (hasReadablePlot(figure, style))
+        return style;
+    double tooLarge = style.fontPoints, fitting = std::min(minPoints, tooLarge);
+    while (tooLarge - fitting > std::max(pointStep, fitting / 10)) {
+        style.fontPoints = std::ceil(std::sqrt(fitting * tooLarge) / pointStep) * pointStep;
+        if (style.fontPoints >= tooLarge)
+            break;
+        (hasReadablePlot(figure, style) ? fitting : tooLarge) = style.fontPoints;
+    }
+    style.fontPoints = fitting;
+    for (int pass = 0; pass < maxEnlargements; ++pass) {
+        const QSizeF missing = plotShortfall(figure, style).expandedTo({0, 0});
+        if (missing.isNull())
+            break;
+        // A wider page also needs fewer lines of text.
+        const QSizeF added = missing.width() > 0 ? QSizeF(missing.width(), 0) : missing;
+        style.millimetres += QSizeF(std::ceil(millimetresOf(added.width(), style)),
+            std::ceil(millimetresOf(added.height(), style)));
+    }
+    return style;
+}
+
+QString readabilityText(const FigureStyle& wanted, const FigureStyle& readable) {
+    const QLocale locale;
+    if (readable.millimetres != wanted.millimetres)
+        return QCoreApplication::translate(
+            "FigureExport", "To keep the plot readable, the page is %1 x %2 mm and the text %3 pt.")
+            .arg(locale.toString(readable.millimetres.width(), 'f', 0),
+                locale.toString(readable.millimetres.height(), 'f', 0),
+                locale.toString(readable.fontPoints));
+    if (readable.fontPoints != wanted.fontPoints)
+        return QCoreApplication::translate(
+            "FigureExport", "To keep the plot readable, the text is %1 pt.")
+            .arg(locale.toString(readable.fontPoints));
+    return {};
 }
 
 double plotShare(const Figure& figure, const FigureStyle& style) {

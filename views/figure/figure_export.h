@@ -27,9 +27,16 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words);
 /// A figure for other programs: drawn off screen in the given style, whatever the window looks
 /// like. All of them need a QApplication and its thread.
 
-/// The style with a taller page if the figure's rows or a long legend need it. A slide keeps its
-/// size.
+/// The style with a taller page if the figure's rows, a long legend or the texts around the plot
+/// need it. A slide keeps its size.
 FigureStyle withFittedHeight(const Figure& figure, FigureStyle style);
+/// Whether the texts leave the plot enough of the page to be read.
+bool hasReadablePlot(const Figure& figure, const FigureStyle& style);
+/// The style itself if so. Otherwise it has smaller text, and a larger page if 5 points do not
+/// suffice.
+FigureStyle withReadablePlot(const Figure& figure, FigureStyle style);
+/// What withReadablePlot() has changed, as a sentence; empty if nothing.
+QString readabilityText(const FigureStyle& wanted, const FigureStyle& readable);
 /// The fraction of the page that the plot covers.
 double plotShare(const Figure& figure, const FigureStyle& style);
 /// The painting commands of a figure. Rasterizing them can take much longer than recording them.

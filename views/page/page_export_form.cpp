@@ -35,9 +35,9 @@ QString tryWritePage(const PageRequest& request, const std::string& path) {
 } // namespace
 
 PageExportForm::PageExportForm(
-    WritingBox& box, QString runFile, std::function<PageMoment()> position)
+    WritingBox& box, QStringList runFiles, std::function<PageMoment()> position)
     : ExportForm(box)
-    , m_runFile(std::move(runFile))
+    , m_runFiles(std::move(runFiles))
     , m_position(std::move(position))
     , m_title(new QLineEdit(this))
     , m_note(new QPlainTextEdit(this))
@@ -53,7 +53,10 @@ PageExportForm::PageExportForm(
     form->setRowWrapPolicy(QFormLayout::WrapAllRows);
     form->addRow(tr("&Title"), m_title);
     form->addRow(tr("&Note"), m_note);
-    form->addRow(tr("Compare &with"), makeSecondRun());
+    if (m_runFiles.size() == 1)
+        form->addRow(tr("Compare &with"), makeSecondRun());
+    else
+        m_secondRun->hide();
     makeBookmarkList(form);
     setStatus(tr("Creates one HTML file that plays the run in any browser. For iPhones, put the "
                  "file on a website: the Files app cannot play it."));
@@ -106,8 +109,8 @@ QWidget* PageExportForm::makeSecondRun() {
 }
 
 void PageExportForm::chooseSecondRun() {
-    auto* dialog = new QFileDialog(
-        this, tr("Choose a run"), QFileInfo(m_runFile).path(), tr("Run files (*.ringside)"));
+    auto* dialog = new QFileDialog(this, tr("Choose a run"), QFileInfo(m_runFiles.front()).path(),
+        tr("Run files (*.ringside)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, m_secondRun, &QLineEdit::setText);
@@ -124,6 +127,7 @@ void PageExportForm::makeBookmarkList(QFormLayout* form) {
     m_bookmarks->setDragDropMode(QAbstractItemView::InternalMove);
     m_bookmarks->setFixedHeight(5 * m_bookmarks->fontMetrics().lineSpacing());
     auto* row = new QHBoxLayout;
+    row->setSpacing(6);
     row->addWidget(add);
     row->addWidget(remove);
     row->addStretch(1);
@@ -145,7 +149,8 @@ void PageExportForm::addBookmark() {
 
 PageRequest PageExportForm::request() const {
     PageRequest request;
-    request.runs = {m_runFile.toStdString()};
+    for (const QString& file : m_runFiles)
+        request.runs.push_back(file.toStdString());
     if (const QString other = m_secondRun->text().trimmed(); !other.isEmpty())
         request.runs.push_back(other.toStdString());
     request.title = m_title->text();
@@ -160,7 +165,7 @@ PageRequest PageExportForm::request() const {
 
 void PageExportForm::choosePath() {
     askForPath(tr("Save web page"), {tr("Web pages (*.html)")},
-        QFileInfo(m_runFile).completeBaseName() + QStringLiteral(".html"));
+        QFileInfo(m_runFiles.front()).completeBaseName() + QStringLiteral(".html"));
 }
 
 void PageExportForm::write(const QString& path) {

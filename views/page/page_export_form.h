@@ -17,8 +17,8 @@ namespace ringside {
 class PageExportForm : public ExportForm {
     Q_OBJECT
 public:
-    /// `position` returns the main window's playback position.
-    PageExportForm(WritingBox& box, QString runFile, std::function<PageMoment()> position);
+    /// The page shows `runFiles` side by side. `position` returns the playback position.
+    PageExportForm(WritingBox& box, QStringList runFiles, std::function<PageMoment()> position);
 
     PageRequest request() const;
     /// Sets the preview's default title and the image that represents the player.
@@ -34,7 +34,7 @@ private:
     QWidget* makeSecondRun();
     void chooseSecondRun();
 
-    QString m_runFile;
+    QStringList m_runFiles;
     std::function<PageMoment()> m_position;
     QLineEdit* m_title;
     QPlainTextEdit* m_note;

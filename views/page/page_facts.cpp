@@ -5,6 +5,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/trace/setting_changes.h"
 #include "views/charts/run_tally.h"
+#include "views/charts/settings_caption.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_request.h"
@@ -156,17 +157,14 @@ QString pageSentence(const PageRun& run, const std::function<bool()>& keepGoing)
     return StatusSentence::ofRun(run.store, &totals);
 }
 
-QString pageSetup(const Scenario& scenario) {
-    const ClusterSettings& cluster = scenario.cluster;
-    QStringList parts{workersText(cluster.workers)};
-    if (cluster.emulate)
-        parts << networkText(scenario);
-    for (const Straggler& straggler : cluster.stragglers)
-        if (straggler.kind == StragglerKind::Fixed && straggler.factor != 1)
-            parts << PageText::tr("%1 slow × %2")
-                         .arg(shortName(straggler.worker, cluster.workers))
-                         .arg(QLocale().toString(straggler.factor, 'g', 3));
-    return parts.join(QStringLiteral(" · "));
+QString pageSetup(const PageRun& run, const PageRequest& request) {
+    const RunStore& store = run.store;
+    QString settings = request.rounds
+        ? settingsCaption(store, request.rounds->first, request.rounds->second)
+        : phasesCaption(store, 0, store.phases().size() - 1);
+    const QString separator = QStringLiteral(" · ");
+    return workersText(run.workers()) + separator
+        + settings.replace(QStringLiteral("; "), separator);
 }
 
 QString pageKind(const PageRun& run) {

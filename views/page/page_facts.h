@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/page/page_request.h"
 #include "views/portable/page/page_run.h"
 
 #include <QString>
 
 namespace ringside {
 
-/// "6 workers · 100 Mbit/s, 100 µs · worker 3 slow × 2".
-QString pageSetup(const Scenario&);
+/// The settings in effect during the page's steps: "6 workers · 100 Mbit/s, 100 µs · no
+/// stragglers".
+QString pageSetup(const PageRun&, const PageRequest&);
 /// "measured", "emulated" or "simulated", as in the window's status line.
 QString pageKind(const PageRun&);
 /// What matters about the run: the window's status sentence, but for kinds that wait for nobody,

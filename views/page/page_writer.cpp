@@ -64,11 +64,12 @@ QString titleOf(const PageRequest& request, const std::vector<PageRun>& runs) {
 }
 
 /// What the page tells of one run, after that of the runs before it.
-void addRun(PageValues& values, const PageRun& run, std::size_t kept, bool alone, bool titled) {
+void addRun(PageValues& values, const PageRun& run, std::size_t kept, const PageRequest& request) {
+    const bool alone = request.runs.size() == 1, titled = !request.title.isEmpty();
     const std::string name = escaped(nameOf(run)), scenario = scenarioToText(pageScenario(run));
     const std::string heading = alone ? "" : "<h3>" + name + "</h3>";
     values["setup"] += "<p class=\"setup\">" + (alone && !titled ? "" : name + " · ")
-        + escaped(pageSetup(run.scenario())) + "</p>";
+        + escaped(pageSetup(run, request)) + "</p>";
     values["facts"] += heading + "<dl>" + pageFacts(run, kept) + "</dl>";
     values["code"] += codeMarkup(run.scenario());
     values["tables"] += heading + "<div class=\"tables\">" + pageTables(run) + "</div>";
@@ -95,7 +96,7 @@ void addRuns(PageValues& values, const PagePhrases& phrases, const PageRequest& 
         const PageData one = pageData(runs[i], request, 1 / count,
             [&](double done) { return request.goesOn((double(i) + done) / count); });
         content.add(one.json, i);
-        addRun(values, runs[i], one.rounds, runs.size() == 1, !request.title.isEmpty());
+        addRun(values, runs[i], one.rounds, request);
         const QString sentence
             = pageSentence(runs[i], [&] { return request.goesOn(double(i + 1) / count); });
         values["sentence"] += "<p>"

@@ -57,8 +57,8 @@ void ReportFolder::addFigure(ReportPage& page, const QString& name, const Figure
         endings << QStringLiteral("pdf") << QStringLiteral("png") << QStringLiteral("csv");
     for (const QString& ending : endings) {
         requireGoing();
-        const FigureStyle style
-            = withFittedHeight(figure, ending == QStringLiteral("png") ? slide : paper);
+        const FigureStyle style = withReadablePlot(
+            figure, withFittedHeight(figure, ending == QStringLiteral("png") ? slide : paper));
         const QString file = path(QStringLiteral("%1.%2").arg(name, ending));
         if (const QString fault = saveFigure(figure, style, file); !fault.isEmpty())
             throw FileError(fault.toStdString());

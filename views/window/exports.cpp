@@ -4,11 +4,13 @@
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/compare_page.h"
+#include "views/contributions/contribution_view.h"
 #include "views/export/data_export_form.h"
 #include "views/export/video_export_form.h"
 #include "views/page/page_export_form.h"
 #include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/page/page_text.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/widgets/background.h"
 
@@ -16,10 +18,24 @@
 #include <QJsonObject>
 #include <QMainWindow>
 #include <QMenu>
+#include <QTimer>
 
 #include <functional>
 
 namespace ringside {
+
+namespace {
+
+PageMoment bookmarkOf(const DisplayedRun& run) {
+    const auto index = run.step ? run.store->indexOf(*run.step) : std::nullopt;
+    if (!index)
+        return {0, 0, roundText(0)};
+    const RoundRow round = run.store->shown(*index);
+    const Time moment = std::clamp(run.moment, round.begin, std::max(round.begin, round.end));
+    return {round.step, (moment - round.begin).seconds() * 1e3, roundText(round.step)};
+}
+
+} // namespace
 
 Exports::Exports(Workbench& bench, ChartColumn* charts, const ContributionRows& contributions)
     : FigureExporter(bench.window)
@@ -30,7 +46,7 @@ Exports::Exports(Workbench& bench, ChartColumn* charts, const ContributionRows& 
         = bench.menus.file->addAction(tr("E&xport..."), this, [this] { open(ExportKind::Chart); });
     chart->setShortcut(Qt::CTRL | Qt::Key_E);
     chart->setIconText(tr("Export"));
-    chart->setToolTip(tr("Export a chart, data, a video or a web page"));
+    chart->setToolTip(tr("Export a chart, data, a video, slides or a web page"));
     bench.tabs->addRailButton(chart);
     bench.menus.unlisted->addAction(tr("Video export"), this, [this] { open(ExportKind::Video); })
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_E);
@@ -62,7 +78,7 @@ ExportableChart Exports::runChart(ChartKind kind, const Figure& figure) const {
     recipe.choice = m_charts->choice();
     if (!recipe.choice.architectures) // those on screen, whatever is run later
         recipe.choice.architectures = relevantArchitectures(session.scenario());
-    return {figure, recipe, session.store().empty() ? QString() : session.recordPath()};
+    return {figure, recipe, m_bench.shownRun().recordPath};
 }
 
 void Exports::collectCharts() {
@@ -76,7 +92,7 @@ void Exports::collectCharts() {
         for (const ChartInfo& info : charts())
             if (const ChartPanel* panel = m_charts->panel(info.kind))
                 offer(*panel, runChart(info.kind, m_charts->upToDate(info.kind).whole()));
-        return collectPanels();
+        return collectPanels(&m_contributions);
     }
     for (const ChartPanel* panel : m_bench.window->findChildren<ChartPanel*>())
         if (panel->isVisible())
@@ -84,85 +100,124 @@ void Exports::collectCharts() {
     if (const auto* page = m_bench.window->findChild<ComparePage*>(); page && page->isVisible())
         if (const Figure timelines = page->timelineFigure(); !timelines.isEmpty())
             m_offered.push_back({timelines});
+    if (m_bench.tabs->current() != Tab::Lessons)
+        return;
+    const ContributionRows* contributions = nullptr;
+    for (const ContributionView* view : m_bench.window->findChildren<ContributionView*>())
+        if (view->isVisible())
+            contributions = &view->rows();
+    collectPanels(contributions);
+    if (contributions && !m_offered.empty()) // the panel on screen comes first
+        std::swap(m_offered.front(), m_offered.back());
 }
 
-/// The timeline and the contributions, up to the step on screen.
-void Exports::collectPanels() {
-    const Session& session = m_bench.session;
-    if (m_bench.navigator->rounds() == 0)
+/// The timeline and the contributions of the tab's one run, up to the step on screen. That run's
+/// store lives as long as the window.
+void Exports::collectPanels(const ContributionRows* contributions) {
+    const std::vector<DisplayedRun> runs = m_bench.displayed();
+    if (runs.size() != 1 || !runs.front().hasSteps())
         return;
+    const DisplayedRun& run = runs.front();
     const auto add = [&](const std::function<Figure(const ChartData&, StepRange)>& make, Step count,
                          StepRange limits) {
-        const auto forSteps = [this, make](StepRange steps) {
-            const RunStore& store = m_bench.session.store();
-            return make({store.scenario(), store, m_bench.measurements}, steps);
+        const auto forSteps = [this, make, store = run.store](StepRange steps) {
+            return make({store->scenario(), *store, m_bench.measurements}, steps);
         };
-        const StepRange steps = stepsEndingAt(m_bench.player->slice().round.step, count, limits);
+        const StepRange steps = stepsEndingAt(run.step.value_or(run.lastStep), count, limits);
         if (Figure figure = forSteps(steps); !figure.isEmpty())
             m_offered.push_back({.figure = std::move(figure),
                 .forSteps = forSteps,
                 .steps = steps,
                 .limits = limits});
     };
-    add(timelineFigure, usualTimelineSteps, timelineSteps(session.store()));
-    add([this](const ChartData& run,
-            StepRange rounds) { return contributionFigure(run, m_contributions, rounds); },
-        usualContributionRounds, {0, m_contributions.rounds() - 1});
+    add(timelineFigure, usualTimelineSteps, timelineSteps(*run.store));
+    if (contributions)
+        add([contributions](const ChartData& data,
+                StepRange rounds) { return contributionFigure(data, *contributions, rounds); },
+            usualContributionRounds, {0, contributions->rounds() - 1});
 }
 
 /// Non-modal, so that the playback position can be moved between bookmarks.
 void Exports::showDialog(ExportKind kind) {
     if (!m_dialog || m_dialog->isHidden()) {
-        auto* dialog = new ExportDialog(std::bind_front(&Exports::whyUnavailable, this),
+        m_dialog = new ExportDialog(std::bind_front(&Exports::whyUnavailable, this),
             std::bind_front(&Exports::createForm, this), m_bench.window);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        connect(&m_bench.session, &Session::runReplaced, dialog, [dialog] {
-            dialog->discard({ExportKind::Data, ExportKind::Video, ExportKind::Page});
-            dialog->refresh();
-        });
-        connect(&m_bench.session, &Session::stateChanged, dialog, [this, dialog] {
-            if (finishedRunFile() != m_dataRunFile)
-                dialog->discard({ExportKind::Data});
-            dialog->refresh();
-        });
-        m_dialog = dialog;
+        m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+        // Lanes and lessons replace their runs without telling the window.
+        constexpr int followMs = 200;
+        auto* timer = new QTimer(m_dialog);
+        connect(timer, &QTimer::timeout, this, &Exports::followDisplay);
+        timer->start(followMs);
     }
-    m_dialog->discard({ExportKind::Chart, ExportKind::Data, ExportKind::Video});
+    const std::vector<ExportableChart> offered = m_offered;
+    followDisplay();
+    m_offered = offered;
+    m_dialog->discard({ExportKind::Chart, ExportKind::Data, ExportKind::Video, ExportKind::Slides});
     m_dialog->select(kind);
     m_dialog->show();
     m_dialog->activateWindow();
 }
 
-QString Exports::finishedRunFile() const {
-    const Session& session = m_bench.session;
-    return session.state() == SessionState::Idle && !session.store().empty() ? session.recordPath()
-                                                                             : QString();
+/// Replaces the forms of runs that are no longer on screen.
+void Exports::followDisplay() {
+    QStringList runs, finishedFiles;
+    for (const DisplayedRun& run : m_bench.displayed()) {
+        if (run.hasSteps())
+            runs << run.recordPath + u'\n' + run.name;
+        finishedFiles << run.file;
+    }
+    const bool otherTab = std::exchange(m_tab, m_bench.tabs->current()) != m_bench.tabs->current();
+    const bool otherRuns = std::exchange(m_runs, runs) != runs || otherTab;
+    const bool otherFiles = std::exchange(m_finishedFiles, finishedFiles) != finishedFiles;
+    if (!m_dialog || !(otherRuns || otherFiles))
+        return;
+    if (otherRuns) {
+        collectCharts();
+        m_dialog->discard({ExportKind::Chart, ExportKind::Video, ExportKind::Slides});
+    }
+    m_dialog->discard({ExportKind::Data, ExportKind::Page});
+    if (m_dialog->isVisible())
+        m_dialog->refresh();
 }
 
-QString Exports::whyUnavailable(ExportKind kind) const {
-    if (kind == ExportKind::Chart && m_offered.empty())
-        return tr("This tab shows no chart with data.");
-    if (kind == ExportKind::Video && !m_bench.player->hasSlice())
-        return tr("No steps to export yet. Start or open a run first.");
-    if (kind == ExportKind::Page
-        && (finishedRunFile().isEmpty() || m_bench.session.store().rounds().empty()))
-        return tr("This export needs a finished run. Finish or open one first.");
+QString Exports::whyNoRuns(bool needsFinished) const {
+    const std::vector<DisplayedRun> runs = m_bench.displayed();
+    if (runs.empty())
+        return tr("No run is on screen. Start or open one first.");
+    for (const DisplayedRun& run : runs) {
+        if (run.recordPath.isEmpty() || (!needsFinished && !run.hasSteps()))
+            return tr("This run has no complete step: %1.").arg(run.name);
+        if (needsFinished && run.file.isEmpty())
+            return tr("This export needs a finished run. Stop this one or let it finish: %1.")
+                .arg(run.name);
+    }
     return {};
 }
 
+QString Exports::whyUnavailable(ExportKind kind) const {
+    if (kind == ExportKind::Chart)
+        return m_offered.empty() ? tr("No chart on screen can be exported.") : QString();
+    if (kind == ExportKind::Data) // its form has the charts' data too
+        return {};
+    const QString reason = whyNoRuns(false);
+    return reason.isEmpty() && kind == ExportKind::Page ? whyNoRuns(true) : reason;
+}
+
 ExportForm* Exports::createForm(ExportKind kind, WritingBox& box) {
+    if (kind == ExportKind::Chart)
+        return createChartForm(box);
+    if (kind == ExportKind::Page)
+        return createPageForm(box);
     if (kind == ExportKind::Data) {
-        m_dataRunFile = finishedRunFile();
         const auto* page = m_bench.window->findChild<ComparePage*>();
         return new DataExportForm(box,
             page && page->isVisible() ? page->exportItems() : std::vector<ExportItem>(), m_offered,
-            m_dataRunFile, m_bench.paths.coordinator);
+            m_bench.displayed(), whyNoRuns(true), m_bench.paths.coordinator);
     }
-    if (kind == ExportKind::Video)
-        return new VideoExportForm(box, m_bench.session.store(), m_bench.session.recordPath(),
-            m_bench.player->slice().round.step, m_bench.player->speed(),
-            m_bench.appearance.theme().dark);
-    return kind == ExportKind::Chart ? createChartForm(box) : createPageForm(box);
+    return new VideoExportForm(box, m_bench.displayed(),
+        {.speed = m_bench.tabs->current() == Tab::Run ? m_bench.player->speed() : 1,
+            .dark = m_bench.appearance.theme().dark,
+            .stopsOnly = kind == ExportKind::Slides});
 }
 
 ExportForm* Exports::createChartForm(WritingBox& box) {
@@ -184,26 +239,25 @@ ExportForm* Exports::createChartForm(WritingBox& box) {
 }
 
 ExportForm* Exports::createPageForm(WritingBox& box) {
-    const LensPlayer& player = *m_bench.player;
-    auto* form = new PageExportForm(box, finishedRunFile(), [&player]() -> PageMoment {
-        if (!player.hasSlice())
-            return {0, 0, roundText(0)};
-        const RoundRow& round = player.slice().round;
-        return {round.step, (player.moment() - round.begin).seconds() * 1e3, player.place()};
+    const std::vector<DisplayedRun> runs = m_bench.displayed();
+    QStringList files, names;
+    for (const DisplayedRun& run : runs) {
+        files << run.file;
+        names << architectureName(run.scenario);
+    }
+    auto* form = new PageExportForm(box, files, [this] {
+        const std::vector<DisplayedRun> now = m_bench.displayed();
+        PageMoment moment = bookmarkOf(now.empty() ? DisplayedRun() : now.front());
+        if (m_bench.tabs->current() == Tab::Run && m_bench.player->hasSlice())
+            moment.text = m_bench.player->place();
+        return moment;
     });
-    const Scenario& scenario = m_bench.session.store().scenario();
-    const QString title = architectureName(scenario);
+    const QString title = names.join(PageText::tr(" and "));
     form->setPreview(title, {});
-    if (!player.hasSlice())
-        return form;
-    const auto render = [scenario, slice = player.slice(), file = finishedRunFile().toStdString(),
+    const auto render = [animated = animatedRuns(runs), step = runs.front().step.value_or(0),
                             dark = m_bench.appearance.theme().dark] {
-        try {
-            return previewFrame(scenario, slice, readAnnotator(file), dark)
-                .scaledToWidth(520, Qt::SmoothTransformation);
-        } catch (const std::exception&) {
-            return QImage(); // saving reports the error
-        }
+        const QImage frame = previewFrame(animated, step, dark);
+        return frame.isNull() ? frame : frame.scaledToWidth(440, Qt::SmoothTransformation);
     };
     inBackground(
         form, render, [form, title](const QImage& frame) { form->setPreview(title, frame); });

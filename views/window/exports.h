@@ -12,7 +12,7 @@ namespace ringside {
 
 class ChartColumn;
 
-/// Opens the export dialog with the current tab's charts and the displayed run.
+/// Opens the export dialog with the current tab's charts and runs; see Workbench::displayed().
 class Exports : public FigureExporter {
     Q_OBJECT
 public:
@@ -25,10 +25,12 @@ public:
 private:
     ExportableChart runChart(ChartKind kind, const Figure& figure) const;
     void collectCharts();
-    void collectPanels();
+    void collectPanels(const ContributionRows* contributions);
     void exportChart(const ExportableChart& chart);
     void showDialog(ExportKind kind);
-    QString finishedRunFile() const;
+    void followDisplay();
+    /// Why the displayed runs cannot be exported; empty if they can.
+    QString whyNoRuns(bool needsFinished) const;
     QString whyUnavailable(ExportKind kind) const;
     ExportForm* createForm(ExportKind kind, WritingBox& box);
     ExportForm* createChartForm(WritingBox& box);
@@ -38,7 +40,8 @@ private:
     ChartColumn* m_charts;
     const ContributionRows& m_contributions;
     std::vector<ExportableChart> m_offered; ///< the first one is preselected
-    QString m_dataRunFile; ///< the run that the data form was created for
+    Tab m_tab = Tab::Run;
+    QStringList m_runs, m_finishedFiles; ///< that the forms were created for
     QPointer<ExportDialog> m_dialog;
 };
 

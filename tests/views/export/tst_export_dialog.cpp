@@ -8,6 +8,7 @@
 #include "views/window/main_window.h"
 #include "views/window/what_if_tab.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QFile>
@@ -50,7 +51,7 @@ private slots:
     }
 
     void explainsWhatIsUnavailable() {
-        for (const ExportKind kind : {ExportKind::Video, ExportKind::Page}) {
+        for (const ExportKind kind : {ExportKind::Video, ExportKind::Slides, ExportKind::Page}) {
             QVERIFY(!open(kind));
             QVERIFY(dialog()->findChild<QTabBar*>()->accessibleDescription().contains("run"));
         }
@@ -145,6 +146,64 @@ private slots:
         charts->setCurrentIndex(charts->findText("Timelines"));
         dialog()->form()->write(m_folder.filePath("timelines.svg"));
         QVERIFY(contents("timelines.svg").contains("compare-timelines"));
+    }
+
+    /// The Run tab has a third run, which must not appear.
+    void exportsTheRunsOnScreen() {
+        const QString gossip = m_folder.filePath("gossip.ringside"),
+                      ring = m_folder.filePath("ring.ringside"),
+                      server = m_folder.filePath("server.ringside");
+        record(smallScenario(ArchitectureKind::Gossip, 4, false, 3), gossip);
+        record(smallScenario(ArchitectureKind::Ring, 4, false, 5), ring);
+        record(smallScenario(ArchitectureKind::Ps, 4, false, 7), server);
+        m_window.session().open(gossip);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window.session().isGrowing(), 60000);
+        m_window.part<CompareTab>().compare(ring, server);
+        const auto* page = m_window.findChild<ComparePage*>();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            page->displayed()[0].file == ring && page->displayed()[1].file == server, 60000);
+        QVERIFY(open(ExportKind::Page));
+        QCOMPARE(save("both.html"), "");
+        QVERIFY(contents("both.html").contains("<title>Ring allreduce and Parameter server"));
+
+        ExportForm* data = open(ExportKind::Data);
+        auto* list = data->findChild<QListWidget*>();
+        list->setCurrentIndex(
+            list->model()->match(list->model()->index(0, 0), Qt::UserRole, "rounds").value(0));
+        data->findChild<QComboBox*>()->setCurrentIndex(1);
+        QCOMPARE(save("server.csv"), "");
+        QCOMPARE(contents("server.csv").count('\n'), 1 + 7);
+
+        QVERIFY(open(ExportKind::Slides));
+        QCOMPARE(save("both.pdf"), "");
+        QVERIFY(contents("both.pdf").startsWith("%PDF"));
+
+        m_window.tabs().select(Tab::WhatIf); // the open dialog follows
+        QTRY_VERIFY(!dialog()->form());
+    }
+
+    void fitsASmallScreen() {
+        m_window.tabs().select(Tab::Run);
+        for (int kind = 0; kind <= int(ExportKind::Page); ++kind)
+            QVERIFY(open(ExportKind(kind)));
+        const QSize needed = dialog()->minimumSizeHint();
+        QVERIFY2(
+            needed.width() <= 900 && needed.height() <= 480, qPrintable(QDebug::toString(needed)));
+    }
+
+    void notesDoNotShrinkThePlot() {
+        ExportForm* form = open(ExportKind::Chart);
+        auto* charts = form->findChild<QComboBox*>();
+        charts->setCurrentIndex(charts->findText("Timeline"));
+        const auto savedHeight = [&] {
+            form->write(m_folder.filePath("timeline.png"));
+            const QImage image(m_folder.filePath("timeline.png"));
+            return 1000.0 * image.height() / image.dotsPerMeterY();
+        };
+        const double plain = savedHeight();
+        for (QCheckBox* option : form->findChildren<QCheckBox*>())
+            option->setChecked(true);
+        QVERIFY(savedHeight() > plain + 20); // millimetres of text
     }
 };
 

@@ -129,6 +129,27 @@ private slots:
         QCOMPARE(checked, 21);
     }
 
+    void noOptionHidesThePlot() {
+        for (const auto& [name, figure] : m_figures) {
+            if (figure.isEmpty())
+                continue;
+            FigureStyle style = withPreset("85mm");
+            QVERIFY2(hasReadablePlot(figure, withFittedHeight(figure, style)), qPrintable(name));
+            style.titled = style.stamped = true;
+            style.caption = QStringLiteral("A long footnote. ").repeated(12);
+            QVERIFY2(hasReadablePlot(figure, withFittedHeight(figure, style)), qPrintable(name));
+            for (const auto& [size, points] :
+                {std::pair(QSizeF(85, 30), 8.0), {{20, 20}, 8}, {{338.7, 190.5}, 96}}) {
+                style.millimetres = size;
+                style.fontPoints = points;
+                QVERIFY2(!hasReadablePlot(figure, style), qPrintable(name));
+                const FigureStyle readable = withReadablePlot(figure, style);
+                QVERIFY2(hasReadablePlot(figure, readable) && readable.fontPoints >= 5,
+                    qPrintable(name));
+            }
+        }
+    }
+
     void thePreviewIsThePictureOfTheFile() {
         const FigureStyle style = withPreset("85mm", {.dotsPerInch = 200});
         qint64 longest = 0;

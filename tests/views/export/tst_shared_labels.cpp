@@ -7,6 +7,8 @@
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/run_figures.h"
 #include "views/contributions/contribution_view.h"
+#include "views/export/animated_runs.h"
+#include "views/export/panel_figures.h"
 #include "views/export/stage_animation.h"
 #include "views/export/video_export_form.h"
 #include "views/page/page_facts.h"
@@ -122,6 +124,43 @@ private slots:
         QCOMPARE(early.frame(0).copy(600, 0, 600, 360), early.frame(middle).copy(600, 0, 600, 360));
     }
 
+    void slidesNameTheirHop() {
+        for (const ArchitectureKind kind :
+            {ArchitectureKind::Ring, ArchitectureKind::EagerSolo, ArchitectureKind::Ps}) {
+            const ShownRun run(cluster(kind));
+            std::vector<AnimatedRun> runs{{.file = run.file.toStdString()}};
+            readAnimatedSteps(runs, 10, 10);
+            const StageAnimation slides = animationOf(runs, {.stopsOnly = true});
+            QSet<QString> hops;
+            for (qsizetype slide = 0; slide < slides.frames(); ++slide)
+                if (const QString title = titleOf(slides.content(slide)); title.contains("hop "))
+                    hops << title.section(u',', 0, 0);
+            QVERIFY(hops.size() >= (kind == ArchitectureKind::Ps
+                            ? 2
+                            : 2 * (run.store.scenario().cluster.workers - 1)));
+        }
+    }
+
+    void captionsNameTheValuesInEffect() {
+        Scenario scenario = cluster(ArchitectureKind::Ring, 1);
+        scenario.cluster.bandwidthBitsPerS = 1e8;
+        scenario.changes = {{0.1, "cluster.bandwidth_bits_per_s", "1e9"}};
+        const ShownRun run(scenario);
+        const Step last = run.store.rounds().back().step;
+        std::vector<AnimatedRun> runs{{.file = run.file.toStdString()}};
+        const Measurements none;
+        for (const Step step : {Step{0}, last}) {
+            readAnimatedSteps(runs, step, step);
+            PageRequest request{.runs = {runs[0].file}, .rounds = std::pair(step, step)};
+            for (const QString& caption : {animationOf(runs, {}).title(),
+                     pageSetup(readPageRun(runs[0].file, [] { return true; }), request),
+                     timelineFigure({scenario, run.store, none}, {step, step}).stamps.join(u' ')}) {
+                QVERIFY2(caption.contains("100 Mbit/s") == (step == 0), qPrintable(caption));
+                QVERIFY2(caption.contains("1 Gbit/s") == (step == last), qPrintable(caption));
+            }
+        }
+    }
+
     void outputsAgreeAndMarkTheStraggler_data() {
         QTest::addColumn<int>("kind");
         for (const Architecture& row : catalog())
@@ -175,7 +214,8 @@ private slots:
         QVERIFY(labels.contains("sent: fresh"));
         QDialog dialog;
         WritingBox box(&dialog);
-        const VideoExportForm form(box, run.store, run.file, 0, 1, false);
+        const VideoExportForm form(
+            box, {DisplayedRun{.recordPath = run.file, .step = 0, .lastStep = 59}}, {});
         QTRY_VERIFY_WITH_TIMEOUT(!named<QLabel>(form, "Preview")->pixmap().isNull(), 60000);
     }
 

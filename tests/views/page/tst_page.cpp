@@ -182,7 +182,7 @@ private slots:
         PageMoment shown{3, 12.5, QStringLiteral("W2 is late")};
         QDialog dialog;
         WritingBox box(&dialog);
-        PageExportForm form(box, run, [&] { return shown; });
+        PageExportForm form(box, {run}, [&] { return shown; });
         form.findChild<QLineEdit*>()->setText(QStringLiteral("Who waits?"));
         form.addBookmark();
         shown = {5, 0, QStringLiteral("again")};

@@ -81,7 +81,7 @@ QStringList clashesInMenus(const QWidget& window) {
 /// Shows each page and dialog in turn.
 void visitEverything(MainWindow& main, const std::function<void()>& check) {
     std::vector<std::function<void()>> stops{[&] { main.part<EditMenu>().findSetting(); }};
-    for (int index = 0; index < 4; ++index)
+    for (int index = 0; index <= int(ExportKind::Page); ++index)
         stops.emplace_back([&main, index] { main.part<Exports>().open(ExportKind(index)); });
     for (int index = 0; index < 3; ++index)
         stops.emplace_back([&main, index] { main.part<WhatIfTab>().select(index); });
