@@ -7,11 +7,15 @@
 
 namespace ringside {
 
-std::string missingStragglerLine(const Scenario& scenario, const std::vector<int>& counts) {
-    const std::vector<Rank> slower = slowerWorkers(scenario);
-    if (slower.empty())
+std::string missingStragglerLine(
+    const Scenario& scenario, const std::vector<int>& counts, bool movesStragglers) {
+    if (slowerWorkers(scenario).empty())
         return {};
-    if (!computeTimesVary(scenario) && std::ranges::min(counts) <= slower.back())
+    Scenario unmoved = scenario; // a list of compute times stays with its ranks
+    if (movesStragglers)
+        unmoved.cluster.stragglers.clear();
+    const std::vector<Rank> slower = slowerWorkers(unmoved);
+    if (!slower.empty() && !computeTimesVary(scenario) && std::ranges::min(counts) <= slower.back())
         return "With fewer than " + std::to_string(slower.back() + 1)
             + " workers, the straggler worker-" + std::to_string(slower.back())
             + " is not in the cluster.\n";

@@ -9,6 +9,7 @@
 namespace ringside {
 
 /// Names the worker counts at which the scenario loses a straggler; empty if there are none.
-std::string missingStragglerLine(const Scenario& scenario, const std::vector<int>& counts);
+std::string missingStragglerLine(
+    const Scenario& scenario, const std::vector<int>& counts, bool movesStragglers = true);
 
 } // namespace ringside

@@ -150,6 +150,7 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     if (!given.contains("cluster.workers") && !given.contains("cluster.gpus_per_node")
         && plan.axes.size() == given.size())
         arguments.presets.warnIfUnused(plan.base);
+    plan.movesStragglers = !resumes || stored.movesStragglers;
     if (resumes)
         plan.steadyState = stored.steadyState;
     else if (!supports(plan.base, Capability::Training)

@@ -181,7 +181,7 @@ static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMea
     for (const SweepMean& mean : means)
         counts.push_back(scenarioAt(plan, mean.values).cluster.workers);
     if (!counts.empty() && plan.setups.empty())
-        text += missingStragglerLine(plan.base, counts);
+        text += missingStragglerLine(plan.base, counts, plan.movesStragglers);
     if (const auto range = unequalSampleRange(means))
         text += "Unequal work: the scenarios processed between " + fixedText(range->first, 0)
             + " and " + fixedText(range->second, 0)

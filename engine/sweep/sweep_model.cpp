@@ -48,7 +48,8 @@ bool isOnCurve(const Scenario& scenario, int workers, const std::set<int>& grid)
 /// `runs` has the valid grid points by worker count; the curve omits the others. With
 /// `onlyFormulas`, the formulas also stand where the simulator would be more exact.
 ModelCurve curveOf(
-    const std::map<int, Scenario>& runs, const std::set<int>& grid, bool onlyFormulas) {
+    const SweepPlan& plan, const std::map<int, Scenario>& runs, const std::set<int>& grid) {
+    const bool onlyFormulas = showsPublishedEquations(plan);
     ModelCurve curve;
     const Scenario& first = runs.begin()->second;
     const auto host = first.cluster.emulate ? std::nullopt : cachedHostProfile(first);
@@ -62,7 +63,8 @@ ModelCurve curveOf(
             || (grid.contains(workers) && run->first != workers))
             continue;
         const Scenario& scenario = run->second;
-        const auto variant = scalingVariant(scenario, scenario.architecture.kind, workers);
+        const auto variant = scalingVariant(
+            resizedInSweep(plan, scenario, workers), scenario.architecture.kind, workers);
         if (!variant || !isOnCurve(scenario, workers, grid) || stepsPerEpoch(*variant, samples) < 1)
             continue;
         const ModelInput input
@@ -103,7 +105,7 @@ SweepModel sweepModel(const SweepPlan& plan) {
             runs[modelKey(plan, point.values)].try_emplace(
                 point.scenario.cluster.workers, point.scenario);
     for (const auto& [key, byWorkers] : runs)
-        model[key] = curveOf(byWorkers, grid, showsPublishedEquations(plan));
+        model[key] = curveOf(plan, byWorkers, grid);
     return model;
 }
 

@@ -5,6 +5,7 @@
 #include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/planned_changes.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -116,7 +117,7 @@ Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::strin
             scenario = withUncheckedSettings(scenario, settings);
         if (std::ranges::count(plan.axes, "cluster.workers", &SweepAxis::path) > 0) {
             const int workers = std::exchange(scenario.cluster.workers, baseWorkers);
-            scenario = withWorkerCount(scenario, workers);
+            scenario = resizedInSweep(plan, scenario, workers);
         }
         return plan.steadyState ? withSteadyState(scenario) : scenario;
     } catch (const ScenarioError& error) {
@@ -172,6 +173,17 @@ SweepAxis rawSweepAxis(std::string_view text) {
     if (std::ranges::find(axis.values, std::string()) != axis.values.end())
         refuse(axis.path, "has an empty value between its commas");
     return axis;
+}
+
+Scenario resizedInSweep(const SweepPlan& plan, const Scenario& scenario, int workers) {
+    if (plan.movesStragglers)
+        return withWorkerCount(scenario, workers);
+    const auto dropMissing = [workers](Scenario& edited) {
+        std::erase_if(edited.cluster.stragglers, [workers](const Straggler& straggler) {
+            return straggler.kind == StragglerKind::Fixed && straggler.worker >= workers;
+        });
+    };
+    return withWorkerCount(withEditThroughout(scenario, dropMissing), workers);
 }
 
 std::size_t placesOf(const SweepPlan& plan) {

@@ -43,7 +43,12 @@ struct SweepPlan {
     std::map<std::string, Scenario>
         setups; ///< values of the field run.setup; their seeds are not used
     bool steadyState = false; ///< each timing study gets enough steps; see steady_state.h
+    /// False for sweeps of earlier releases, whose smaller clusters lack the stragglers of higher
+    /// ranks.
+    bool movesStragglers = true;
 };
+/// withWorkerCount() as this sweep applies it.
+Scenario resizedInSweep(const SweepPlan&, const Scenario&, int workers);
 /// The number of grid points; the values of one, the last axis fastest; and the one that has these
 /// values, nullopt: none has.
 std::size_t placesOf(const SweepPlan&);

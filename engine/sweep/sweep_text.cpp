@@ -22,8 +22,12 @@ using nlohmann::ordered_json;
 namespace {
 
 constexpr int mostRepeats = 10'000;
-constexpr std::array<std::string_view, 9> fieldNames{"ringside_sweep", "scenario", "vary", "repeat",
-    "simulate", "train", "looks", "setups", "steady_state"};
+constexpr std::array<std::string_view, 10> fieldNames{"ringside_sweep", "scenario", "vary",
+    "repeat", "simulate", "train", "looks", "setups", "steady_state", "move_stragglers"};
+
+bool variesWorkers(const SweepPlan& plan) {
+    return std::ranges::count(plan.axes, "cluster.workers", &SweepAxis::path) > 0;
+}
 
 Scenario baseOf(const json& value) {
     // Stored sweeps list every field; one written by hand gets today's defaults.
@@ -104,6 +108,8 @@ std::string sweepText(const SweepPlan& plan) {
         out["train"] = true;
     if (plan.steadyState)
         out["steady_state"] = true;
+    if (plan.movesStragglers && variesWorkers(plan))
+        out["move_stragglers"] = true;
     if (plan.looks > 1)
         out["looks"] = plan.looks;
     for (const auto& [name, setup] : plan.setups)
@@ -141,6 +147,7 @@ SweepPlan sweepFromText(std::string_view text) {
     plan.simulate = switchIn(value, "simulate");
     plan.train = switchIn(value, "train");
     plan.steadyState = switchIn(value, "steady_state");
+    plan.movesStragglers = switchIn(value, "move_stragglers") || !variesWorkers(plan);
     return plan;
 }
 

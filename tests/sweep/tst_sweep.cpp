@@ -247,7 +247,7 @@ private slots:
         plan.base.cluster.latencyS = 0;
         plan.base.cluster.stragglers = {{.worker = 3, .factor = 2}};
         const SweepAxis workers = sweepAxis("cluster.workers=4,1,3");
-        const std::map<std::string, double> expected{{"1", 1}, {"3", 3}, {"4", 2}};
+        const std::map<std::string, double> expected{{"1", 1}, {"3", 1.5}, {"4", 2}};
         for (const bool withKinds : {false, true}) {
             plan.axes
                 = withKinds ? std::vector{smallPlan().axes[0], workers} : std::vector{workers};
@@ -269,6 +269,19 @@ private slots:
                 QVERIFY(std::abs(point->samplesPerSecond / (100 / 0.01) - speedup) < 1e-3);
             }
         }
+    }
+
+    /// Their definitions lack "move_stragglers", and a resumed sweep must continue its own table.
+    void sweepsOfEarlierReleasesDropMissingStragglers() {
+        SweepPlan plan = smallPlan();
+        plan.base.cluster.stragglers = {{.worker = 3, .factor = 2}};
+        const auto stragglersAtTwo = [](const SweepPlan& stored) {
+            return scenarioAt(sweepFromText(sweepText(stored)), {"ring", "2"}).cluster.stragglers;
+        };
+        QCOMPARE(stragglersAtTwo(plan).size(), std::size_t{1});
+        plan.movesStragglers = false;
+        QVERIFY(sweepText(plan).find("move_stragglers") == std::string::npos);
+        QVERIFY(stragglersAtTwo(plan).empty());
     }
 
     void refusesAnotherTable() {

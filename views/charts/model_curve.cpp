@@ -89,15 +89,4 @@ void explainModelCurves(Figure& figure) {
             {QCoreApplication::translate("ModelCurve", "approximate"), Qt::DotLine});
 }
 
-std::optional<FigureMark> stragglerMark(const Scenario& scenario) {
-    std::optional<Rank> first;
-    for (const Straggler& straggler : scenario.cluster.stragglers)
-        if (straggler.kind == StragglerKind::Fixed)
-            first = std::min(first.value_or(straggler.worker), straggler.worker);
-    if (!first || *first <= 1)
-        return std::nullopt;
-    return FigureMark{double(*first + 1),
-        QCoreApplication::translate("ModelCurve", "straggler W%1 from here").arg(*first)};
-}
-
 } // namespace ringside

@@ -22,7 +22,4 @@ std::vector<FigureSeries> modelCurve(
 /// Adds legend entries for the simulated and approximate curves of a figure.
 void explainModelCurves(Figure&);
 
-/// A straggler exists only where its rank does, so curves over workers jump at this worker count.
-std::optional<FigureMark> stragglerMark(const Scenario&);
-
 } // namespace ringside

@@ -205,9 +205,7 @@ Figure unfittedFigure(ScalingQuantity quantity, const Scenario& scenario,
         explainModelCurves(figure);
     }
     const int workers = scenario.cluster.workers;
-    const FigureMark mark
-        = stragglerMark(scenario).value_or(FigureMark{double(workers), workersText(workers)});
-    figure.marks = {{std::log2(mark.x), mark.text}};
+    figure.marks = {{std::log2(workers), workersText(workers)}};
     figure.stamps = QStringList{modelText(scenario), networkName(scenario),
         (splitsModel(scenario.architecture.kind)
                 ? ScalingFigureText::tr("batch size %1 per replica")

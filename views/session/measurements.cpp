@@ -7,6 +7,7 @@
 #include "engine/record/throughput.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/sweep/deterministic_timing.h"
+#include "views/portable/scenario/setup_summary.h"
 #include "views/session/session.h"
 #include "views/widgets/background.h"
 
@@ -207,11 +208,41 @@ AdaptationScope Measurements::scopeFor(const Scenario& scenario) const {
     return m_scope;
 }
 
+void Measurements::setRequest(const ScenarioRequest& request) {
+    m_request = request;
+    m_requested = request.adapted().scenario;
+    m_choices.clear();
+    m_keys.clear();
+}
+
+const Scenario* Measurements::adjustedChoice(const Scenario& scenario, int workers) const {
+    if (!m_request || workers == scenario.cluster.workers
+        || scenario.architecture != m_requested.architecture
+        || scenario.cluster != m_requested.cluster || scenario.model != m_requested.model
+        || scenario.training != m_requested.training)
+        return nullptr;
+    const auto [choice, isNew] = m_choices.try_emplace(workers);
+    if (isNew) {
+        Scenario edited = m_requested;
+        edited.cluster.workers = workers;
+        Adaptation chosen = m_request->withEdit(m_requested, edited).adapted();
+        const std::optional<Scenario> plain = scalingVariant(
+            m_requested, scenario.architecture.kind, workers, AdaptationScope::Comparison);
+        if (chosen.errors.empty() && !defeatingNote(chosen) && chosen.scenario != plain)
+            choice->second = std::move(chosen.scenario);
+    }
+    return choice->second ? &*choice->second : nullptr;
+}
+
 bool Measurements::belongsTo(const Scenario& scenario, const Measurement& run) const {
     const AdaptationScope scope = scopeFor(scenario);
     const auto [key, isNew] = m_keys.try_emplace({run.architecture, run.workers});
-    if (isNew)
-        key->second = variantKey(scenario, run, scope);
+    if (isNew) {
+        const Scenario* chosen = run.architecture == scenario.architecture.kind
+            ? adjustedChoice(scenario, run.workers)
+            : nullptr;
+        key->second = chosen ? setupKey(*chosen) : variantKey(scenario, run, scope);
+    }
     return run.setupKey == key->second;
 }
 

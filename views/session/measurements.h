@@ -5,6 +5,7 @@
 #include "engine/library/library_entry.h"
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/adaptation/scenario_request.h"
 
 #include <QObject>
 
@@ -53,6 +54,12 @@ public:
     /// How a chart adapts `scenario` to other architectures: for equal work per epoch, unless more
     /// runs of a selection share the scenario's own batch size and definition of an epoch.
     AdaptationScope scopeFor(const Scenario& scenario) const;
+
+    /// The request behind the setup bar, which decides what a worker count stands for.
+    void setRequest(const ScenarioRequest& request);
+    /// What choosing this worker count gives, if `scenario` is the bar's and the choice adjusts
+    /// more than scalingVariant() does, such as the quorum or the model. Else null.
+    const Scenario* adjustedChoice(const Scenario& scenario, int workers) const;
 
     /// The runs of one architecture in the set-up of `scenario` that have a complete epoch.
     std::vector<const Measurement*> runs(const Scenario& scenario, ArchitectureKind kind) const;
@@ -104,6 +111,9 @@ private:
     mutable Scenario m_keyed; ///< what m_keys were made of
     mutable std::map<std::pair<ArchitectureKind, int>, std::string> m_keys;
     std::vector<Measurement> m_simulated;
+    std::optional<ScenarioRequest> m_request;
+    Scenario m_requested; ///< its adaptation
+    mutable std::map<int, std::optional<Scenario>> m_choices; ///< by workers
     mutable std::map<std::string, std::optional<HostProfile>> m_hostProfiles; ///< by computeKey()
 };
 

@@ -52,12 +52,10 @@ std::set<int> listedWorkerCounts(const Scenario& scenario) {
     return counts;
 }
 
-/// A preset's straggler stays the preset's, although its rank depends on the worker count.
-Scenario withWorkerCount(Scenario scenario, int workers, const Scenario& own) {
-    const std::vector<Choice> presets = stragglerChoices(own);
-    const int preset = matching(presets, scenario);
+/// The request adapts the rest, as it does for the curve over worker counts.
+Scenario withChosenWorkers(Scenario scenario, int workers) {
     scenario.cluster.workers = workers;
-    return withChoice(scenario, presets, preset);
+    return scenario;
 }
 
 /// A few words for a list entry that cannot be chosen; empty if it can.
@@ -65,11 +63,8 @@ QString briefObstacle(const Adaptation& adaptation) {
     if (!adaptation.errors.empty())
         return adaptation.errors.front().path == "training.batch" ? SetupBar::tr("too few samples")
                                                                   : SetupBar::tr("not possible");
-    for (const AdaptationReason note : adaptation.notes)
-        if (note == AdaptationReason::OneLevel || note == AdaptationReason::NotSplit
-            || note == AdaptationReason::UnequalStages)
-            return briefNoteText(note);
-    return {};
+    const std::optional<AdaptationReason> note = defeatingNote(adaptation);
+    return note ? briefNoteText(*note) : QString();
 }
 
 void setEntryEnabled(QComboBox* list, int index, bool enabled, const QString& toolTip) {
@@ -201,8 +196,7 @@ void SetupBar::connectLists() {
         submit(changed);
     });
     connect(m_workers, &QComboBox::activated, this, [this](int index) {
-        submit(
-            withWorkerCount(m_scenario, m_workers->itemData(index).toInt(), m_request.scenario()));
+        submit(withChosenWorkers(m_scenario, m_workers->itemData(index).toInt()));
     });
     connect(m_network, &QComboBox::activated, this, [this](int index) {
         if (const auto networks = selectableNetworks(m_scenario); index < std::ssize(networks))
@@ -267,7 +261,7 @@ void SetupBar::showArchitectures() {
 void SetupBar::showWorkers() {
     m_workers->clear();
     for (const int count : listedWorkerCounts(m_scenario)) {
-        const Scenario resized = withWorkerCount(m_scenario, count, m_request.scenario());
+        const Scenario resized = withChosenWorkers(m_scenario, count);
         const Adaptation result = m_request.withEdit(m_scenario, resized).adapted();
         const QString obstacle = count == m_scenario.cluster.workers || !m_adaptation.errors.empty()
             ? QString()

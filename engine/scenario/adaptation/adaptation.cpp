@@ -106,13 +106,8 @@ void fitToWorkers(AdaptationDraft& draft) {
     Scenario& scenario = draft.scenario();
     ClusterSettings& cluster = scenario.cluster;
     const int workers = cluster.workers, nodes = workers + serverCount(scenario);
-    // A user who edits the worker count keeps the chosen straggler, and is told where it moved.
-    // Worker counts of a curve or sweep have been through withWorkerCount(), which drops it.
     std::vector<Straggler> stragglers = cluster.stragglers;
-    if (workers > 1)
-        for (Straggler& straggler : stragglers)
-            straggler.worker = std::min<Rank>(straggler.worker, workers - 1);
-    else if (draft.isFixed("cluster.workers"))
+    if (workers == 1 && draft.isFixed("cluster.workers"))
         stragglers.clear();
     draft.set("cluster.stragglers", cluster.stragglers, stragglersWithin(stragglers, workers),
         AdaptationReason::WorkerCount);

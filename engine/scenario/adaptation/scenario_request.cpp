@@ -59,7 +59,14 @@ ScenarioRequest ScenarioRequest::exactly(const Scenario& scenario) {
 
 Adaptation ScenarioRequest::adapted() const {
     AdaptationOptions options{.required = m_latest, .preferred = m_edited};
-    options.preferred.insert(options.preferred.end(), m_kept.begin(), m_kept.end());
+    std::vector<std::string>& preferred = options.preferred;
+    preferred.insert(preferred.end(), m_kept.begin(), m_kept.end());
+    // As on a curve, a lone worker is a normal one, unless it was slowed after the count was
+    // chosen.
+    if (m_scenario.cluster.workers == 1)
+        preferred.erase(std::remove(std::ranges::find(preferred, "cluster.workers"),
+                            preferred.end(), "cluster.stragglers"),
+            preferred.end());
     return adapt(m_scenario, m_architecture, options);
 }
 

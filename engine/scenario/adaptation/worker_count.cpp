@@ -4,6 +4,7 @@
 #include "engine/scenario/planned_changes.h"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 #include <utility>
 
@@ -44,12 +45,40 @@ void makeLoneWorkerNormal(Scenario& scenario) {
         [](const PlannedFault& fault) { return fault.action == FaultAction::Slow; });
 }
 
+/// Each rank once, the slowest first.
+std::vector<Rank> fixedStragglersBySeverity(std::vector<Straggler> stragglers) {
+    std::ranges::stable_sort(stragglers, std::greater(),
+        [](const Straggler& straggler) { return std::pair(straggler.factor, straggler.delayS); });
+    std::vector<Rank> ranks;
+    for (const Straggler& straggler : stragglers)
+        if (straggler.kind == StragglerKind::Fixed
+            && std::ranges::count(ranks, straggler.worker) == 0)
+            ranks.push_back(straggler.worker);
+    return ranks;
+}
+
 } // namespace
 
 std::vector<Straggler> stragglersWithin(std::vector<Straggler> stragglers, int workers) {
+    std::vector<Rank> slow = fixedStragglersBySeverity(stragglers);
+    const auto kept = std::min(std::ssize(slow), static_cast<std::ptrdiff_t>(std::max(workers, 0)));
     std::erase_if(stragglers, [&](const Straggler& straggler) {
-        return straggler.kind == StragglerKind::Fixed && straggler.worker >= workers;
+        return straggler.kind == StragglerKind::Fixed
+            && std::find(slow.begin() + kept, slow.end(), straggler.worker) != slow.end();
     });
+    slow.resize(static_cast<std::size_t>(kept));
+    std::ranges::sort(slow, std::greater());
+    Rank free = workers - 1;
+    for (const Rank missing : slow) {
+        if (missing < workers)
+            break;
+        while (std::ranges::count(slow, free) > 0)
+            --free;
+        for (Straggler& straggler : stragglers)
+            if (straggler.kind == StragglerKind::Fixed && straggler.worker == missing)
+                straggler.worker = free;
+        --free;
+    }
     for (Straggler& straggler : stragglers)
         straggler.count = std::min(straggler.count, workers);
     return stragglers;
@@ -91,15 +120,6 @@ Scenario scaledDownTo(const Scenario& scenario, int workers) {
         return index >= workers ? nodeName(index % workers, workers) : node;
     };
     const Scenario moved = withEditThroughout(scenario, [&](Scenario& edited) {
-        std::vector<Straggler>& stragglers = edited.cluster.stragglers;
-        for (Straggler& straggler : stragglers) {
-            const Straggler target{.worker = straggler.worker % workers};
-            // Two factors on one worker would multiply.
-            if (std::ranges::none_of(stragglers, [&](const Straggler& other) {
-                    return other.kind == target.kind && other.worker == target.worker;
-                }))
-                straggler.worker = target.worker;
-        }
         std::vector<NodeOverride>& links = edited.cluster.nodes;
         for (NodeOverride& link : links)
             if (std::ranges::count(links, renamed(link.node), &NodeOverride::node) == 0)

@@ -5,8 +5,8 @@
 
 namespace ringside {
 
-/// The scenario with another number of workers. Stragglers, links and faults of workers that no
-/// longer exist are dropped. Added workers are normal ones, and so is the last that remains.
+/// The scenario with another number of workers. Its stragglers stay, while links and faults of
+/// workers that no longer exist are dropped. Added workers are normal ones, and so is a lone one.
 /// Racks and the split of a model are unchanged, so they can become invalid.
 Scenario withWorkerCount(const Scenario& scenario, int workers);
 
@@ -14,7 +14,8 @@ Scenario withWorkerCount(const Scenario& scenario, int workers);
 /// remaining one.
 Scenario scaledDownTo(const Scenario& scenario, int workers);
 
-/// The stragglers that a cluster of this size can have.
+/// Moves the stragglers of missing workers to the highest ranks that have none. If there are more
+/// stragglers than workers, the slowest ones stay.
 std::vector<Straggler> stragglersWithin(std::vector<Straggler> stragglers, int workers);
 /// Shortens a list of times per worker, or extends it. Added workers and a lone one get the times
 /// of the median worker.

@@ -190,14 +190,14 @@ private slots:
             scaling().curves()[0].points.at(3).forecast.stepSeconds, 128 * 2.759e-3 + 0.102228128);
     }
 
-    void marksWhereTheStragglerJoins() {
+    void marksTheChosenWorkerCount() {
         Scenario scenario = resNet();
         scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
         showScaling(scenario);
         const Figure figure
             = yourEpochFigure(scenario, scaling().curves(), Measurements(), nullptr);
-        QCOMPARE(figure.marks.back().text, "straggler W3 from here");
-        QCOMPARE(figure.marks.back().x, std::log2(4.0));
+        QCOMPARE(figure.marks.back().text, workersText(scenario.cluster.workers));
+        QCOMPARE(figure.marks.back().x, std::log2(scenario.cluster.workers));
     }
 
     void boundsLargeAnimations() {
@@ -371,3 +371,4 @@ private slots:
 
 QTEST_MAIN(TestWhatIfTab)
 #include "tst_what_if_tab.moc"
+#include "views/portable/words/number_text.h"

@@ -176,7 +176,10 @@ private slots:
         panel.setScenario(scenario, ScenarioRequest(scenario));
         QSignalSpy edited(&panel, &SetupBar::edited);
         emit named<QComboBox>(panel, "Workers")->activated(1); // two workers
-        const auto changed = edited.back()[0].value<Scenario>();
+        const Scenario changed = ScenarioRequest(scenario)
+                                     .withEdit(scenario, edited.back()[0].value<Scenario>())
+                                     .adapted()
+                                     .scenario;
         QCOMPARE(changed.cluster.stragglers[0].worker, 1);
         QVERIFY(validate(changed).empty());
     }

@@ -160,6 +160,14 @@ QStringList adjustmentTexts(const Adaptation& adaptation) {
     return texts;
 }
 
+std::optional<AdaptationReason> defeatingNote(const Adaptation& adaptation) {
+    for (const AdaptationReason note : adaptation.notes)
+        if (note == AdaptationReason::OneLevel || note == AdaptationReason::NotSplit
+            || note == AdaptationReason::UnequalStages)
+            return note;
+    return std::nullopt;
+}
+
 QString briefNoteText(AdaptationReason note) {
     switch (note) {
     case AdaptationReason::OneLevel:

@@ -17,5 +17,7 @@ QStringList adjustmentTexts(const Adaptation& adaptation);
 QStringList adaptationNoteTexts(const Adaptation& adaptation);
 /// A note in a few words.
 QString briefNoteText(AdaptationReason note);
+/// The note, if any, because of which the setup bar does not offer this worker count.
+std::optional<AdaptationReason> defeatingNote(const Adaptation& adaptation);
 
 } // namespace ringside
