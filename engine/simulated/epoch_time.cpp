@@ -7,6 +7,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
+#include "engine/trace/median_worker.h"
 
 #include <algorithm>
 #include <cmath>
@@ -62,14 +63,11 @@ EpochTime simulatedEpochTime(const Scenario& scenario, double measuredSeconds,
     const Step steps = std::min(wanted, bearable < epoch ? bearable : bearable / epoch * epoch);
     const RunResult result = finished(scenario, steps, options);
     const double cluster = result.end.cluster.seconds();
-    const int workers = scenario.cluster.workers;
     const RunMetrics metrics = runMetrics(result);
     EpochTime time{metrics.wholeEpochSeconds, steps, metrics.samplesPerSecond};
-    for (const NodeAccount& account : result.accounts)
-        if (account.node < workers) {
-            time.computeFraction += account.compute.seconds() / cluster / workers;
-            time.sendFraction += account.exposedCommunication.seconds() / cluster / workers;
-        }
+    const NodeAccount typical = medianWorker(result.accounts, scenario.cluster.workers);
+    time.computeFraction = typical.compute.seconds() / cluster;
+    time.sendFraction = typical.exposedCommunication.seconds() / cluster;
     if (result.epochs.empty() && !hasSampleEpochs(scenario))
         time.seconds
             = wholeEpochFactor(scenario, samples) * secondsFromSteps(scenario, result, options);

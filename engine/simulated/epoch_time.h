@@ -13,7 +13,7 @@ struct EpochTime {
     double seconds = 0; ///< mean, as if no sample were dropped (engine/scenario/whole_epoch.h)
     Step steps = 0; ///< that were simulated
     double samplesPerSecond = 0;
-    double computeFraction = 0, sendFraction = 0; ///< of the mean worker's time
+    double computeFraction = 0, sendFraction = 0; ///< of the median worker's time
 };
 
 /// Simulates the whole run, so that the answer is what its record would say to the bit; of a long

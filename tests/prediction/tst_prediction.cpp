@@ -161,15 +161,31 @@ private slots:
         }
     }
 
-    void aStragglerExistsOnlyWhereItsRankDoes() {
+    void aSmallerClusterKeepsItsStragglers() {
         Scenario scenario = builtIn("first-run");
         scenario.cluster.stragglers = {{.worker = 0, .factor = 3}, {.worker = 3, .factor = 2}};
         const auto stragglersAt = [&](int workers) {
             return variantOf(scenario, ArchitectureKind::Ring, workers).cluster.stragglers;
         };
         QVERIFY(stragglersAt(1).empty());
-        QVERIFY(stragglersAt(3) == std::vector{scenario.cluster.stragglers[0]});
+        using List = std::vector<Straggler>;
+        QVERIFY(stragglersAt(3) == List({{.worker = 0, .factor = 3}, {.worker = 2, .factor = 2}}));
         QVERIFY(stragglersAt(4) == scenario.cluster.stragglers);
+        // Two never share a worker, where their factors would multiply. The slowest ones stay.
+        scenario.cluster.stragglers
+            = {{.worker = 0, .factor = 2}, {.worker = 2, .factor = 3}, {.worker = 3, .factor = 4}};
+        QVERIFY(stragglersAt(2) == List({{.worker = 0, .factor = 3}, {.worker = 1, .factor = 4}}));
+    }
+
+    /// The healthy workers compute for 50 x 20 ms, whether a formula or a simulation says so.
+    void theBreakdownIsThatOfTheMedianWorker() {
+        Scenario scenario = builtIn("first-run");
+        scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
+        for (const ArchitectureKind kind : {ArchitectureKind::Ring, ArchitectureKind::Gossip}) {
+            const EpochEstimate result = estimate(variantOf(scenario, kind, 4));
+            QVERIFY(std::abs(result.epoch.computeSeconds - 1) < 0.01);
+            QVERIFY(std::abs(result.epoch.waitSeconds - 3) < 0.1);
+        }
     }
 
     void oneClusterHasOneEfficiency() {
