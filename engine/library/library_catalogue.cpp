@@ -21,7 +21,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 12; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 13; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {
@@ -140,8 +140,8 @@ nlohmann::json toJson(const LibraryEntry& entry) {
         entry.startedAt, entry.startedMs, entry.clusterSeconds, entry.wallSeconds, entry.rounds,
         entry.epochs, entry.epochSeconds, entry.accuracy, entry.loss, entry.changes,
         toJson(entry.firstChange), toJson(entry.death), curve, entry.marks.title, entry.marks.tags,
-        entry.marks.note, entry.measurement ? toJson(*entry.measurement) : nlohmann::json(),
-        phases};
+        entry.marks.note, entry.measurement ? toJson(*entry.measurement) : nlohmann::json(), phases,
+        entry.phaseBeginSeconds};
 }
 
 LibraryEntry fromJson(const nlohmann::json& json) {
@@ -188,6 +188,7 @@ LibraryEntry fromJson(const nlohmann::json& json) {
         Measurement& measurement = entry.phaseMeasurements.emplace_back(measurementFrom(phase));
         measurement.path = entry.path;
     }
+    entry.phaseBeginSeconds = next();
     return entry;
 }
 

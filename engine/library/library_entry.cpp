@@ -60,6 +60,7 @@ private:
     void readEpochs(const std::vector<EpochRow>& epochs);
     void readEnd(const EndRow& end);
     void readLastRound();
+    void readLastPhase(const PhaseList&, std::span<const EpochRow>);
     void readChanges();
     std::int64_t stepRows();
     std::vector<NodeAccount> accounts();
@@ -81,10 +82,6 @@ void EntryReader::read(SimulatedRuns simulated) {
     m_entry.architecture = scenario.architecture.kind;
     m_entry.workers = scenario.cluster.workers;
     m_entry.servers = serverCount(scenario);
-    const ClusterSettings& cluster = scenario.cluster;
-    m_entry.conditions = {cluster.emulate,
-        !cluster.nodes.empty() || cluster.allreduceTable || rackCount(cluster) > 1,
-        cluster.bandwidthBitsPerS, cluster.latencyS, cluster.stragglers};
     const auto run = find<RunRow>("ORDER BY seq DESC");
     const auto end = find<EndRow>("ORDER BY seq");
     const auto epochs = rows<EpochRow>("ORDER BY seq");
@@ -94,21 +91,22 @@ void EntryReader::read(SimulatedRuns simulated) {
     readEpochs(epochs);
     if (!evaluations.empty())
         m_entry.accuracy = evaluations.back().testAccuracy;
-    m_entry.epochSeconds *= wholeEpochFactor(scenario, run ? run->samples : 0);
     readLastRound();
+    const auto changes = rows<ChangeEvent>("WHERE action NOT IN (" + pauses + ") ORDER BY seq");
+    const PhaseList phases(scenario, changes);
+    readLastPhase(phases, epochs);
+    m_entry.epochSeconds *= wholeEpochFactor(scenario, run ? run->samples : 0);
     if (end)
         readEnd(*end);
     if (isThere<MachineRow>(m_database))
         m_entry.machines = static_cast<std::int64_t>(rows<MachineRow>("ORDER BY seq").size());
     readChanges();
-    const auto changes = rows<ChangeEvent>("WHERE action NOT IN (" + pauses + ") ORDER BY seq");
     const std::int64_t gradients = finishedGradients(stepRows(), accounts(), changes, end);
     m_entry.measurement
         = measurementOf(scenario, run, end, epochs, evaluations, changes, gradients, simulated);
     if (m_entry.measurement)
         m_entry.measurement->path = m_entry.path;
-    m_entry.phaseMeasurements
-        = phaseMeasurements(scenario, run, epochs, PhaseList(scenario, changes));
+    m_entry.phaseMeasurements = phaseMeasurements(scenario, run, epochs, phases);
     std::erase_if(m_entry.phaseMeasurements, [&](const Measurement& phase) {
         return m_entry.measurement && phase.setupKey == m_entry.measurement->setupKey;
     });
@@ -152,12 +150,23 @@ void EntryReader::readRun(const RunRow& run, RunKind ofProcesses) {
 void EntryReader::readEpochs(const std::vector<EpochRow>& epochs) {
     if (epochs.empty())
         return;
-    double seconds = 0;
-    for (const EpochRow& epoch : epochs)
-        seconds += (epoch.end - epoch.begin).seconds();
     m_entry.epochs = static_cast<std::int64_t>(epochs.size());
-    m_entry.epochSeconds = seconds / static_cast<double>(epochs.size());
     m_entry.loss = epochs.back().trainLoss;
+}
+
+/// A mean over several phases would describe none of them.
+void EntryReader::readLastPhase(const PhaseList& phases, std::span<const EpochRow> epochs) {
+    const Time lastStep = Time::fromSeconds(m_entry.clusterSeconds) - Time::fromPicoseconds(1);
+    const std::size_t index = phases.indexAt(lastStep);
+    const ClusterSettings& cluster = phases[index].scenario.cluster;
+    m_entry.conditions = {cluster.emulate,
+        !cluster.nodes.empty() || cluster.allreduceTable || rackCount(cluster) > 1,
+        cluster.bandwidthBitsPerS, cluster.latencyS, cluster.stragglers};
+    if (phases.size() > 1)
+        m_entry.phaseBeginSeconds = phases[index].begin.seconds();
+    if (const std::span<const EpochRow> complete = epochsOfPhase(epochs, phases, index);
+        !complete.empty() && !phases[index].isDisrupted())
+        m_entry.epochSeconds = meanEpochSeconds(complete);
 }
 
 void EntryReader::readLastRound() {
@@ -198,10 +207,12 @@ std::vector<NodeAccount> EntryReader::accounts() {
 void EntryReader::readChanges() {
     if (!isThere<ChangeEvent>(m_database))
         return;
-    Statement count(m_database, "SELECT 0, count(*) AS rows FROM change");
+    const std::string notPauses = "WHERE action NOT IN (" + pauses + ") ";
+    Statement count(m_database, "SELECT 0, count(*) AS rows FROM change " + notPauses);
     if (count.next())
         m_entry.changes = CheckedRow(count, m_entry.path, "change").count("rows");
-    m_entry.firstChange = find<ChangeEvent>("ORDER BY at_ps, seq").value_or(ChangeEvent{});
+    m_entry.firstChange
+        = find<ChangeEvent>(notPauses + "ORDER BY at_ps, seq").value_or(ChangeEvent{});
     m_entry.firstChange.value.clear(); // may be as long as a scenario, and nobody shows it
     const std::string failed = std::to_string(static_cast<int>(Sequel::NobodyLeft));
     m_entry.death

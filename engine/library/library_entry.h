@@ -51,7 +51,8 @@ struct LibraryEntry {
     int workers = 0;
     int servers = 0;
     std::int64_t machines = 0; ///< that had its nodes; 0: it ran on one computer by itself
-    /// Of the cluster what sets one run apart from another of the same kind and size.
+    /// Of the cluster what sets one run apart from another of the same kind and size, in the last
+    /// phase in which a step ended.
     struct Conditions {
         bool emulated = true, unevenLinks = false;
         double bandwidthBitsPerS = 0, latencyS = 0;
@@ -67,9 +68,11 @@ struct LibraryEntry {
     std::int64_t rounds = 0; ///< up to the last recorded one
     std::int64_t epochs = 0; ///< complete ones
     double epochSeconds = std::numeric_limits<double>::quiet_NaN(); ///< of all samples, mean
+    /// When the phase of the conditions and the epoch time began; negative if the run has only one.
+    double phaseBeginSeconds = -1;
     double accuracy = std::numeric_limits<double>::quiet_NaN(); ///< last test accuracy, 0 to 1
     double loss = std::numeric_limits<double>::quiet_NaN(); ///< last training loss
-    std::int64_t changes = 0; ///< faults and live changes
+    std::int64_t changes = 0; ///< faults and live changes, without pauses
     ChangeEvent firstChange; ///< where there are any
     ChangeEvent death; ///< with which the run failed, where it did with one
     std::vector<CurvePoint> curve; ///< at most 48 points

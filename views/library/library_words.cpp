@@ -113,6 +113,11 @@ QString setupLine(const LibraryEntry& entry) {
 QString changeLine(const LibraryEntry& entry) {
     if (!entry.readable() || entry.changes == 0)
         return {};
+    const bool hasNewSettings = entry.firstChange.action == ChangeAction::Set
+        || entry.firstChange.action == ChangeAction::Slow;
+    if (entry.phaseBeginSeconds > 0 && (hasNewSettings || !std::isnan(entry.epochSeconds)))
+        return Library::tr("settings and times after the change at %1")
+            .arg(durationText(entry.phaseBeginSeconds));
     return changedText(
         entry.firstChange.at, changeWords(entry.firstChange, entry.workers), entry.changes);
 }
@@ -151,7 +156,7 @@ QString entryText(const LibraryEntry& entry) {
     QStringList lines{QString::fromStdString(entry.title()), setupLine(entry), outcomeLine(entry),
         Library::tr("started %1").arg(dateText(entry))};
     if (const QString changed = changeLine(entry); !changed.isEmpty())
-        lines << Library::tr("The run was %1").arg(changed);
+        lines << capital(changed);
     const std::span death(&entry.death, entry.death.sequel == Sequel::GoesOn ? 0 : 1);
     const QString reason = endSentence(entry.why, death, {}, entry.workers);
     if (entry.readable() && !reason.isEmpty())
