@@ -3,13 +3,13 @@
 
 #include "views/charts/chart_column.h"
 #include "views/hall/hall_view.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/scenario/setting_differences.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/enlarged.h"
 #include "views/widgets/screen_room.h"
 #include "views/window/run_page.h"
+#include "views/window/tab_rail.h"
 
 #include <QApplication>
 #include <QMainWindow>
@@ -39,7 +39,8 @@ Presentation::Presentation(Workbench& bench, RunPage* page)
     m_action->setShortcut(QKeySequence(Qt::Key_F11));
     m_action->setCheckable(true);
 
-    connect(bench.navigator, &RunNavigator::grown, this, &Presentation::refreshAudience);
+    connect(bench.navigator, &RunNavigator::grown, this, &Presentation::showSettings);
+    connect(page->charts(), &ChartColumn::totalsChanged, this, &Presentation::showSettings);
     m_showBars->setObjectName(QStringLiteral("choice"));
     m_showBars->setText(tr("Show tabs and setup"));
     m_showBars->setCheckable(true);
@@ -60,10 +61,16 @@ void Presentation::showBars() {
     m_bench.tabs->rail()->parentWidget()->setVisible(shown);
     if (auto* bar = m_bench.tabs->findChild<QWidget*>(QStringLiteral("topBar")); bar && isRunTab)
         bar->setVisible(shown);
-    const Scenario& scenario = m_bench.session.scenario();
-    const QStringList setup{architectureName(scenario), workersText(scenario.cluster.workers),
-        networkText(scenario), stragglerText(scenario)};
-    m_page->setHeadline(shown ? QString() : setup.join(QStringLiteral(" · ")));
+    m_hidesBars = !shown;
+    showSettings();
+}
+
+/// Those of the step on screen, which may be older than the setup bar's.
+void Presentation::showSettings() {
+    m_page->setHeadline(m_hidesBars
+            ? mainSettings(m_bench.shownRun().settings()).join(QStringLiteral(" · "))
+            : QString());
+    refreshAudience();
 }
 
 void Presentation::toggle(bool on) {
@@ -118,21 +125,21 @@ void Presentation::showAudience(QScreen* screen) {
 void Presentation::refreshAudience() {
     if (!m_audience)
         return;
-    const Session& session = m_bench.session;
-    const Scenario& scenario = session.scenario();
+    const DisplayedRun run = m_bench.shownRun();
+    const Scenario& scenario = run.settings();
     HallPage page;
-    page.headline = QStringLiteral("%1, %2").arg(
-        architectureName(scenario), workersText(scenario.cluster.workers));
+    page.headline = mainSettings(scenario).join(QStringLiteral(" · "));
     page.hue = m_bench.appearance.theme().hue(scenario.architecture.kind);
     page.picture = [this](QPainter& painter, const QRectF& area, double words) {
         paintEnlarged(painter, area, 0.82 * words, [this](QPainter& inner, const QRectF& room) {
             m_page->animation()->paint(inner, room, true);
         });
     };
-    const auto& epochs = session.store().epochs();
-    if (session.showsScenario() && !epochs.empty()) {
+    if (const std::optional<double> seconds = run.store && supports(scenario, Capability::Epochs)
+            ? runningEpochSeconds({*run.store, m_page->charts()->totals().get(), run.phase()})
+            : std::nullopt) {
         page.numberTitle = tr("Epoch time");
-        page.number = durationText((epochs.back().end - epochs.back().begin).seconds());
+        page.number = durationText(*seconds);
     }
     m_audience->setPage(page);
 }

@@ -25,6 +25,7 @@ public:
 private:
     void toggle(bool on);
     void showBars();
+    void showSettings();
     bool hasAudience() const;
     void showAudience(QScreen* screen);
     void refreshAudience();
@@ -36,6 +37,7 @@ private:
     QAction* m_action;
 
     HallView* m_audience = nullptr; ///< of the run on screen
+    bool m_hidesBars = false;
     bool m_on = false;
 };
 

@@ -5,6 +5,7 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
+#include "views/charts/run_figures.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"
@@ -27,8 +28,8 @@ namespace ringside {
 namespace {
 
 constexpr int barSteps = 1000;
-/// Before this much of the run the time left is a guess.
-constexpr double guessShare = 0.02;
+/// Until a phase has covered this much of the run, the time left is a guess.
+constexpr double guessShare = 0.01;
 
 } // namespace
 
@@ -144,20 +145,25 @@ void RunBar::showProgress(const Session& session) {
     else
         m_left->setText(session.state() == SessionState::Stopping && share < 1
                 ? tr("stopping")
-                : clusterTime(session, share));
+                : timeLeft(session, share));
 }
 
-/// How far the cluster's clock is, and how long the one on the wall will still go.
-QString RunBar::clusterTime(const Session& session, double share) {
-    const double cluster = session.store().now().seconds(), rate = session.playedRate();
-    const QString now = QLocale().toString(cluster, 'f', 1); // always as wide: it moves
-    if (share < guessShare || rate <= 0)
-        return tr("t = %1 s").arg(now);
-    const double left = cluster * (1 - share) / share / rate;
-    if (left >= 90)
-        return tr("t = %1 s; %2 min left")
-            .arg(now, QLocale().toString(std::ceil(left / 60), 'f', 0));
-    return tr("t = %1 s; %2 s left").arg(now, QLocale().toString(std::ceil(left), 'f', 0));
+/// From the pace of the current phase. Empty while a fault lasts or a planned change is ahead.
+QString RunBar::timeLeft(const Session& session, double share) {
+    const RunStore& store = session.store();
+    const Scenario& scenario = store.scenario();
+    const Phase& phase = store.phases().last();
+    const double now = store.now().seconds(), rate = session.playedRate();
+    const bool plansMore = std::ranges::any_of(scenario.changes, [now](const PlannedChange& one) {
+        return one.clusterS > now;
+    }) || std::ssize(scenario.faults) > std::ssize(store.changes());
+    const double gained
+        = share - epochsAt(store, phase.begin) / store.epochIndex().expectedEpochs();
+    if (phase.isDisrupted() || plansMore || !(gained >= guessShare) || rate <= 0)
+        return {};
+    const double left = (now - phase.begin.seconds()) * (1 - share) / gained / rate;
+    return left >= 90 ? tr("%1 min left").arg(QLocale().toString(std::ceil(left / 60), 'f', 0))
+                      : tr("%1 s left").arg(QLocale().toString(std::ceil(left), 'f', 0));
 }
 
 void RunBar::setAccent(const QColor& accent) {

@@ -33,7 +33,7 @@ protected:
 
 private:
     void showProgress(const Session& session);
-    static QString clusterTime(const Session& session, double share);
+    static QString timeLeft(const Session& session, double share);
 
     QPushButton* m_run;
     QPushButton* m_stop;

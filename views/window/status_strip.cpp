@@ -7,9 +7,9 @@
 #include "views/session/short_simulation.h"
 #include "views/session/status_sentence.h"
 #include "views/theme/window_style.h"
+#include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"
 
-#include <QEvent>
 #include <QFileInfo>
 #include <QFrame>
 #include <QHBoxLayout>
@@ -36,14 +36,11 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     , m_badge(plainLabel({}, "badge", this))
     , m_line(new QFrame(this))
     , m_sign(plainLabel({}, "sign", m_line))
-    , m_sentence(plainLabel({}, "sentence", m_line))
+    , m_sentence(new Headline(m_line))
     , m_facts(plainLabel({}, "secondary", this))
     , m_explain(new QPushButton(tr("Explain"))) {
     setObjectName(QStringLiteral("bottomBar"));
     setAttribute(Qt::WA_StyledBackground);
-    setScale(1);
-    m_sentence->installEventFilter(this);
-    m_sentence->setMinimumWidth(60);
     m_sign->setPixmap(
         warningIcon(warningWords, warningGround, devicePixelRatioF()).pixmap(signSize));
     m_sign->hide();
@@ -52,13 +49,22 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     line->setSpacing(8);
     line->addWidget(m_sign);
     line->addWidget(m_sentence, 1);
+    auto* kind = new QHBoxLayout;
+    kind->addStretch(1);
+    kind->addWidget(m_explain);
+    kind->addWidget(m_badge);
+    auto* side = new QVBoxLayout;
+    side->setSpacing(2);
+    side->addStretch(1);
+    side->addLayout(kind);
+    side->addWidget(m_facts, 0, Qt::AlignRight);
+    side->addStretch(1);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(8, 1, 10, 0);
-    row->setSpacing(10);
-    row->addWidget(m_badge);
+    row->setContentsMargins(14, 2, 10, 1);
+    row->setSpacing(14);
     row->addWidget(m_line, 1);
-    row->addWidget(m_facts);
-    row->addWidget(m_explain);
+    row->addLayout(side);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_explain->setObjectName(QStringLiteral("link"));
     m_explain->setToolTip(tr("Shows why this run deviates from its prediction"));
     m_explain->hide();
@@ -79,31 +85,33 @@ void StatusStrip::setElsewhere(const QString& sentence) {
     refresh();
 }
 
+QStringList StatusStrip::facts(bool isRunShown) const {
+    QStringList texts;
+    const RunStore& store = m_session.store();
+    if (const auto& run = store.run(); isRunShown && run && run->fork) {
+        const QString parent
+            = QFileInfo(QString::fromStdString(run->fork->parentFile)).completeBaseName();
+        texts << tr("fork of %1 from step %2")
+                     .arg(fontMetrics().elidedText(parent, Qt::ElideMiddle, 160),
+                         QString::number(run->fork->round));
+    }
+    if (const auto machines = m_session.machines().list().size(); machines > 0)
+        texts << tr("on %n machine(s)", nullptr, int(machines));
+    if (const auto& tests = store.evaluations();
+        isRunShown && !tests.empty() && std::isfinite(tests.back().testAccuracy))
+        texts << tr("accuracy %1 % after epoch %2")
+                     .arg(QLocale().toString(100 * tests.back().testAccuracy, 'f', 1),
+                         QString::number(tests.back().epoch));
+    return texts;
+}
+
 void StatusStrip::refresh() {
     const QString warning = m_session.warning();
     const bool idle = m_session.state() == SessionState::Idle;
     const bool waits = !m_elsewhere.isEmpty() && m_session.state() == SessionState::Starting;
     const bool shown = !m_session.store().empty() && !waits && (!idle || m_session.showsScenario());
-    const QString speed = shown ? StatusSentence::speed(m_session) : QString();
-    QStringList facts{speed.isEmpty() ? tr("seed %1").arg(m_session.scenario().seed) : speed};
-    if (const auto& tests = m_session.store().evaluations();
-        shown && !tests.empty() && std::isfinite(tests.back().testAccuracy))
-        facts.prepend(
-            tr("accuracy %1 %").arg(QLocale().toString(100 * tests.back().testAccuracy, 'f', 1)));
-    if (const auto machines = m_session.machines().list().size(); machines > 0)
-        facts.prepend(tr("on %n machine(s)", nullptr, int(machines)));
     const auto& run = m_session.store().run();
-    if (shown && run && run->fork) {
-        const QString parent
-            = QFileInfo(QString::fromStdString(run->fork->parentFile)).completeBaseName();
-        facts.prepend(tr("fork of %1 from step %2")
-                          .arg(fontMetrics().elidedText(parent, Qt::ElideMiddle, 160),
-                              QString::number(run->fork->round)));
-    }
-    m_facts->setText(facts.join(QStringLiteral(" · ")));
-    m_facts->setToolTip(speed.isEmpty() ? QString()
-                                        : tr("Shows how many seconds pass on the cluster per real "
-                                             "second. This speed does not affect the results."));
+    m_facts->setText(facts(shown).join(QStringLiteral(" · ")));
     m_explain->setVisible(shown && idle && run && run->kind != RunKind::Simulated
         && !m_session.failed()
         && supports(m_session.store().scenario(), Capability::BuiltInMessages));
@@ -155,10 +163,9 @@ void StatusStrip::setWarns(bool warns) {
     m_line->setObjectName(warns ? QStringLiteral("warning") : QString());
     m_line->layout()->setContentsMargins(warns ? 10 : 0, 0, warns ? 10 : 0, 0);
     m_sign->setVisible(warns);
-    for (QWidget* widget : {static_cast<QWidget*>(m_line), static_cast<QWidget*>(m_sentence)}) {
-        widget->style()->unpolish(widget); // a sheet looks at names only when a widget is polished
-        widget->style()->polish(widget);
-    }
+    m_sentence->setColour(warns ? warningWords : QColor());
+    m_line->style()->unpolish(m_line); // a sheet looks at names only when a widget is polished
+    m_line->style()->polish(m_line);
     m_line->layout()->activate();
 }
 
@@ -167,30 +174,10 @@ QString StatusStrip::sentence() const {
 }
 
 void StatusStrip::showSentence() {
-    const QString line = m_text.simplified();
+    m_sentence->setText(m_text.simplified());
     // The facts give way to a long sentence.
-    const int needed = m_sentence->fontMetrics().horizontalAdvance(line)
-        + m_facts->sizeHint().width() + m_badge->width()
-        + (m_explain->isHidden() ? 0 : m_explain->width()) + 2 * height();
-    m_facts->setVisible(needed < width());
-    m_sentence->setText(
-        m_sentence->fontMetrics().elidedText(line, Qt::ElideRight, m_sentence->width()));
-    m_sentence->setToolTip(m_text);
-    m_sentence->setAccessibleName(line);
-}
-
-void StatusStrip::setScale(double scale) {
-    setFixedHeight(int(28 * scale));
-    m_badge->setFixedHeight(int(20 * scale));
-    m_line->setFixedHeight(int(26 * scale));
-
-    showSentence();
-}
-
-bool StatusStrip::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == m_sentence && event->type() == QEvent::Resize)
-        showSentence();
-    return QWidget::eventFilter(watched, event);
+    const int beside = m_facts->sizeHint().width() + 3 * layout()->spacing();
+    m_facts->setVisible(!m_facts->text().isEmpty() && m_sentence->fitsWell(width() - beside));
 }
 
 } // namespace ringside

@@ -13,17 +13,16 @@ class QPushButton;
 namespace ringside {
 
 class ChartColumn;
+class Headline;
 
-/// The bottom row: what kind of numbers these are, the sentence that matters, and how fast the
-/// cluster is played. While something is wrong, the sentence is the warning: on amber and with a
-/// sign.
+/// The bottom row: the verdict as the page's headline, and what kind of numbers these are. While
+/// something is wrong, the headline is the warning: on amber and with a sign.
 class StatusStrip : public QWidget {
     Q_OBJECT
 public:
     /// The session and the navigator outlive it. The sentence takes its numbers from `charts`.
     StatusStrip(const Session& session, const RunNavigator* navigator, const ChartColumn* charts,
         QWidget* parent = nullptr);
-    void setScale(double scale);
     QString sentence() const;
     /// What another tab is at; shown while there is no run here. Empty = nothing.
     void setElsewhere(const QString& sentence);
@@ -33,11 +32,12 @@ signals:
     void explainWanted();
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent*) override { showSentence(); }
 
 private:
     void refresh();
     void showRun();
+    QStringList facts(bool isRunShown) const;
     QString startWords() const;
     void setWarns(bool warns);
     void showSentence();
@@ -48,7 +48,7 @@ private:
     QLabel* m_badge;
     QFrame* m_line; ///< the sign and the sentence
     QLabel* m_sign;
-    QLabel* m_sentence;
+    Headline* m_sentence;
     QLabel* m_facts;
     QPushButton* m_explain;
     QString m_text;

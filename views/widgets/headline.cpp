@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/widgets/headline.h"
+
+#include <QFontMetrics>
+#include <QPainter>
+
+#include <algorithm>
+#include <array>
+
+namespace ringside {
+
+namespace {
+
+/// Pixels, where ordinary text has 13. Two lines of the second size make the usual height.
+constexpr std::array headlineSizes{21, 17, 15};
+constexpr int headlineFlags = int(Qt::AlignLeft | Qt::AlignVCenter) | Qt::TextWordWrap;
+
+} // namespace
+
+Headline::Headline(QWidget* parent)
+    : QWidget(parent) {
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+}
+
+void Headline::setText(const QString& text) {
+    if (text == m_text)
+        return;
+    const int before = sizeHint().height();
+    m_text = text;
+    setAccessibleName(text);
+    if (sizeHint().height() != before)
+        updateGeometry();
+    update();
+}
+
+void Headline::setColour(const QColor& colour) {
+    m_colour = colour;
+    update();
+}
+
+QFont Headline::scaledFont(int pixels) const {
+    QFont result = font();
+    result.setPixelSize(qRound(pixels * fontInfo().pixelSize() / 13.0));
+    result.setWeight(QFont::DemiBold);
+    return result;
+}
+
+int Headline::textHeight(const QFont& font, int width) const {
+    return QFontMetrics(font).boundingRect({0, 0, width, 0}, headlineFlags, m_text).height();
+}
+
+int Headline::usualHeight() const {
+    return 2 * QFontMetrics(scaledFont(headlineSizes[1])).height();
+}
+
+QFont Headline::fontAt(int width) const {
+    for (const int pixels : headlineSizes)
+        if (const QFont candidate = scaledFont(pixels);
+            textHeight(candidate, width) <= usualHeight())
+            return candidate;
+    return scaledFont(headlineSizes.back());
+}
+
+bool Headline::fitsWell(int width) const {
+    return textHeight(scaledFont(headlineSizes[1]), width) <= usualHeight();
+}
+
+QSize Headline::sizeHint() const {
+    constexpr int narrowest = 240; // the width before the first layout says nothing
+    const int available = std::max(width(), narrowest);
+    return {narrowest,
+        isVisible()
+            ? std::clamp(textHeight(fontAt(available), available), usualHeight(), 3 * usualHeight())
+            : usualHeight()};
+}
+
+void Headline::resizeEvent(QResizeEvent*) {
+    if (sizeHint().height() != height())
+        updateGeometry();
+}
+
+void Headline::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    painter.setFont(fontAt(width()));
+    painter.setPen(m_colour.isValid() ? m_colour : palette().color(QPalette::WindowText));
+    painter.drawText(rect(), headlineFlags, m_text);
+}
+
+} // namespace ringside

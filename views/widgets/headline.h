@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QColor>
+#include <QString>
+#include <QWidget>
+
+namespace ringside {
+
+/// A sentence in large type. It has the height of two lines, and uses the largest font at which the
+/// text fits into them. It grows rather than cut a text that is longer still.
+class Headline : public QWidget {
+    Q_OBJECT
+    Q_PROPERTY(QString text READ text WRITE setText)
+public:
+    explicit Headline(QWidget* parent = nullptr);
+
+    QString text() const { return m_text; }
+    void setText(const QString& text);
+    /// Invalid for the palette's.
+    void setColour(const QColor& colour);
+    /// The font in which the text is drawn at this width.
+    QFont fontAt(int width) const;
+    /// Whether the text fits into two lines at this width without the smallest font.
+    bool fitsWell(int width) const;
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    QFont scaledFont(int pixels) const;
+    int textHeight(const QFont& font, int width) const;
+    int usualHeight() const;
+
+    QString m_text;
+    QColor m_colour;
+};
+
+} // namespace ringside
