@@ -148,10 +148,10 @@ struct PlacedFormula {
 std::vector<PlacedFormula> formulasOf(const Lesson&);
 
 /// The panels that a lesson may show; all but the first three are charts by their export names.
-inline constexpr std::array<std::string_view, 20> lessonPanels{"stage", "timeline", "contributions",
+inline constexpr std::array<std::string_view, 21> lessonPanels{"stage", "timeline", "contributions",
     "epoch-time", "accuracy", "loss", "waiting", "epoch-history", "bytes", "throughput", "blame",
     "arrivals", "streaks", "longest-streak", "quorums", "drift", "step-times", "memory", "schedule",
-    "memory-over-time"};
+    "memory-over-time", "staleness"};
 
 /// "eight/stage?node=server-0" as a place; nullopt: it leads out of the lesson.
 std::optional<Place> placeOf(std::string_view target);

@@ -158,6 +158,19 @@ def class_eager(space: Workspace, path: Path) -> None:
                ("Architecture", "Eager, solo"))
 
 
+def tried(space: Workspace, path: Path) -> None:
+    scenario = space.folder / "short.json"
+    scenario.write_text(space.cli("scenario show first-run --set training.epochs=2"))
+    with space.gui(scenario, "--run") as gui:
+        for control, choice in (("Architecture", "Parameter server"), ("Workers", "8"), ("Architecture", "Ring"),
+                                ("Stragglers", "one straggler × 4"), ("Architecture", "Eager, solo")):
+            gui.wait_for("finished in")
+            gui.do("choose", control, choice)
+            time.sleep(1)
+        gui.wait_for("finished in")
+        grab(gui, path, "TriedPanel")
+
+
 def setup_bar(space: Workspace, path: Path) -> None:
     with space.gui() as gui:
         gui.do("choose", "Architecture", "Pipeline")
@@ -366,7 +379,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
                  layouts, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
                  paper_send_order, paper_eager, paper_baselines, animation_ring, animation_families, playground,
                  timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server,
-                 class_straggler, class_eager)}
+                 class_straggler, class_eager, tried)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

@@ -85,8 +85,8 @@ private slots:
         // A lone worker is not the straggler: 200 steps of 20 ms.
         QCOMPARE(points("ring, emulated").front(), QPointF(1, 4));
         QCOMPARE(points("ring, predicted").front(), QPointF(1, 4));
+        QVERIFY(std::abs(points("ring, emulated")[1].y() - 4.44) < 0.01); // 100 x (40 + 4.4 ms)
         QVERIFY(awaitPoints("parameter server, simulated", 8));
-        // Three workers have no straggler, so this point of the curve comes from the formula.
         const double modelled = points("parameter server, simulated")[2].y();
         QVERIFY(std::abs(modelled / points("parameter server, emulated")[2].y() - 1) < 1e-4);
     }

@@ -4,7 +4,7 @@ import hashlib
 
 TABLES = "nodes epochs rounds waits blame changes runs".split()
 CHARTS = """epoch-time accuracy loss waiting epoch-history bytes throughput blame arrivals streaks longest-streak
-quorums drift step-times memory schedule memory-over-time""".split()
+quorums drift staleness step-times memory schedule memory-over-time""".split()
 
 # The gradient has 1 MB, so each of four ranks sends 1.5 MB per step.
 SCRIPT = """import torch

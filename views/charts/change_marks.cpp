@@ -3,6 +3,7 @@
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
+#include "views/scenario/setting_differences.h"
 
 #include <algorithm>
 
@@ -17,12 +18,21 @@ double epochsAt(const RunStore& store, Time moment) {
 
 std::vector<FigureMark> changeMarks(const RunStore& store, LearningClock clock) {
     std::vector<FigureMark> marks;
+    const PhaseList& phases = store.phases();
     for (const ChangeEvent& change : store.changes()) {
-        const QString words = changeWords(change, store.scenario().cluster.workers);
-        if (!words.isEmpty())
-            marks.push_back(
-                {clock == LearningClock::Seconds ? change.at.seconds() : epochsAt(store, change.at),
-                    words});
+        const std::size_t phase = phases.indexAt(change.at);
+        QString words = changeWords(change, store.scenario().cluster.workers);
+        if (change.action == ChangeAction::Set && !change.field.empty())
+            words = phase == 0 || phases[phase].begin != change.at
+                ? QString()
+                : settingDifferences(phases[phase - 1].scenario, phases[phase].scenario)
+                      .join(QStringLiteral(", "));
+        const FigureMark mark{
+            clock == LearningClock::Seconds ? change.at.seconds() : epochsAt(store, change.at),
+            words};
+        if (!words.isEmpty() && change.action != ChangeAction::Pause
+            && (marks.empty() || marks.back() != mark))
+            marks.push_back(mark);
     }
     std::stable_sort(marks.begin(), marks.end(),
         [](const FigureMark& a, const FigureMark& b) { return a.x < b.x; });

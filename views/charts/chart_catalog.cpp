@@ -9,9 +9,11 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/settings_caption.h"
 #include "views/charts/step_figures.h"
+#include "views/charts/tried_figure.h"
+#include "views/charts/tried_log.h"
 #include "views/figure/figure_groups.h"
-#include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/scenario/choices.h"
@@ -31,64 +33,6 @@ namespace ringside {
 
 namespace {
 
-constexpr std::array<ChartInfo, 17> rows{{
-    {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How the time changes with the number of workers"),
-        Capability::Prediction},
-    {ChartKind::Accuracy, "accuracy", QT_TRANSLATE_NOOP("ChartCatalog", "Accuracy"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly"),
-        Capability::Training},
-    {ChartKind::Loss, "loss", QT_TRANSLATE_NOOP("ChartCatalog", "Loss"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss"), Capability::Training},
-    {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Time per worker"),
-        QT_TRANSLATE_NOOP(
-            "ChartCatalog", "How long each node computes, sends and waits, and why it waits")},
-    {ChartKind::EpochHistory, "epoch-history", QT_TRANSLATE_NOOP("ChartCatalog", "Time per epoch"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Actual and predicted time of each epoch"),
-        Capability::Epochs},
-    {ChartKind::Bytes, "bytes", QT_TRANSLATE_NOOP("ChartCatalog", "Bytes per node"),
-        QT_TRANSLATE_NOOP(
-            "ChartCatalog", "Bytes that each node sent, compared with the theoretical amount")},
-    {ChartKind::Throughput, "throughput", QT_TRANSLATE_NOOP("ChartCatalog", "Throughput"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Samples or steps per second"), Capability::Samples},
-    {ChartKind::Blame, "blame", QT_TRANSLATE_NOOP("ChartCatalog", "Who waits for whom"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How long each node waited for each other node")},
-    {ChartKind::Arrivals, "arrivals", QT_TRANSLATE_NOOP("ChartCatalog", "Order of arrival"),
-        QT_TRANSLATE_NOOP(
-            "ChartCatalog", "How often each worker finished its gradient first, second, ... last")},
-    {ChartKind::Streaks, "streaks", QT_TRANSLATE_NOOP("ChartCatalog", "Late streaks"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How many rounds in a row a worker's gradient was late"),
-        Capability::BuiltInMessages},
-    {ChartKind::LongestStreak, "longest-streak",
-        QT_TRANSLATE_NOOP("ChartCatalog", "Longest late streak"),
-        QT_TRANSLATE_NOOP(
-            "ChartCatalog", "Most consecutive rounds that a worker has missed so far"),
-        Capability::BuiltInMessages},
-    {ChartKind::Quorums, "quorums", QT_TRANSLATE_NOOP("ChartCatalog", "Quorum sizes"),
-        QT_TRANSLATE_NOOP(
-            "ChartCatalog", "How many workers had a gradient ready when each round started"),
-        Capability::BuiltInMessages},
-    {ChartKind::Drift, "drift", QT_TRANSLATE_NOOP("ChartCatalog", "Drift"),
-        QT_TRANSLATE_NOOP("ChartCatalog",
-            "How far late gradients shift each worker's weights, compared with the theoretical "
-            "bounds"),
-        Capability::BuiltInMessages},
-    {ChartKind::StepTimes, "step-times", QT_TRANSLATE_NOOP("ChartCatalog", "Step times"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times")},
-    {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
-        QT_TRANSLATE_NOOP("ChartCatalog",
-            "Each node's memory for weights, gradients, optimizer state and activations"),
-        Capability::Memory},
-    {ChartKind::Schedule, "schedule", QT_TRANSLATE_NOOP("ChartCatalog", "Pipeline schedule"),
-        QT_TRANSLATE_NOOP(
-            "ChartCatalog", "The passes of each micro-batch in one step, and the bubble"),
-        Capability::Prediction},
-    {ChartKind::MemoryOverTime, "memory-over-time",
-        QT_TRANSLATE_NOOP("ChartCatalog", "Memory over time"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "How each worker's memory changes during one step"),
-        Capability::Memory},
-}};
-
 struct ChartCatalogText {
     Q_DECLARE_TR_FUNCTIONS(ChartCatalog)
 };
@@ -103,60 +47,146 @@ bool runBelongsToSetup(const ChartData& data) {
             && (data.onScreen || key == setupKey(data.store.phases().last().scenario)));
 }
 
-Figure drawnUp(ChartKind kind, const ChartData& data, const ChartChoice& choice) {
-    if (const std::optional<Capability> needs = chartInfo(kind).needs;
-        needs && !supports(data.scenario, *needs))
-        return {.title = chartTitle(kind), .emptyText = lackText(data.scenario, *needs)};
+ShownPhase displayedPhase(const ChartData& data) {
+    return {data.store, data.totals, data.store.phaseOf(data.step)};
+}
+
+std::vector<const RunStore*> allRunsOf(const ChartData& data) {
     std::vector<const RunStore*> runs{&data.store};
     runs.insert(runs.end(), data.otherRuns.begin(), data.otherRuns.end());
-    const ShownPhase phase{data.store, data.totals, data.store.phaseOf(data.step)};
-    switch (kind) {
-    case ChartKind::Schedule:
-        return scheduleFigure(runs, data.step);
-    case ChartKind::MemoryOverTime:
-        return memoryOverTimeFigure(runs, data.step);
-    case ChartKind::EpochTime:
-        break;
-    case ChartKind::Accuracy:
-        return learningFigure(data.store, data.measurements, LearningQuantity::Accuracy,
-            choice.clock, choice.compared, data.learningCurves);
-    case ChartKind::Loss:
-        return learningFigure(data.store, data.measurements, LearningQuantity::Loss, choice.clock,
-            choice.compared, data.learningCurves);
-    case ChartKind::Waiting:
-        return waitingFigure(
-            data.store, data.totals, data.onScreen ? std::optional(phase.index) : std::nullopt);
-    case ChartKind::EpochHistory:
-        return epochHistoryFigure(phase, data.measurements);
-    case ChartKind::Bytes:
-        return bytesFigure(data.store, data.totals);
-    case ChartKind::Throughput:
-        return throughputFigure(data.store, data.totals, choice.throughput);
-    case ChartKind::Blame:
-        return blameFigure(data.store, data.totals);
-    case ChartKind::Arrivals:
-        return arrivalFigure(data.store, data.totals);
-    case ChartKind::Streaks:
-        return streakFigure(data.store, data.totals);
-    case ChartKind::LongestStreak:
-        return longestStreakFigure(data.store, data.totals);
-    case ChartKind::Quorums:
-        return quorumFigure(data.store, data.totals);
-    case ChartKind::Drift:
-        return driftFigure(data.store, data.totals);
-    case ChartKind::StepTimes:
-        return stepTimeFigure(data.store);
-    case ChartKind::Memory:
-        return runs.size() > 1 ? memoryPurposeFigure(runs) : memoryPurposeFigure(data.store);
-    }
+    return runs;
+}
+
+Figure drawEpochTime(const ChartData& data, const ChartChoice& choice) {
     if (!supports(data.scenario, Capability::Epochs))
-        return stepTimeByWorkersFigure(data.scenario, data.measurements);
+        return stepTimeByWorkersFigure(scenarioOfCurves(data), data.measurements);
+    const ShownPhase phase = displayedPhase(data);
     const bool showsPhase
         = runBelongsToSetup(data) && (data.otherRuns.empty() || data.store.phases().size() == 1);
-    return epochTimeFigure(scenarioOfCurves(data), data.measurements,
+    Figure figure = epochTimeFigure(scenarioOfCurves(data), data.measurements,
         choice.architectures.value_or(relevantArchitectures(data.scenario)), choice.equation,
-        showsPhase ? &phase : nullptr, data.onScreen && !choice.architectures);
+        showsPhase ? &phase : nullptr);
+    if (!data.onScreen)
+        endAtLastRun(figure);
+    return figure;
 }
+
+template <LearningQuantity quantity>
+Figure drawLearning(const ChartData& data, const ChartChoice& choice) {
+    return learningFigure(data.store, data.measurements, quantity, choice.clock, choice.compared,
+        data.learningCurves);
+}
+
+Figure drawWaiting(const ChartData& data, const ChartChoice&) {
+    return waitingFigure(data.store, data.totals,
+        data.onScreen ? std::optional(displayedPhase(data).index) : std::nullopt);
+}
+
+Figure drawMemory(const ChartData& data, const ChartChoice&) {
+    return data.otherRuns.empty() ? memoryPurposeFigure(data.store)
+                                  : memoryPurposeFigure(allRunsOf(data));
+}
+
+template <Figure (*figureOf)(const RunStore&, const RunTotals*)>
+Figure drawTotals(const ChartData& data, const ChartChoice&) {
+    return figureOf(data.store, data.totals);
+}
+
+constexpr std::array<ChartInfo, 19> rows{{
+    {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "How the time changes with the number of workers"),
+        drawEpochTime, ChartScope::Settings, OnEpochTime | OnPhase, Capability::Prediction},
+    {ChartKind::Accuracy, "accuracy", QT_TRANSLATE_NOOP("ChartCatalog", "Accuracy"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly"),
+        drawLearning<LearningQuantity::Accuracy>, ChartScope::History, OnRows,
+        Capability::Training},
+    {ChartKind::Loss, "loss", QT_TRANSLATE_NOOP("ChartCatalog", "Loss"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss"),
+        drawLearning<LearningQuantity::Loss>, ChartScope::History, OnRows, Capability::Training},
+    {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Time per worker"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "How long each node computes, sends and waits, and why it waits"),
+        drawWaiting, ChartScope::OnePhase, OnTotals | OnPhase},
+    {ChartKind::EpochHistory, "epoch-history", QT_TRANSLATE_NOOP("ChartCatalog", "Time per epoch"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "Actual and predicted time of each epoch"),
+        [](const ChartData& data, const ChartChoice&) {
+            return epochHistoryFigure(displayedPhase(data), data.measurements);
+        },
+        ChartScope::History, OnEpochTime | OnPhase, Capability::Epochs},
+    {ChartKind::Bytes, "bytes", QT_TRANSLATE_NOOP("ChartCatalog", "Bytes per node"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "Bytes that each node sent, compared with the theoretical amount"),
+        drawTotals<bytesFigure>, ChartScope::Total, OnTotals},
+    {ChartKind::Throughput, "throughput", QT_TRANSLATE_NOOP("ChartCatalog", "Throughput"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "Samples or steps per second"),
+        [](const ChartData& data, const ChartChoice& choice) {
+            return throughputFigure(data.store, data.totals, choice.throughput);
+        },
+        ChartScope::History, OnRows | OnTotals, Capability::Samples},
+    {ChartKind::Blame, "blame", QT_TRANSLATE_NOOP("ChartCatalog", "Who waits for whom"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "How long each node waited for each other node"),
+        drawTotals<blameFigure>, ChartScope::Total, OnTotals},
+    {ChartKind::Arrivals, "arrivals", QT_TRANSLATE_NOOP("ChartCatalog", "Order of arrival"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "How often each worker finished its gradient first, second, ... last"),
+        drawTotals<arrivalFigure>, ChartScope::Total, OnTotals, std::nullopt,
+        [](ArchitectureKind kind) { return !splitsModel(kind); }},
+    {ChartKind::Streaks, "streaks", QT_TRANSLATE_NOOP("ChartCatalog", "Late streaks"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "How many rounds in a row a worker's gradient was late"),
+        drawTotals<streakFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
+        isEager},
+    {ChartKind::LongestStreak, "longest-streak",
+        QT_TRANSLATE_NOOP("ChartCatalog", "Longest late streak"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "Most consecutive rounds that a worker has missed so far"),
+        drawTotals<longestStreakFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
+        isEager},
+    {ChartKind::Quorums, "quorums", QT_TRANSLATE_NOOP("ChartCatalog", "Quorum sizes"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "How many workers had a gradient ready when each round started"),
+        drawTotals<quorumFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
+        isEager},
+    {ChartKind::Drift, "drift", QT_TRANSLATE_NOOP("ChartCatalog", "Drift"),
+        QT_TRANSLATE_NOOP("ChartCatalog",
+            "How far late gradients shift each worker's weights, compared with the theoretical "
+            "bounds"),
+        drawTotals<driftFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages, isEager},
+    {ChartKind::Staleness, "staleness", QT_TRANSLATE_NOOP("ChartCatalog", "Staleness"),
+        QT_TRANSLATE_NOOP("ChartCatalog",
+            "How many updates or rounds old the gradients were when they were applied"),
+        drawTotals<stalenessFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
+        [](ArchitectureKind kind) { return isEager(kind) || updatesOnArrival(kind); }},
+    {ChartKind::StepTimes, "step-times", QT_TRANSLATE_NOOP("ChartCatalog", "Step times"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times"),
+        [](const ChartData& data, const ChartChoice&) { return stepTimeFigure(data.store); },
+        ChartScope::Total, OnTotals},
+    {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
+        QT_TRANSLATE_NOOP("ChartCatalog",
+            "Each node's memory for weights, gradients, optimizer state and activations"),
+        drawMemory, ChartScope::History, OnTotals, Capability::Memory},
+    {ChartKind::Schedule, "schedule", QT_TRANSLATE_NOOP("ChartCatalog", "Pipeline schedule"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "The passes of each micro-batch in one step, and the bubble"),
+        [](const ChartData& data, const ChartChoice&) {
+            return scheduleFigure(allRunsOf(data), data.step);
+        },
+        ChartScope::OneStep, OnRows | OnStep, Capability::Prediction, splitsModel},
+    {ChartKind::MemoryOverTime, "memory-over-time",
+        QT_TRANSLATE_NOOP("ChartCatalog", "Memory over time"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "How each worker's memory changes during one step"),
+        [](const ChartData& data, const ChartChoice&) {
+            return memoryOverTimeFigure(allRunsOf(data), data.step);
+        },
+        ChartScope::OneStep, OnRows | OnStep, Capability::Memory,
+        [](ArchitectureKind kind) { return splitsModel(kind) || shardsState(kind); }},
+    {ChartKind::Tried, "tried", QT_TRANSLATE_NOOP("ChartCatalog", "Tried"),
+        QT_TRANSLATE_NOOP(
+            "ChartCatalog", "The epoch time of every run and change since Ringside was opened"),
+        [](const ChartData& data, const ChartChoice&) {
+            return triedFigure(data.tried ? data.tried->rows() : std::vector<TriedRow>());
+        },
+        ChartScope::Sitting, OnTotals | OnEpochTime | OnPhase},
+}};
 
 /// What kind of run it is, and whether it is whole.
 QStringList trustStamps(const RunStore& store) {
@@ -185,7 +215,9 @@ QStringList optimizerStamps(const Scenario& scenario, bool isOneRun) {
     return stamps;
 }
 
-QStringList linesOf(const ChartData& data, bool ofRun) {
+/// `settings`: the network and stragglers of a run; none for a chart of the scenario.
+QStringList linesOf(const ChartData& data, const std::optional<QString>& settings) {
+    const bool ofRun = settings.has_value();
     const bool shown = ofRun && !data.store.empty();
     const Scenario& scenario = shown ? data.store.scenario() : scenarioOfCurves(data);
     QStringList stamps;
@@ -198,14 +230,8 @@ QStringList linesOf(const ChartData& data, bool ofRun) {
             && supports(scenario, Capability::BuiltInMessages))
             stamps << scheduleName(grid.schedule);
     }
-    stamps << networkText(scenario);
-    // Of a run that was changed while it went on the set-up tells only how it began.
-    const bool changed = shown && !data.store.changes().empty();
-    stamps << (changed && scenario.cluster.stragglers.empty()
-            ? ChartCatalogText::tr("no stragglers at the start")
-            : stragglerText(scenario));
-    if (changed)
-        stamps << changedText(data.store.changes(), scenario.cluster.workers);
+    stamps << (shown ? settings->split(QStringLiteral("; "))
+                     : QStringList{networkText(scenario), stragglerText(scenario)});
     if (workloadOf(scenario) == Workload::Script)
         return stamps << deviceFact(scenario) << trustStamps(data.store);
     if (scenario.cluster.compute.kind == ComputeKind::Fixed)
@@ -265,10 +291,26 @@ FigureRun ownRun(const ChartData& data) {
         known == all.end() ? "" : known->path, data.store.scenario(), startedAt, weights);
 }
 
+void describe(Figure& figure, const ChartData& data, const char* chartId, const QString& settings) {
+    figure.stamps = linesOf(data, settings);
+    figure.source = sourceOf(data, chartId, true);
+    if (!data.store.empty())
+        figure.runs.insert(figure.runs.begin(), ownRun(data));
+}
+
 } // namespace
 
-std::span<const ChartInfo> charts() {
+bool ChartInfo::appliesTo(const Scenario& scenario) const {
+    return (!needs || supports(scenario, *needs)) && (!suits || suits(executedKind(scenario)));
+}
+
+std::span<const ChartInfo> allCharts() {
     return rows;
+}
+
+std::span<const ChartInfo> charts() {
+    static_assert(rows.back().scope == ChartScope::Sitting);
+    return allCharts().first(rows.size() - 1);
 }
 
 const ChartInfo& chartInfo(ChartKind kind) {
@@ -293,32 +335,48 @@ QString chartSummary(ChartKind kind) {
 }
 
 std::optional<ChartKind> chartFromId(const QString& id) {
-    for (const ChartInfo& info : rows)
+    for (const ChartInfo& info : charts())
         if (id == QLatin1String(info.id))
             return info.kind;
     return std::nullopt;
 }
 
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice) {
-    Figure figure = drawnUp(kind, data, choice);
-    if (kind == ChartKind::EpochTime && !data.onScreen)
-        endAtLastRun(figure);
-    if (!data.store.empty())
-        groupManyRows(figure, data.store.scenario().cluster.workers);
-    if (kind != ChartKind::EpochTime) {
-        describeRun(figure, data, chartInfo(kind).id);
+    const ChartInfo& info = chartInfo(kind);
+    Figure figure = !info.needs || supports(data.scenario, *info.needs)
+        ? info.draw(data, choice)
+        : Figure{.title = chartTitle(kind), .emptyText = lackText(data.scenario, *info.needs)};
+    if (info.scope == ChartScope::Sitting)
         return figure;
+    const RunStore& store = data.store;
+    if (!store.empty())
+        groupManyRows(figure, store.scenario().cluster.workers);
+    const std::size_t phase = store.phaseOf(data.step);
+    const std::optional<Step> step = data.step ? data.step : store.newestRound();
+    if (info.scope == ChartScope::Settings) {
+        figure.stamps = linesOf(data, std::nullopt);
+        figure.source = sourceOf(data, info.id, false);
+    } else if (info.scope == ChartScope::OneStep && step) {
+        describeRun(figure, data, info.id, *step, *step);
+    } else if (info.scope == ChartScope::OnePhase && data.onScreen) {
+        describe(figure, data, info.id, phasesCaption(store, phase, phase));
+    } else {
+        describeRun(figure, data, info.id);
     }
-    figure.stamps = linesOf(data, false);
-    figure.source = sourceOf(data, chartInfo(kind).id, false);
+    if (info.scope == ChartScope::Total && store.phases().size() > 1 && !figure.isEmpty())
+        figure.subtitle = figure.subtitle.isEmpty()
+            ? ChartCatalogText::tr("all phases")
+            : ChartCatalogText::tr("all phases; %1").arg(figure.subtitle);
     return figure;
 }
 
 void describeRun(Figure& figure, const ChartData& data, const char* chartId) {
-    figure.stamps = linesOf(data, true);
-    figure.source = sourceOf(data, chartId, true);
-    if (!data.store.empty())
-        figure.runs.insert(figure.runs.begin(), ownRun(data));
+    describe(figure, data, chartId, phasesCaption(data.store, 0, data.store.phases().size() - 1));
+}
+
+void describeRun(
+    Figure& figure, const ChartData& data, const char* chartId, Step first, Step last) {
+    describe(figure, data, chartId, settingsCaption(data.store, first, last));
 }
 
 } // namespace ringside

@@ -6,6 +6,7 @@
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
 
+#include <cstdint>
 #include <optional>
 #include <span>
 
@@ -13,6 +14,7 @@ namespace ringside {
 
 class Measurements;
 class RunStore;
+class TriedLog;
 
 enum class ChartKind {
     Schedule,
@@ -20,6 +22,7 @@ enum class ChartKind {
     Memory,
     EpochTime,
     Waiting,
+    Tried,
     Accuracy,
     Loss,
     EpochHistory,
@@ -31,7 +34,30 @@ enum class ChartKind {
     LongestStreak,
     Quorums,
     Drift,
+    Staleness,
     StepTimes
+};
+
+struct ChartChoice;
+struct ChartData;
+
+/// What makes a chart out of date, besides another scenario, run or option. These are bit flags.
+enum ChartTrigger : std::uint8_t {
+    OnRows = 1, ///< the run file has grown
+    OnTotals = 2, ///< new rows have been added up
+    OnEpochTime = 4, ///< a measured or predicted epoch time has changed
+    OnPhase = 8, ///< another phase is displayed
+    OnStep = 16, ///< another step is displayed
+};
+
+/// What a chart's numbers describe, and so what its caption names.
+enum class ChartScope : std::uint8_t {
+    Settings, ///< all runs with the settings of the displayed phase
+    History, ///< the run over time, with its changes marked
+    Total, ///< the sum over all phases
+    OnePhase, ///< the displayed phase on screen, and else the whole run
+    OneStep, ///< the displayed step
+    Sitting, ///< everything since the GUI was opened; no run file has that
 };
 
 struct ChartInfo {
@@ -39,10 +65,18 @@ struct ChartInfo {
     const char* id; ///< word in commands, settings and recipes: "epoch-time"
     const char* title; ///< for lists; translate with chartTitle()
     const char* summary; ///< one sentence: what it answers
+    Figure (*draw)(const ChartData&, const ChartChoice&);
+    ChartScope scope;
+    int triggers; ///< of ChartTrigger
     std::optional<Capability> needs;
+    bool (*suits)(ArchitectureKind) = nullptr; ///< whether menus offer it; null = always
+
+    bool appliesTo(const Scenario&) const;
 };
 
-/// THE list of charts, in the order of the column and of menus.
+/// THE list of charts, in the order of menus.
+std::span<const ChartInfo> allCharts();
+/// Those that can be drawn from run files.
 std::span<const ChartInfo> charts();
 const ChartInfo& chartInfo(ChartKind kind);
 QString chartTitle(ChartKind kind);
@@ -63,6 +97,7 @@ struct ChartData {
     std::optional<Step> step; ///< for those charts and the phase; none = the last
     /// The axes leave space for runs to come, and totals are those of the step's phase.
     bool onScreen = false;
+    const TriedLog* tried = nullptr;
 };
 
 /// The scenario whose curves the chart of epoch times shows: that of the phase on screen, if the
@@ -84,5 +119,7 @@ struct ChartChoice {
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice);
 /// Adds the stamps and the source of the run on screen to a figure that is not in the list.
 void describeRun(Figure&, const ChartData&, const char* chartId);
+/// The same for a figure of these steps.
+void describeRun(Figure&, const ChartData&, const char* chartId, Step first, Step last);
 
 } // namespace ringside

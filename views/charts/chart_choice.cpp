@@ -10,6 +10,7 @@
 
 #include <QMenu>
 #include <QScrollArea>
+#include <QTabBar>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -27,6 +28,8 @@ constexpr const char* tableSuffix = ":table";
 int stretchOf(ChartKind kind) {
     if (kind == ChartKind::Accuracy || kind == ChartKind::Loss)
         return 17;
+    if (kind == ChartKind::Tried)
+        return 1; // its rows decide
     return kind == ChartKind::Waiting || kind == ChartKind::EpochHistory ? 31 : 52;
 }
 
@@ -39,27 +42,6 @@ struct AutomaticChart {
 template <Workload workload>
 bool isWorkload(const Scenario& scenario) {
     return workloadOf(scenario) == workload;
-}
-
-bool appliesTo(ChartKind chart, const Scenario& scenario) {
-    if (const std::optional<Capability> needs = chartInfo(chart).needs;
-        needs && !supports(scenario, *needs))
-        return false;
-    const ArchitectureKind kind = executedKind(scenario);
-    switch (chart) {
-    case ChartKind::Streaks:
-    case ChartKind::LongestStreak:
-    case ChartKind::Quorums:
-    case ChartKind::Drift:
-        return isEager(kind);
-    case ChartKind::Schedule:
-    case ChartKind::MemoryOverTime:
-        return splitsModel(kind) || (chart == ChartKind::MemoryOverTime && shardsState(kind));
-    case ChartKind::Arrivals:
-        return !splitsModel(kind);
-    default:
-        return true;
-    }
 }
 
 constexpr std::array<AutomaticChart, 7> automaticCharts{{
@@ -80,7 +62,7 @@ constexpr std::array<AutomaticChart, 7> automaticCharts{{
 } // namespace
 
 void ChartColumn::makeChooser() {
-    for (const ChartInfo& info : charts()) {
+    for (const ChartInfo& info : allCharts()) {
         QAction* action = m_chooser->addAction(chartTitle(info.kind), this,
             [this, kind = info.kind](bool open) { choose(kind, open); });
         action->setCheckable(true);
@@ -92,15 +74,33 @@ void ChartColumn::makeChooser() {
         for (QAction* action : m_chooser->actions())
             if (action->isCheckable())
                 action->setVisible(action->isChecked()
-                    || appliesTo(ChartKind(action->data().toInt()), m_session.scenario()));
+                    || chartInfo(ChartKind(action->data().toInt()))
+                           .appliesTo(m_session.scenario()));
     });
+    m_chooserButton->setObjectName(QStringLiteral("choice"));
+    m_chooserButton->setText(tr("Charts \u25be"));
+    m_chooserButton->setAccessibleName(tr("Choose the charts to show"));
+    m_chooserButton->setToolTip(tr("Choose the charts to show"));
+    m_chooserButton->setPopupMode(QToolButton::InstantPopup);
+    m_chooserButton->setMenu(m_chooser);
+    m_tabs->setObjectName(QStringLiteral("panelTabs"));
+    m_tabs->setAccessibleName(tr("Chart in this panel"));
+    m_tabs->setDrawBase(false);
+    m_tabs->setExpanding(false);
+    m_tabs->setUsesScrollButtons(false);
+    m_tabs->hide();
+    connect(m_tabs, &QTabBar::currentChanged, this, &ChartColumn::selectTab);
 }
 
 void ChartColumn::choose(ChartKind kind, bool open) {
-    if (m_single)
+    if (m_single && kind != ChartKind::Tried) {
         m_single = kind;
-    setOpen(kind, open || m_single);
+        open = true;
+    }
+    setOpen(kind, open);
     reopenReplacedCharts();
+    if (open && std::ranges::count(tabbedCharts(), kind) > 0)
+        m_currentTab = kind;
     if (EnlargeArea* area = EnlargeArea::around(this))
         area->restore();
     fillColumn();
@@ -112,7 +112,10 @@ void ChartColumn::choose(ChartKind kind, bool open) {
 }
 
 void ChartColumn::setSingleChart(bool single) {
-    m_single = single ? current().value_or(ChartKind::EpochTime) : std::optional<ChartKind>();
+    const ChartKind chart = current().value_or(ChartKind::EpochTime);
+    m_single = !single              ? std::optional<ChartKind>()
+        : chart == ChartKind::Tried ? ChartKind::EpochTime
+                                    : chart;
     if (EnlargeArea* area = EnlargeArea::around(this))
         area->restore();
     fillColumn();
@@ -120,10 +123,6 @@ void ChartColumn::setSingleChart(bool single) {
 
 /// They open by themselves for the runs that need them, and are not saved as the user's choice.
 void ChartColumn::openAutomaticCharts(bool mayOpen) {
-    const bool showsChanges = m_session.store().phases().size() > 1
-        && (m_session.state() != SessionState::Idle || m_session.showsScenario());
-    if (m_automatic.contains(ChartKind::EpochHistory) && !showsChanges)
-        setOpen(ChartKind::EpochHistory, false);
     for (const auto& [kind, replaces, isNeeded] : automaticCharts) {
         const bool needed = isNeeded(m_session.scenario());
         const bool isOpen = m_automatic.contains(kind) && m_automatic.at(kind) == replaces;
@@ -139,20 +138,81 @@ void ChartColumn::openAutomaticCharts(bool mayOpen) {
         setOpen(kind, needed);
     }
     reopenReplacedCharts();
+    if (panel(ChartKind::Tried) && std::ranges::none_of(panels(), &ChartPanel::isEnlarged))
+        fillColumn(); // the tabs depend on the workload
 }
 
-/// After a change, the time per epoch takes the place of the learning curve, which hardly shows it.
-void ChartColumn::showEpochHistory() {
-    const ChartPanel* accuracy = panel(ChartKind::Accuracy);
-    const EnlargeArea* area = EnlargeArea::around(this);
-    if (panel(ChartKind::EpochHistory) || !accuracy || m_single == ChartKind::Accuracy
-        || (area && area->currentIndex() > 0)
-        || !appliesTo(ChartKind::EpochHistory, m_session.scenario()))
+std::vector<ChartKind> ChartColumn::tabbedCharts() const {
+    if (!panel(ChartKind::Tried) || m_single)
+        return {};
+    std::vector kinds{ChartKind::Tried, ChartKind::Accuracy, ChartKind::EpochHistory};
+    for (const auto& [kind, replaced] : m_automatic)
+        if (replaced == ChartKind::Accuracy)
+            kinds[1] = kind;
+    if (!chartInfo(ChartKind::EpochHistory).appliesTo(m_session.scenario()))
+        kinds.pop_back();
+    return kinds;
+}
+
+bool ChartColumn::isShown(ChartKind kind) const {
+    if (!panel(kind))
+        return false;
+    if (m_single)
+        return kind == m_single || kind == ChartKind::Tried;
+    return kind == m_currentTab || std::ranges::count(tabbedCharts(), kind) == 0;
+}
+
+void ChartColumn::selectTab(int index) {
+    const std::vector<ChartKind> kinds = tabbedCharts();
+    if (index < 0 || index >= std::ssize(kinds))
         return;
-    m_replaced[ChartKind::Accuracy] = accuracy->isTableShown();
-    setOpen(ChartKind::Accuracy, false);
-    m_automatic[ChartKind::EpochHistory] = ChartKind::Accuracy;
-    setOpen(ChartKind::EpochHistory, true);
+    const bool wasEnlarged = std::ranges::any_of(panels(), &ChartPanel::isEnlarged);
+    restoreEnlargedChart();
+    const ChartKind kind = kinds[std::size_t(index)];
+    if (!panel(kind))
+        m_automatic[kind] = ChartKind::Tried;
+    setOpen(kind, true);
+    m_currentTab = kind;
+    fillColumn();
+    if (wasEnlarged)
+        panel(kind)->findChild<EnlargeButton*>()->click();
+    m_tabs->setFocus();
+}
+
+/// The tab bar moves into the header of the chart that it shows.
+void ChartColumn::showTabs() {
+    const std::vector<ChartKind> kinds = tabbedCharts();
+    if (!panel(m_currentTab) || std::ranges::count(kinds, m_currentTab) == 0)
+        m_currentTab = ChartKind::Tried;
+    const QSignalBlocker blocker(m_tabs);
+    while (m_tabs->count() > std::ssize(kinds))
+        m_tabs->removeTab(m_tabs->count() - 1);
+    for (int index = 0; index < std::ssize(kinds); ++index) {
+        const ChartKind kind = kinds[std::size_t(index)];
+        if (index == m_tabs->count())
+            m_tabs->addTab({});
+        m_tabs->setTabText(index,
+            kind == ChartKind::EpochHistory ? tr("Epochs")
+                : kind == ChartKind::Memory ? tr("Memory")
+                                            : chartTitle(kind));
+        m_tabs->setTabToolTip(index, chartSummary(kind));
+        if (kind == m_currentTab)
+            m_tabs->setCurrentIndex(index);
+    }
+    if (kinds.empty())
+        m_tabs->setParent(this);
+    for (const auto& [kind, chart] : m_panels)
+        if (kinds.empty() || kind != m_currentTab)
+            chart->replaceTitle(nullptr);
+        else if (!chart->isAncestorOf(m_tabs))
+            chart->replaceTitle(m_tabs);
+    m_tabs->setVisible(!kinds.empty());
+}
+
+void ChartColumn::restoreEnlargedChart() {
+    if (EnlargeArea* area = EnlargeArea::around(this);
+        area && std::ranges::any_of(panels(), &ChartPanel::isEnlarged))
+        area->restore();
 }
 
 void ChartColumn::reopenReplacedCharts() {
@@ -169,6 +229,8 @@ void ChartColumn::closePanel(ChartPanel* panel) {
     if (m_epochTimeControl && panel->isAncestorOf(m_epochTimeControl)) {
         m_epochTimeControl->setParent(this);
     }
+    if (panel->isAncestorOf(m_tabs))
+        m_tabs->setParent(this);
     panel->hide();
     panel->deleteLater(); // its own menu may have asked for it
 }
@@ -177,8 +239,7 @@ void ChartColumn::setOpen(ChartKind kind, bool open) {
     const auto found = m_panels.find(kind);
     if (open == (found != m_panels.end()))
         return;
-    if (EnlargeArea* area = EnlargeArea::around(this))
-        area->restore();
+    restoreEnlargedChart();
     if (open) {
         m_panels[kind] = makePanel(kind);
         m_replaced.erase(kind);
@@ -188,6 +249,9 @@ void ChartColumn::setOpen(ChartKind kind, bool open) {
         m_automatic.erase(kind);
         closePanel(panel);
     }
+    for (const auto& [other, replaced] : std::map(m_automatic))
+        if (replaced == ChartKind::Tried && kind == replaced && !open) // opened only as its tab
+            setOpen(other, false);
     fillColumn();
     emit openChartsChanged();
 }
@@ -197,13 +261,23 @@ void ChartColumn::fillColumn() {
         delete item;
     if (m_single && !panel(*m_single) && !m_panels.empty())
         m_single = m_panels.begin()->first;
-    const auto isShown
-        = [this](ChartKind kind) { return panel(kind) && m_single.value_or(kind) == kind; };
-    for (const auto& [kind, panel] : m_panels) {
-        m_column->addWidget(panel, stretchOf(kind));
-        panel->setVisible(isShown(kind));
+    showTabs();
+    std::vector<ChartKind> order;
+    for (const auto& [kind, panel] : m_panels)
+        order.push_back(kind);
+    // Whichever tab is selected, the panel keeps its place and its share of the height.
+    const auto placeOf = [tabbed = tabbedCharts()](ChartKind kind) {
+        return std::ranges::count(tabbed, kind) > 0 ? ChartKind::Tried : kind;
+    };
+    std::ranges::stable_sort(order, {}, placeOf);
+    for (const ChartKind kind : order) {
+        const bool isOtherTab = kind != placeOf(kind);
+        m_column->addWidget(panel(kind), stretchOf(isOtherTab ? ChartKind::Waiting : kind));
+        panel(kind)->setVisible(isShown(kind));
         m_due.insert(kind);
     }
+    // Otherwise each chart's menu and the View menu have the chooser.
+    m_chooserButton->setVisible(m_single || m_panels.empty());
     for (QAction* action : m_chooser->actions())
         if (action->isCheckable()) // the window adds others
             action->setChecked(isShown(ChartKind(action->data().toInt())));
@@ -214,7 +288,7 @@ void ChartColumn::fillColumn() {
 QStringList ChartColumn::openCharts() const {
     std::map<ChartKind, bool> chosen = m_replaced;
     for (const auto& [kind, panel] : m_panels)
-        if (!m_automatic.contains(kind))
+        if (!m_automatic.contains(kind) && kind != ChartKind::Tried)
             chosen[kind] = panel->isTableShown();
     QStringList ids;
     for (const auto& [kind, table] : chosen)

@@ -2,6 +2,7 @@
 #include "views/charts/chart_column.h"
 
 #include "views/charts/live_epoch.h"
+#include "views/charts/tried_panel.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -12,6 +13,7 @@
 #include <QApplication>
 #include <QMenu>
 #include <QScrollArea>
+#include <QTabBar>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -27,6 +29,7 @@ namespace {
 constexpr int redrawIntervalMs = 110;
 constexpr int betweenPanelsMs = 5; ///< the window breathes between two charts
 constexpr int chartGap = 6;
+constexpr int mainChartReserve = 50; ///< pixels above its minimum height
 constexpr int mostNamedRows = 16; ///< with more nodes some names are left out
 
 /// Writes the epoch time beside the runs with the scenario's number of workers, and the name beside
@@ -80,7 +83,7 @@ void showServerLinks(FigureBars& bars, const PhaseSummary& phase) {
 int minimumHeightOf(ChartKind kind) {
     if (kind == ChartKind::Accuracy || kind == ChartKind::Loss || kind == ChartKind::EpochHistory)
         return 78;
-    return kind == ChartKind::Waiting ? 100 : 150;
+    return kind == ChartKind::Waiting || kind == ChartKind::Tried ? 100 : 150;
 }
 
 } // namespace
@@ -90,6 +93,8 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     , m_session(session)
     , m_measurements(measurements)
     , m_chooser(new QMenu(tr("&Charts"), this))
+    , m_chooserButton(new QToolButton(this))
+    , m_tabs(new QTabBar(this))
     , m_scroll(new QScrollArea(this))
     , m_column(nullptr) {
     auto* content = new QWidget;
@@ -108,39 +113,30 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     box->setContentsMargins({});
     box->setSpacing(2);
     makeChooser();
-    auto* button = new QToolButton(this);
-    button->setObjectName(QStringLiteral("choice"));
-    button->setText(tr("Charts \u25be"));
-    button->setAccessibleName(tr("Choose the charts to show"));
-    button->setToolTip(tr("Choose the charts to show"));
-    button->setPopupMode(QToolButton::InstantPopup);
-    button->setMenu(m_chooser);
     m_controls = new QHBoxLayout;
     m_controls->addStretch(1);
-    m_controls->addWidget(button);
+    m_controls->addWidget(m_chooserButton);
     box->addWidget(m_scroll, 1);
     box->addLayout(m_controls);
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
     connect(&m_feed, &TallyFeed::changed, this, [this] {
-        wanted({ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,
-            ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
-            ChartKind::StepTimes, ChartKind::Memory});
-    });
-    connect(&m_feed, &TallyFeed::changed, this, [this] {
         const RunStore& store = m_session.store();
-        if (store.phases().size() > 1 // until it has an epoch, a phase's time comes from the totals
-            && epochsOfPhase(store.epochs(), store.phases(), store.phaseOf(m_step)).empty())
-            wanted({ChartKind::EpochTime, ChartKind::EpochHistory});
+        updateTried();
+        const bool needsTotals = store.phases().size() > 1 // until the phase has an epoch
+            && epochsOfPhase(store.epochs(), store.phases(), store.phaseOf(m_step)).empty();
+        invalidate(needsTotals ? OnTotals | OnEpochTime : OnTotals);
         emit totalsChanged();
     });
+    connect(&session, &Session::runLeaves, this, &ChartColumn::updateTried);
     connect(&session, &Session::runReplaced, this, &ChartColumn::beginRun);
     connect(&session, &Session::scenarioChanged, this, &ChartColumn::setupChanged);
     connect(&session, &Session::batchArrived, this, &ChartColumn::addRows);
     connect(&session, &Session::rowsAhead, this, &ChartColumn::learningChanged);
     connect(&measurements, &Measurements::changed, this, &ChartColumn::setupChanged);
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, [this] {
-        wanted({ChartKind::EpochTime, ChartKind::EpochHistory});
+        m_tried.updatePredictions();
+        invalidate(OnEpochTime);
     });
     setOpenCharts({});
 }
@@ -161,10 +157,14 @@ void ChartColumn::setEpochTimeControl(QWidget* control, QMenu* options) {
 }
 
 ChartPanel* ChartColumn::makePanel(ChartKind kind) {
-    auto* panel = new ChartPanel;
-
+    ChartPanel* panel = kind == ChartKind::Tried ? new TriedPanel : new ChartPanel;
+    if (const auto* list = qobject_cast<TriedPanel*>(panel)) {
+        connect(list, &TriedPanel::restoreWanted, this, &ChartColumn::restoreWanted);
+        connect(list, &TriedPanel::comparisonWanted, this, &ChartColumn::comparisonWanted);
+    }
     panel->setTheme(m_theme);
     panel->installEventFilter(this);
+    panel->addMenu(m_chooser);
     addOptionMenus(kind, panel);
     if (kind == ChartKind::EpochTime && m_epochTimeControl)
         panel->addHeaderWidget(m_epochTimeControl);
@@ -223,24 +223,29 @@ void ChartColumn::setClock(LearningClock clock) {
     wanted({ChartKind::Accuracy, ChartKind::Loss});
 }
 
-void ChartColumn::setCompared(const std::vector<RunToCompare>& runs) {
-    m_choice.compared = runs;
-    wanted({ChartKind::Accuracy, ChartKind::Loss});
-}
-
 void ChartColumn::setStep(std::optional<Step> step) {
     const RunStore& store = m_session.store();
     const std::optional<Step> before = std::exchange(m_step, step);
     if (before == step)
         return;
-    wanted({ChartKind::Schedule, ChartKind::MemoryOverTime});
+    invalidate(OnStep);
     if (store.phaseOf(before) != store.phaseOf(step) || !before || !step)
         phaseChanged();
 }
 
 void ChartColumn::phaseChanged() {
-    wanted({ChartKind::EpochTime, ChartKind::EpochHistory, ChartKind::Waiting});
+    invalidate(OnPhase);
     emit totalsChanged();
+}
+
+void ChartColumn::updateTried() {
+    if (const RunTotalsPointer& totals = m_feed.totals())
+        m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements);
+    if (m_triedWasOpened || m_tried.rows().size() < 2
+        || std::ranges::any_of(panels(), &ChartPanel::isEnlarged))
+        return;
+    m_triedWasOpened = true;
+    setOpen(ChartKind::Tried, true);
 }
 
 void ChartColumn::setTheme(const Theme& theme) {
@@ -255,10 +260,10 @@ void ChartColumn::fitHeights() {
     const auto minimumOf = [scale](ChartKind kind) { return int(scale * minimumHeightOf(kind)); };
     int spare = m_scroll->viewport()->height() + chartGap;
     for (const auto& [kind, chart] : m_panels)
-        spare -= m_single.value_or(kind) == kind ? minimumOf(kind) + chartGap : 0;
+        spare -= isShown(kind) ? minimumOf(kind) + chartGap : 0;
     // A projector drops the learning curve of the three usual charts.
     if (ChartPanel* curve = panel(ChartKind::Accuracy);
-        curve && !m_single && !curve->isEnlarged()) {
+        curve && !m_single && !panel(ChartKind::Tried) && !curve->isEnlarged()) {
         curve->setVisible(spare >= 0 || m_panels.size() != 3 || !isVisible());
         spare += curve->isHidden() ? minimumOf(ChartKind::Accuracy) + chartGap : 0;
     }
@@ -268,9 +273,14 @@ void ChartColumn::fitHeights() {
     for (const auto& [kind, chart] : m_panels) {
         if (chart->isHidden() || !isAncestorOf(chart))
             continue;
-        const int rows = kind == ChartKind::Waiting ? 9 : mostNamedRows; // 8 workers and a server
+        const int rows = kind == ChartKind::Waiting ? 9 // 8 workers and a server
+            : kind == ChartKind::Tried              ? 6
+                                                    : mostNamedRows;
         const int missing = std::max(0, chart->heightForRows(rows) - minimumOf(kind));
-        const int added = scrolls ? missing : std::min(missing, spare);
+        // Tried scrolls by itself, so it leaves the main chart a plot that can be read.
+        const int reserved = kind == ChartKind::Tried ? int(scale * mainChartReserve) : 0;
+        const int added
+            = scrolls && reserved == 0 ? missing : std::min(missing, std::max(0, spare - reserved));
         spare -= added;
         chart->setMinimumHeight(minimumOf(kind) + added);
     }
@@ -281,6 +291,7 @@ void ChartColumn::beginRun() {
     m_phasesDrawn = 1;
     m_step.reset();
     m_feedHasHost = false;
+    m_tried.endRun();
     if (!m_session.store().empty())
         m_feed.begin(m_session.store().scenario(), {});
     openAutomaticCharts(!m_session.store().empty());
@@ -295,27 +306,18 @@ void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
 }
 
 void ChartColumn::learningChanged() {
-    wanted({ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput, ChartKind::Schedule,
-        ChartKind::MemoryOverTime});
+    invalidate(OnRows);
     const RunStore& store = m_session.store();
-    if (const std::size_t before = std::exchange(m_phasesDrawn, store.phases().size());
-        before != m_phasesDrawn) {
-        if (before == 1)
-            showEpochHistory();
+    if (std::exchange(m_phasesDrawn, store.phases().size()) != store.phases().size())
         phaseChanged();
-    }
     if (std::exchange(m_epochsDrawn, store.epochs().size()) != store.epochs().size()
         || store.epochs().empty() || store.end())
-        wanted({ChartKind::EpochTime, ChartKind::EpochHistory});
+        invalidate(OnEpochTime);
 }
 
 void ChartColumn::setupChanged() {
     openAutomaticCharts(false);
-    wanted({ChartKind::Schedule, ChartKind::MemoryOverTime, ChartKind::EpochTime,
-        ChartKind::EpochHistory, ChartKind::Accuracy, ChartKind::Loss, ChartKind::Throughput,
-        ChartKind::Waiting, ChartKind::Bytes, ChartKind::Blame, ChartKind::Arrivals,
-        ChartKind::Streaks, ChartKind::LongestStreak, ChartKind::Quorums, ChartKind::Drift,
-        ChartKind::StepTimes, ChartKind::Memory});
+    invalidate(~0);
 }
 
 bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
@@ -324,6 +326,12 @@ bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Paint && !m_due.empty())
         wanted({});
     return QWidget::eventFilter(watched, event);
+}
+
+void ChartColumn::invalidate(int triggers) {
+    for (const ChartInfo& info : allCharts())
+        if ((info.triggers & triggers) != 0)
+            wanted({info.kind});
 }
 
 void ChartColumn::wanted(std::initializer_list<ChartKind> kinds) {
@@ -336,12 +344,12 @@ void ChartColumn::draw(ChartKind kind) {
     const bool ofThisSetup = m_session.state() != SessionState::Idle || m_session.showsScenario();
     static const RunStore noRun;
     ChartPanel* shown = m_panels[kind];
-    auto curves = m_choice.architectures.value_or(relevantArchitectures(m_session.scenario()));
-    for (const RunToCompare& run : m_choice.compared)
-        if (!curves.empty())
-            curves.push_back(run.architecture);
+    m_tried.setDisplayedPhase(
+        ofThisSetup ? std::optional(m_session.store().phaseOf(m_step)) : std::nullopt);
     const ChartData input{m_session.scenario(), ofThisSetup ? m_session.store() : noRun,
-        m_measurements, ofThisSetup ? m_feed.totals().get() : nullptr, curves, {}, m_step, true};
+        m_measurements, ofThisSetup ? m_feed.totals().get() : nullptr,
+        m_choice.architectures.value_or(relevantArchitectures(m_session.scenario())), {}, m_step,
+        true, &m_tried};
     Figure figure = makeFigure(kind, input, m_choice);
     Figure whole = figure;
     if (kind == ChartKind::EpochTime) {
@@ -354,8 +362,7 @@ void ChartColumn::draw(ChartKind kind) {
             !readout.isEmpty())
             figure.note = readout;
     }
-    if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && m_automatic.contains(kind)
-        && !m_single)
+    if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && shown->isAncestorOf(m_tabs))
         shortenEpochHistory(figure);
     if (kind == ChartKind::Waiting && !shown->isEnlarged() && !figure.bars.rows.isEmpty()) {
         figure = withoutCauses(figure);

@@ -3,6 +3,7 @@
 
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_tally.h"
+#include "views/charts/tried_log.h"
 #include "views/portable/theme/theme.h"
 
 #include <QTimer>
@@ -15,6 +16,8 @@
 class QHBoxLayout;
 class QMenu;
 class QScrollArea;
+class QTabBar;
+class QToolButton;
 class QVBoxLayout;
 
 namespace ringside {
@@ -33,8 +36,6 @@ public:
 
     void setTheme(const Theme& theme);
     void setClock(LearningClock clock);
-    /// Lays these kept runs' curves over the learning charts.
-    void setCompared(const std::vector<RunToCompare>& runs);
 
     /// Open panels in the order of the catalog.
     std::vector<ChartPanel*> panels() const;
@@ -58,11 +59,12 @@ public:
     void addControl(QWidget* control);
     /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
     void setEpochTimeControl(QWidget* control, QMenu* options);
-    /// Shows only the current chart; the chooser then switches between charts.
+    /// Shows only the current chart, and *Tried*; the chooser then switches between charts.
     void setSingleChart(bool single);
     const ChartChoice& choice() const { return m_choice; }
     /// The totals behind the charts; null until the first rows of a run have been added up.
     const RunTotalsPointer& totals() const { return m_feed.totals(); }
+    const TriedLog& tried() const { return m_tried; }
 
 signals:
     void openChartsChanged();
@@ -72,6 +74,9 @@ signals:
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);
     /// Somebody wants to know why a measured epoch took what it took.
     void explainWanted(ringside::ArchitectureKind kind, int workers);
+    /// From the rows of *Tried*.
+    void restoreWanted(const ringside::Scenario& settings);
+    void comparisonWanted(const std::vector<ringside::Scenario>& settings);
 
 protected:
     /// A chart comes into sight in many ways, and each ends in its being painted.
@@ -80,7 +85,14 @@ protected:
 private:
     void beginRun();
     void phaseChanged();
-    void showEpochHistory();
+    void updateTried();
+    /// The charts that share the third panel with *Tried*, which is the first; empty while that is
+    /// closed.
+    std::vector<ChartKind> tabbedCharts() const;
+    void selectTab(int index);
+    void showTabs();
+    bool isShown(ChartKind kind) const;
+    void restoreEnlargedChart();
     void openAutomaticCharts(bool mayOpen);
     void reopenReplacedCharts();
     void choose(ChartKind kind, bool open);
@@ -96,6 +108,8 @@ private:
     void makeChooser();
     ChartPanel* makePanel(ChartKind kind);
     void fillColumn();
+    /// Redraws the charts with any of these ChartTrigger flags soon.
+    void invalidate(int triggers);
     void wanted(std::initializer_list<ChartKind> kinds);
     void drawNext();
     void draw(ChartKind kind);
@@ -108,7 +122,13 @@ private:
     ChartChoice m_choice{.equation = false};
     Theme m_theme = Theme::light();
 
+    TriedLog m_tried;
+    bool m_triedWasOpened = false; ///< it opens by itself only once
+    ChartKind m_currentTab = ChartKind::Tried;
+
     QMenu* m_chooser;
+    QToolButton* m_chooserButton;
+    QTabBar* m_tabs;
     QScrollArea* m_scroll;
     QVBoxLayout* m_column;
     QHBoxLayout* m_controls = nullptr;

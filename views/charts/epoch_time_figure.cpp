@@ -21,6 +21,7 @@
 #include <bit>
 #include <cmath>
 #include <map>
+#include <ranges>
 #include <set>
 
 namespace ringside {
@@ -49,13 +50,19 @@ std::map<int, ComputeDraws> drawsUpTo(int workers, const Scenario& scenario, dou
     return draws;
 }
 
-std::vector<ModelPoint> modelPoints(
-    const Modelled& model, ArchitectureKind kind, const std::map<int, ComputeDraws>& draws) {
+/// The curve of the scenario's own architecture shows what choosing each count gives.
+std::vector<ModelPoint> modelPoints(const Modelled& model, const Measurements& measurements,
+    ArchitectureKind kind, const std::map<int, ComputeDraws>& draws) {
     std::vector<ModelPoint> points;
-    for (const auto& [w, drawn] : draws)
-        if (const auto known = forecast(model, kind, w, &drawn);
+    for (const auto& [w, drawn] : draws) {
+        const Scenario* chosen = kind == model.scenario.architecture.kind
+            ? measurements.adjustedChoice(model.scenario, w)
+            : nullptr;
+        if (const auto known = chosen ? forecast(modelled(*chosen, measurements), kind, w)
+                                      : forecast(model, kind, w, &drawn);
             known && std::isfinite(known->epochSeconds))
             points.push_back({w, QPointF(w, known->epochSeconds), *known});
+    }
     return points;
 }
 
@@ -83,7 +90,7 @@ QString modelLegend(const Modelled& model) {
         : EpochTimeFigureText::tr("predicted");
 }
 
-void addModelCurves(Figure& figure, const Modelled& model,
+void addModelCurves(Figure& figure, const Modelled& model, const Measurements& measurements,
     const std::vector<ArchitectureKind>& kinds, int workers, bool equation) {
     const std::map<int, ComputeDraws> draws
         = drawsUpTo(workers, model.scenario, *model.computeSeconds);
@@ -91,7 +98,7 @@ void addModelCurves(Figure& figure, const Modelled& model,
     bool fewerSamples = false;
     figure.legend.push_back({modelLegend(model), Qt::DashLine});
     for (const ArchitectureKind kind : kinds) {
-        const std::vector<ModelPoint> points = modelPoints(model, kind, draws);
+        const std::vector<ModelPoint> points = modelPoints(model, measurements, kind, draws);
         const bool chosen = kind == model.scenario.architecture.kind; // other bands would hide it
         for (FigureSeries& series : modelCurve(kind, points, chosen ? 2.4 : 1.8, chosen))
             figure.series.push_back(std::move(series));
@@ -189,11 +196,12 @@ FigureSeries measuredSeries(
 }
 
 /// How far the axis goes: no run of the set-up stands beyond it.
-int mostWorkers(const Scenario& scenario, const Measurements& measurements) {
+int mostWorkers(const Scenario& scenario, const Measurements& measurements,
+    const std::vector<ArchitectureKind>& kinds) {
     int most = std::max(fewestWorkersShown, scenario.cluster.workers);
-    for (const Architecture& kind : catalog())
-        for (const auto& points : {measurements.points(scenario, kind.kind),
-                 measurements.simulatedPoints(scenario, kind.kind)})
+    for (const ArchitectureKind kind : kinds)
+        for (const auto& points :
+            {measurements.points(scenario, kind), measurements.simulatedPoints(scenario, kind)})
             if (!points.empty())
                 most = std::max(most, points.back().workers);
     return most;
@@ -217,6 +225,26 @@ FigureLegend dotsEntry(const Scenario& scenario, const std::vector<FigureSeries>
     if (entry.whisker)
         entry.word += EpochTimeFigureText::tr(", 95 % CI");
     return entry;
+}
+
+/// An architecture's marker depends on the curves that are shown, and not on which of them have
+/// points, so it stays the same while runs are added.
+void assignMarkers(Figure& figure, const std::vector<ArchitectureKind>& kinds) {
+    std::vector<FigureSeries> markers;
+    markers.reserve(kinds.size());
+    for (const ArchitectureKind kind : kinds)
+        markers.push_back({.architecture = kind, .marker = markerOf(kind)});
+    separateMarkers(markers);
+    for (FigureSeries& series : figure.series)
+        if (const auto own
+            = std::ranges::find(markers, series.architecture, &FigureSeries::architecture);
+            series.marker != Marker::None && own != markers.end())
+            series.marker = own->marker;
+    for (FigureLegend& entry : figure.legend)
+        for (const FigureSeries& series : figure.series | std::views::reverse)
+            if (entry.marker != Marker::None && series.marker != Marker::None
+                && series.filling == entry.filling)
+                entry.marker = series.marker;
 }
 
 void fitAxes(Figure& figure, int workers) {
@@ -277,8 +305,7 @@ void endAtLastRun(Figure& epochTimes) {
 }
 
 Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurements,
-    const std::vector<ArchitectureKind>& shown, bool equation, const ShownPhase* phase,
-    bool allDots) {
+    const std::vector<ArchitectureKind>& shown, bool equation, const ShownPhase* phase) {
     std::vector<ArchitectureKind> kinds;
     for (const Architecture& row : catalog())
         if (shown.empty() || std::ranges::find(shown, row.kind) != shown.end())
@@ -286,35 +313,31 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     Figure figure;
     figure.title = EpochTimeFigureText::tr("Epoch time vs. workers");
     figure.subtitle = EpochTimeFigureText::tr("s per epoch");
-    const int workers = mostWorkers(scenario, measurements);
+    const int workers = mostWorkers(scenario, measurements, kinds);
     const Modelled model = modelled(scenario, measurements);
-    if (model.computeSeconds) {
-        addModelCurves(figure, model, kinds, workers, equation);
-        if (const std::optional<FigureMark> mark = stragglerMark(scenario))
-            figure.marks.push_back(*mark);
-    }
+    if (model.computeSeconds)
+        addModelCurves(figure, model, measurements, kinds, workers, equation);
     const std::size_t curves = figure.series.size();
     addSimulatedPoints(figure, scenario, measurements, kinds);
-    for (const ArchitectureKind kind : measuredArchitectures(scenario, measurements))
-        if (allDots && std::ranges::count(kinds, kind) == 0)
-            kinds.push_back(kind);
     std::vector<FigureSeries> dots;
     for (const ArchitectureKind kind : kinds)
         if (FigureSeries measured = measuredSeries(scenario, architecture(kind), measurements);
             !measured.points.isEmpty()) {
-            if (curves == 0)
+            if (std::ranges::none_of(figure.series, [kind](const FigureSeries& curve) {
+                    return curve.architecture == kind && !curve.endLabel.isEmpty();
+                }))
                 measured.endLabel = architectureShortName(kind);
             dots.push_back(std::move(measured));
             for (const Measurement* kept : measurements.runs(scenario, kind))
                 figure.runs.push_back(figureRun(*kept));
         }
-    separateMarkers(dots);
     if (!dots.empty())
         figure.legend.insert(figure.legend.begin(), dotsEntry(scenario, dots, measurements));
     figure.marksApart = true;
     std::ranges::move(dots, std::back_inserter(figure.series));
-    if (phase)
+    if (phase && std::ranges::count(kinds, scenario.architecture.kind) > 0)
         addLivePoint(figure, *phase);
+    assignMarkers(figure, kinds);
     if (!model.computeSeconds)
         figure.emptyText = scenario.cluster.emulate
             ? EpochTimeFigureText::tr("The curves appear after the first run, which measures how "

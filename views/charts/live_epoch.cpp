@@ -35,13 +35,7 @@ public:
         : m_isPython(!supports(store.scenario(), Capability::BuiltInMessages))
         , m_kind(run.kind)
         , m_wholeFactor(wholeEpochFactor(store.scenario(), run.samples)) {
-        if (phase.isDisrupted())
-            return;
-        const Scenario& scenario = phase.scenario;
-        const auto host = !scenario.cluster.emulate && isThisHost(store.host())
-            ? measurements.hostProfile(scenario)
-            : std::nullopt;
-        if (const auto input = modelInputOfRun(scenario, run, host))
+        if (const auto input = modelInputOfPhase(store, phase, measurements))
             if (const Forecast known = forecast(*input); !known.simulating)
                 m_model = known;
     }
@@ -152,6 +146,17 @@ QString epochNote(const RunStore& store, const RunRow& run,
 }
 
 } // namespace
+
+std::optional<ModelInput> modelInputOfPhase(
+    const RunStore& store, const Phase& phase, const Measurements& measurements) {
+    const std::optional<RunRow>& run = store.run();
+    if (!run || phase.isDisrupted())
+        return std::nullopt;
+    const auto host = !phase.scenario.cluster.emulate && isThisHost(store.host())
+        ? measurements.hostProfile(phase.scenario)
+        : std::nullopt;
+    return modelInputOfRun(phase.scenario, *run, host);
+}
 
 std::optional<double> runningEpochSeconds(const ShownPhase& phase) {
     const RunStore& store = phase.store;

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/prediction/epoch_estimate.h"
 #include "views/figure/figure.h"
 
 namespace ringside {
 
 class Measurements;
 class RunStore;
+struct Phase;
 struct RunTotals;
 
 /// One phase of the run on screen. `totals` may be null.
@@ -15,6 +17,9 @@ struct ShownPhase {
     const RunTotals* totals = nullptr;
     std::size_t index = 0;
 };
+
+/// What the prediction for a phase depends on; nullopt if there can be none.
+std::optional<ModelInput> modelInputOfPhase(const RunStore&, const Phase&, const Measurements&);
 
 /// The phase's epoch time so far, scaled to all samples: the mean of its complete epochs, or before
 /// the first one an extrapolation of its steps. nullopt if it has too few, or is disrupted.

@@ -38,10 +38,9 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
 /// set-up.
 /// `shown`: whose curves and dots are drawn; empty = all. `equation`: whether the paper's is.
 /// `phase`: a phase with this scenario, whose running estimate is drawn as well.
-/// `allDots`: the dots of every architecture are drawn, also without its curve.
 Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurements,
     const std::vector<ArchitectureKind>& shown = {}, bool equation = true,
-    const ShownPhase* phase = nullptr, bool allDots = false);
+    const ShownPhase* phase = nullptr);
 
 /// Ends the axis of that figure at its last run, if its runs cover at least three worker counts.
 void endAtLastRun(Figure& epochTimes);
@@ -121,12 +120,14 @@ Figure quorumFigure(const RunStore& store, const RunTotals* totals);
 /// reason, for runs that do not measure drift.
 Figure driftFigure(const RunStore& store, const RunTotals* totals);
 
+/// The applied gradients of eager-SGD or an asynchronous server by their staleness.
+Figure stalenessFigure(const RunStore& store, const RunTotals* totals);
+
 /// Epochs that the rounds before a moment make.
 double epochsAt(const RunStore& store, Time moment);
 
 /// The faults and live changes of the run on screen as marks of a chart over seconds of cluster
-/// time or over epochs, each in a few words: "W3 frozen". A pause takes no cluster time and has one
-/// mark.
+/// time or over epochs, each in a few words: "W3 frozen". A pause changes nothing and has no mark.
 std::vector<FigureMark> changeMarks(const RunStore& store, LearningClock clock);
 
 /// What a figure's file says of a run that it shows; `path` empty = not known.

@@ -52,6 +52,8 @@ void RunTally::add(const RunBatch& batch) {
         m_totals.elapsed = std::max(m_totals.elapsed, batch.end->cluster);
     for (const StepEvent& step : batch.steps)
         addStep(step);
+    for (const UpdateEvent& update : batch.updates)
+        ++m_totals.staleUpdates[update.age];
     if (m_totals.eager)
         addContributions(batch);
     if (!batch.accounts.empty())
@@ -83,7 +85,8 @@ void RunTally::addPhases(RunTotals& totals) const {
                  index < m_phaseComputes.size() ? m_phaseComputes[index].meanFactors()
                                                 : std::vector<double>(),
                  phase.duration},
-                phase.meanGradients(), phase.stepSeconds(), m_analysis.verdict(index)});
+                phase.meanGradients(), phase.stepSeconds(), m_analysis.verdict(index),
+                phase.contributions, phase.stale, phase.skipped});
     }
     totals.waits = std::move(all.waits);
     for (const Blame& entry : all.blame.entries())

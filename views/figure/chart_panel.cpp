@@ -37,6 +37,7 @@ ChartPanel::ChartPanel(QWidget* parent)
     : QFrame(parent)
     , m_chart(new FigureChart)
     , m_view(new QChartView(m_chart, this))
+    , m_plot(m_view)
     , m_header(new QHBoxLayout)
     , m_faces(new QStackedLayout)
     , m_title(new ElidedLabel("panelTitle", this))
@@ -135,7 +136,7 @@ void ChartPanel::setTableShown(bool shown) {
         m_table->resizeColumnsToContents();
         m_faces->setCurrentWidget(m_table);
     } else {
-        m_faces->setCurrentWidget(m_view);
+        m_faces->setCurrentWidget(m_plot);
         m_chart->setFigure(m_figure, m_theme);
     }
     emit tableShownChanged(shown);
@@ -150,8 +151,21 @@ bool ChartPanel::isEnlarged() const {
 }
 
 void ChartPanel::replaceTitle(QWidget* control) {
-    m_title->hide();
-    m_header->insertWidget(0, control);
+    m_title->setVisible(!control);
+    if (control)
+        m_header->insertWidget(0, control);
+}
+
+void ChartPanel::replacePlot(QWidget* plot) {
+    m_faces->setCurrentIndex(m_faces->addWidget(m_plot = plot));
+    m_faces->removeWidget(m_view);
+    m_view->hide();
+}
+
+int ChartPanel::headerHeight() const {
+    const QMargins margins = layout()->contentsMargins();
+    return m_header->sizeHint().height() + layout()->spacing() + margins.top() + margins.bottom()
+        + 2 * frameWidth();
 }
 
 void ChartPanel::addHeaderWidget(QWidget* widget) {
@@ -175,7 +189,7 @@ void ChartPanel::setFigure(const Figure& figure) {
     m_view->setAccessibleDescription(words.join(QStringLiteral("; ")));
     if (isTableShown())
         m_rows->setTable(figureTable(whole()));
-    else
+    else if (m_plot == m_view)
         m_chart->setFigure(figure, m_theme);
 }
 

@@ -42,20 +42,20 @@ public:
     explicit ChartPanel(QWidget* parent = nullptr);
 
     /// Draws the figure, unless it is what stands there already.
-    void setFigure(const Figure& figure);
+    virtual void setFigure(const Figure& figure);
     /// The least height at which up to `most` rows of bars or of a matrix are all named; 0 = the
     /// figure has none.
-    int heightForRows(qsizetype most) const;
+    virtual int heightForRows(qsizetype most) const;
     const Figure& figure() const { return m_figure; }
     /// What is copied and exported when the panel has no room for all of it.
     void setWhole(const Figure& whole) { m_whole = whole; }
     const Figure& whole() const { return m_whole ? *m_whole : m_figure; }
-    void setTheme(const Theme& theme);
+    virtual void setTheme(const Theme& theme);
     /// Puts a control into the header, left of the menu button.
     void addHeaderWidget(QWidget* widget);
     /// Puts a submenu at the top of the chart's menu.
     void addMenu(QMenu* menu);
-    /// Shows a control in place of the title.
+    /// Shows a control in place of the title; null brings the title back.
     void replaceTitle(QWidget* control);
     bool isEnlarged() const;
     const FigureChart& chart() const { return *m_chart; }
@@ -83,6 +83,10 @@ signals:
     void curveClicked(std::optional<ringside::ArchitectureKind> architecture);
 
 protected:
+    /// Shows a widget in place of the plot. The figure is still what is copied and exported.
+    void replacePlot(QWidget* plot);
+    /// Of everything but the plot.
+    int headerHeight() const;
     bool event(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
@@ -106,6 +110,7 @@ private:
     Theme m_theme = Theme::light();
     FigureChart* m_chart;
     QChartView* m_view;
+    QWidget* m_plot; ///< m_view, unless it was replaced
     QTableView* m_table = nullptr; ///< made when first shown
     FigureTableModel* m_rows = nullptr;
     QHBoxLayout* m_header;

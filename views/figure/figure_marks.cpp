@@ -48,7 +48,10 @@ std::vector<PlacedMark> placed(const FigureChart& chart, const QRectF& area) {
     std::stable_sort(marks.begin(), marks.end(),
         [](const PlacedMark& a, const PlacedMark& b) { return a.left < b.left; });
     std::array<double, mostRows> taken;
-    taken.fill(-1e9);
+    taken.fill(1e9);
+    // Labels may take a fifth of a low chart. The other marks keep their line and tooltip.
+    const double usable = chart.size().height() / (5 * markRowHeight * chart.textPixels());
+    std::fill_n(taken.begin(), std::clamp(int(usable), 1, int(mostRows)), -1e9);
     for (PlacedMark& mark : marks) {
         while (mark.row < mostRows && taken[mark.row] > mark.left)
             ++mark.row;

@@ -5,6 +5,7 @@
 #include "engine/trace/eager_accounts.h"
 #include "engine/trace/waits.h"
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -23,6 +24,7 @@ struct PhaseSummary : TimeTotals {
     double steps = 0; ///< gradients per worker
     double stepSeconds = 0; ///< see PhaseTotals::stepSeconds()
     RunVerdict verdict;
+    std::int64_t contributions = 0, stale = 0, skipped = 0; ///< of eager-SGD
 };
 
 /// What all messages and states of a run add up to, so far. Times are cluster time. The accounts
@@ -38,6 +40,7 @@ struct RunTotals : TimeTotals {
     /// Steps that ended in equal slices of cluster time, all workers together.
     std::vector<std::int64_t> stepsBySlice;
     double sliceSeconds = 0;
+    std::map<std::int64_t, std::int64_t> staleUpdates; ///< of an asynchronous server, by staleness
     std::optional<EagerBook> eager; ///< eager kinds: quorums, streaks
     std::vector<DriftEvent> drift; ///< eager kinds that measure it: some 240 rounds
 };

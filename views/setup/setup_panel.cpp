@@ -15,7 +15,6 @@
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"
 #include "views/setup/setup_bar.h"
-#include "views/setup/tried_list.h"
 #include "views/setup/value_slider.h"
 #include "views/widgets/plain_label.h"
 
@@ -49,8 +48,7 @@ SetupPanel::SetupPanel(QWidget* parent)
     , m_basics(new QWidget)
     , m_scroll(new QScrollArea(this))
     , m_note(plainLabel({}, "secondary", this))
-    , m_prediction(new PredictionBox(this))
-    , m_tried(new TriedList(this)) {
+    , m_prediction(new PredictionBox(this)) {
     setWindowTitle(tr("Scenario settings"));
     setMinimumWidth(leastWidth);
     setFocusProxy(m_search);
@@ -64,7 +62,6 @@ SetupPanel::SetupPanel(QWidget* parent)
     basics->addWidget(m_prediction);
     makeControls(basics);
     makeFacts(basics);
-    basics->addWidget(m_tried);
     auto* inside = new QWidget;
     auto* column = new QVBoxLayout(inside);
     column->setContentsMargins(14, 4, 14, 12);
@@ -255,12 +252,6 @@ void SetupPanel::connectControls() {
         changed.architecture.onDeath = index == 1 ? OnDeath::Continue : OnDeath::Stop;
         send(changed);
     });
-    connect(m_tried, &TriedList::chosen, this, [this](ArchitectureKind kind, int workers) {
-        Scenario changed = m_scenario;
-        changed.architecture.kind = kind;
-        changed.cluster.workers = workers;
-        send(changed);
-    });
     connect(m_model, &QComboBox::activated, this,
         [this](int index) { send(withChoice(m_scenario, modelChoices(m_scenario), index)); });
 }
@@ -284,8 +275,6 @@ void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measu
     showFacts();
     m_prediction->setScenario(scenario, measurements);
     m_policy->setCurrentIndex(scenario.architecture.onDeath == OnDeath::Continue ? 1 : 0);
-    if (supports(scenario, Capability::Reconfiguration))
-        m_tried->show(scenario, measurements, m_theme);
     showFaults();
 }
 
@@ -332,7 +321,6 @@ void SetupPanel::setLocked(const QString& reason, bool live) {
         focused->clearFocus();
     m_lockReason = reason;
     m_live = live;
-    m_tried->setLocked(!reason.isEmpty());
     for (QWidget* control : m_controls) {
 
         const bool forks = live && control == m_batch;
@@ -349,10 +337,6 @@ void SetupPanel::setLocked(const QString& reason, bool live) {
     showFaults();
     if (takesFocus && focused && focused->isEnabled()) // a live setting may have started this run
         focused->setFocus();
-}
-
-void SetupPanel::setTheme(const Theme& theme) {
-    m_theme = theme;
 }
 
 } // namespace ringside

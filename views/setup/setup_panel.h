@@ -3,7 +3,6 @@
 
 #include "engine/scenario/scenario.h"
 #include "views/portable/scenario/choices.h"
-#include "views/portable/theme/theme.h"
 
 #include <QFrame>
 
@@ -20,7 +19,6 @@ class Measurements;
 class FieldEditor;
 class MoreSettings;
 class PredictionBox;
-class TriedList;
 class ValueSlider;
 
 /// The settings drawer: a search field, the prediction, common settings and then all others.
@@ -36,7 +34,6 @@ public:
     /// Locks the controls; the reason stands below them and in their tool tips. Empty = free.
     /// `live`: what may change during a run (live_fields.h) stays free.
     void setLocked(const QString& reason, bool live = false);
-    void setTheme(const Theme& theme);
     /// Opens all settings with the cursor in their search, which looks for `words`.
     void openSearch(const QString& words = {});
     MoreSettings* moreSettings();
@@ -66,7 +63,6 @@ private:
     void send(const Scenario& scenario);
 
     Scenario m_scenario;
-    Theme m_theme = Theme::light();
     QString m_lockReason;
     bool m_live = false;
     bool m_runnable = true;
@@ -85,7 +81,6 @@ private:
     QComboBox* m_policy = nullptr; ///< what becomes of the run when a worker dies
     QLabel* m_note;
     PredictionBox* m_prediction;
-    TriedList* m_tried;
 };
 
 } // namespace ringside

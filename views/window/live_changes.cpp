@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/live_changes.h"
 
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/fault_text.h"
 #include "views/scenario/live_fields.h"
 
@@ -63,9 +61,8 @@ void LiveChanges::explainRefusal(const Scenario& edited) {
                                              : faultText(errors.front()))});
 }
 
-/// Other commands are reported when they take effect.
-void LiveChanges::onAnswer(
-    bool accepted, const QString& what, const QString& text, const QString& path) {
+/// An accepted command shows in the animation and in the list *Tried*.
+void LiveChanges::onAnswer(bool accepted, const QString& what, const QString& text) {
     Session& session = m_bench.session;
     if (!accepted && what == QStringLiteral("set")) {
         if (session.state() == SessionState::Running) { // the controls already show the change
@@ -76,29 +73,7 @@ void LiveChanges::onAnswer(
         return;
     }
     if (!accepted)
-        return m_bench.say({tr("Not applied: %1.").arg(text)});
-    if (what != QStringLiteral("set"))
-        return;
-    const QString live = sentence(path);
-    m_bench.say({live.isEmpty() ? text : live});
-}
-
-/// A field that was changed, in words; empty: there is none of that path.
-QString LiveChanges::sentence(const QString& path) const {
-    const Scenario& scenario = m_bench.session.scenario();
-    const QString from = m_bench.session.paused() ? tr("The change applies when training resumes.")
-                                                  : tr("The change applies immediately.");
-    if (path == QStringLiteral("cluster.stragglers"))
-        return tr("The straggler setting is now: %1. %2").arg(stragglerText(scenario), from);
-    if (path == QStringLiteral("cluster.nodes"))
-        return scenario.cluster.nodes.empty()
-            ? tr("All nodes use the same link settings again. %1").arg(from)
-            : tr("Custom link settings now apply to %n node(s). %1", nullptr,
-                int(scenario.cluster.nodes.size()))
-                  .arg(from);
-    const ScenarioField* field = scenarioField(path);
-    return field ? tr("%1 is now %2. %3").arg(field->labelText(), field->valueText(scenario), from)
-                 : QString();
+        m_bench.say({tr("Not applied: %1.").arg(text)});
 }
 
 } // namespace ringside

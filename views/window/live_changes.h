@@ -21,8 +21,7 @@ signals:
 private:
     void send();
     void explainRefusal(const Scenario& edited);
-    void onAnswer(bool accepted, const QString& what, const QString& text, const QString& path);
-    QString sentence(const QString& path) const;
+    void onAnswer(bool accepted, const QString& what, const QString& text);
 
     Workbench& m_bench;
     Scenario m_sent; ///< the settings that the coordinator has

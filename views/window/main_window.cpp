@@ -8,7 +8,6 @@
 #include "views/portable/words/number_text.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
-#include "views/setup/tried_list.h"
 #include "views/widgets/screen_room.h"
 #include "views/widgets/wheel_guard.h"
 #include "views/window/auto_calibration.h"
@@ -106,7 +105,6 @@ void MainWindow::arrange() {
     Appearance& appearance = m_bench.appearance;
     appearance.dress(tabs().rail());
     appearance.dress(m_setupBar);
-    appearance.dress(m_setup);
     appearance.dress(m_library);
     connect(&appearance, &Appearance::changed, this,
         [this, &appearance] { m_runBar->setAccent(appearance.accent()); });
@@ -180,6 +178,8 @@ void MainWindow::makeParts() {
     connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addScenarios);
     connect(whatIf, &WhatIfTab::explainWanted, explanation, &RunExplanation::explainPoint);
     connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainPoint);
+    connect(charts, &ChartColumn::restoreWanted, &m_bench.setup, &SetupEdits::returnTo);
+    connect(charts, &ChartColumn::comparisonWanted, compare, &CompareTab::compareScenarios);
     connect(status, &StatusStrip::explainWanted, explanation, &RunExplanation::explainRun);
     connect(explanation, &RunExplanation::adviceWanted, whatIf,
         [whatIf](const std::optional<Scenario>& scenario) {
@@ -203,13 +203,6 @@ void MainWindow::connectViews() {
     connect(&m_bench.setup.undoStack(), &QUndoStack::cleanChanged, this,
         [this](bool clean) { setWindowModified(!clean); });
     connect(m_bench.navigator, &RunNavigator::replaced, this, &MainWindow::showScenario);
-    auto* tried = m_setup->findChild<TriedList*>();
-    connect(tried, &TriedList::comparedChanged, this, [this, tried] {
-        std::vector<RunToCompare> runs;
-        for (const TriedList::Tried& run : tried->compared())
-            runs.push_back({run.kind, run.workers});
-        m_runPage->charts()->setCompared(runs);
-    });
     m_bench.navigator->follow(m_bench.session); // last: who hears of it finds the others up to date
 }
 

@@ -96,10 +96,7 @@ void RunPage::connectViews() {
     connect(m_charts, &ChartColumn::openChartsChanged, this,
         [this] { m_bench.settings.openCharts = m_charts->openCharts(); });
     const LensPlayer* player = m_bench.navigator->player();
-    const auto showStep = [this, player] {
-        const bool isReplay = player->hasSlice() && player->mode() != LensMode::Live;
-        m_charts->setStep(isReplay ? std::optional(player->slice().round.step) : std::nullopt);
-    };
+    const auto showStep = [this] { m_charts->setStep(m_bench.shownRun().step); };
     connect(player, &LensPlayer::sliceChanged, this, showStep);
     connect(player, &LensPlayer::modeChanged, this, showStep);
     connect(&m_bench.session, &Session::stateChanged, this,
@@ -112,10 +109,10 @@ void RunPage::connectViews() {
     appearance.dress(m_charts);
     appearance.dress(m_source);
     appearance.dress(m_playback);
-    connect(&appearance, &Appearance::scaled, m_status, &StatusStrip::setScale);
 }
 
 void RunPage::addCommands(QMenu* menu) {
+    menu->addMenu(m_charts->chooser());
     QMenu* panels = menu->addMenu(tr("&Panels"));
     const std::pair<QString, QString> optional[]{{"timeline", tr("Timeline")},
         {"contributions", tr("Contributions")}, {"charts", tr("Charts")}};

@@ -43,8 +43,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
         "Runs each architecture in the chart at each worker count. A run lasts at most %1 epochs")
                              .arg(scalingEpochs));
     auto* button = new QPushButton;
-    button->setObjectName(QStringLiteral("compact"));
-    button->setStyleSheet(QStringLiteral("padding: 1px 5px;")); // leaves space for the title
+    button->setObjectName(QStringLiteral("header"));
     button->setToolTip(m_action->toolTip());
     connect(button, &QPushButton::clicked, m_action, &QAction::trigger);
     connect(m_action, &QAction::changed, button,
@@ -88,13 +87,17 @@ void ScalingRuns::start() {
         for (const Architecture& row : catalog())
             m_kinds.push_back(row.kind);
     std::vector<RunSetRow> rows;
-    Scenario brief = trialScenario(m_base);
-    brief.training.epochs = std::min(brief.training.epochs, scalingEpochs);
     for (int workers = 1; workers <= m_maxWorkers; ++workers)
-        for (const ArchitectureKind kind : m_kinds)
+        for (const ArchitectureKind kind : m_kinds) {
+            const Scenario* chosen = kind == m_base.architecture.kind
+                ? m_bench.measurements.adjustedChoice(m_base, workers)
+                : nullptr;
+            Scenario brief = trialScenario(chosen ? withoutPython(*chosen) : m_base);
+            brief.training.epochs = std::min(brief.training.epochs, scalingEpochs);
             if (const auto run = scalingVariant(brief, kind, workers, AdaptationScope::Comparison);
                 run && validate(*run).empty() && stepsPerEpoch(*run, assumedSampleCount(*run)) > 0)
                 rows.push_back({namedAsVariant(m_base, *run)});
+        }
     if (rows.empty())
         m_bench.say({tr("The scenario is not valid with any of these worker counts.")});
     m_charts->setOpen(ChartKind::EpochTime, true);

@@ -118,6 +118,7 @@ SetupEdits::SetupEdits(Session& session, WindowSettings& settings)
     m_keep.setInterval(keepAfterMs);
     connect(&m_keep, &QTimer::timeout, this, &SetupEdits::keep);
     connect(&session, &Session::scenarioChanged, this, &SetupEdits::onScenarioChanged);
+    connect(&session, &Session::runReplaced, this, &SetupEdits::rememberRequest);
     connect(&session, &Session::fileRead, this, &SetupEdits::adoptLiveChanges);
     connect(&session, &Session::simulationReduced, this,
         [this](const Scenario& reduced) { m_reduced = reduced; });
@@ -173,11 +174,14 @@ void SetupEdits::apply(const ScenarioRequest& request, Source source) {
     m_request = request;
     m_adapted = namedAdaptation(request);
     m_reduced.reset();
+    emit requestChanged(request);
     const bool startsRun = needsNewRun(m_adapted, source);
     if (source != Source::OtherScenario && appliesLive(m_adapted))
         m_session.changeLive(m_adapted);
     else
         m_session.restartWith(m_adapted);
+    if (m_session.state() != SessionState::Idle)
+        rememberRequest();
     emit changed();
     if (startsRun && !m_session.showsScenario())
         emit newRunWanted();
@@ -206,6 +210,31 @@ void SetupEdits::chooseNetwork(const Choice& network) {
     Scenario own = m_request.scenario();
     network.apply(own);
     push(m_request.withEdit(m_request.scenario(), own), Source::Bar);
+}
+
+void SetupEdits::rememberRequest() {
+    constexpr std::size_t maxRemembered = 100;
+    std::erase(m_runRequests, m_request);
+    m_runRequests.push_front(m_request);
+    if (m_runRequests.size() > maxRemembered)
+        m_runRequests.pop_back();
+}
+
+/// The request that led to these settings is preferred, because its adjustments end with its
+/// architecture.
+void SetupEdits::returnTo(const Scenario& settings) {
+    const auto leadsThere = [&settings](const ScenarioRequest& request) {
+        if (request.architecture() != settings.architecture.kind)
+            return false;
+        Scenario adapted = request.adapted().scenario;
+        adapted.name = settings.name;
+        adapted.notes = settings.notes;
+        return adapted == settings;
+    };
+    const auto known = std::ranges::find_if(m_runRequests, leadsThere);
+    push(
+        known != m_runRequests.end() ? ScenarioRequest(*known) : ScenarioRequest::exactly(settings),
+        Source::Bar, tr("Restore earlier settings"));
 }
 
 void SetupEdits::replace(const Scenario& scenario, const QString& text) {

@@ -6,6 +6,7 @@
 #include <QTimer>
 #include <QUndoStack>
 
+#include <deque>
 #include <optional>
 
 namespace ringside {
@@ -37,6 +38,8 @@ public:
     /// change while it runs.
     void choose(const Scenario& shown, const Scenario& edited);
     void chooseNetwork(const Choice& network);
+    /// Returns to the settings of an earlier run or phase, as a choice in the setup bar would.
+    void returnTo(const Scenario& settings);
     /// Whether the run in progress can continue with this scenario.
     bool appliesLive(const Scenario& scenario) const;
     /// Starts from this scenario, exactly as it is. `text` names the step for Undo. A run restarts.
@@ -55,6 +58,8 @@ public:
     void keep();
 
 signals:
+    /// Before the session gets the adaptation; changed() follows.
+    void requestChanged(const ringside::ScenarioRequest& request);
     void changed();
     /// The settings file cannot be written; said once.
     void unkept(const QString& sentence);
@@ -70,6 +75,7 @@ private:
     bool needsNewRun(const Scenario& scenario, Source source) const;
     void push(const ScenarioRequest& request, Source source, const QString& text = {});
     void apply(const ScenarioRequest& request, Source source = Source::OtherScenario);
+    void rememberRequest();
     void adoptLiveChanges();
     void onScenarioChanged();
 
@@ -78,6 +84,7 @@ private:
     ScenarioRequest m_request;
     Scenario m_adapted;
     std::optional<Scenario> m_reduced; ///< m_adapted as the session has shortened it to simulate it
+    std::deque<ScenarioRequest> m_runRequests; ///< of the latest runs and phases, newest first
     QUndoStack m_undo;
     QTimer m_keep; ///< gathers edits
     bool m_saidUnkept = false;

@@ -23,6 +23,7 @@ Workbench::Workbench(
     , notice(new WindowNotice(window))
     , menus{} {
     measurements.follow(session);
+    QObject::connect(&setup, &SetupEdits::requestChanged, &measurements, &Measurements::setRequest);
     displayProviders[Tab::Run] = [this] { return std::vector{shownRun()}; };
     QObject::connect(&session, &Session::runReplaced, &selection, &Selection::clear);
     QObject::connect(&selection, &Selection::changed, navigator, [this](const Selected& selected) {
@@ -32,7 +33,10 @@ Workbench::Workbench(
 }
 
 DisplayedRun Workbench::shownRun() const {
-    return displayedRun(session, player->slice(), player->hasSlice() ? player->moment() : Time());
+    if (!player->hasSlice()
+        || player->mode() == LensMode::Live) // data rates are of the newest rows
+        return displayedRun(session, {}, {});
+    return displayedRun(session, player->slice(), player->moment());
 }
 
 std::vector<DisplayedRun> Workbench::displayed() const {

@@ -206,22 +206,21 @@ private slots:
             batch.rounds.push_back({step, Time::fromSeconds(double(step)),
                 Time::fromSeconds(double(step) + 1), Time::fromSeconds(double(step) + 0.5)});
         const auto at = [](double seconds) { return Time::fromSeconds(seconds); };
-        batch.changes = {{.at = at(2.5), .node = 2, .action = ChangeAction::Slow, .factor = 4},
-            {.at = at(1.5), .field = "cluster.latency_s", .value = "0.01"},
+        batch.changes = {{.at = at(1.5), .field = "cluster.latency_s", .value = "0.01"},
+            {.at = at(2.5), .node = 2, .action = ChangeAction::Slow, .factor = 4},
             {.at = at(3), .action = ChangeAction::Pause},
             {.at = at(3), .action = ChangeAction::Continue}};
         store.append(batch);
         const auto bySeconds = changeMarks(store, LearningClock::Seconds);
-        QCOMPARE(bySeconds.size(), std::size_t(3));
+        QCOMPARE(bySeconds.size(), std::size_t(2));
         QCOMPARE(bySeconds[0].x, 1.5);
-        QCOMPARE(bySeconds[0].text, QStringLiteral("latency changed"));
+        QCOMPARE(bySeconds[0].text, QStringLiteral("100 Mbit/s, 10 ms"));
         QCOMPARE(bySeconds[1].text, QString::fromUtf8("W2 slow × 4"));
-        QCOMPARE(bySeconds[2].text, QStringLiteral("paused"));
         const auto byEpochs = changeMarks(store, LearningClock::Epochs);
         QCOMPARE(byEpochs[1].x, 1.0); // after two of two steps
         const Figure loss
             = learningFigure(store, Measurements(), LearningQuantity::Loss, LearningClock::Seconds);
-        QCOMPARE(loss.marks.size(), std::size_t(3));
+        QCOMPARE(loss.marks.size(), std::size_t(2));
     }
 
     void learningFigure_() {

@@ -85,7 +85,6 @@ private slots:
     void everyPanelIsVisibleWithoutScrolling() {
         openEagerRun();
         QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible));
-        // The straggler's mark takes one more line above the plot.
         QTRY_VERIFY(chart(ChartKind::EpochTime)->chart().plotArea().height() >= 145);
         const QString rows = paintedText(chart(ChartKind::Waiting));
         for (int worker = 0; worker < 8; ++worker)

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A curve over worker counts predicts what choosing each count in the setup bar gives.
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "views/charts/run_figures.h"
+#include "views/scenario/background_estimates.h"
+#include "views/scenario/forecast.h"
+#include "views/session/measurements.h"
+#include "views/setup/setup_bar.h"
+
+#include <QComboBox>
+#include <QTest>
+
+#include <cmath>
+#include <map>
+
+using namespace ringside;
+
+namespace {
+
+ScenarioRequest requestWith(ArchitectureKind kind, const std::vector<Straggler>& stragglers) {
+    Scenario example = scenarioFromJson(builtInScenarios().front().text);
+    example.cluster.segmentBytes.reset();
+    example.cluster.sharing = Sharing::Fifo; // quick to simulate
+    example.training.epochs = 1;
+    Scenario slowed = example;
+    slowed.cluster.stragglers = stragglers;
+    return ScenarioRequest(example).withEdit(example, slowed).withArchitecture(kind);
+}
+
+std::map<int, double> ownCurve(const ScenarioRequest& request) {
+    Measurements measurements;
+    measurements.setRequest(request);
+    std::map<int, double> seconds;
+    const Figure figure = epochTimeFigure(
+        request.adapted().scenario, measurements, {request.architecture()}, false);
+    for (const FigureSeries& series : figure.series)
+        for (const QPointF& point : series.points)
+            seconds[static_cast<int>(point.x())] = point.y();
+    return seconds;
+}
+
+/// By the counts up to 8 that the bar's list offers.
+std::map<int, Scenario> choicesOf(const ScenarioRequest& request) {
+    const Scenario shown = request.adapted().scenario;
+    std::map<int, Scenario> chosen;
+    SetupBar bar;
+    bar.setScenario(shown, request);
+    QObject::connect(&bar, &SetupBar::edited, [&](const Scenario& edited) {
+        chosen[edited.cluster.workers] = request.withEdit(shown, edited).adapted().scenario;
+    });
+    for (QComboBox* list : bar.findChildren<QComboBox*>())
+        for (int index = 0; list->accessibleName() == "Workers" && index < 8; ++index)
+            if (list->model()->flags(list->model()->index(index, 0)).testFlag(Qt::ItemIsEnabled))
+                emit list->activated(index);
+    return chosen;
+}
+
+} // namespace
+
+class WorkerCurveTest : public QObject {
+    Q_OBJECT
+private slots:
+    void initTestCase() { BackgroundEstimates::instance().setBlocking(true); }
+    void cleanupTestCase() { BackgroundEstimates::instance().setBlocking(false); }
+
+    /// Two workers: 100 steps of 80 ms, and two hops with half of 53,032 bytes.
+    void theStragglerStaysInSmallerClusters() {
+        const auto curve
+            = ownCurve(requestWith(ArchitectureKind::Ring, {{.worker = 3, .factor = 4}}));
+        QVERIFY(std::abs(curve.at(2) - 100 * (0.08 + 2 * (1e-4 + 53032.0 / 2 / 12.5e6))) < 0.02);
+        for (int workers = 3; workers <= 8; ++workers)
+            QVERIFY(curve.at(workers) < curve.at(workers - 1));
+    }
+
+    void eachPointIsWhatTheBarGives_data() {
+        QTest::addColumn<int>("kind");
+        for (const Architecture& row : catalog())
+            QTest::newRow(std::string(row.id).c_str()) << static_cast<int>(row.kind);
+    }
+    void eachPointIsWhatTheBarGives() {
+        QFETCH(int, kind);
+        const std::vector<std::vector<Straggler>> cases{
+            {{.worker = 2, .factor = 2}, {.worker = 3, .factor = 4}},
+            {{.kind = StragglerKind::Random, .delayS = 0.02}}};
+        for (const std::vector<Straggler>& stragglers : cases) {
+            const ScenarioRequest request
+                = requestWith(static_cast<ArchitectureKind>(kind), stragglers);
+            const std::map<int, double> curve = ownCurve(request);
+            const std::map<int, Scenario> choices = choicesOf(request);
+            QVERIFY(!choices.empty());
+            for (const auto& [workers, chosen] : choices) {
+                const auto own
+                    = forecast(modelled(chosen, Measurements()), chosen.architecture.kind, workers);
+                const double expected = own ? own->epochSeconds : 0;
+                const double drawn = curve.contains(workers) ? curve.at(workers) : 0;
+                QVERIFY2(drawn > 0 && std::abs(drawn / expected - 1) < 1e-6,
+                    qPrintable(QString("%1 workers: %2, chosen %3")
+                                   .arg(workers)
+                                   .arg(drawn)
+                                   .arg(expected)));
+            }
+        }
+    }
+
+    void aPointNeedsItsCurve() {
+        const Scenario scenario = requestWith(ArchitectureKind::Ring, {}).adapted().scenario;
+        Measurements measurements;
+        for (const ArchitectureKind kind : {ArchitectureKind::Ring, ArchitectureKind::Gossip})
+            measurements.add({.setupKey = setupKey(adapt(scenario, kind).scenario),
+                .architecture = kind,
+                .workers = 4,
+                .epochSeconds = 1});
+        const Figure figure
+            = epochTimeFigure(scenario, measurements, relevantArchitectures(scenario), false);
+        QCOMPARE(std::ranges::count(figure.series, Qt::NoPen, &FigureSeries::line), 1);
+    }
+};
+
+QTEST_MAIN(WorkerCurveTest)
+#include "tst_worker_curve.moc"

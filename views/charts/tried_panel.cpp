@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/tried_panel.h"
+
+#include "views/portable/moment/stage_words.h"
+
+#include <QBoxLayout>
+#include <QKeyEvent>
+#include <QListView>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QStandardItemModel>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstddef>
+
+namespace ringside {
+
+namespace {
+
+constexpr int triedMargin = 11; ///< pixels; as that of the panel's title
+
+} // namespace
+
+class TriedPanel::Delegate : public QStyledItemDelegate {
+public:
+    explicit Delegate(TriedPanel* panel)
+        : QStyledItemDelegate(panel)
+        , m_panel(*panel) { }
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+        return {1, m_panel.rowHeight(index.row())};
+    }
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+        const QModelIndex& index) const override {
+        if (index.row() >= std::ssize(m_panel.rows()))
+            return;
+        const Theme& theme = m_panel.m_colours;
+        const bool selected = option.state.testFlag(QStyle::State_Selected);
+        const bool focused = option.state.testFlag(QStyle::State_HasFocus);
+        if (selected || focused) {
+            painter->save();
+            painter->setRenderHint(QPainter::Antialiasing);
+            painter->setPen(QPen(focused ? theme.text : theme.secondary, focused ? 1.6 : 1,
+                selected ? Qt::SolidLine : Qt::DashLine));
+            painter->setBrush(selected ? QBrush(theme.soft(theme.text, 0.07)) : QBrush());
+            painter->drawRoundedRect(QRectF(option.rect).adjusted(4.5, 0.5, -4.5, -0.5), 4, 4);
+            painter->restore();
+        }
+        m_panel.m_picture->paintRow(*painter,
+            QRectF(option.rect).adjusted(triedMargin, 0, -triedMargin, 0),
+            static_cast<std::size_t>(index.row()), theme, m_panel.rowFont(), true);
+    }
+
+private:
+    const TriedPanel& m_panel;
+};
+
+/// One line that names the unit, the mark and, if there is space, the colours.
+class TriedPanel::Key : public QWidget {
+public:
+    explicit Key(TriedPanel* panel)
+        : QWidget(panel)
+        , m_panel(*panel) {
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    }
+
+    QSize sizeHint() const override { return {0, QFontMetrics(keyFont()).height()}; }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        const Theme& theme = m_panel.m_colours;
+        QPainter painter(this);
+        painter.setFont(keyFont());
+        painter.setPen(theme.secondary);
+        if (m_panel.rows().empty())
+            return painter.drawText(rect(), Qt::AlignCenter, m_panel.figure().emptyText);
+        const QFontMetricsF metrics(painter.font());
+        const QRectF line = QRectF(rect()).adjusted(triedMargin, 0, -triedMargin, 0);
+        const QString unit = m_panel.m_picture->unitText();
+        painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, unit);
+        const double side = 0.55 * line.height();
+        std::vector<std::pair<QString, QColor>> entries{
+            {activityWord(Activity::Computing), theme.computing},
+            {activityWord(Activity::Sending), theme.sending},
+            {activityWord(Activity::Waiting), theme.waiting}, {TriedPanel::tr("predicted"), {}}};
+        double needed = metrics.horizontalAdvance(unit);
+        for (const auto& [word, colour] : entries)
+            needed += metrics.horizontalAdvance(word) + (colour.isValid() ? 2.2 : 1.4) * side;
+        if (needed > line.width()) // the animation has the same colours, with their key
+            entries.erase(entries.begin(), entries.end() - 1);
+        double x = line.left();
+        for (const auto& [word, colour] : entries) {
+            const QRectF symbol = colour.isValid()
+                ? QRectF(x, line.center().y() - side / 2, side, side)
+                : QRectF(x, line.top() + 2, 0.2 * side, line.height() - 4);
+            painter.fillRect(symbol, colour.isValid() ? colour : theme.text);
+            x = symbol.right() + 0.4 * side;
+            painter.drawText(line.adjusted(x - line.left(), 0, 0, 0), Qt::AlignVCenter, word);
+            x += metrics.horizontalAdvance(word) + 0.8 * side;
+        }
+    }
+
+private:
+    QFont keyFont() const {
+        QFont smaller = m_panel.rowFont();
+        smaller.setPixelSize(smaller.pixelSize() * 11 / 12);
+        return smaller;
+    }
+
+    const TriedPanel& m_panel;
+};
+
+TriedPanel::TriedPanel(QWidget* parent)
+    : ChartPanel(parent)
+    , m_picture(std::make_shared<TriedPicture>(std::vector<TriedRow>()))
+    , m_model(new QStandardItemModel(0, 1, this))
+    , m_list(new QListView)
+    , m_key(new Key(this))
+    , m_compare(new QPushButton(tr("Compare two"))) {
+    m_list->setModel(m_model);
+    m_list->setItemDelegate(new Delegate(this));
+    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setResizeMode(QListView::Adjust);
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setObjectName(QStringLiteral("rows"));
+    m_list->setMinimumHeight(20);
+    m_list->setAccessibleName(tr("Runs and changes so far"));
+    m_list->setAccessibleDescription(
+        tr("Enter restores a row's settings. With two rows selected, it compares them."));
+    m_list->installEventFilter(this);
+    auto* face = new QWidget;
+    auto* column = new QVBoxLayout(face);
+    column->setContentsMargins({});
+    column->setSpacing(1);
+    column->addWidget(m_key);
+    column->addWidget(m_list, 1);
+    replacePlot(face);
+    setFocusProxy(m_list);
+    m_compare->setObjectName(QStringLiteral("header"));
+    addHeaderWidget(m_compare);
+    connect(m_compare, &QPushButton::clicked, this, &TriedPanel::compare);
+    connect(m_list, &QListView::doubleClicked, this,
+        [this](const QModelIndex& index) { restore(index.row()); });
+    connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+        &TriedPanel::showCompareButton);
+    // A new row or another height brings the latest rows into view.
+    connect(m_list->verticalScrollBar(), &QScrollBar::rangeChanged, m_list->verticalScrollBar(),
+        [bar = m_list->verticalScrollBar()](int, int end) { bar->setValue(end); });
+    connect(this, &ChartPanel::enlargedChanged, this, [this] {
+        m_key->updateGeometry();
+        m_list->doItemsLayout();
+    });
+    showCompareButton();
+}
+
+QFont TriedPanel::rowFont() const {
+    QFont result = font();
+    result.setPixelSize(qRound(fontInfo().pixelSize() * 12.0 / 13 * (isEnlarged() ? 1.5 : 1)));
+    return result;
+}
+
+int TriedPanel::rowHeight(int row) const {
+    return row >= std::ssize(rows())
+        ? 0
+        : qRound(m_picture->rowHeight(static_cast<std::size_t>(row)) * rowFont().pixelSize());
+}
+
+int TriedPanel::heightForRows(qsizetype most) const {
+    int pixels = headerHeight() + m_key->sizeHint().height() + 1;
+    for (qsizetype row = std::max<qsizetype>(0, std::ssize(rows()) - most);
+         row < std::ssize(rows()); ++row)
+        pixels += rowHeight(static_cast<int>(row));
+    return pixels;
+}
+
+void TriedPanel::setTheme(const Theme& theme) {
+    ChartPanel::setTheme(theme);
+    m_colours = theme;
+    update();
+}
+
+void TriedPanel::setFigure(const Figure& figure) {
+    auto picture = std::dynamic_pointer_cast<const TriedPicture>(figure.picture);
+    const std::shared_ptr<const TriedPicture> before = std::exchange(m_picture,
+        picture ? std::move(picture) : std::make_shared<TriedPicture>(std::vector<TriedRow>()));
+    Figure header = figure;
+    header.subtitle.clear(); // the key has the unit
+    ChartPanel::setFigure(header);
+    showRows(before->rows());
+}
+
+/// Inserts and removes single items, so that the selection stays with its rows.
+void TriedPanel::showRows(const std::vector<TriedRow>& before) {
+    for (auto index = std::ssize(before); index-- > 0;)
+        if (std::ranges::count(rows(), before[static_cast<std::size_t>(index)].id, &TriedRow::id)
+            == 0)
+            m_model->removeRow(static_cast<int>(index));
+    for (std::size_t index = 0; index < rows().size(); ++index) {
+        const TriedRow& row = rows()[index];
+        const auto known = std::ranges::find(before, row.id, &TriedRow::id);
+        if (known == before.end())
+            m_model->insertRow(static_cast<int>(index), new QStandardItem);
+        else if (known->seconds == row.seconds && known->computeShare == row.computeShare
+            && known->predictedSeconds == row.predictedSeconds && known->changes == row.changes)
+            continue;
+        QStandardItem* item = m_model->item(static_cast<int>(index));
+        item->setText(m_picture->description(index));
+        item->setToolTip(item->text() + u'\n' + tr("Double-click to restore these settings."));
+    }
+    m_list->doItemsLayout();
+    m_key->update();
+    showCompareButton();
+}
+
+std::vector<int> TriedPanel::selectedRows() const {
+    std::vector<int> selected;
+    for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes())
+        if (index.row() < std::ssize(rows()))
+            selected.push_back(index.row());
+    std::ranges::sort(selected);
+    return selected;
+}
+
+/// The selected rows, completed by the latest ones. Settings do not describe a fault, so the row of
+/// one cannot be compared.
+std::optional<std::pair<int, int>> TriedPanel::comparedRows() const {
+    const auto hasFault
+        = [this](int row) { return rows()[static_cast<std::size_t>(row)].phase.isDisrupted(); };
+    std::vector<int> chosen = selectedRows();
+    for (int row = static_cast<int>(rows().size()); chosen.size() < 2 && row-- > 0;)
+        if (std::ranges::count(chosen, row) == 0 && !hasFault(row))
+            chosen.push_back(row);
+    if (chosen.size() != 2 || std::ranges::any_of(chosen, hasFault))
+        return std::nullopt;
+    return std::pair<int, int>(std::minmax(chosen[0], chosen[1]));
+}
+
+void TriedPanel::showCompareButton() {
+    const bool possible = comparedRows().has_value();
+    const std::array tips{tr("Compare the last two rows. Ctrl+click selects two others."),
+        tr("Compare the selected row with the latest. Ctrl+click selects a second row."),
+        tr("Compare the two selected rows")};
+    m_compare->setEnabled(possible);
+    m_compare->setToolTip(
+        possible ? tips[selectedRows().size()] : tr("Select two rows without a fault"));
+}
+
+void TriedPanel::compare() {
+    if (const std::optional<std::pair<int, int>> pair = comparedRows())
+        emit comparisonWanted({rows()[static_cast<std::size_t>(pair->first)].phase.scenario,
+            rows()[static_cast<std::size_t>(pair->second)].phase.scenario});
+}
+
+void TriedPanel::restore(int row) {
+    if (row >= 0 && row < std::ssize(rows()))
+        emit restoreWanted(Scenario(rows()[static_cast<std::size_t>(row)].phase.scenario));
+}
+
+bool TriedPanel::eventFilter(QObject* watched, QEvent* event) {
+    if (watched != m_list)
+        return ChartPanel::eventFilter(watched, event);
+    if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride)
+        return false;
+    const auto* press = static_cast<const QKeyEvent*>(event);
+    const bool isEnter = press->key() == Qt::Key_Return || press->key() == Qt::Key_Enter;
+    if (event->type() == QEvent::ShortcutOverride) { // the replay has some of these keys too
+        constexpr std::array ownKeys{Qt::Key_Up, Qt::Key_Down, Qt::Key_Home, Qt::Key_End};
+        if (std::ranges::count(ownKeys, press->key()) > 0
+            || (press->key() == Qt::Key_Space && press->modifiers() == Qt::ControlModifier))
+            event->accept();
+        return false;
+    }
+    if (isEnter && selectedRows().size() > 1)
+        compare();
+    else if (isEnter)
+        restore(m_list->currentIndex().row());
+    return isEnter;
+}
+
+} // namespace ringside
