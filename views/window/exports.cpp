@@ -72,6 +72,8 @@ void Exports::exportChart(const ExportableChart& chart) {
 }
 
 ExportableChart Exports::runChart(ChartKind kind, const Figure& figure) const {
+    if (chartInfo(kind).scope == ChartScope::Sitting) // no run file could repeat it
+        return {figure};
     const Session& session = m_bench.session;
     FigureRecipe recipe;
     recipe.chart = kind;
@@ -89,7 +91,7 @@ void Exports::collectCharts() {
             m_offered.insert(focused ? m_offered.begin() : m_offered.end(), chart);
     };
     if (m_bench.tabs->current() == Tab::Run) {
-        for (const ChartInfo& info : charts())
+        for (const ChartInfo& info : allCharts())
             if (const ChartPanel* panel = m_charts->panel(info.kind))
                 offer(*panel, runChart(info.kind, m_charts->upToDate(info.kind).whole()));
         return collectPanels(&m_contributions);
