@@ -29,7 +29,7 @@ namespace {
 constexpr int redrawIntervalMs = 110;
 constexpr int betweenPanelsMs = 5; ///< the window breathes between two charts
 constexpr int chartGap = 6;
-constexpr int mainChartReserve = 50; ///< pixels above its minimum height
+constexpr int mainChartReserve = 40; ///< pixels above its minimum height
 constexpr int mostNamedRows = 16; ///< with more nodes some names are left out
 
 /// Writes the epoch time beside the runs with the scenario's number of workers, and the name beside

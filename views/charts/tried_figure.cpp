@@ -25,7 +25,7 @@ namespace {
 
 constexpr qsizetype triedLabelCharacters = 26, triedLineCharacters = 48, maxTriedDetailLines = 3;
 /// In multiples of the font's pixel size.
-constexpr double triedBarLine = 1.55, triedTextLine = 1.25;
+constexpr double triedBarLine = 1.42, triedTextLine = 1.2;
 
 struct TriedText {
     Q_DECLARE_TR_FUNCTIONS(Tried)

@@ -99,6 +99,7 @@ void RunPage::connectViews() {
     const auto showStep = [this] { m_charts->setStep(m_bench.shownRun().step); };
     connect(player, &LensPlayer::sliceChanged, this, showStep);
     connect(player, &LensPlayer::modeChanged, this, showStep);
+    connect(player, &LensPlayer::heldChanged, this, showStep);
     connect(&m_bench.session, &Session::stateChanged, this,
         [this] { m_animation->setStarting(m_bench.session.state() != SessionState::Idle); });
     connect(m_bench.navigator, &RunNavigator::replaced, this, &RunPage::showPanels);

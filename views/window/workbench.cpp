@@ -33,8 +33,8 @@ Workbench::Workbench(
 }
 
 DisplayedRun Workbench::shownRun() const {
-    if (!player->hasSlice()
-        || player->mode() == LensMode::Live) // data rates are of the newest rows
+    // A stall and the view of data rates show the newest rows instead of a recorded step.
+    if (!player->hasSlice() || player->isHeld() || player->mode() == LensMode::Live)
         return displayedRun(session, {}, {});
     return displayedRun(session, player->slice(), player->moment());
 }
