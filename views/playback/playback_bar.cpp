@@ -176,6 +176,7 @@ void PlaybackBar::showLive() {
     const LensMode mode = m_player->mode();
     m_pause->setEnabled(m_navigator->canPause());
     m_live->setEnabled(live);
+    m_live->setVisible(live);
     m_live->setChecked(
         live && m_player->isPlaying() && (mode == LensMode::Live || mode == LensMode::Follow));
 }

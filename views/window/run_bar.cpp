@@ -51,6 +51,9 @@ RunBar::RunBar(QWidget* parent)
     m_run->setToolTip(tr("Run this scenario (F5)"));
     m_stop->setToolTip(tr("Stop the run (Shift+F5)"));
     m_finish->setToolTip(tr("Finish the run at full speed (F7)"));
+    QSizePolicy keepsSpace = m_finish->sizePolicy();
+    keepsSpace.setRetainSizeWhenHidden(true);
+    m_finish->setSizePolicy(keepsSpace);
     m_bar->setRange(0, barSteps);
     m_bar->setTextVisible(false);
     m_bar->setAccessibleName(tr("Progress of the run"));
@@ -90,6 +93,7 @@ void RunBar::showSession(const Session& session, bool runnable) {
     m_run->setEnabled(runnable && !busy);
     m_stop->setEnabled(state != SessionState::Idle); // also to take back a Run pressed meanwhile
     m_finish->setEnabled(session.canFinishNow());
+    m_finish->setVisible(state != SessionState::Idle);
     showProgress(session);
 }
 
