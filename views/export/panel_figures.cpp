@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/panel_figures.h"
 
-#include "views/charts/settings_caption.h"
 #include "views/contributions/contribution_painter.h"
 #include "views/figure/figure_picture.h"
 #include "views/portable/moment/run_store.h"
@@ -95,21 +94,8 @@ private:
     StepRange m_rounds;
 };
 
-/// describeRun() names the settings of all phases.
-void keepSettingsOfSteps(QStringList& stamps, const RunStore& store, StepRange steps) {
-    const QStringList all
-        = phasesCaption(store, 0, store.phases().size() - 1).split(QStringLiteral("; "));
-    const qsizetype index = stamps.indexOf(all.front());
-    if (store.phases().size() == 1 || index < 0)
-        return;
-    for (const QString& stamp : all)
-        stamps.removeOne(stamp);
-    stamps.insert(std::min(index, stamps.size()), settingsCaption(store, steps.first, steps.last));
-}
-
 void describePanel(Figure& figure, const ChartData& data, const char* id, StepRange steps) {
-    describeRun(figure, data, id);
-    keepSettingsOfSteps(figure.stamps, data.store, steps);
+    describeRun(figure, data, id, steps.first, steps.last);
     figure.source[QStringLiteral("steps")]
         = QStringLiteral("%1..%2").arg(steps.first + 1).arg(steps.last + 1);
     figure.subtitle = steps.first == steps.last

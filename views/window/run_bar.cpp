@@ -6,6 +6,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
+#include "views/portable/moment/stall.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"
@@ -163,7 +164,7 @@ QString RunBar::timeLeft(const Session& session, double share) {
     }) || std::ssize(scenario.faults) > std::ssize(store.changes());
     const double gained
         = share - epochsAt(store, phase.begin) / store.epochIndex().expectedEpochs();
-    if (phase.isDisrupted() || plansMore || !(gained >= guessShare) || rate <= 0)
+    if (phase.isDisrupted() || stallOf(store) || plansMore || !(gained >= guessShare) || rate <= 0)
         return {};
     const double left = (now - phase.begin.seconds()) * (1 - share) / gained / rate;
     return left >= 90 ? tr("%1 min left").arg(QLocale().toString(std::ceil(left / 60), 'f', 0))
