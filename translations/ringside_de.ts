@@ -1259,10 +1259,6 @@
         <translation>Histogramm der Schrittzeiten</translation>
     </message>
     <message>
-        <source>no stragglers at the start</source>
-        <translation>anfangs keine Straggler</translation>
-    </message>
-    <message>
         <source>Actual and predicted time of each epoch</source>
         <translation>Tatsächliche und vorhergesagte Dauer jeder Epoche</translation>
     </message>
@@ -1349,6 +1345,30 @@
     <message>
         <source>How the time changes with the number of workers</source>
         <translation>Wie sich die Zeit mit der Zahl der Worker ändert</translation>
+    </message>
+    <message>
+        <source>Staleness</source>
+        <translation>Staleness</translation>
+    </message>
+    <message>
+        <source>How many updates or rounds old the gradients were when they were applied</source>
+        <translation>Wie viele Updates oder Runden alt die Gradienten waren, als sie angewendet wurden</translation>
+    </message>
+    <message>
+        <source>Tried</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>The epoch time of every run and change since Ringside was opened</source>
+        <translation>Die Epochenzeit jedes Laufs und jeder Änderung seit dem Start von Ringside</translation>
+    </message>
+    <message>
+        <source>all phases</source>
+        <translation>alle Phasen</translation>
+    </message>
+    <message>
+        <source>all phases; %1</source>
+        <translation>alle Phasen; %1</translation>
     </message>
 </context>
 <context>
@@ -1659,14 +1679,6 @@
     <message>
         <source>time per full epoch</source>
         <translation>Zeit pro volle Epoche</translation>
-    </message>
-    <message>
-        <source>The runs processed different numbers of samples, so their times and accuracies are not directly comparable.</source>
-        <translation>Die Läufe haben unterschiedlich viele Samples verarbeitet; Zeiten und Genauigkeiten sind daher nicht direkt vergleichbar.</translation>
-    </message>
-    <message>
-        <source>During one run, faults were injected or settings were changed.</source>
-        <translation>Während eines Laufs wurden Störungen ausgelöst oder Einstellungen geändert.</translation>
     </message>
     <message>
         <source>With one seed, accuracy differs by %1 percentage points (%2 of %3 test samples)</source>
@@ -4746,10 +4758,6 @@
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>The run was %1</source>
-        <translation>Der Lauf wurde %1</translation>
-    </message>
-    <message>
         <source>%1 machines</source>
         <translation>%1 Rechner</translation>
     </message>
@@ -4791,6 +4799,10 @@
             <numerusform>%n Lauf</numerusform>
             <numerusform>%n Läufe</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>settings and times after the change at %1</source>
+        <translation>Einstellungen und Zeiten nach der Änderung bei %1</translation>
     </message>
 </context>
 <context>
@@ -5200,10 +5212,6 @@
         <source>approximate</source>
         <translation>genähert</translation>
     </message>
-    <message>
-        <source>straggler W%1 from here</source>
-        <translation>ab hier Straggler W%1</translation>
-    </message>
 </context>
 <context>
     <name>Options</name>
@@ -5281,10 +5289,6 @@
     <message>
         <source>%1 at %2</source>
         <translation>%1 bei %2</translation>
-    </message>
-    <message>
-        <source>%1 slow × %2</source>
-        <translation>%1 langsam × %2</translation>
     </message>
     <message>
         <source>Recorded</source>
@@ -8378,6 +8382,44 @@
     </message>
 </context>
 <context>
+    <name>SettingDifferences</name>
+    <message>
+        <source>%1 per batch</source>
+        <translation>%1 pro Batch</translation>
+    </message>
+    <message>
+        <source>other compute times</source>
+        <translation>andere Rechenzeiten</translation>
+    </message>
+    <message>
+        <source>edited code</source>
+        <translation>geänderter Code</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 geändert</translation>
+    </message>
+    <message>
+        <source>unrecorded change</source>
+        <translation>nicht aufgezeichnete Änderung</translation>
+    </message>
+</context>
+<context>
+    <name>SettingsCaption</name>
+    <message>
+        <source>from %1: %2</source>
+        <translation>ab %1: %2</translation>
+    </message>
+    <message>
+        <source>from %1 (%2): %3</source>
+        <translation>ab %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>then %1 changes</source>
+        <translation>dann %1 Änderungen</translation>
+    </message>
+</context>
+<context>
     <name>SetupSummary</name>
     <message>
         <source>%1-%2-…-%3 (%4 layers)</source>
@@ -9898,6 +9940,37 @@
     <message>
         <source>RS reduce-scatter</source>
         <translation>RS Reduce-Scatter</translation>
+    </message>
+</context>
+<context>
+    <name>StalenessFigure</name>
+    <message>
+        <source>Staleness</source>
+        <translation>Staleness</translation>
+    </message>
+    <message>
+        <source>Run eager-SGD or the asynchronous server to see how stale its gradients are.</source>
+        <translation>Starten Sie Eager-SGD oder den asynchronen Server, um zu sehen, wie veraltet die Gradienten sind.</translation>
+    </message>
+    <message>
+        <source>gradients</source>
+        <translation>Gradienten</translation>
+    </message>
+    <message>
+        <source>staleness (rounds)</source>
+        <translation>Staleness (Runden)</translation>
+    </message>
+    <message>
+        <source>staleness (updates)</source>
+        <translation>Staleness (Updates)</translation>
+    </message>
+    <message>
+        <source>in rounds; mean %1</source>
+        <translation>in Runden; Mittel %1</translation>
+    </message>
+    <message>
+        <source>in updates; mean %1</source>
+        <translation>in Updates; Mittel %1</translation>
     </message>
 </context>
 <context>
@@ -12163,6 +12236,89 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
 </context>
 <context>
+    <name>Tried</name>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1 per epoch</source>
+        <translation>%1 pro Epoche</translation>
+    </message>
+    <message>
+        <source>fault: no time given</source>
+        <translation>Störung: keine Zeitangabe</translation>
+    </message>
+    <message>
+        <source>measuring …</source>
+        <translation>wird gemessen …</translation>
+    </message>
+    <message>
+        <source>%1 stale, %2 skipped</source>
+        <translation>%1 veraltet, %2 ausgelassen</translation>
+    </message>
+    <message>
+        <source>epochs count rounds, not samples</source>
+        <translation>Epochen zählen Runden statt Samples</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>per epoch</source>
+        <translation>pro Epoche</translation>
+    </message>
+    <message>
+        <source>per step</source>
+        <translation>pro Schritt</translation>
+    </message>
+    <message>
+        <source>Predicted: %1</source>
+        <translation>Vorhergesagt: %1</translation>
+    </message>
+    <message>
+        <source>The median worker computes for %1, sends for %2 and waits for %3.</source>
+        <translation>Der Median-Worker rechnet %1, sendet %2 und wartet %3.</translation>
+    </message>
+    <message>
+        <source>Tried</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Each run and each change adds a row.</source>
+        <translation>Jeder Lauf und jede Änderung ergibt eine Zeile.</translation>
+    </message>
+    <message>
+        <source>time %1</source>
+        <translation>Zeit %1</translation>
+    </message>
+    <message>
+        <source>predicted</source>
+        <translation>vorhergesagt</translation>
+    </message>
+    <message>
+        <source>bars show the median worker</source>
+        <translation>die Balken zeigen den Median-Worker</translation>
+    </message>
+    <message>
+        <source>each row changes the settings of the row above</source>
+        <translation>jede Zeile ändert die Einstellungen der Zeile darüber</translation>
+    </message>
+    <message>
+        <source>first row: %1</source>
+        <translation>erste Zeile: %1</translation>
+    </message>
+    <message>
+        <source>new run</source>
+        <translation>neuer Lauf</translation>
+    </message>
+    <message>
+        <source>same settings</source>
+        <translation>gleiche Einstellungen</translation>
+    </message>
+</context>
+<context>
     <name>UnitText</name>
     <message numerus="yes">
         <source>%n sample(s)</source>
@@ -12671,6 +12827,18 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Curves</source>
         <translation>Kurven</translation>
+    </message>
+    <message>
+        <source>Chart in this panel</source>
+        <translation>Diagramm in diesem Bereich</translation>
+    </message>
+    <message>
+        <source>Epochs</source>
+        <translation>Epochen</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Speicher</translation>
     </message>
 </context>
 <context>
@@ -13399,10 +13567,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Zu exportierende Daten</translation>
     </message>
     <message>
-        <source>This export needs a finished run. Finish or open one first.</source>
-        <translation>Dieser Export braucht einen beendeten Lauf. Beenden oder öffnen Sie zuerst einen.</translation>
-    </message>
-    <message>
         <source>Contents</source>
         <translation>Inhalt</translation>
     </message>
@@ -13753,24 +13917,8 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
 <context>
     <name>ringside::Exports</name>
     <message>
-        <source>No steps to export yet. Start or open a run first.</source>
-        <translation>Noch keine Schritte zum Exportieren. Starten oder öffnen Sie einen Lauf.</translation>
-    </message>
-    <message>
         <source>Export</source>
         <translation>Export</translation>
-    </message>
-    <message>
-        <source>Export a chart, data, a video or a web page</source>
-        <translation>Diagramm, Daten, Video oder Webseite exportieren</translation>
-    </message>
-    <message>
-        <source>This tab shows no chart with data.</source>
-        <translation>Dieser Tab zeigt kein Diagramm mit Daten.</translation>
-    </message>
-    <message>
-        <source>This export needs a finished run. Finish or open one first.</source>
-        <translation>Dieser Export braucht einen beendeten Lauf. Beenden oder öffnen Sie zuerst einen.</translation>
     </message>
     <message>
         <source>E&amp;xport...</source>
@@ -15393,10 +15541,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
 <context>
     <name>ringside::LiveChanges</name>
     <message>
-        <source>%1 is now %2. %3</source>
-        <translation>%1 ist jetzt %2. %3</translation>
-    </message>
-    <message>
         <source>Not applied: %1</source>
         <translation>Nicht übernommen: %1</translation>
     </message>
@@ -15409,31 +15553,8 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Nicht übernommen: %1.</translation>
     </message>
     <message>
-        <source>The change applies immediately.</source>
-        <translation>Die Änderung gilt sofort.</translation>
-    </message>
-    <message>
-        <source>All nodes use the same link settings again. %1</source>
-        <translation>Alle Knoten haben wieder dieselben Link-Einstellungen. %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Custom link settings now apply to %n node(s). %1</source>
-        <translation>
-            <numerusform>%n Knoten hat jetzt eigene Link-Einstellungen. %1</numerusform>
-            <numerusform>%n Knoten haben jetzt eigene Link-Einstellungen. %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The straggler setting is now: %1. %2</source>
-        <translation>Straggler jetzt: %1. %2</translation>
-    </message>
-    <message>
         <source>The run restarts because it cannot take the change: %1.</source>
         <translation>Der Lauf startet neu, weil er die Änderung nicht übernehmen kann: %1.</translation>
-    </message>
-    <message>
-        <source>The change applies when training resumes.</source>
-        <translation>Die Änderung gilt, sobald das Training fortgesetzt wird.</translation>
     </message>
 </context>
 <context>
@@ -16360,24 +16481,20 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>unfertig bei %1</translation>
     </message>
     <message>
-        <source>t = %1 s</source>
-        <translation>t = %1 s</translation>
-    </message>
-    <message>
-        <source>t = %1 s; %2 min left</source>
-        <translation>t = %1 s; noch %2 min</translation>
-    </message>
-    <message>
-        <source>t = %1 s; %2 s left</source>
-        <translation>t = %1 s; noch %2 s</translation>
-    </message>
-    <message>
         <source>simulating</source>
         <translation>Simulation läuft</translation>
     </message>
     <message>
         <source>%1 per step</source>
         <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1 min left</source>
+        <translation>noch %1 min</translation>
+    </message>
+    <message>
+        <source>%1 s left</source>
+        <translation>noch %1 s</translation>
     </message>
 </context>
 <context>
@@ -17003,6 +17120,10 @@ bei %2</translation>
         <source>Reset</source>
         <translation>Zurücksetzen</translation>
     </message>
+    <message>
+        <source>Restore earlier settings</source>
+        <translation>Frühere Einstellungen wiederherstellen</translation>
+    </message>
 </context>
 <context>
     <name>ringside::SetupPanel</name>
@@ -17271,10 +17392,6 @@ bei %2</translation>
         <translation>bereit</translation>
     </message>
     <message>
-        <source>seed %1</source>
-        <translation>Seed %1</translation>
-    </message>
-    <message>
         <source>The run failed: %1</source>
         <translation>Der Lauf ist gescheitert: %1</translation>
     </message>
@@ -17301,10 +17418,6 @@ bei %2</translation>
         <source>Paused. Press F6 to resume.</source>
         <translation>Angehalten. Zum Fortsetzen F6 drücken.</translation>
     </message>
-    <message>
-        <source>Shows how many seconds pass on the cluster per real second. This speed does not affect the results.</source>
-        <translation>Wie schnell die Uhr des Clusters im Vergleich zur Echtzeit läuft. Das Tempo hat keinen Einfluss auf die Ergebnisse.</translation>
-    </message>
     <message numerus="yes">
         <source>on %n machine(s)</source>
         <translation>
@@ -17317,10 +17430,6 @@ bei %2</translation>
         <translation>Fork von %1 ab Schritt %2</translation>
     </message>
     <message>
-        <source>accuracy %1 %</source>
-        <translation>Genauigkeit %1 %</translation>
-    </message>
-    <message>
         <source>Simulating the timing. Nothing is trained.</source>
         <translation>Die Zeiten werden simuliert. Es wird nichts trainiert.</translation>
     </message>
@@ -17331,6 +17440,10 @@ bei %2</translation>
     <message>
         <source>Shows why this run deviates from its prediction</source>
         <translation>Zeigt, warum dieser Lauf von der Vorhersage abweicht</translation>
+    </message>
+    <message>
+        <source>accuracy %1 % after epoch %2</source>
+        <translation>Genauigkeit %1 % nach Epoche %2</translation>
     </message>
 </context>
 <context>
@@ -17801,34 +17914,42 @@ bei %2</translation>
     </message>
 </context>
 <context>
-    <name>ringside::TriedList</name>
+    <name>ringside::TriedPanel</name>
     <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
+        <source>predicted</source>
+        <translation>vorhergesagt</translation>
     </message>
     <message>
-        <source>+ curve</source>
-        <translation>+ Kurve</translation>
+        <source>Compare two</source>
+        <translation>Vergleich</translation>
     </message>
     <message>
-        <source>Runs of this scenario</source>
-        <translation>Läufe des Szenarios</translation>
+        <source>Runs and changes so far</source>
+        <translation>Bisherige Läufe und Änderungen</translation>
     </message>
     <message>
-        <source>%1, %2 workers</source>
-        <translation>%1, %2 Worker</translation>
+        <source>Enter restores a row&apos;s settings. With two rows selected, it compares them.</source>
+        <translation>Die Eingabetaste stellt die Einstellungen einer Zeile wieder her. Sind zwei Zeilen ausgewählt, vergleicht sie diese.</translation>
     </message>
     <message>
-        <source>%1: %2 per epoch</source>
-        <translation>%1: %2 pro Epoche</translation>
+        <source>Double-click to restore these settings.</source>
+        <translation>Ein Doppelklick stellt diese Einstellungen wieder her.</translation>
     </message>
     <message>
-        <source>Restore the settings of %1</source>
-        <translation>Einstellungen von %1 wiederherstellen</translation>
+        <source>Compare the last two rows. Ctrl+click selects two others.</source>
+        <translation>Die letzten beiden Zeilen vergleichen. Strg+Klick wählt zwei andere aus.</translation>
     </message>
     <message>
-        <source>Overlay the loss and accuracy of %1 on the charts</source>
-        <translation>Loss und Genauigkeit von %1 in den Diagrammen einblenden</translation>
+        <source>Compare the selected row with the latest. Ctrl+click selects a second row.</source>
+        <translation>Die ausgewählte Zeile mit der neuesten vergleichen. Strg+Klick wählt eine zweite Zeile aus.</translation>
+    </message>
+    <message>
+        <source>Compare the two selected rows</source>
+        <translation>Die beiden ausgewählten Zeilen vergleichen</translation>
+    </message>
+    <message>
+        <source>Select two rows without a fault</source>
+        <translation>Wählen Sie zwei Zeilen ohne Störung aus</translation>
     </message>
 </context>
 <context>
@@ -18023,10 +18144,6 @@ bei %2</translation>
     <message>
         <source>&amp;Include the timeline</source>
         <translation>Zeitleiste e&amp;inblenden</translation>
-    </message>
-    <message>
-        <source>ffmpeg is not installed, so only PDF slides and PNG frames can be saved, not MP4 or GIF.</source>
-        <translation>ffmpeg ist nicht installiert, daher lassen sich nur PDF-Folien und PNG-Bilder speichern, nicht MP4 oder GIF.</translation>
     </message>
     <message>
         <source>Slides, one per hop (*.pdf)</source>

@@ -418,16 +418,6 @@
     </message>
 </context>
 <context>
-    <name>ringside::LiveChanges</name>
-    <message numerus="yes">
-        <source>Custom link settings now apply to %n node(s). %1</source>
-        <translation>
-            <numerusform>Custom link settings now apply to %n node. %1</numerusform>
-            <numerusform>Custom link settings now apply to %n nodes. %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ringside::MachinesWindow</name>
     <message numerus="yes">
         <source>%n machine(s)</source>
