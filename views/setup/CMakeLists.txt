@@ -1,3 +1,2 @@
-ringside_depends(engine/data engine/scenario engine/table views/portable views/scenario views/session views/theme
-  views/widgets)
+ringside_depends(engine/data engine/scenario engine/table views/portable views/scenario views/session views/widgets)
 ringside_room(LINK Qt6::Widgets)

@@ -5,6 +5,7 @@
 #include "engine/base/export_file.h"
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_runs.h"
+#include "engine/trace/setting_changes.h"
 #include "views/hall/console_window.h"
 #include "views/lesson/hand_in_dialog.h"
 #include "views/lesson/lesson_dialogs.h"
@@ -178,6 +179,7 @@ void Lessons::keepScene() {
         return m_bench.say({tr("No step to bookmark yet. Start a run first.")});
     Scene scene;
     scene.scenario = m_bench.session.store().scenario();
+    repeatChanges(scene.scenario, m_bench.session.store().changes());
     scene.round = m_bench.player->slice().round.step + 1;
     const QDir own(QDir::cleanPath(m_bench.paths.runs + QStringLiteral("/..")));
     auto* dialog = new SceneDialog(scene,
