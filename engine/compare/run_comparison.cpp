@@ -335,7 +335,8 @@ std::optional<double> ComparedQuantity::difference() const {
 }
 
 std::optional<double> ComparedQuantity::factor() const {
-    return first && second && *first > 0 && *second > 0 && !firstLow && !secondLow && !spansPhases
+    const bool mixesSpeeds = spansPhases && unit == ComparedUnit::Seconds;
+    return first && second && *first > 0 && *second > 0 && !firstLow && !secondLow && !mixesSpeeds
         ? Value(*second / *first)
         : std::nullopt;
 }
