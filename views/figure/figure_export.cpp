@@ -309,7 +309,7 @@ bool hasReadablePlot(const Figure& figure, const FigureStyle& style) {
 
 FigureStyle withReadablePlot(const Figure& figure, FigureStyle style) {
     constexpr double minPoints = 5, pointStep = 0.5;
-    constexpr int maxEnlargements = 5;
+    constexpr int maxEnlargements = 12; // margins take up to half of each one
     if (hasReadablePlot(figure, style))
         return style;
     double tooLarge = style.fontPoints, fitting = std::min(minPoints, tooLarge);

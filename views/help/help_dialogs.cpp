@@ -91,7 +91,7 @@ HelpCard::HelpCard(const QMenuBar& menus, QWidget* parent)
         {tr("Del"), tr("Move a run to the trash")}, {tr("Esc"), tr("Close a dialog or message")}};
 
     auto* left = new QVBoxLayout;
-    left->setSpacing(14);
+    left->setSpacing(8);
     left->addLayout(columnOf(tr("Slow motion"), playback));
     left->addLayout(columnOf(tr("Timeline, when it has the focus"), timeline));
     left->addLayout(columnOf(tr("Everywhere"), controls));
@@ -106,7 +106,7 @@ HelpCard::HelpCard(const QMenuBar& menus, QWidget* parent)
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
     auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(22, 18, 22, 16);
+    all->setContentsMargins(22, 12, 22, 10);
     all->setSpacing(16);
     all->addLayout(columns);
     all->addWidget(buttons);
