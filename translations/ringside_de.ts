@@ -12773,7 +12773,7 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Epochen</translation>
     </message>
     <message>
-        <source>&amp;Charts</source>
+        <source>C&amp;harts</source>
         <translation>Dia&amp;gramme</translation>
     </message>
     <message>

@@ -3,6 +3,7 @@
 #include "engine/library/library_catalogue.h"
 #include "engine/library/library_marks.h"
 #include "engine/library/library_trash.h"
+#include "engine/record/database.h"
 #include "engine/record/new_run_file.h"
 #include "tests/library/many_runs.h"
 #include "tests/record/sample_rows.h"
@@ -16,6 +17,7 @@
 
 #include <cmath>
 #include <filesystem>
+#include <sqlite3.h>
 
 using namespace ringside;
 
@@ -70,13 +72,16 @@ void Library::tellsWhatAFinishedRunIs() {
     QCOMPARE(entry.startedAt, std::string("2024-05-06T07:08:09Z"));
     QCOMPARE(entry.rounds, 75);
     QCOMPARE(entry.epochs, 1);
-    QCOMPARE(entry.epochSeconds, 1e-9 * 5000 / 4800); // of all samples
+    QVERIFY(std::isnan(entry.epochSeconds)); // a worker died within its only epoch
     QCOMPARE(entry.accuracy, 0.75);
     QCOMPARE(entry.loss, 1.25);
     QCOMPARE(entry.wallSeconds, 2.5);
     QCOMPARE(entry.curve.size(), std::size_t{48});
     QCOMPARE(entry.curve.front().loss, 0.5F);
     QVERIFY(entry.curve.back().seconds > entry.curve.front().seconds);
+
+    Database(path("a.ringside"), SQLITE_OPEN_READWRITE).execute("DELETE FROM change");
+    QCOMPARE(readLibraryEntry(path("a.ringside")).epochSeconds, 1e-9 * 5000 / 4800); // all samples
 }
 
 void Library::tellsAnUnfinishedRunFromADamagedOne() {

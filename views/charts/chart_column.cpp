@@ -92,7 +92,7 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     : QWidget(parent)
     , m_session(session)
     , m_measurements(measurements)
-    , m_chooser(new QMenu(tr("&Charts"), this))
+    , m_chooser(new QMenu(tr("C&harts"), this))
     , m_chooserButton(new QToolButton(this))
     , m_tabs(new QTabBar(this))
     , m_scroll(new QScrollArea(this))

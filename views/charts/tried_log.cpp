@@ -22,7 +22,8 @@ namespace {
 
 /// The architecture, the workers, and what else differs from the default scenario.
 QStringList firstRowSettings(const Scenario& settings) {
-    static const Scenario usual = scenarioFromJson(builtInScenarios().front().text);
+    Scenario usual = scenarioFromJson(builtInScenarios().front().text);
+    usual.training.epochs = settings.training.epochs; // the row's time does not depend on it
     const QStringList main = mainSettings(settings);
     QStringList texts = main.first(2);
     const QStringList differences = settingDifferences(usual, settings);

@@ -8,7 +8,6 @@
 #include "views/portable/words/number_text.h"
 #include "views/portable/words/verdict_words.h"
 
-#include <QLocale>
 #include <QStringList>
 
 namespace ringside {
@@ -38,17 +37,6 @@ QString StatusSentence::ofRun(
     else
         sentences << verdictWords(totals->phases[phase].verdict);
     return sentences.join(u' ');
-}
-
-QString StatusSentence::speed(const Session& session) {
-    const RunStore& store = session.store();
-    const double rate = session.playedRate();
-    const bool simulated = store.run() && store.run()->kind == RunKind::Simulated;
-    if (rate <= 0 || simulated || !store.scenario().cluster.emulate)
-        return {};
-    const QString times = QLocale().toString(rate, 'f', rate < 0.95 ? 2 : rate < 9.5 ? 1 : 0);
-    return store.end() ? tr("ran at %1× real time").arg(times)
-                       : tr("running at %1× real time").arg(times);
 }
 
 } // namespace ringside

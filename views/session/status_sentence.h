@@ -19,8 +19,6 @@ public:
         const RunStore& store, const RunTotals* totals, std::optional<Step> step = {});
     /// The set-up in words, before a run: what Run will do, or what it lacks.
     static QString beforeRun(const Scenario& scenario);
-    /// How fast this computer plays the cluster; empty where there is nothing to play.
-    static QString speed(const Session& session);
 };
 
 } // namespace ringside

@@ -60,7 +60,6 @@ void Appearance::choose(ThemeChoice choice) {
 
 void Appearance::setScale(double scale) {
     m_scale = scale;
-    emit scaled(scale);
     refresh();
 }
 

@@ -46,7 +46,6 @@ public:
 
 signals:
     void changed();
-    void scaled(double scale);
 
 private:
     void refresh();

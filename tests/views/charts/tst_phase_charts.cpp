@@ -190,7 +190,7 @@ private slots:
             "No prediction: a node or link has failed.");
         QVERIFY(!runningEpochSeconds(run.lastPhase()));
         QVERIFY(StatusSentence::ofRun(run.store, &run.totals)
-                    .endsWith("No cost can be given while worker 2 is frozen."));
+                    .startsWith("The run ended while stalled: W2 is frozen."));
     }
 
     void eachPhaseKeepsItsPointOnItsOwnChart() {

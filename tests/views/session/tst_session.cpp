@@ -80,7 +80,6 @@ private slots:
         QVERIFY(!measured({{.action = ChangeAction::Slow}})); // not what the set-up says
         QVERIFY(session.showsScenario());
         QCOMPARE(session.playedRate(), 1.0); // the stand-in says so
-        QCOMPARE(StatusSentence::speed(session), QStringLiteral("ran at 1.0× real time"));
     }
 
     void stopsWhileRunningAndAgain() {

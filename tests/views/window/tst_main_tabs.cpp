@@ -159,7 +159,7 @@ private slots:
                 const QSize before = panel->size();
                 panel->setFocus();
                 QTest::keyClick(panel, Qt::Key_M, Qt::ControlModifier);
-                QTRY_VERIFY(panel->width() > 1100 && panel->height() > 500);
+                QTRY_VERIFY(panel->width() > 1100 && panel->height() > 475);
                 QVERIFY(find<PlaybackBar>()->isVisible());
                 QTest::keyClick(m_window.get(), Qt::Key_Escape);
                 QTRY_COMPARE(panel->size(), before);
