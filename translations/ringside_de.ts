@@ -10047,14 +10047,6 @@
         <translation>Warten auf den ersten Schritt.</translation>
     </message>
     <message>
-        <source>ran at %1× real time</source>
-        <translation>lief mit %1× Echtzeit</translation>
-    </message>
-    <message>
-        <source>running at %1× real time</source>
-        <translation>läuft mit %1× Echtzeit</translation>
-    </message>
-    <message>
         <source>Adding up the wait times.</source>
         <translation>Die Wartezeiten werden summiert.</translation>
     </message>
