@@ -29,6 +29,7 @@ namespace {
 constexpr int redrawIntervalMs = 110;
 constexpr int betweenPanelsMs = 5; ///< the window breathes between two charts
 constexpr int chartGap = 6;
+constexpr int minColumnWidth = 330;
 constexpr int mainChartReserve = 40; ///< pixels above its minimum height
 constexpr int mostNamedRows = 16; ///< with more nodes some names are left out
 
@@ -108,7 +109,7 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->viewport()->installEventFilter(this);
-    setMinimumWidth(330);
+    setMinimumWidth(minColumnWidth);
     auto* box = new QVBoxLayout(this);
     box->setContentsMargins({});
     box->setSpacing(2);
@@ -269,6 +270,9 @@ void ChartColumn::fitHeights() {
     }
     if (m_epochTimeControl) // the larger font of a single chart leaves no space for it
         m_epochTimeControl->setVisible(panel(ChartKind::EpochTime) && !m_single);
+    const ChartPanel* tabbed = panel(ChartKind::Tried); // its header is the widest
+    setMinimumWidth(std::max(minColumnWidth,
+        tabbed && isAncestorOf(tabbed) ? tabbed->layout()->minimumSize().width() + 2 : 0));
     const bool scrolls = spare < 0;
     for (const auto& [kind, chart] : m_panels) {
         if (chart->isHidden() || !isAncestorOf(chart))

@@ -236,6 +236,11 @@ Figure epochHistoryFigure(const ShownPhase& shown, const Measurements& measureme
     figure.x.title = LiveEpochText::tr("epoch");
     epochs.endLabel = epochs.name;
     figure.series = predictionSteps(store, phases, figure.x.high);
+    for (FigureSeries& line : figure.series)
+        if (line.name == epochs.name) { // the run and its prediction are both simulated
+            line.name = LiveEpochText::tr("model");
+            line.endLabel = line.endLabel.isEmpty() ? QString() : line.name;
+        }
     figure.series.push_back(std::move(epochs));
     double highest = 0;
     for (const FigureSeries& series : figure.series)

@@ -145,6 +145,11 @@ void SetupBar::setVariants(std::vector<Scenario> variants, bool follow) {
     if (variants == m_variants && follow == m_variantsFollow)
         return;
     m_variantsFollow = follow;
+    if (m_added) { // it keeps the lists in place, but without them the summary needs its space
+        QSizePolicy policy = m_added->sizePolicy();
+        policy.setRetainSizeWhenHidden(follow);
+        m_added->setSizePolicy(policy);
+    }
     m_more->setVisible(follow);
     m_reset->setVisible(follow);
     m_variants = std::move(variants);

@@ -49,7 +49,7 @@ QPushButton#variant { padding: 3px 22px 3px 8px; font-weight: 600; text-align: l
 QPushButton#compact { padding: 2px 10px; font-size: 12px; }
 QPushButton#header { padding: 1px 5px; font-size: 12px; }
 QListView#rows { background: transparent; outline: none; }
-QTabBar#panelTabs::tab { padding: 1px 3px; margin: 0px 3px 0px 0px; font-size: 12px; font-weight: 600; }
+QTabBar#panelTabs::tab { padding: 1px 4px; margin: 0px; font-size: 12px; font-weight: 600; }
 QTabWidget::pane { border: none; }
 QTabWidget::tab-bar { left: 8px; }
 QTabBar { background: transparent; }

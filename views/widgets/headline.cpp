@@ -3,6 +3,7 @@
 
 #include <QFontMetrics>
 #include <QPainter>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -27,6 +28,8 @@ void Headline::setText(const QString& text) {
         return;
     const int before = sizeHint().height();
     m_text = text;
+    static const QRegularExpression spaceBeforeUnit(QStringLiteral("(?<=\\d) (?=%|[mµ]?s\\b)"));
+    m_drawn = QString(text).replace(spaceBeforeUnit, QString(QChar::Nbsp));
     setAccessibleName(text);
     if (sizeHint().height() != before)
         updateGeometry();
@@ -46,7 +49,7 @@ QFont Headline::scaledFont(int pixels) const {
 }
 
 int Headline::textHeight(const QFont& font, int width) const {
-    return QFontMetrics(font).boundingRect({0, 0, width, 0}, headlineFlags, m_text).height();
+    return QFontMetrics(font).boundingRect({0, 0, width, 0}, headlineFlags, m_drawn).height();
 }
 
 int Headline::usualHeight() const {
@@ -83,7 +86,7 @@ void Headline::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setFont(fontAt(width()));
     painter.setPen(m_colour.isValid() ? m_colour : palette().color(QPalette::WindowText));
-    painter.drawText(rect(), headlineFlags, m_text);
+    painter.drawText(rect(), headlineFlags, m_drawn);
 }
 
 } // namespace ringside

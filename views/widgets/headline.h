@@ -37,6 +37,7 @@ private:
     int usualHeight() const;
 
     QString m_text;
+    QString m_drawn; ///< with no line break between a number and its unit
     QColor m_colour;
 };
 

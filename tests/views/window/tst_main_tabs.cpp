@@ -25,6 +25,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSplitter>
+#include <QTabBar>
 #include <QTest>
 
 using namespace ringside;
@@ -89,6 +90,29 @@ private slots:
         const QString rows = paintedText(chart(ChartKind::Waiting));
         for (int worker = 0; worker < 8; ++worker)
             QVERIFY2(rows.contains(QString("W%1 ").arg(worker)), qPrintable(rows));
+    }
+
+    void triedTakesTheThirdPanelFromItsSecondRow() {
+        openEagerRun();
+        QVERIFY(!chart(ChartKind::Tried));
+        const QStringList chosen = find<ChartColumn>()->openCharts();
+        const QString file = m_folder.filePath("second.ringside");
+        simulate(
+            withSetting(scenarioFromJson(builtInScenarios().front().text), "training.epochs=1"),
+            {.recordPath = file.toStdString()});
+        m_window->resize(960, 698);
+        m_window->session().open(file);
+        QTRY_VERIFY(chart(ChartKind::Tried) && fullyVisible(chart(ChartKind::Tried)));
+        QVERIFY(!chart(ChartKind::Accuracy)->isVisible());
+        auto* tabs = find<ChartColumn>()->findChild<QTabBar*>();
+        for (const ChartKind kind :
+            {ChartKind::Accuracy, ChartKind::EpochHistory, ChartKind::Tried}) {
+            const int next = (tabs->currentIndex() + 1) % tabs->count();
+            QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(next).center());
+            QTRY_VERIFY(
+                chart(kind) && fullyVisible(chart(kind)) && chart(kind)->isAncestorOf(tabs));
+        }
+        QCOMPARE(find<ChartColumn>()->openCharts(), chosen);
     }
 
     void causesAppearInTheEnlargedChart() {
