@@ -4,6 +4,7 @@
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
@@ -175,6 +176,13 @@ private slots:
         scenario.cluster.stragglers
             = {{.worker = 0, .factor = 2}, {.worker = 2, .factor = 3}, {.worker = 3, .factor = 4}};
         QVERIFY(stragglersAt(2) == List({{.worker = 0, .factor = 3}, {.worker = 1, .factor = 4}}));
+    }
+
+    void aRunWithoutEmulationHasNoStraggler() {
+        Scenario scenario = builtIn("first-run");
+        scenario.cluster.emulate = false;
+        scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
+        QVERIFY(withNetworkAsMeasured(scenario, 1e-4, 1e8).cluster.stragglers.empty());
     }
 
     /// The healthy workers compute for 50 x 20 ms, whether a formula or a simulation says so.

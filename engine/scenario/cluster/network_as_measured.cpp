@@ -7,6 +7,8 @@ Scenario withNetworkAsMeasured(
     const Scenario& scenario, double latencyS, double bandwidthBitsPerS) {
     Scenario result = scenario;
     ClusterSettings& cluster = result.cluster;
+    if (!cluster.emulate) // such a run slows nobody
+        cluster.stragglers.clear();
     cluster.emulate = true;
     cluster.latencyS = latencyS;
     cluster.bandwidthBitsPerS = bandwidthBitsPerS;

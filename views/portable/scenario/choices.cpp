@@ -348,6 +348,8 @@ static QString severalStragglersText(const std::vector<Straggler>& stragglers) {
 
 QString stragglerText(const Scenario& scenario) {
     const auto choices = stragglerChoices(scenario);
+    if (!scenario.cluster.emulate) // such a run slows nobody
+        return choices.front().text;
     if (const int index = matching(choices, scenario); index >= 0)
         return choices[std::size_t(index)].text;
     const auto& stragglers = scenario.cluster.stragglers;
