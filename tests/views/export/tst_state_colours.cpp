@@ -203,6 +203,16 @@ private slots:
             > frame.nodes[3].track.value_or(StepTrack()).done + 1);
     }
 
+    /// An epoch of five steps ends the second period of three after two steps.
+    void theEndOfAnEpochShortensLocalSgdsPeriod() {
+        Scenario scenario = stragglerScenario(ArchitectureKind::LocalSgd);
+        scenario.cluster.stragglers.clear();
+        scenario.training.batch = 250;
+        scenario.architecture.period = 3;
+        const StageFrame frame = Replay(scenario, 10).frames[1];
+        QCOMPARE(frame.nodes[0].track.value_or(StepTrack()).cells, 2);
+    }
+
     void aBusyServerLinkIsNotBlamedOnTheStraggler() {
         for (const StageFrame& frame :
             Replay(stragglerScenario(ArchitectureKind::Ps, 8), 10).frames)

@@ -214,18 +214,4 @@ QString changedText(Time firstAt, const QString& firstWords, std::int64_t change
                        : MarkText::tr("%1, and %n more", nullptr, int(changes - 1)).arg(first);
 }
 
-QString changedText(std::span<const ChangeEvent> changes, int workers) {
-    if (changes.empty())
-        return {};
-    const ChangeEvent& first = *std::ranges::min_element(changes, {}, &ChangeEvent::at);
-    const auto isSequel = [&](const ChangeEvent& change) { // of a kill, which is counted already
-        return change.action == ChangeAction::Depart
-            && std::ranges::any_of(changes, [&](const ChangeEvent& kill) {
-                   return kill.action == ChangeAction::Kill && kill.node == change.node;
-               });
-    };
-    return changedText(first.at, changeWords(first, workers),
-        std::ssize(changes) - std::ranges::count_if(changes, isSequel));
-}
-
 } // namespace ringside

@@ -21,8 +21,6 @@ QStringList departures(std::span<const ChangeEvent>, const Crew& crew);
 /// That a run was changed while it went on, for stamps and lists: "changed at 12.3 s: W3 slow × 4,
 /// and 2 more". `changes` counts all of them.
 QString changedText(Time firstAt, const QString& firstWords, std::int64_t changes);
-/// The same of these changes; empty without any.
-QString changedText(std::span<const ChangeEvent> changes, int workers);
 
 /// What a run tells beside its changes, in a sentence, with rounds as the window counts them. A
 /// file from before remarks were told by facts has the engine's sentence.

@@ -116,9 +116,12 @@ StepTrack stepsAhead(const NodeFrame& node, const RoundSlice& slice, Time t) {
         std::clamp<std::int64_t>(step - first + (node.state != NodeState::Compute), 0, cells)};
 }
 
-StepTrack stepsInPeriod(const NodeFrame& node, const RoundSlice& slice, int period, Time t) {
+StepTrack stepsInPeriod(
+    const NodeFrame& node, const RoundSlice& slice, int period, Step epochSteps, Time t) {
     const Step step = ownStep(node, slice, t);
-    return {step, period, step % period + (node.state != NodeState::Compute)};
+    const Step inEpoch = step % epochSteps, done = inEpoch % period;
+    return {step, std::min<Step>(period, epochSteps - (inEpoch - done)),
+        done + (node.state != NodeState::Compute)};
 }
 
 QString nodeNames(const std::set<Rank>& ranks, int workers) {

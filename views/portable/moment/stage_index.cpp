@@ -3,6 +3,7 @@
 
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/partition/model_units.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/trace/pass_timeline.h"
 #include "views/portable/moment/presenter.h"
 
@@ -86,6 +87,7 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     , units(stepsOverlap(scenario.architecture) ? static_cast<int>(unitsOf(scenario).size()) : 0)
     , secondsPerByte(scenario.cluster.emulate ? 8 / scenario.cluster.bandwidthBitsPerS : 0)
     , period(std::max(1, scenario.architecture.period))
+    , epochSteps(std::max<Step>(1, stepsPerEpoch(scenario, assumedSampleCount(scenario))))
     , workers(scenario.cluster.workers)
     , servers(serverCount(scenario))
     , racks(workers / rackSize(scenario))

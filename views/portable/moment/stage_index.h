@@ -49,6 +49,7 @@ struct SliceIndex {
     int units = 0; ///< of steps that overlap, which send each by itself; else 0
     double secondsPerByte = 0; ///< on an emulated link; 0 on a real one
     int period = 1; ///< local steps between two averages
+    Step epochSteps = 1; ///< the end of an epoch also ends a period
     int workers = 0;
     int servers = 0;
     int racks = 1;
