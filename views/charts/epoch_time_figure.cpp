@@ -50,14 +50,12 @@ std::map<int, ComputeDraws> drawsUpTo(int workers, const Scenario& scenario, dou
     return draws;
 }
 
-/// The curve of the scenario's own architecture shows what choosing each count gives.
+/// Each point starts from what choosing its worker count gives.
 std::vector<ModelPoint> modelPoints(const Modelled& model, const Measurements& measurements,
     ArchitectureKind kind, const std::map<int, ComputeDraws>& draws) {
     std::vector<ModelPoint> points;
     for (const auto& [w, drawn] : draws) {
-        const Scenario* chosen = kind == model.scenario.architecture.kind
-            ? measurements.adjustedChoice(model.scenario, w)
-            : nullptr;
+        const Scenario* chosen = measurements.adjustedChoice(model.scenario, w);
         if (const auto known = chosen ? forecast(modelled(*chosen, measurements), kind, w)
                                       : forecast(model, kind, w, &drawn);
             known && std::isfinite(known->epochSeconds))

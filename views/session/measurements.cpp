@@ -238,10 +238,8 @@ bool Measurements::belongsTo(const Scenario& scenario, const Measurement& run) c
     const AdaptationScope scope = scopeFor(scenario);
     const auto [key, isNew] = m_keys.try_emplace({run.architecture, run.workers});
     if (isNew) {
-        const Scenario* chosen = run.architecture == scenario.architecture.kind
-            ? adjustedChoice(scenario, run.workers)
-            : nullptr;
-        key->second = chosen ? setupKey(*chosen) : variantKey(scenario, run, scope);
+        const Scenario* chosen = adjustedChoice(scenario, run.workers);
+        key->second = variantKey(chosen ? *chosen : scenario, run, scope);
     }
     return run.setupKey == key->second;
 }

@@ -89,9 +89,7 @@ void ScalingRuns::start() {
     std::vector<RunSetRow> rows;
     for (int workers = 1; workers <= m_maxWorkers; ++workers)
         for (const ArchitectureKind kind : m_kinds) {
-            const Scenario* chosen = kind == m_base.architecture.kind
-                ? m_bench.measurements.adjustedChoice(m_base, workers)
-                : nullptr;
+            const Scenario* chosen = m_bench.measurements.adjustedChoice(m_base, workers);
             Scenario brief = trialScenario(chosen ? withoutPython(*chosen) : m_base);
             brief.training.epochs = std::min(brief.training.epochs, scalingEpochs);
             if (const auto run = scalingVariant(brief, kind, workers, AdaptationScope::Comparison);

@@ -103,6 +103,21 @@ private slots:
         }
     }
 
+    void theRingBesideAPipelineDoesNotDependOnTheChosenCount() {
+        const ScenarioRequest four = requestWith(ArchitectureKind::Pipeline, {});
+        const auto ringAtFour = [](const ScenarioRequest& request) {
+            Measurements measurements;
+            measurements.setRequest(request);
+            return epochTimeFigure(
+                request.adapted().scenario, measurements, {ArchitectureKind::Ring})
+                .series.at(0)
+                .points.at(3);
+        };
+        Scenario edited = four.adapted().scenario;
+        edited.cluster.workers = 8;
+        QCOMPARE(ringAtFour(four.withEdit(four.adapted().scenario, edited)), ringAtFour(four));
+    }
+
     void aPointNeedsItsCurve() {
         const Scenario scenario = requestWith(ArchitectureKind::Ring, {}).adapted().scenario;
         Measurements measurements;
