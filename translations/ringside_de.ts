@@ -1669,10 +1669,6 @@
         <translation>Ein Lauf ist unvollendet, seine Ergebnisse sind daher unvollständig.</translation>
     </message>
     <message>
-        <source>One run was stopped early or failed.</source>
-        <translation>Ein Lauf wurde vor seinem Ende angehalten oder ist gescheitert.</translation>
-    </message>
-    <message>
         <source>s per epoch, corrected for the dropped last batch</source>
         <translation>s pro Epoche, um den verworfenen Rest-Batch korrigiert</translation>
     </message>
@@ -2021,8 +2017,12 @@
         <translation>Die Läufe haben unterschiedlich viele Samples verarbeitet; Gesamtzeiten und Genauigkeiten sind daher nicht direkt vergleichbar.</translation>
     </message>
     <message>
-        <source>One run was changed while it trained, so its accuracy belongs to no single setting.</source>
-        <translation>Ein Lauf wurde während des Trainings geändert; seine Genauigkeit gehört daher zu keiner einzelnen Einstellung.</translation>
+        <source>At least one run was stopped early or failed.</source>
+        <translation>Mindestens ein Lauf wurde vor seinem Ende angehalten oder ist gescheitert.</translation>
+    </message>
+    <message>
+        <source>The accuracy of a run that was changed while it trained belongs to no single setting.</source>
+        <translation>Die Genauigkeit eines Laufs, der während des Trainings geändert wurde, gehört zu keiner einzelnen Einstellung.</translation>
     </message>
 </context>
 <context>
@@ -4917,6 +4917,10 @@
     <message>
         <source>No epoch is complete yet.</source>
         <translation>Noch ist keine Epoche vollständig.</translation>
+    </message>
+    <message>
+        <source>model</source>
+        <translation>Modell</translation>
     </message>
 </context>
 <context>
@@ -17092,6 +17096,10 @@ bei %2</translation>
     <message>
         <source>no options</source>
         <translation>keine Optionen</translation>
+    </message>
+    <message>
+        <source>Stragglers need an emulated network</source>
+        <translation>Straggler brauchen ein emuliertes Netz</translation>
     </message>
 </context>
 <context>

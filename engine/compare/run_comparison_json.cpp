@@ -25,10 +25,10 @@ constexpr std::array<std::string_view, 12> cautionTexts{
     "The runs train different models, which affects their traffic and accuracy.",
     "The runs were measured on different machines or Ringside versions.",
     "One run is in progress or was interrupted, so its results are partial.",
-    "One run was stopped or failed before it finished.",
+    "At least one run was stopped or failed before it finished.",
     "One run was forked from an earlier run. Its steps and times start at the fork, but its epoch "
     "count includes the earlier run.",
-    "A fault was injected or a setting was changed during one run.",
+    "A fault was injected or a setting was changed during at least one run.",
     "The runs processed different numbers of samples, so their total times and accuracies are not "
     "directly comparable.",
     "The runs have different global batches, so they make different numbers of updates per epoch. "

@@ -198,7 +198,7 @@ class GuiActions : public QObject {
     void checkExportedCaption() {
         const std::optional<RecordedFacts> facts = factsOnScreen(false);
         const ExportForm* form = facts ? exportForm(ExportKind::Chart) : nullptr;
-        if (!form)
+        if (!facts || !form)
             return;
         auto* charts = form->findChild<QComboBox*>();
         charts->setCurrentIndex(charts->findText("Timeline"));

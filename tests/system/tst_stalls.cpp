@@ -204,7 +204,7 @@ private slots:
         QVERIFY(says("The run ended while stalled: W0 is frozen. Blocked: W1, W2, W3."));
         QVERIFY(eventually([this] { return !player().isPlaying(); }));
         QVERIFY(showsStall());
-        QVERIFY(store().end()->cluster + Time{1000} >= shown);
+        QVERIFY(store().end().value_or(EndRow()).cluster + Time{1000} >= shown);
         pressPause();
         QVERIFY(player().isPlaying() && !stage().frame().isUnfinished);
     }

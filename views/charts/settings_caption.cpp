@@ -6,7 +6,6 @@
 #include "engine/trace/phases.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/choices.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/setting_differences.h"
 
@@ -30,7 +29,7 @@ struct SettingsCaptionText {
 
 QStringList phaseValues(const PhaseList& phases, std::size_t index) {
     const Scenario& settings = phases[index].scenario;
-    QStringList values{networkText(settings), stragglerText(settings)};
+    QStringList values = liveSettings(settings);
     for (const std::size_t other : {std::size_t{0}, index + 1, phases.size() - 1})
         if (other < phases.size())
             values << settingDifferences(phases[other].scenario, settings);

@@ -86,7 +86,8 @@ TriedRow TriedLog::rowOf(const Phase& phase, std::size_t index, RunKind kind) co
         .phaseIndex = index,
         .phase = phase,
         .kind = kind,
-        .perStep = !supports(phase.scenario, Capability::Epochs)};
+        .perStep = !supports(phase.scenario, Capability::Epochs)
+            || supports(phase.scenario, Capability::GpuCosts)};
 }
 
 void TriedLog::update(const QString& file, const RunStore& store, const RunTotals& totals,
@@ -99,7 +100,12 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
     const std::size_t count = store.phases().size();
     std::vector<TriedRow> rows;
     for (std::size_t index = 0; index < count; ++index) {
-        TriedRow row = rowOf(store.phases()[index], index, run->kind);
+        const Phase& phase = store.phases()[index];
+        // A change during a fault shows only afterwards, so the row after the fault names it.
+        if (index > 0 && phase.isDisrupted()
+            && phase.disruptions == store.phases()[index - 1].disruptions)
+            continue;
+        TriedRow row = rowOf(phase, index, run->kind);
         measureTriedRow(row, store, totals);
         if (!hasResult(row) && (index + 1 < count || store.end()))
             continue;

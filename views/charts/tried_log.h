@@ -27,7 +27,7 @@ struct TriedRow {
     Phase phase;
     RunKind kind = RunKind::Emulated;
     QStringList changes; ///< since the row above; the first row has its main settings
-    bool perStep = false; ///< the workload has no epochs
+    bool perStep = false; ///< for scripts and transformers, as in their verdict
     /// Per epoch or step. None in a disrupted phase, and until the phase has two steps.
     std::optional<double> seconds;
     /// Fractions of the median worker's time, which otherwise waits; none until they are known.

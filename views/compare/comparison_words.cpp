@@ -235,7 +235,7 @@ QString cautionWords(ComparisonCaution caution) {
     case ComparisonCaution::Unfinished:
         return ComparisonText::tr("One run is unfinished, so its results are partial.");
     case ComparisonCaution::StoppedEarly:
-        return ComparisonText::tr("One run was stopped early or failed.");
+        return ComparisonText::tr("At least one run was stopped early or failed.");
     case ComparisonCaution::Forked:
         return ComparisonText::tr("One run was forked from an earlier run. Its times start at the "
                                   "fork, but its epoch count includes the earlier training.");
@@ -255,7 +255,7 @@ QString cautionWords(ComparisonCaution caution) {
         break;
     }
     return ComparisonText::tr(
-        "One run was changed while it trained, so its accuracy belongs to no single setting.");
+        "The accuracy of a run that was changed while it trained belongs to no single setting.");
 }
 
 QString chanceWords(const RunComparison& comparison) {

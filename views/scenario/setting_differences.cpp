@@ -3,6 +3,7 @@
 
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/scenario.h"
 #include "engine/trace/changes.h"
 #include "engine/trace/phases.h"
@@ -104,9 +105,21 @@ QString disruptionText(const Disruption& disruption, bool begins, int workers) {
 
 } // namespace
 
+QStringList liveSettings(const Scenario& scenario) {
+    QStringList texts{networkText(scenario), stragglerText(scenario)};
+    const ClusterSettings& cluster = scenario.cluster;
+    if (cluster.emulate && cluster.jitterS > 0)
+        texts << changedValueText("cluster.jitter_s", scenario);
+    if (cluster.emulate && cluster.loss > 0)
+        texts << changedValueText("cluster.loss", scenario);
+    if (triggerOf(scenario.architecture.kind) == Trigger::Quorum)
+        texts << changedValueText("architecture.quorum", scenario);
+    return texts;
+}
+
 QStringList mainSettings(const Scenario& scenario) {
-    return {architectureName(scenario), workersText(scenario.cluster.workers),
-        networkText(scenario), stragglerText(scenario)};
+    return QStringList{architectureName(scenario), workersText(scenario.cluster.workers)}
+    + liveSettings(scenario);
 }
 
 QStringList settingDifferences(const Scenario& before, const Scenario& after) {

@@ -8,7 +8,9 @@
 
 namespace ringside {
 
-/// The setup bar's lists: architecture, workers, network and stragglers.
+/// What can change during a run: the network and the stragglers, and any jitter, loss and quorum.
+QStringList liveSettings(const Scenario& scenario);
+/// The architecture and the workers, followed by those.
 QStringList mainSettings(const Scenario& scenario);
 /// The values of `after` that differ from `before`, most important first: "8 workers". Adjustments
 /// that merely follow from another architecture are left out, except that of the model.

@@ -3,6 +3,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "engine/results/run_metrics.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
@@ -164,7 +165,11 @@ QString RunBar::timeLeft(const Session& session, double share) {
     }) || std::ssize(scenario.faults) > std::ssize(store.changes());
     const double gained
         = share - epochsAt(store, phase.begin) / store.epochIndex().expectedEpochs();
-    if (phase.isDisrupted() || stallOf(store) || plansMore || !(gained >= guessShare) || rate <= 0)
+    // An asynchronous server's steps do not tell how far it was when the phase began.
+    const bool isUnclear
+        = updatesOnArrival(scenario.architecture.kind) && store.phases().size() > 1;
+    if (phase.isDisrupted() || isUnclear || stallOf(store) || plansMore || !(gained >= guessShare)
+        || rate <= 0)
         return {};
     const double left = (now - phase.begin.seconds()) * (1 - share) / gained / rate;
     return left >= 90 ? tr("%1 min left").arg(QLocale().toString(std::ceil(left / 60), 'f', 0))

@@ -111,11 +111,12 @@ private slots:
         scenario.faults = {{.clusterS = 1, .node = "worker-2", .action = FaultAction::Freeze},
             {.clusterS = 2, .node = "worker-2", .action = FaultAction::Resume}};
         // A phase of a millisecond has no result, so the next row names both changes.
-        scenario.changes
-            = {{3, "cluster.latency_s", "0.001"}, {3.001, "cluster.jitter_s", "0.0001"}};
+        scenario.changes = {{1.5, "cluster.latency_s", "0.0005"}, {3, "cluster.latency_s", "0.001"},
+            {3.001, "cluster.jitter_s", "0.0001"}};
         addRun(scenario);
         QCOMPARE(labels().mid(1),
-            QStringList({"W2 frozen", "W2 resumed", "100 Mbit/s, 1 ms, Jitter: 100 µs"}));
+            QStringList({"W2 frozen", "W2 resumed, 100 Mbit/s, 500 µs",
+                "100 Mbit/s, 1 ms, Jitter: 100 µs"}));
         QVERIFY(!m_log.rows()[1].seconds && !m_log.rows()[1].predictedSeconds);
     }
 

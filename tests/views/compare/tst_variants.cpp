@@ -134,7 +134,8 @@ private slots:
         m_page->runScenarios({four, eight});
         QCOMPARE(names(), (QStringList{"4 workers", "8 workers"}));
         QTRY_VERIFY_WITH_TIMEOUT(!m_page->results().pairs.empty(), 120000);
-        QVERIFY(std::abs(*m_page->results().quantity("whole_epoch_s")->second - 0.721) < 0.004);
+        QVERIFY(std::abs(m_page->results().quantity("whole_epoch_s")->second.value_or(0) - 0.721)
+            < 0.004);
         m_page->runScenarios({eight, four}); // reuses the results
         QVERIFY(!m_page->comparison().running() && !m_page->results().pairs.empty());
         m_page->showScenarios({four, eight});
