@@ -99,14 +99,14 @@ std::optional<double> stepSecondsOf(const ShownPhase& phase) {
     const ArchitectureKind kind = store.scenario().architecture.kind;
     const bool byRounds
         = !store.rounds().empty() && !hasSampleEpochs(store.scenario()) && !updatesOnArrival(kind);
-    if (store.phases().size() == 1)
-        return stepSecondsSinceStart(store, byRounds);
+    const bool isOnlyPhase = store.phases().size() == 1;
     if (byRounds && isEager(kind)) // a round is not one gradient per worker
-        return roundSecondsOf(phase);
-    if (!phase.totals || phase.index >= phase.totals->phases.size())
-        return std::nullopt;
-    const double seconds = phase.totals->phases[phase.index].stepSeconds;
-    return seconds > 0 ? std::optional(seconds) : std::nullopt;
+        return isOnlyPhase ? stepSecondsSinceStart(store, true) : roundSecondsOf(phase);
+    // As in the verdict. The longer first step would otherwise be multiplied with the others.
+    if (phase.totals && phase.index < phase.totals->phases.size())
+        if (const double seconds = phase.totals->phases[phase.index].stepSeconds; seconds > 0)
+            return seconds;
+    return isOnlyPhase ? stepSecondsSinceStart(store, byRounds) : std::nullopt;
 }
 
 /// The prediction of each phase, as a line over the epochs of that phase. A disrupted phase leaves

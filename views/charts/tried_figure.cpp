@@ -193,7 +193,11 @@ void TriedPicture::paintRow(QPainter& painter, const QRectF& area, std::size_t i
 void TriedPicture::paint(
     QPainter& painter, const QRectF& area, const Theme& theme, const QFont& font) const {
     const double unit = 11 * area.height() / preferredHeight();
-    double top = area.top();
+    const QRectF heading(area.topLeft(), QSizeF(area.width(), triedTextLine * unit));
+    painter.setFont(font);
+    painter.setPen(theme.secondary);
+    drawElided(painter, heading, unitText(), Qt::AlignRight);
+    double top = heading.bottom();
     for (std::size_t row = 0; row < m_rows.size(); ++row) {
         const QRectF box(area.left(), top, area.width(), unit * rowHeight(row));
         paintRow(painter, box, row, theme, font, false);
@@ -202,7 +206,7 @@ void TriedPicture::paint(
 }
 
 double TriedPicture::preferredHeight() const {
-    double lines = 0;
+    double lines = triedTextLine; // the unit
     for (std::size_t row = 0; row < m_rows.size(); ++row)
         lines += rowHeight(row);
     return 11 * lines;

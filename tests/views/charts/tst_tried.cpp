@@ -106,6 +106,15 @@ private slots:
         QVERIFY(!table.columns.join(' ').contains("accuracy"));
     }
 
+    /// The server's first step is longer than the others. An epoch takes 2.15 s.
+    void aRunThatStopsEarlyDoesNotMultiplyItsFirstStep() {
+        Scenario scenario = eightWorkers(ArchitectureKind::Ps, 1);
+        scenario.faults = {{.step = 6, .node = "worker-0", .action = FaultAction::Nan}};
+        addRun(scenario);
+        QVERIFY(m_store.epochs().empty());
+        QVERIFY(isWithin(m_log.rows().at(0).seconds, 2.15));
+    }
+
     void aFaultHasARowWithoutANumber() {
         Scenario scenario = eightWorkers(ArchitectureKind::Ring, 4);
         scenario.faults = {{.clusterS = 1, .node = "worker-2", .action = FaultAction::Freeze},
