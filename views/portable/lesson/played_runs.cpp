@@ -12,7 +12,7 @@ namespace ringside {
 
 namespace {
 constexpr double shareOfPage = 0.05; ///< that one run may take of what a page of runs may hold
-constexpr std::size_t triedRounds = 1, triedContributionRounds = 16;
+constexpr std::size_t triedRounds = 1, triedContributionRounds = 10;
 } // namespace
 
 std::size_t PlayedRuns::hueOf(ArchitectureKind kind) {
