@@ -99,7 +99,7 @@ public:
     /// "action":"freeze"} or {"do":"set","path":...,"value":...}; ends in orderAnswered(), also
     /// when no run goes on.
     void order(const QJsonObject& order);
-    /// Lets cluster time stand still, or go on. Does nothing if that was requested last.
+    /// Pauses or resumes cluster time. Does nothing if that was requested last.
     void setPaused(bool paused);
     /// Of this run and of those that follow.
     void setPace(double pace);
