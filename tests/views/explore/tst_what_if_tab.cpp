@@ -21,6 +21,7 @@
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/stage/stage_layout.h"
+#include "views/portable/words/number_text.h"
 #include "views/runs/result_table.h"
 #include "views/session/measurements.h"
 #include "views/session/short_simulation.h"
