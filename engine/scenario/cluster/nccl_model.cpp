@@ -33,34 +33,40 @@ double protocolSeconds(const NcclProtocol& protocol, const NcclTopology& topolog
     const double between = nodes == 1 ? unlimitedRate : 0.96 * topology.betweenBytesPerS;
     const auto near
         = [&](const NcclHops& hops) { return topology.hasNvlink ? hops.nvlink : hops.pcie; };
-    const auto far
-        = [&](const NcclHops& hops) { return hops.network + 1e6 * topology.extraLatencyS; };
+    const auto far = [&](const NcclHops& hops) {
+        return std::max(hops.network, 1e6 * topology.networkLatencyS);
+    };
 
     const double ringLatency = protocol.baseMicroseconds
         + 2 * (workers - nodes) * std::max(near(protocol.ring), nodes > 1 ? 1.0 : 0.0)
         + 2 * (nodes - 1) * far(local == 1 ? protocol.tree : protocol.ring);
     const double ringRate
         = std::min(protocol.ringShare * std::min(inside, between), protocol.maxBytesPerS);
-    const double treeLatency = protocol.baseMicroseconds + 2 * (local - 1) * near(protocol.tree)
-        + 2 * std::floor(std::log2(nodes)) * far(protocol.tree);
+    const double treeHops = 1e-6
+        * (2 * (local - 1) * near(protocol.tree)
+            + 2 * std::floor(std::log2(nodes)) * far(protocol.tree));
     const double treeRate
         = std::min(protocol.treeShare * std::min(inside, between * (nodes == 2 ? 2 : 1)),
             protocol.maxBytesPerS);
+    // With the best chunk size, a pipeline of latency L and transfer time T takes L + T + 2 sqrt(L
+    // T) (Sanders, Speck and Traff, Parallel Computing 35, 2009).
+    const double treeTransfer = 2 * bytes / treeRate;
+    const double treeFill = nodes > 1 ? 2 * std::sqrt(treeHops * treeTransfer) : 0;
     return std::min(1e-6 * ringLatency * protocol.ringLatencyFactor
             + 2 * bytes * (1 - 1.0 / workers) / ringRate,
-        1e-6 * treeLatency + 2 * bytes / treeRate);
+        1e-6 * protocol.baseMicroseconds + treeHops + treeTransfer + treeFill);
 }
 
 } // namespace
 
 NcclTopology ncclTopologyOf(const Scenario& scenario) {
-    constexpr double fastestPcie = 64e9, dataCentreLatency = 50e-6;
+    constexpr double fastestPcie = 64e9;
     const ClusterSettings& cluster = scenario.cluster;
     NcclTopology topology{cluster.workers, rackCount(cluster),
         nominalBandwidth(interconnects(), {cluster.bandwidthBitsPerS, cluster.latencyS}) / 8,
         nominalBandwidth(clusterNetworks(), networkSpeed(cluster)) / 8};
     topology.hasNvlink = topology.insideBytesPerS > fastestPcie;
-    topology.extraLatencyS = std::max(0.0, networkSpeed(cluster).latencyS - dataCentreLatency);
+    topology.networkLatencyS = networkSpeed(cluster).latencyS;
     if (hasOneGpuPerNode(cluster) || topology.nodes == cluster.workers) {
         topology.nodes = cluster.workers;
         topology.insideBytesPerS = unlimitedRate;

@@ -10,13 +10,14 @@ struct NcclTopology {
     int workers = 2, nodes = 1;
     double insideBytesPerS = 0, betweenBytesPerS = 0;
     bool hasNvlink = true;
-    double extraLatencyS = 0; ///< per network hop, beyond that of a data centre
+    double networkLatencyS = 0; ///< no hop between nodes is faster
 };
 
 NcclTopology ncclTopologyOf(const Scenario&);
 
 /// The time of the fastest algorithm (ring or tree) and protocol, with the constants of NCCL 2.23's
-/// cost model (github.com/NVIDIA/nccl, src/graph/tuning.cc). Nothing is fitted.
+/// cost model (github.com/NVIDIA/nccl, src/graph/tuning.cc), plus the time to fill a tree between
+/// nodes. Nothing is fitted.
 double ncclAllreduceSeconds(const NcclTopology&, double bytes);
 
 } // namespace ringside

@@ -57,12 +57,17 @@ const GpuPreset& gpuNamed(std::string_view id) {
 }
 
 const GpuPreset* gpuPresetOf(const ClusterSettings& cluster) {
-    GpuSettings device = cluster.gpu.value_or(GpuSettings());
-    device.slowdown = 1;
-    if (device == gpuWith(362, 864, 48)) // as stored scenarios describe the L40S
-        device.memoryBytes = l40sGib * gibibyte;
+    if (!cluster.gpu)
+        return nullptr;
+    const auto hardware = [](const GpuSettings& gpu) {
+        return std::array{gpu.flops, gpu.memoryBytesPerS, gpu.memoryBytes.value_or(0),
+            gpu.matmulEfficiency, gpu.attentionEfficiency};
+    };
+    auto own = hardware(*cluster.gpu);
+    if (own == hardware(gpuWith(362, 864, 48))) // as stored scenarios describe the L40S
+        own = hardware(gpuWith(362, 864, l40sGib));
     for (const GpuPreset& preset : gpuPresets())
-        if (preset.device == device)
+        if (hardware(preset.device) == own)
             return &preset;
     return nullptr;
 }
@@ -73,7 +78,12 @@ std::string gpuName(const ClusterSettings& cluster) {
 }
 
 Scenario withGpu(Scenario scenario, const GpuPreset& gpu) {
-    scenario.cluster.gpu = gpu.device;
+    GpuSettings device = gpu.device;
+    if (const std::optional<GpuSettings>& earlier = scenario.cluster.gpu) {
+        device.mfu = earlier->mfu;
+        device.linkEfficiency = earlier->linkEfficiency;
+    }
+    scenario.cluster.gpu = device;
     if (!hasTwoLinkLevels(scenario.cluster)) {
         if (!spansRacks(scenario.architecture.kind) && scenario.cluster.workers > usualGpusPerNode)
             return scenario; // each GPU keeps its own network link

@@ -22,7 +22,7 @@ inline constexpr int usualGpusPerNode = 8;
 std::span<const GpuPreset> gpuPresets();
 /// Throws ScenarioError if there is none.
 const GpuPreset& gpuNamed(std::string_view id);
-/// The preset with the cluster's GPU at any slowdown, or null.
+/// The preset with the cluster's GPU at any slowdown or given efficiency, or null.
 const GpuPreset* gpuPresetOf(const ClusterSettings&);
 /// Empty if the GPU is no preset.
 std::string gpuName(const ClusterSettings&);
