@@ -170,6 +170,7 @@ struct GpuSettings {
     std::optional<double> memoryBytes;
     double matmulEfficiency = 0.58, attentionEfficiency = 0.19; ///< fitted to runs on H100
     double slowdown = 1;
+    std::optional<double> mfu, linkEfficiency; ///< if given, they replace the fitted efficiencies
     bool operator==(const GpuSettings&) const = default;
 };
 
@@ -208,6 +209,9 @@ struct TransformerSettings {
     bool flashAttention = true;
     Precision precision = Precision::Mixed;
     double recomputeFraction = 1; ///< of the layers, with full recomputation
+    std::optional<std::int64_t> parameters; ///< replaces the shape; see withStandardShape()
+    std::optional<int> bytesPerParameter; ///< replaces the sum that follows from the precision
+    std::optional<std::int64_t> trainingTokens;
     bool operator==(const TransformerSettings&) const = default;
 };
 

@@ -170,6 +170,16 @@ inline constexpr auto fieldTable<GpuSettings> = std::tuple{
     Field{"slowdown", &GpuSettings::slowdown, "Slowdown",
         "Multiplies the computed times, to match a measured step.", {1e-6, 1e6}}
         .with(when::counted),
+    Field{"mfu", &GpuSettings::mfu, "Given MFU",
+        "Fraction of the peak FLOP/s at which the model is computed. It replaces the fitted "
+        "efficiencies; communication and the pipeline bubble come on top.",
+        {0.001, 1}}
+        .with(when::transformer),
+    Field{"link_efficiency", &GpuSettings::linkEfficiency, "Given link efficiency",
+        "Fraction of the nominal bandwidth that all links reach. It replaces the fitted "
+        "efficiencies and the fitted minimum latency.",
+        {0.001, 1}}
+        .with(when::transformer),
 };
 
 /// Bursts say how long they are before how strong: files have always had them in this order.

@@ -95,7 +95,9 @@ private:
         if (isListedIn(parent, "architecture cluster model data training")
             || isListedIn(path,
                 "model.transformer.sequence model.transformer.flash_attention "
-                "model.transformer.precision model.transformer.recompute_fraction"))
+                "model.transformer.precision model.transformer.recompute_fraction "
+                "model.transformer.parameters model.transformer.bytes_per_parameter "
+                "model.transformer.training_tokens cluster.gpu.mfu cluster.gpu.link_efficiency"))
             m_names[{"", lookupKey(name)}].insert(path);
     }
 

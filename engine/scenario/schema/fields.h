@@ -43,6 +43,11 @@ inline constexpr Condition<Scenario> recomputedTransformer{
         return transformer.of(scenario) && scenario.training.recompute == Recompute::Full;
     },
     "Applies only to a transformer with full recomputation."};
+inline constexpr Condition<Scenario> ownShape{[](const Scenario& scenario) {
+                                                  return scenario.model.transformer
+                                                      && !scenario.model.transformer->parameters;
+                                              },
+    "Applies only to a transformer without a parameter count."};
 inline constexpr Condition<Scenario> recomputedMlp{
     [](const Scenario& scenario) {
         return !transformer.of(scenario) && scenario.training.recompute == Recompute::Full;
@@ -65,42 +70,42 @@ inline constexpr auto fieldTable<TransformerSettings> = std::tuple{
         "Number of decoder layers. A transformer replaces the MLP and makes the scenario a timing "
         "study.",
         {1, 1024}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"hidden", &TransformerSettings::hidden, "Hidden size", "Width of the residual stream.",
         {1, 131072}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"heads", &TransformerSettings::heads, "Attention heads", "Number of query heads.",
         {1, 1024}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"kv_heads", &TransformerSettings::keyValueHeads, "Key/value heads",
         "Number of key and value heads, for grouped-query attention. If not set, each query head "
         "has its own.",
         {1, 1024}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"head_dim", &TransformerSettings::headWidth, "Head size",
         "Width of one attention head. If not set, it is the hidden size divided by the heads.",
         {1, 4096}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"ffn", &TransformerSettings::ffn, "Feed-forward size",
         "Inner width of the feed-forward network. If not set, it is four times the hidden size.",
         {1, 1048576}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"gated", &TransformerSettings::gated, "Gated feed-forward",
         "The feed-forward network has three matrices, as with SwiGLU, instead of two."}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"vocab", &TransformerSettings::vocabulary, "Vocabulary size",
         "Number of distinct tokens.", {1, 1e7}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"tied", &TransformerSettings::tied, "Tied embeddings",
         "The output layer shares its weights with the token embedding."}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"positions", &TransformerSettings::positions, "Position embeddings",
         "Number of learned position embeddings; 0 for rotary embeddings or ALiBi.", {0, 1e7}}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"biases", &TransformerSettings::biases, "Biases",
         "Which parts have biases: none, only the query, key and value projections (qkv), or all "
         "matrices and norms."}
-        .with(when::transformer),
+        .with(when::ownShape),
     Field{"sequence", &TransformerSettings::sequence, "Sequence length", "Tokens per sample.",
         {1, 16777216}}
         .with(when::transformer),
@@ -117,6 +122,16 @@ inline constexpr auto fieldTable<TransformerSettings> = std::tuple{
         "layer.",
         positive(1)}
         .with(when::recomputedTransformer),
+    Field{"parameters", &TransformerSettings::parameters, "Parameter count",
+        "Replaces the shape by a GPT-like one with this many parameters, such as 70B.", {3e7, 2e12}}
+        .with(when::transformer),
+    Field{"bytes_per_parameter", &TransformerSettings::bytesPerParameter, "Bytes per parameter",
+        "Weights, gradients and optimizer state together, if the precision implies another sum.",
+        {4, 64}}
+        .with(when::transformer),
+    Field{"training_tokens", &TransformerSettings::trainingTokens, "Training tokens",
+        "Tokens of the whole training, such as 15T. Predictions then give its duration.", {1, 9e14}}
+        .with(when::transformer),
 };
 
 template <>

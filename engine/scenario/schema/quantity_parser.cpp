@@ -107,6 +107,8 @@ std::optional<UnitScale> suffixScale(const std::string& typed, const QuantityFor
         return UnitScale{format.unit};
     if (format.whole && (name == "k" || typed == "M"))
         return UnitScale{format.unit, name == "k" ? 3 : 6};
+    if (format.whole && format.unit == Unit::None && isListedIn(typed, "B billion T trillion"))
+        return UnitScale{format.unit, name.front() == 'b' ? 9 : 12};
     if (!format.whole && isListedIn(name, "% percent"))
         return UnitScale{Unit::None, -2};
     if (format.unit == Unit::Seconds && name == "m")

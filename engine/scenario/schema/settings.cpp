@@ -2,6 +2,7 @@
 #include "engine/scenario/schema/settings.h"
 
 #include "engine/scenario/schema/field_values.h"
+#include "engine/scenario/transformer/transformer.h"
 
 #include <algorithm>
 #include <cmath>
@@ -165,6 +166,12 @@ const std::vector<Setting>& settings() {
     static const std::vector<Setting> all = [] {
         std::vector<Setting> settings;
         addSettings<Scenario>(settings, "", [](auto& scenario) { return &scenario; }, {});
+        Setting& count
+            = *std::ranges::find(settings, "model.transformer.parameters", &Setting::path);
+        count.set = [set = count.set](Scenario& scenario, const nlohmann::json& value) {
+            set(scenario, value);
+            scenario.model.transformer = withStandardShape(transformerOf(scenario));
+        };
         return settings;
     }();
     return all;

@@ -49,6 +49,8 @@ constexpr Synonyms synonymTable[]{
     {"model.transformer.kv_heads", "", "num_key_value_heads"},
     {"model.transformer.ffn", "", "intermediate_size ffn_hidden_size"},
     {"model.transformer.vocab", "", "vocab_size"},
+    {"model.transformer.parameters", "", "params num_parameters"},
+    {"model.transformer.training_tokens", "", "tokens"},
     {"training.recompute", "", "recomputation activation_checkpointing gradient_checkpointing"},
     {"model.layers", "", "layer_sizes"},
     {"model.loss", "", "criterion loss_fn loss_function"},

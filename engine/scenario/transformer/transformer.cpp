@@ -24,6 +24,41 @@ ParameterBytes parameterBytes(Precision precision) {
     return table[static_cast<std::size_t>(precision)];
 }
 
+ParameterBytes parameterBytes(const TransformerSettings& model) {
+    ParameterBytes bytes = parameterBytes(model.precision);
+    const int total = model.bytesPerParameter.value_or(bytes.total());
+    if (total < bytes.total())
+        bytes.gradient = bytes.weight;
+    bytes.optimizer = std::max(0, total - bytes.weight - bytes.gradient);
+    return bytes;
+}
+
+TransformerSettings withStandardShape(TransformerSettings model) {
+    if (!model.parameters)
+        return model;
+    constexpr double aspectRatio = 128;
+    const auto multipleNear = [](double value, int unit) {
+        return unit * std::max(1, static_cast<int>(std::lround(value / unit)));
+    };
+    const double count = std::clamp(static_cast<double>(*model.parameters), 3e7, 2e12);
+    // A layer has 12 h^2 weights. The head count is a multiple of 8, and the depth one of 4.
+    const double width = std::cbrt(count * aspectRatio / 12);
+    const int headWidth = width < 2048 ? 64 : 128;
+    model.hidden = multipleNear(width, 8 * headWidth);
+    model.heads = model.hidden / headWidth;
+    model.keyValueHeads = model.headWidth = std::nullopt;
+    model.gated = false;
+    model.vocabulary = 32000;
+    model.tied = true;
+    model.positions = 0;
+    model.biases = Biases::None;
+    const double hidden = model.hidden, inLayers = count - hidden * model.vocabulary;
+    model.layers = multipleNear(inLayers / (12 * hidden * hidden), 4);
+    // The feed-forward width takes up the rounding.
+    model.ffn = multipleNear((inLayers / model.layers / hidden - 4 * hidden - 2) / 2, 1);
+    return model;
+}
+
 double recomputedLayerFraction(const Scenario& scenario) {
     const std::optional<TransformerSettings>& model = scenario.model.transformer;
     return model && scenario.training.recompute == Recompute::Full ? model->recomputeFraction : 0;
@@ -91,6 +126,7 @@ Scenario withTransformerDefaults(Scenario scenario) {
     constexpr Step simulatedSteps = 2;
     if (!scenario.model.transformer)
         return scenario;
+    scenario.model.transformer = withStandardShape(*scenario.model.transformer);
     if (scenario.cluster.compute.kind == ComputeKind::Measured)
         scenario.cluster.compute = unusedCompute();
     if (!scenario.data.samples) {

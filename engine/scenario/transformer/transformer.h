@@ -27,6 +27,12 @@ struct ParameterBytes {
     int total() const { return weight + gradient + optimizer; }
 };
 ParameterBytes parameterBytes(Precision);
+/// A stated sum keeps the weights. It shrinks 32-bit gradients first, then the optimizer state.
+ParameterBytes parameterBytes(const TransformerSettings&);
+
+/// If the model states a parameter count: the GPT-like shape that has it, about 128 times as wide
+/// as deep, with a tied vocabulary of 32,000. Other models are unchanged.
+TransformerSettings withStandardShape(TransformerSettings);
 /// The fraction of a transformer's layers that are recomputed whole.
 double recomputedLayerFraction(const Scenario&);
 /// Whether it recomputes attention scores that flash attention would not store anyway.

@@ -19,7 +19,7 @@ TransformerCosts::TransformerCosts(const Scenario& scenario)
     : grid(gridOf(scenario))
     , zeroStage(zeroStageOf(scenario))
     , layers(layerCount(scenario))
-    , bytes(parameterBytes(transformerOf(scenario).precision))
+    , bytes(parameterBytes(transformerOf(scenario)))
     , m_firstLayers(firstLayersOf(scenario, grid)) {
     const TransformerSettings& model = transformerOf(scenario);
     const TransformerShape shape(model);
@@ -31,7 +31,10 @@ TransformerCosts::TransformerCosts(const Scenario& scenario)
     stepFlops = 6.0 * static_cast<double>(globalBatch(scenario)) * model.sequence
         * (layers * (shape.layerWeights() + 2 * shape.query * model.sequence) + tokenTable);
     addMemory(scenario, model);
-    addTimes(scenario, model);
+    if (const GpuSettings gpu = scenario.cluster.gpu.value_or(GpuSettings()); gpu.mfu)
+        addTimesAtRate(scenario, model, gpu.flops * *gpu.mfu / gpu.slowdown);
+    else
+        addTimes(scenario, model);
 }
 
 void TransformerCosts::addMemory(const Scenario& scenario, const TransformerSettings& model) {
@@ -86,6 +89,22 @@ void TransformerCosts::addTimes(const Scenario& scenario, const TransformerSetti
 
     const double headPass
         = tokens * model.vocabulary * (6 * shape.hidden * matmul + 4 * traffic) / 3;
+    head = {headPass, headPass, headPass};
+}
+
+/// A given MFU covers everything that a GPU computes, so memory traffic and updates add no time.
+void TransformerCosts::addTimesAtRate(
+    const Scenario& scenario, const TransformerSettings& model, double flopsPerS) {
+    const TransformerShape shape(model);
+    const double tokens = 1.0 * microbatchSizeOf(scenario) * model.sequence / grid.tensorRanks;
+    const double dense = 2 * tokens * shape.layerWeights() / flopsPerS;
+    const double attention = 4 * tokens * model.sequence * shape.query / flopsPerS;
+    layer = {dense + attention, dense + 2 * attention, dense};
+    if (scenario.training.recompute != Recompute::None)
+        layer.recompute = scenario.training.recompute == Recompute::Full
+            ? recomputedLayerFraction(scenario) * layer.forward
+            : attention;
+    const double headPass = 2 * tokens * model.vocabulary * shape.hidden / flopsPerS;
     head = {headPass, headPass, headPass};
 }
 

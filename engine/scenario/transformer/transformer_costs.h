@@ -63,6 +63,7 @@ public:
 private:
     void addMemory(const Scenario&, const TransformerSettings&);
     void addTimes(const Scenario&, const TransformerSettings&);
+    void addTimesAtRate(const Scenario&, const TransformerSettings&, double flopsPerS);
 
     std::vector<int> m_firstLayers;
     double m_embeddingParameters = 0, m_headParameters = 0;

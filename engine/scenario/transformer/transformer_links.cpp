@@ -13,22 +13,23 @@ namespace {
 constexpr double interconnectEfficiency = 0.69, networkEfficiency = 0.40;
 constexpr double networkHopSeconds = 40e-6;
 
-EffectiveLink effectiveLink(const LinkSpeed& speed, bool isNetwork, double slowdown) {
-    if (isNetwork)
-        return {networkEfficiency * nominalBandwidth(clusterNetworks(), speed) / 8 / slowdown,
-            std::max(speed.latencyS, networkHopSeconds) * slowdown};
-    return {interconnectEfficiency * nominalBandwidth(interconnects(), speed) / 8 / slowdown,
-        speed.latencyS * slowdown};
+EffectiveLink effectiveLink(const LinkSpeed& speed, bool isNetwork, const GpuSettings& gpu) {
+    const double efficiency
+        = gpu.linkEfficiency.value_or(isNetwork ? networkEfficiency : interconnectEfficiency);
+    const double nominal = nominalBandwidth(isNetwork ? clusterNetworks() : interconnects(), speed);
+    const double leastLatency = isNetwork && !gpu.linkEfficiency ? networkHopSeconds : 0;
+    return {efficiency * nominal / 8 / gpu.slowdown,
+        std::max(speed.latencyS, leastLatency) * gpu.slowdown};
 }
 
 } // namespace
 
 TransformerLinks::TransformerLinks(const Scenario& scenario) {
     const ClusterSettings& cluster = scenario.cluster;
-    const double slowdown = cluster.gpu.value_or(GpuSettings()).slowdown;
+    const GpuSettings gpu = cluster.gpu.value_or(GpuSettings());
     inside = effectiveLink(
-        {cluster.bandwidthBitsPerS, cluster.latencyS}, hasOneGpuPerNode(cluster), slowdown);
-    between = effectiveLink(networkSpeed(cluster), true, slowdown);
+        {cluster.bandwidthBitsPerS, cluster.latencyS}, hasOneGpuPerNode(cluster), gpu);
+    between = effectiveLink(networkSpeed(cluster), true, gpu);
     tensor = replicas = stages = inside;
     if (rackSize(scenario) == cluster.workers)
         return;

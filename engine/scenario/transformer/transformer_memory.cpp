@@ -68,9 +68,22 @@ MemoryRange peakMemory(const TransformerCosts& costs) {
     return peak;
 }
 
+std::optional<double> scarceBytesPerParameter(const Scenario& scenario, double capacityBytes) {
+    const TransformerCosts costs(scenario);
+    if (costs.zeroStage > 1 || peakMemory(costs).verdict(capacityBytes) != MemoryVerdict::Fits)
+        return std::nullopt;
+    constexpr double ample = 10;
+    double spare = ample;
+    for (int stage = 0; stage < costs.grid.stages; ++stage)
+        if (const double parameters = costs.parameters(costs.contentOf(stage)); parameters > 0)
+            spare = std::min(spare,
+                (usableMemory * capacityBytes - stageMemory(costs, stage).highBytes) / parameters);
+    return spare < ample ? std::optional(spare) : std::nullopt;
+}
+
 std::optional<MemoryExcess> memoryExcess(const Scenario& scenario) {
     const std::optional<TransformerSettings>& model = scenario.model.transformer;
-    const ParameterBytes bytes = parameterBytes(model ? model->precision : Precision::Mixed);
+    const ParameterBytes bytes = model ? parameterBytes(*model) : parameterBytes(Precision::Mixed);
     MemoryExcess excess;
     if (model) {
         excess.neededBytes = peakMemory(TransformerCosts(scenario)).low.total();

@@ -26,6 +26,11 @@ MemoryRange stageMemory(const TransformerCosts&, int stage);
 /// Each end is that of the stage where it is highest.
 MemoryRange peakMemory(const TransformerCosts&);
 
+/// The estimate counts one copy of the gradients, but some optimizers keep more. For a layout that
+/// fits and does not shard its gradients, this is the room left per parameter of a GPU, if that is
+/// below the 10 bytes that such an optimizer has needed.
+std::optional<double> scarceBytesPerParameter(const Scenario&, double capacityBytes);
+
 /// A scenario that needs more memory than its GPU has.
 struct MemoryExcess {
     double neededBytes = 0, capacityBytes = 0;

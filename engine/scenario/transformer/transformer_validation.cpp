@@ -11,6 +11,11 @@ namespace ringside {
 namespace {
 
 void checkShape(FaultList& faults, const TransformerSettings& model) {
+    if (const int total = parameterBytes(model).total();
+        model.bytesPerParameter.value_or(total) < total)
+        faults.add("model.transformer.bytes_per_parameter",
+            "must be at least " + std::to_string(total)
+                + " for the weights and gradients of this precision");
     const std::string heads = std::to_string(model.heads);
     if (!model.headWidth && model.hidden % model.heads != 0)
         faults.add("model.transformer.heads",
@@ -26,8 +31,13 @@ void checkTransformerCluster(FaultList& faults, const Scenario& scenario) {
     const ArchitectureSettings& settings = scenario.architecture;
     if (!cluster.gpu || !cluster.gpu->memoryBytes)
         faults.add("cluster.gpu",
-            "is required for a transformer. Use a preset such as h100-80, or an object with flops, "
+            "is required for a transformer, which every field of model.transformer selects. Use a "
+            "preset such as h100-80, or an object with flops, "
             "memory_bytes and memory_bytes_per_s");
+    if (cluster.gpu && cluster.gpu->mfu > 0.5
+        && transformerOf(scenario).precision == Precision::Float32)
+        faults.add("cluster.gpu.mfu",
+            "must be at most 50 % with fp32, which runs at half of the 16-bit peak");
     if (!supportsTransformers(settings.kind))
         faults.add("architecture.kind",
             "must be ring, sharded, pipeline or tensor for a transformer, got "

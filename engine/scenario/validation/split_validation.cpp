@@ -19,7 +19,7 @@ namespace {
 using SplitError = std::optional<Fault>;
 using std::to_string;
 
-constexpr int maxMicrobatches = 4096;
+constexpr int maxMicrobatches = 4096, maxMlpLayers = 31;
 
 SplitError workerError(const Scenario& scenario, const ParallelGrid& grid) {
     const int workers = scenario.cluster.workers;
@@ -74,6 +74,10 @@ SplitError stageError(const Scenario& scenario, const ParallelGrid& grid) {
         return Fault{"model.transformer.layers",
             stages + " need at least " + to_string(needed) + " layers, but the model has "
                 + to_string(layers)};
+    if (isMlp && needed > maxMlpLayers)
+        return Fault{"architecture.data_parallel",
+            stages + " need " + to_string(needed) + " layers, but an MLP has at most "
+                + to_string(maxMlpLayers) + "; use more replicas, or a transformer"};
     if (layers < needed && isMlp)
         return Fault{"model.layers",
             stages + " need at least " + to_string(needed) + " layers (" + to_string(needed + 1)

@@ -45,7 +45,10 @@ bool isTurnedOff(const Setting& field, const Scenario& scenario) {
 std::string whyUnused(const Setting& field, const Scenario& scenario, const ScenarioUse& use) {
     if (const std::string_view reason = whyWorkloadIgnores(scenario, field.path); !reason.empty())
         return std::string(reason);
-    if (field.path.starts_with("cluster.gpu.") && gpuPresetOf(scenario.cluster)
+    if (field.path == "model.transformer.training_tokens" && !use.wholeTraining)
+        return "Only predict and layouts give the duration of the whole training.";
+    const bool isGiven = isListedIn(field.path, "cluster.gpu.mfu cluster.gpu.link_efficiency");
+    if (field.path.starts_with("cluster.gpu.") && gpuPresetOf(scenario.cluster) && !isGiven
         && !scenario.model.transformer && field.path != "cluster.gpu.slowdown")
         return {}; // a preset selects NCCL's allreduce times
     const bool isCompute = isWithinField(field.path, "cluster.compute");
@@ -142,6 +145,9 @@ void UnusedSettings::addFile(const Scenario& written) {
             return isWithinField(field.path, "cluster.compute");
         if (written.model.transformer) // these come from withTransformerDefaults()
             return field.path == "training.optimizer"
+                || (written.model.transformer->parameters
+                    && isWithinField(field.path, "model.transformer")
+                    && field.path != "model.transformer.recompute_fraction")
                 || (isWithinField(field.path, "cluster.compute")
                     && written.cluster.compute == unusedCompute());
         return !supports(written, Capability::Training)

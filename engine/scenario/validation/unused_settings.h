@@ -18,6 +18,7 @@ struct ScenarioUse {
     std::vector<ArchitectureKind> architectures; ///< evaluated instead of the scenario's own
     int mostWorkers = 0; ///< if more than the scenario's are evaluated too
     bool triesRecomputation = false; ///< full recomputation is evaluated too
+    bool wholeTraining = false; ///< the duration of the whole training is reported
 };
 
 /// Paths of the non-default fields that act in `original`, but have another value or no effect in
