@@ -2,6 +2,7 @@
 #include "engine/results/phase_analysis.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/slow_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/whole_epoch.h"
@@ -59,6 +60,13 @@ RunVerdict::Unit verdictUnit(const Scenario& scenario, const RunRow& run) {
     return countsRounds || wholeEpochFactor(scenario, run.samples) > 1
         ? RunVerdict::Unit::PerFullEpoch
         : RunVerdict::Unit::PerEpoch;
+}
+
+Scenario withNormalLinks(Scenario scenario, const std::vector<Rank>& nodes) {
+    removeSlowLinks(scenario.cluster, [&](const std::string& node) {
+        return std::ranges::count(nodes, rankOf(node, scenario.cluster.workers)) > 0;
+    });
+    return scenario;
 }
 
 } // namespace
@@ -128,6 +136,18 @@ const Counterfactual* PhaseAnalysis::simulated(
 }
 
 AttributedWaits PhaseAnalysis::waits(PhaseTracker::Tracing tracing) const {
+    AttributedWaits found = waitsByCause(tracing);
+    std::vector<Rank> slow = nodesWithSlowLinks(m_scenario.cluster);
+    std::erase_if(slow, [this](Rank node) { return node >= m_scenario.cluster.workers; });
+    if (tracing != PhaseTracker::Tracing::CausesAndCulprits || slow.empty()
+        || m_totals.stepSeconds() <= 0)
+        return found;
+    if (const Counterfactual* normal = simulated(withNormalLinks(m_normal, slow)))
+        chargeSlowLinks(found, *normal, m_totals, slow);
+    return found;
+}
+
+AttributedWaits PhaseAnalysis::waitsByCause(PhaseTracker::Tracing tracing) const {
     using Tracing = PhaseTracker::Tracing;
     if (tracedCausesHold(m_phase, m_context.run.kind))
         return tracedWaits(m_totals, tracing != Tracing::None);
@@ -260,7 +280,20 @@ bool PhaseAnalysis::findLargestCost(RunVerdict& verdict) const {
         = kind == Kind::Computation ? verdict.computeShare * stepSeconds() : largest;
     if (kind == Kind::Bubble)
         noteUnevenSplit(verdict);
+    if (kind == Kind::Communication)
+        noteSlowLinks(verdict);
     return true;
+}
+
+void PhaseAnalysis::noteSlowLinks(RunVerdict& verdict) const {
+    const std::vector<Rank> slow = nodesWithSlowLinks(m_scenario.cluster);
+    const std::optional<double> normal
+        = slow.empty() ? std::nullopt : stepSecondsOf(withNormalLinks(m_scenario, slow));
+    if (!normal || stepSeconds() - *normal < verdict.costSeconds / 2)
+        return;
+    verdict.kind = RunVerdict::Kind::SlowLinks;
+    verdict.costSeconds = stepSeconds() - *normal;
+    verdict.slowest = slow.size() == 1 ? slow.front() : noRank;
 }
 
 void PhaseAnalysis::noteUnevenSplit(RunVerdict& verdict) const {

@@ -34,6 +34,8 @@ public:
 private:
     const Counterfactual* simulated(const Scenario&,
         PhaseTracker::Tracing = PhaseTracker::Tracing::None, Step maxSteps = 0) const;
+    AttributedWaits waitsByCause(PhaseTracker::Tracing) const;
+
     bool usesMeasuredTimes() const;
     double normalBatchSeconds() const;
     std::vector<Rank> slowerOnAverage() const;
@@ -44,6 +46,7 @@ private:
     std::optional<double> bubbleSeconds() const;
     bool findEagerSaving(RunVerdict&) const;
     bool findLargestCost(RunVerdict&) const;
+    void noteSlowLinks(RunVerdict&) const;
     void noteUnevenSplit(RunVerdict&) const;
     void noteBusyCores(RunVerdict&) const;
     void noteAwaitedWorker(RunVerdict&) const;

@@ -58,6 +58,7 @@ public:
     /// Called with every traced wait.
     std::function<void(const WaitInterval&)> onWait;
 
+    bool hasFinished() const { return m_finished; }
     const PhaseList& phases() const { return m_phases; }
     PhaseTotals totals(std::size_t phase) const;
 

@@ -4,6 +4,7 @@
 #include "engine/scenario/code/script_trace.h"
 
 #include <algorithm>
+#include <map>
 
 namespace ringside {
 
@@ -80,7 +81,42 @@ RunVerdict RunAnalysis::verdict(std::size_t phase) const {
     RunVerdict found = analysis(phase, totals(phase)).verdict();
     if (phases().size() > 1)
         found.since = phases()[phase].begin;
+    if (phase > 0 && phase + 1 == phases().size() && m_tracker.hasFinished())
+        found.earlier = earlierCost(found);
     return found;
+}
+
+std::optional<RunVerdict::EarlierCost> RunAnalysis::earlierCost(const RunVerdict& last) const {
+    using Kind = RunVerdict::Kind;
+    constexpr double leastPhase = 0.02; // of the run, so that many changes stay cheap
+    constexpr double notablyLarger = 1.25;
+    const auto costShare = [](const RunVerdict& one) {
+        return one.totalSeconds > 0 ? one.costSeconds / one.totalSeconds : 0;
+    };
+    const std::size_t count = phases().size() - 1;
+    const double runSeconds = (phases()[count].begin + totals(count).duration).seconds();
+    std::map<Kind, RunVerdict::EarlierCost> costs;
+    for (std::size_t phase = 0; phase < count; ++phase) {
+        const double seconds = (phases().endOf(phase) - phases()[phase].begin).seconds();
+        if (seconds < leastPhase * runSeconds)
+            continue;
+        const RunVerdict own = verdict(phase);
+        const bool isDisrupted
+            = own.kind == Kind::Disrupted && own.disruption.kind != Disruption::Kind::UnknownChange;
+        const bool canChange = own.kind == Kind::Stragglers || own.kind == Kind::VaryingTimes
+            || own.kind == Kind::Communication || own.kind == Kind::SlowLinks;
+        const bool remains = own.kind == last.kind
+            && (isDisrupted || own.totalSeconds <= notablyLarger * last.totalSeconds);
+        if ((!isDisrupted && !canChange) || remains)
+            continue;
+        RunVerdict::EarlierCost& cost = costs[own.kind];
+        cost = {own.kind, std::max(cost.stragglers, own.stragglers),
+            cost.seconds + (isDisrupted ? 1 : costShare(own)) * seconds, runSeconds};
+    }
+    for (const auto& [kind, cost] : costs)
+        if (cost.seconds > runSeconds / 2)
+            return cost;
+    return std::nullopt;
 }
 
 } // namespace ringside

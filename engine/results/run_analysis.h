@@ -30,6 +30,7 @@ public:
 
 private:
     PhaseAnalysis analysis(std::size_t phase, const PhaseTotals&) const;
+    std::optional<RunVerdict::EarlierCost> earlierCost(const RunVerdict& last) const;
 
     PhaseTracker::Tracing m_tracing;
     PhaseTracker m_tracker;

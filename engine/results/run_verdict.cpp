@@ -51,6 +51,14 @@ enum class VerdictPhrase : std::uint8_t {
     EagerEqual,
     EagerGradients,
     Staleness,
+    SlowLink,
+    SlowLinks,
+    EarlierStraggler,
+    EarlierStragglers,
+    EarlierVaryingTimes,
+    EarlierCommunication,
+    EarlierSlowLinks,
+    EarlierDisruption,
     Count
 };
 
@@ -94,6 +102,14 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "Eager-SGD saves nothing of a synchronous run's %1.",
     "Of all contributions, %1 are stale and %2 are skipped.",
     "Mean staleness: %1 updates (max. %2).",
+    "The slow link of %3 costs %1 of %2.",
+    "The slow links cost %1 of %2.",
+    "Before that, the straggler cost %1 of the run's %2.",
+    "Before that, the stragglers cost %1 of the run's %2.",
+    "Before that, varying compute times cost %1 of the run's %2.",
+    "Before that, communication cost %1 of the run's %2.",
+    "Before that, slow links cost %1 of the run's %2.",
+    "Before that, a fault lasted for %1 of the run's %2.",
 };
 
 /// Differences below this fraction of the time are within the error of the extrapolation.
@@ -103,12 +119,12 @@ class VerdictWriter {
 public:
     using enum VerdictPhrase;
 
-    VerdictWriter(const RunVerdict& verdict, const VerdictLanguage& language)
+    VerdictWriter(const RunVerdict& verdict, const TextLanguage& language)
         : m_verdict(verdict)
         , m_language(language) { }
 
     std::string text() const {
-        const std::string all = sentences() + aboutStaleness();
+        const std::string all = sentences() + aboutStaleness() + aboutEarlierCost();
         if (!m_verdict.since)
             return all;
         return *m_verdict.since > Time{}
@@ -118,23 +134,10 @@ public:
 
 private:
     std::string phrase(VerdictPhrase which, const std::vector<std::string>& values = {}) const {
-        const char* english = verdictPhrases[static_cast<std::size_t>(which)];
-        const std::string pattern = m_language.pattern ? m_language.pattern(english) : english;
-        std::string filled;
-        for (std::size_t i = 0; i < pattern.size(); ++i) {
-            const auto value = static_cast<std::size_t>(pattern[i + 1] - '1');
-            if (pattern[i] != '%' || value >= values.size()) {
-                filled += pattern[i];
-                continue;
-            }
-            filled += values[value];
-            ++i;
-        }
-        return filled;
+        return m_language.phrase(verdictPhrases[static_cast<std::size_t>(which)], values);
     }
-    std::string number(const std::string& english) const {
-        return m_language.number ? m_language.number(english) : english;
-    }
+
+    std::string number(const std::string& english) const { return m_language.number(english); }
     std::string seconds(double value) const { return number(timeText(value)); }
     std::string share(double value) const {
         const bool small = value > 0 && value < 0.0995;
@@ -181,6 +184,26 @@ private:
         return staleness
             ? ' ' + phrase(Staleness, {factor(staleness->mean), std::to_string(staleness->max)})
             : std::string();
+    }
+
+    std::string aboutEarlierCost() const {
+        if (!m_verdict.earlier)
+            return {};
+        using Kind = RunVerdict::Kind;
+        const RunVerdict::EarlierCost& earlier = *m_verdict.earlier;
+        const VerdictPhrase which = earlier.kind == Kind::Disrupted ? EarlierDisruption
+            : earlier.kind == Kind::Communication                   ? EarlierCommunication
+            : earlier.kind == Kind::SlowLinks                       ? EarlierSlowLinks
+            : earlier.kind == Kind::VaryingTimes                    ? EarlierVaryingTimes
+            : earlier.stragglers == 1                               ? EarlierStraggler
+                                                                    : EarlierStragglers;
+        return ' ' + phrase(which, {seconds(earlier.seconds), seconds(earlier.runSeconds)});
+    }
+
+    std::string slowLinks() const {
+        return phrase(m_verdict.slowest == noRank ? SlowLinks : SlowLink,
+            {seconds(m_verdict.costSeconds), perUnit(m_verdict.totalSeconds),
+                node(m_verdict.slowest)});
     }
 
     std::string disrupted() const {
@@ -233,6 +256,8 @@ private:
                            : m_verdict.servers == 1    ? OnlyServerLink
                                                        : ServerLink)
                 + aboutStragglers();
+        case RunVerdict::Kind::SlowLinks:
+            return slowLinks() + aboutStragglers();
         case RunVerdict::Kind::ServerUpdates:
             return cost(ServerUpdates) + aboutStragglers();
         case RunVerdict::Kind::Bubble:
@@ -244,12 +269,12 @@ private:
     }
 
     const RunVerdict& m_verdict;
-    const VerdictLanguage& m_language;
+    const TextLanguage& m_language;
 };
 
 } // namespace
 
-std::string verdictText(const RunVerdict& verdict, const VerdictLanguage& language) {
+std::string verdictText(const RunVerdict& verdict, const TextLanguage& language) {
     return VerdictWriter(verdict, language).text();
 }
 
@@ -263,6 +288,7 @@ nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
         return known ? nlohmann::ordered_json(value) : nlohmann::ordered_json();
     };
     const bool eager = verdict.kind == Kind::EagerSaving;
+    const auto& earlier = verdict.earlier;
     const auto& staleness = verdict.staleness;
     return {{"kind", verdictKindIds[static_cast<std::size_t>(verdict.kind)]},
         {"text", verdictText(verdict)}, {"since_s", verdict.since.value_or(Time{}).seconds()},
@@ -276,7 +302,12 @@ nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
         {"stale_share", valueIf(eager, verdict.staleShare)},
         {"skipped_share", valueIf(eager, verdict.skippedShare)},
         {"mean_staleness", staleness ? nlohmann::ordered_json(staleness->mean) : nullptr},
-        {"max_staleness", staleness ? nlohmann::ordered_json(staleness->max) : nullptr}};
+        {"max_staleness", staleness ? nlohmann::ordered_json(staleness->max) : nullptr},
+        {"earlier_kind",
+            earlier
+                ? nlohmann::ordered_json(verdictKindIds[static_cast<std::size_t>(earlier->kind)])
+                : nullptr},
+        {"earlier_cost_s", earlier ? nlohmann::ordered_json(earlier->seconds) : nullptr}};
 }
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/text_language.h"
 #include "engine/trace/phases.h"
 
 #include <nlohmann/json_fwd.hpp>
@@ -31,7 +32,9 @@ struct RunVerdict {
         Communication,
         ServerUpdates,
         Bubble,
-        EagerSaving ///< `costSeconds` is saved against a synchronous allreduce, and may be negative
+        EagerSaving, ///< `costSeconds` is saved against a synchronous allreduce, and may be
+                     ///< negative
+        SlowLinks ///< of single workers, if they cause most of the communication's cost
     };
     enum class Unit : std::uint8_t {
         PerEpoch,
@@ -58,23 +61,27 @@ struct RunVerdict {
     double computeShare = 0; ///< of the workers' time
     /// Observed: the worker that the others waited for most, if it is slower than the median.
     /// Bubble: the worker with the largest part of the model, if the split is uneven.
+    /// SlowLinks: the worker with the slow link, if there is only one.
     Rank slowest = noRank;
     double slowestFactor = 0;
     Disruption disruption;
     std::optional<SharedCores> sharedCores; ///< only without emulation
     double slowerThanCalibrated = 0; ///< factor of a measured run's compute time, if it is notable
-};
-inline constexpr std::array<std::string_view, 10> verdictKindIds{"too-few-steps", "disrupted",
-    "observed", "computation", "stragglers", "varying-times", "communication", "server-updates",
-    "bubble", "eager-saving"};
 
-/// How to put a verdict into another language; by default it stays English.
-struct VerdictLanguage {
-    std::function<std::string(const char* pattern)> pattern; ///< one of verdictPatterns()
-    std::function<std::string(const std::string& number)> number; ///< "1.25 ms", "0.6 %"
+    /// A cause that took most of a finished run, but is gone or smaller in its last phase.
+    struct EarlierCost {
+        Kind kind = Kind::Stragglers; ///< Disrupted: `seconds` is the length of the disruption
+        int stragglers = 0;
+        double seconds = 0, runSeconds = 0; ///< in all, not per unit
+    };
+    std::optional<EarlierCost> earlier;
 };
+inline constexpr std::array<std::string_view, 11> verdictKindIds{"too-few-steps", "disrupted",
+    "observed", "computation", "stragglers", "varying-times", "communication", "server-updates",
+    "bubble", "eager-saving", "slow-links"};
+
 /// One to three sentences: "The straggler costs 1 s of 2.34 s per epoch."
-std::string verdictText(const RunVerdict&, const VerdictLanguage& = {});
+std::string verdictText(const RunVerdict&, const TextLanguage& = {});
 /// All English patterns, with %1, %2 and %3 for their values.
 std::span<const char* const> verdictPatterns();
 

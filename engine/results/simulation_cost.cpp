@@ -17,8 +17,7 @@ double transfersPerStep(const Scenario& scenario) {
     return scenario.cluster.workers * (2 + traffic.messagesPerStepWorker + segments);
 }
 
-Step bearableSteps(const Scenario& scenario) {
-    constexpr double mostTransfers = 3e5;
+Step bearableSteps(const Scenario& scenario, double mostTransfers) {
     const double transfers = transfersPerStep(scenario);
     const Step fewest = transfers > 2 * mostTransfers || scenario.model.transformer ? 2 : 8;
     if (scenario.model.transformer && scenario.cluster.stragglers.empty())

@@ -8,7 +8,8 @@ namespace ringside {
 /// Roughly the messages and segments of one step, which determine the cost of simulating it.
 double transfersPerStep(const Scenario&);
 
-/// As many steps as have some 300,000 messages and segments: a fifth of a second. At least two.
-Step bearableSteps(const Scenario&);
+/// As many steps as have that many messages and segments, and at least two. The default takes a
+/// fifth of a second.
+Step bearableSteps(const Scenario&, double mostTransfers = 3e5);
 
 } // namespace ringside

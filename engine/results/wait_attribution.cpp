@@ -2,6 +2,7 @@
 #include "engine/results/wait_attribution.h"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 
 namespace ringside {
@@ -172,6 +173,33 @@ AttributedWaits waitsAgainst(
         }
     }
     return found;
+}
+
+void chargeSlowLinks(AttributedWaits& found, const Counterfactual& normal, const PhaseTotals& phase,
+    std::span<const Rank> slow) {
+    const auto isForLink = [](const Blame& entry) { return entry.cause == WaitCause::Link; };
+    const auto byWaiter = entriesByWaiter(found.blame, phase.accounts.size());
+    found.blame = {};
+    for (std::size_t rank = 0; rank < byWaiter.size(); ++rank) {
+        const auto node = static_cast<Rank>(rank);
+        for (const Blame& entry : entriesThat(byWaiter[rank], std::not_fn(isForLink)))
+            charge(found.blame, entry);
+        const NodeAccount& account = phase.accounts[rank];
+        const Time forLinks = found.waits[rank][indexOfCause(WaitCause::Link)];
+        const Time disappears = std::clamp(account.wait + account.exposedCommunication
+                - found.waits[rank][indexOfCause(WaitCause::Straggler)]
+                - Time::fromSeconds(normal.blockedSeconds(node, phase)),
+            Time{}, forLinks);
+        chargeAs(found.blame, {node, noRank, WaitCause::Link, forLinks - disappears},
+            entriesThat(byWaiter[rank], isForLink));
+        std::vector<Blame> culprits = entriesThat(byWaiter[rank], [&](const Blame& entry) {
+            return isForLink(entry) && std::ranges::binary_search(slow, entry.culprit);
+        });
+        if (culprits.empty())
+            for (const Rank worker : slow)
+                culprits.push_back({.culprit = worker, .waited = Time::fromPicoseconds(1)});
+        chargeAs(found.blame, {node, noRank, WaitCause::Link, disappears}, culprits);
+    }
 }
 
 } // namespace ringside

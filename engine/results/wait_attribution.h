@@ -26,6 +26,11 @@ AttributedWaits waitsWithoutCause(const PhaseTotals&);
 AttributedWaits waitsAgainst(
     const Counterfactual& normal, const PhaseTotals&, std::span<const Rank> slower);
 
+/// Tracing blames the neighbour that passes a delay on. This charges the link waiting that
+/// disappears in `normal`, a simulation without stragglers and slow links, to the `slow` workers.
+void chargeSlowLinks(
+    AttributedWaits&, const Counterfactual& normal, const PhaseTotals&, std::span<const Rank> slow);
+
 /// Divides `whole` in proportion to the weights, without losing a picosecond. If all weights are
 /// zero, the parts are too.
 std::vector<Time> dividedAs(Time whole, std::span<const Time> weights);

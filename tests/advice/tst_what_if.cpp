@@ -95,6 +95,9 @@ void TestWhatIf::sparesOneWorkerOfSharedStragglers() {
 void TestWhatIf::givesStatedTimesTheOthersMedian() {
     Scenario scenario = ringOf(4);
     scenario.cluster.compute = {.kind = ComputeKind::PerWorker, .perWorker = {1, 9, 2, 3}};
+    // Most are much slower than the first, which is then the normal one.
+    QCOMPARE(withNormalNodes(scenario, {1}, 0, 10).cluster.compute.perWorker[1], 1.0);
+    scenario.cluster.compute.perWorker[0] = 1.8;
     QCOMPARE(withNormalNodes(scenario, {1}, 0, 10).cluster.compute.perWorker[1], 2.0);
     QCOMPARE(withNormalNodes(scenario, {0}, 0, 10), scenario); // it is faster than they are
     scenario.cluster.compute

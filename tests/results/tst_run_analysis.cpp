@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Causes of waiting and verdicts, against values worked out by hand and against runs without the
 // cause.
-#include "engine/prediction/run_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/architectures.h"
@@ -88,6 +88,52 @@ private slots:
                                  ArchitectureKind::Ring, {{.worker = 3, .factor = 3}}))))
                      .substr(0, 21),
             "The straggler costs 1");
+    }
+
+    void aSlowMajorityCostsWhatItsStragglersWould() {
+        Scenario listed = analysedScenario(ArchitectureKind::Ring);
+        listed.cluster.compute
+            = {.kind = ComputeKind::PerWorker, .perWorker = {0.02, 0.06, 0.06, 0.06}};
+        const Scenario stated = analysedScenario(ArchitectureKind::Ring,
+            {{.worker = 1, .factor = 3}, {.worker = 2, .factor = 3}, {.worker = 3, .factor = 3}});
+        for (const Scenario& scenario : {listed, stated})
+            QCOMPARE(verdictText(verdictIn(analysed(scenario))),
+                "The stragglers cost 2 s of 3.35 s per epoch.");
+    }
+
+    void oneSlowLinkIsNamedAndBlamed() {
+        Scenario scenario = analysedScenario(ArchitectureKind::Ring);
+        scenario.cluster.workers = 8;
+        scenario.cluster.bandwidthBitsPerS = 1e9;
+        const double normal = secondsForAllSamples(scenario);
+        scenario.cluster.nodes = {{.node = "worker-2", .bandwidthBitsPerS = 1e7}};
+        const RunResult run = analysed(scenario);
+        QVERIFY(verdictText(verdictIn(run)).starts_with("The slow link of worker 2 costs "));
+        COMPARE_WITHIN(verdictIn(run).costSeconds, secondsForAllSamples(scenario) - normal, 0.01);
+        double others = 0;
+        for (const Rank worker : {0, 1, 3, 4, 5, 6, 7})
+            others += run.blame.chargedTo(worker).seconds();
+        QVERIFY(others < 0.03 * run.blame.total().seconds());
+    }
+
+    void aServersSlowLinkIsNamed() {
+        Scenario scenario = analysedScenario(ArchitectureKind::Ps);
+        scenario.cluster.nodes = {{.node = "server-0", .latencyS = 0.1}};
+        QVERIFY(
+            verdictText(verdictIn(analysed(scenario))).starts_with("The slow link of server 0 "));
+    }
+
+    /// For 10 s, a step takes 167 ms instead of 27 ms.
+    void aCauseThatTookMostOfTheRunIsNamedAfterItsEnd() {
+        Scenario scenario = analysedScenario(ArchitectureKind::Ring, {{.worker = 1, .factor = 8}});
+        scenario.changes = {{10, "cluster.stragglers", "[]"}};
+        const RunVerdict verdict = verdictIn(analysed(scenario));
+        COMPARE_WITHIN(
+            verdict.earlier.value_or(RunVerdict::EarlierCost()).seconds, 10 * 140.0 / 167, 0.1);
+        QVERIFY(
+            verdictText(verdict).find(" Before that, the straggler cost 8.") != std::string::npos);
+        scenario.changes.front().clusterS = 1;
+        QVERIFY(!verdictIn(analysed(scenario)).earlier);
     }
 
     /// The slowest sets the pace: 60 ms. The worker with 40 ms waits 20 ms for it.

@@ -62,11 +62,13 @@ std::vector<double> statedMeans(const ClusterSettings& cluster) {
     return means;
 }
 
-/// The lower median, so that of two workers the faster one is normal.
+/// The lower median, so that of two workers the faster one is normal. If most workers are notably
+/// slower than the fastest, they are the stragglers.
 double normalSeconds(std::vector<double> means) {
-    const auto middle = means.begin() + static_cast<std::ptrdiff_t>((means.size() - 1) / 2);
-    std::ranges::nth_element(means, middle);
-    return *middle;
+    constexpr double slowMajority = 1.25;
+    std::ranges::sort(means);
+    const double median = means[(means.size() - 1) / 2];
+    return median >= slowMajority * means.front() ? means.front() : median;
 }
 
 ComputeSettings steadyCompute(const Scenario& scenario) {

@@ -9,8 +9,8 @@ namespace ringside {
 
 /// The same cluster without stragglers: no straggler setting, fault or change slows a worker's
 /// computing, random times are replaced by their mean, and stated times are capped at the median
-/// worker's. Faster workers and all links stay as they are. A lone worker is never a straggler, so
-/// its scenario is returned unchanged.
+/// worker's, or at the fastest one's if the median takes 1.25 times as long. All links stay as they
+/// are. A lone worker is never a straggler, so its scenario is returned unchanged.
 Scenario withoutStragglers(const Scenario&);
 
 /// The workers that compute longer than in withoutStragglers() in at least some steps, in order of

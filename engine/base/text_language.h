@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// How to put the engine's sentences into the reader's language. By default they stay English, in
+/// ASCII characters.
+struct TextLanguage {
+    std::function<std::string(const char* english)> translatePattern;
+    std::function<std::string(const std::string& english)> translateNumber; ///< "1.25 ms", "0.6 %"
+    bool typographic = false; ///< mathematical signs instead of x, / and -
+
+    /// The pattern with its values in place of %1 to %9.
+    std::string phrase(const char* english, const std::vector<std::string>& values = {}) const {
+        const std::string pattern = translatePattern ? translatePattern(english) : english;
+        std::string filled;
+        for (std::size_t i = 0; i < pattern.size(); ++i) {
+            const auto value = static_cast<std::size_t>(pattern[i + 1] - '1');
+            if (pattern[i] != '%' || value >= values.size()) {
+                filled += pattern[i];
+                continue;
+            }
+            filled += values[value];
+            ++i;
+        }
+        return filled;
+    }
+    std::string number(const std::string& english) const {
+        return translateNumber ? translateNumber(english) : english;
+    }
+
+    std::string times() const { return typographic ? " × " : " x "; }
+    std::string over() const { return typographic ? " ÷ " : " / "; }
+    std::string minus() const { return typographic ? " − " : " - "; }
+    std::string about() const { return typographic ? " ≈ " : " = "; }
+};
+
+} // namespace ringside
