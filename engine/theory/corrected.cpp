@@ -32,17 +32,20 @@ void addServerTransfers(Sum& sum, const Constants& c) {
     const Shard shard = shardOf(c);
     const double phase = c.workers * shard.bytes / c.bandwidth;
     sum.add(Part::Communication, "K w W/(S B)", "pull: each server sends its shard to every worker",
-        phase);
+           phase)
+        .describe(TermRole::Messages, c.workers, c.bandwidth);
     sum.add(Part::Communication, "K w W/(S B)",
-        "push: each server receives its shard of every gradient", phase);
+           "push: each server receives its shard of every gradient", phase)
+        .describe(TermRole::Messages, c.workers, c.bandwidth);
     if (c.workers > 1)
         sum.add(Part::Communication, "-K (w-1) sigma/B",
             "workers receive the weights one packet (sigma bytes) apart, so some can push early",
             -(c.workers - 1) * shard.lastSegment / c.bandwidth);
     if (c.servers > 1)
         sum.add(Part::Communication, "K (S-1) s/B",
-            "the servers take turns on each worker's link, one packet (s bytes) at a time",
-            (c.servers - 1) * shard.segment / c.bandwidth);
+               "the servers take turns on each worker's link, one packet (s bytes) at a time",
+               (c.servers - 1) * shard.segment / c.bandwidth)
+            .describe(TermRole::Correction);
 }
 
 /// Fewer workers than servers that share links fairly, or shares that are uneven by far: the
@@ -78,15 +81,18 @@ Corrected compressedServer(const Constants& c) {
     const Shard shard = shardOf(c);
     const double push = c.compressedBytes / c.servers;
     sum.add(Part::Communication, "K w W/(S B)", "pull: each server sends its shard to every worker",
-        c.workers * shard.bytes / c.bandwidth);
+           c.workers * shard.bytes / c.bandwidth)
+        .describe(TermRole::Messages, c.workers, c.bandwidth);
     sum.add(Part::Communication, "K max(w p - (w-1) S sigma, p)/(S B)",
         "push: workers send compressed gradients (p bytes), partly while others pull their last "
         "packet (sigma bytes)",
         std::max(c.workers * push - (c.workers - 1) * shard.lastSegment, push) / c.bandwidth);
-    sum.add(
-        Part::Latency, "2 K alpha", "one latency for the pull and one for the push", 2 * c.latency);
+    sum.add(Part::Latency, "2 K alpha", "one latency for the pull and one for the push",
+           2 * c.latency)
+        .describe(TermRole::Latency, 2);
     if (c.updateSeconds > 0)
-        sum.add(Part::Wait, "K t_u", "all workers wait for the server's update", c.updateSeconds);
+        sum.add(Part::Wait, "K t_u", "all workers wait for the server's update", c.updateSeconds)
+            .describe(TermRole::Update);
     addLateness(sum, c);
     return sum.take();
 }
@@ -100,8 +106,9 @@ Corrected compressedRing(const Constants& c) {
             addRingOfRacks(sum, c, {hops, c.compressedBytes, "K (w-1)", "p"});
         } else {
             sum.add(Part::Communication, "K (w-1) p/B",
-                "allgather of the compressed gradients, p bytes each",
-                hops * c.compressedBytes / c.bandwidth);
+                   "allgather of the compressed gradients, p bytes each",
+                   hops * c.compressedBytes / c.bandwidth)
+                .describe(TermRole::Hops, hops, c.bandwidth);
             sum.add(Part::Latency, "K (w-1) alpha", "one latency per hop", hops * c.latency);
         }
     }
@@ -137,9 +144,11 @@ void addUnequalPushes(Sum& sum, const Constants& c, double share) {
     sum.add(Part::Wait, "K (E[max t_c] - t_c)",
         "the epoch ends when the slowest worker finishes its K steps", slowest - c.computeSeconds);
     sum.add(Part::Wait, "2 K (w-1) W/(S B) W/(S B)/cycle",
-        "the slowest worker competes with the others for the server's link; cycle is that worker's "
-        "step time",
-        2 * (c.workers - 1) * share * share / pushCycle(c, slowest));
+           "the slowest worker competes with the others for the server's link; cycle is that "
+           "worker's "
+           "step time",
+           2 * (c.workers - 1) * share * share / pushCycle(c, slowest))
+        .describe(TermRole::Queueing);
 }
 
 } // namespace
@@ -149,11 +158,13 @@ Corrected parameterServer(const Constants& c) {
         return compressedServer(c);
     Sum sum(c);
     serverFormIsExact(c) ? addServerTransfers(sum, c) : addBoundTransfers(sum, c);
-    sum.add(
-        Part::Latency, "2 K alpha", "one latency for the pull and one for the push", 2 * c.latency);
+    sum.add(Part::Latency, "2 K alpha", "one latency for the pull and one for the push",
+           2 * c.latency)
+        .describe(TermRole::Latency, 2);
     addOverlap(sum, ArchitectureKind::Ps, c, 0);
     if (c.updateSeconds > 0)
-        sum.add(Part::Wait, "K t_u", "all workers wait for the server's update", c.updateSeconds);
+        sum.add(Part::Wait, "K t_u", "all workers wait for the server's update", c.updateSeconds)
+            .describe(TermRole::Update);
     addLateness(sum, c, hiddenByServer(c));
     return sum.take();
 }
@@ -165,9 +176,10 @@ Corrected peerToPeer(const Constants& c) {
     } else if (c.workers > 1) {
         const bool whole = c.compressedBytes == 0;
         sum.add(Part::Communication, whole ? "K (w-1) W/B" : "K (w-1) p/B",
-            whole ? "the full gradient is sent to every other worker"
-                  : "a compressed gradient of p bytes is sent to every other worker",
-            (c.workers - 1) * (whole ? c.modelBytes : c.compressedBytes) / c.bandwidth);
+               whole ? "the full gradient is sent to every other worker"
+                     : "a compressed gradient of p bytes is sent to every other worker",
+               (c.workers - 1) * (whole ? c.modelBytes : c.compressedBytes) / c.bandwidth)
+            .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
         sum.add(Part::Latency, "K alpha", "messages are sent in parallel, so latency counts once",
             c.latency);
         addOverlap(
@@ -193,13 +205,15 @@ Corrected ring(const Constants& c) {
             = c.buckets.empty() ? whole : overlapped(ArchitectureKind::Ring, c).exchange;
         if (c.allreduceTable) {
             sum.add(Part::Communication, c.buckets.empty() ? "K T(W)" : "K sum T(bucket)",
-                measuredAllreduceMeaning, exchange);
+                   measuredAllreduceMeaning, exchange)
+                .describe(TermRole::Allreduce);
         } else if (c.racks > 1) {
             addRingOfRacks(sum, c, {hops, c.modelBytes / c.workers, "2 K (w-1)", "(W/w)"});
         } else {
             sum.add(Part::Communication, "2 K (w-1) W/(w B)",
-                "reduce-scatter, then allgather: w-1 hops each",
-                hops * c.modelBytes / (c.workers * c.bandwidth));
+                   "reduce-scatter, then allgather: w-1 hops each",
+                   hops * c.modelBytes / (c.workers * c.bandwidth))
+                .describe(TermRole::Hops, hops, c.bandwidth);
             sum.add(Part::Latency, "2 K (w-1) alpha", "one latency per hop", hops * c.latency);
         }
         addOverlap(sum, ArchitectureKind::Ring, c, c.allreduceTable ? 0 : exchange - whole);
@@ -216,13 +230,15 @@ Corrected localSgd(const Constants& c) {
             = 2.0 * (c.workers - 1) * averagesPerEpoch(c) / static_cast<double>(c.stepsPerEpoch);
         if (c.allreduceTable) {
             sum.add(Part::Communication, "ceil(K/H) T(W)", measuredAllreduceMeaning,
-                hops * allreduceHop(c, c.modelBytes).seconds());
+                   hops * allreduceHop(c, c.modelBytes).seconds())
+                .describe(TermRole::Allreduce, hops / (2 * (c.workers - 1)));
         } else if (c.racks > 1) {
             addRingOfRacks(sum, c, {hops, c.modelBytes / c.workers, "2 ceil(K/H) (w-1)", "(W/w)"});
         } else {
             sum.add(Part::Communication, "2 ceil(K/H) (w-1) W/(w B)",
-                "ring allreduce of the weights every H steps and at the end of the epoch",
-                hops * c.modelBytes / (c.workers * c.bandwidth));
+                   "ring allreduce of the weights every H steps and at the end of the epoch",
+                   hops * c.modelBytes / (c.workers * c.bandwidth))
+                .describe(TermRole::Hops, hops, c.bandwidth);
             sum.add(
                 Part::Latency, "2 ceil(K/H) (w-1) alpha", "one latency per hop", hops * c.latency);
         }
@@ -246,7 +262,8 @@ Corrected gossip(const Constants& c) {
             std::max(0.0, transfer + c.latency - slowestSeconds(c)));
     } else if (c.workers > 1) {
         sum.add(Part::Communication, c.workers == 2 ? "K W/B" : "2 K W/B",
-            "each worker sends all its weights to each ring neighbour", transfer);
+               "each worker sends all its weights to each ring neighbour", transfer)
+            .describe(TermRole::Messages, neighbourCount(c), c.bandwidth);
         sum.add(Part::Latency, "K alpha", "messages are sent in parallel, so latency counts once",
             c.latency);
     }
@@ -264,21 +281,27 @@ Corrected asynchronousServer(const Constants& c) {
     Sum sum(c);
     const double share = c.modelBytes / (c.servers * c.bandwidth);
     sum.add(Part::Communication, "K W/B", "push: the whole gradient crosses the worker's link",
-        c.modelBytes / c.bandwidth);
+           c.modelBytes / c.bandwidth)
+        .describe(TermRole::Messages, 1, c.bandwidth);
     sum.add(Part::Communication, "K W/(S B)",
-        "pull: the worker waits for the last shard of the weights", share);
-    sum.add(
-        Part::Latency, "2 K alpha", "one latency for the push and one for the pull", 2 * c.latency);
+           "pull: the worker waits for the last shard of the weights", share)
+        .describe(TermRole::Messages, 1, c.bandwidth);
+    sum.add(Part::Latency, "2 K alpha", "one latency for the push and one for the pull",
+           2 * c.latency)
+        .describe(TermRole::Latency, 2);
     if (c.updateSeconds > 0)
-        sum.add(Part::Wait, "K t_u", "the server applies the pushed gradient", c.updateSeconds);
+        sum.add(Part::Wait, "K t_u", "the server applies the pushed gradient", c.updateSeconds)
+            .describe(TermRole::Update);
     addUnequalPushes(sum, c, share);
     const double cycle = sum.stepSeconds();
     const double server = c.workers * std::max(share, c.updateSeconds);
     if (server > cycle)
         sum.add(Part::Wait, "K (w max(W/(S B), t_u) - cycle)",
-            "pushes queue at the server, which is the bottleneck; cycle is the step time without "
-            "queueing",
-            server - cycle);
+               "pushes queue at the server, which is the bottleneck; cycle is the step time "
+               "without "
+               "queueing",
+               server - cycle)
+            .describe(TermRole::Queueing);
     return sum.take();
 }
 

@@ -24,4 +24,8 @@ std::string_view formulaLimit(const Scenario& scenario, const Constants& c) {
     return formulas.limit ? formulas.limit(scenario, c) : std::string_view();
 }
 
+std::string_view faultsLeftOut() {
+    return "The run was not simulated to its end, so faults other than slowdowns are left out.";
+}
+
 } // namespace ringside::theory

@@ -17,17 +17,11 @@ TriggerTime roundTrigger(ArchitectureKind kind, const Constants& c) {
 }
 
 Corrected eagerRound(ArchitectureKind kind, const Constants& c) {
-    Corrected result;
-    const auto rounds = static_cast<double>(c.stepsPerEpoch);
-    const auto add = [&](double& sum, std::string symbol, std::string meaning, double seconds) {
-        sum += rounds * seconds;
-        result.epochSeconds += rounds * seconds;
-        result.terms.push_back({std::move(symbol), std::move(meaning), rounds * seconds});
-    };
+    Sum sum(c.stepsPerEpoch);
     const TriggerTime trigger = roundTrigger(kind, c);
     const bool solo = triggerOf(kind) == Trigger::First;
     const bool majority = triggerOf(kind) == Trigger::Drawn;
-    add(result.computeSeconds,
+    sum.add(Part::Compute,
         solo           ? "K E[min t_c]"
             : majority ? "K E[t_c]"
                        : "K E[Q-th t_c]",
@@ -36,42 +30,47 @@ Corrected eagerRound(ArchitectureKind kind, const Constants& c) {
                        : "a round begins when Q workers (the quorum) are ready",
         trigger.seconds);
     if (c.workers < 2)
-        return result;
+        return sum.take();
     const int hops = std::bit_width(static_cast<unsigned>(c.workers - 1));
-    add(result.latencySeconds, "K ceil(log2 w) alpha",
-        "notifying all workers that the round has started (upper bound)", hops * c.latency);
+    sum.add(Part::Latency, "K ceil(log2 w) alpha",
+           "notifying all workers that the round has started (upper bound)", hops * c.latency)
+        .describe(TermRole::Latency, hops);
     // Nobody waits beyond the normal compute time, so the window is free unless a round starts
     // sooner.
     if (const double window = std::min(c.activationWindow, c.computeSeconds - trigger.seconds);
         window > 1e-12)
-        add(result.latencySeconds, "K t_w",
-            "activation window: workers that are still computing delay their contributions (upper "
-            "bound)",
-            window);
+        sum.add(Part::Latency, "K t_w",
+               "activation window: workers that are still computing delay their contributions "
+               "(upper "
+               "bound)",
+               window)
+            .describe(TermRole::Correction);
     if (triggerOf(kind) == Trigger::Quorum)
-        add(result.latencySeconds, "K alpha",
+        sum.add(Part::Latency, "K alpha",
             "each worker reports that it is ready, so the quorum can be counted", c.latency);
     if (c.doubling) {
         const int exchanges = std::bit_width(static_cast<unsigned>(c.workers)) - 1;
         const int folds = std::has_single_bit(static_cast<unsigned>(c.workers)) ? 0 : 2;
-        add(result.communicationSeconds, "K log2(w) W/B",
-            "in each hop, pairs of workers exchange full-size partial sums",
-            (exchanges + folds) * c.modelBytes / c.bandwidth);
-        add(result.latencySeconds, "K log2(w) alpha", "one latency per hop",
+        sum.add(Part::Communication, "K log2(w) W/B",
+               "in each hop, pairs of workers exchange full-size partial sums",
+               (exchanges + folds) * c.modelBytes / c.bandwidth)
+            .describe(TermRole::Hops, exchanges + folds, c.bandwidth);
+        sum.add(Part::Latency, "K log2(w) alpha", "one latency per hop",
             (exchanges + folds) * c.latency);
-        return result;
+        return sum.take();
     }
     const double chunks = 2.0 * (c.workers - 1);
     if (c.allreduceTable) {
-        add(result.communicationSeconds, "K T(W)", measuredAllreduceMeaning,
-            chunks * allreduceHop(c, c.modelBytes).seconds());
-        return result;
+        sum.add(Part::Communication, "K T(W)", measuredAllreduceMeaning,
+               chunks * allreduceHop(c, c.modelBytes).seconds())
+            .describe(TermRole::Allreduce);
+        return sum.take();
     }
-    add(result.communicationSeconds, "2 K (w-1) W/(w B)",
-        "ring allreduce of the available gradients",
-        chunks * c.modelBytes / (c.workers * c.bandwidth));
-    add(result.latencySeconds, "2 K (w-1) alpha", "one latency per hop", chunks * c.latency);
-    return result;
+    sum.add(Part::Communication, "2 K (w-1) W/(w B)", "ring allreduce of the available gradients",
+           chunks * c.modelBytes / (c.workers * c.bandwidth))
+        .describe(TermRole::Hops, chunks, c.bandwidth);
+    sum.add(Part::Latency, "2 K (w-1) alpha", "one latency per hop", chunks * c.latency);
+    return sum.take();
 }
 
 } // namespace ringside::theory

@@ -13,7 +13,7 @@ namespace {
 
 /// Whether `seconds` per step is too short to matter, even if the formula has it all wrong.
 bool isNegligible(double seconds, ArchitectureKind kind, const Constants& c) {
-    return seconds < coverageTolerance / 2 * stepSeconds(kind, c);
+    return seconds < 0.75 * coverageTolerance * stepSeconds(kind, c);
 }
 
 /// The pushes keep the server's link busy most of the time while all are at work. Measured against
@@ -174,7 +174,7 @@ bool peersCoverStragglers(const Constants& c) {
 
 bool shardedCoversRacks(const Constants& c) {
     return c.racks == c.workers || c.zeroStage == 1
-        || isNegligible(2 * rackCrossingSeconds(c), ArchitectureKind::Sharded, c);
+        || isNegligible(3 * rackCrossingSeconds(c), ArchitectureKind::Sharded, c);
 }
 
 std::string_view hypercubeLimit(const Scenario&, const Constants& c) {
@@ -189,6 +189,10 @@ std::string_view eagerLimit(const Scenario& scenario, const Constants& c) {
         return hypercubeLimit(scenario, c);
     if (settings.modelSyncEveryEpochs > 0)
         return "The formula does not cover periodic model synchronization.";
+    const Step rounds
+        = scenario.training.steps.value_or(scenario.training.epochs * c.stepsPerEpoch);
+    if (hasSampleEpochs(scenario) && 0.75 * coverageTolerance * static_cast<double>(rounds) < 1)
+        return "A short run may need one more round for its last samples.";
     const int hops = std::bit_width(static_cast<unsigned>(c.workers));
     if (settings.activationS || !isNegligible((hops + 1) * c.latency, settings.kind, c))
         return "The formula may overestimate the time needed to tell all workers that a round has "

@@ -20,10 +20,13 @@ Corrected peerShards(const Constants& c) {
     if (c.workers > 1) {
         const double phase = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
         sum.add(Part::Communication, "K (w-1) W/(w B)",
-            "reduce-scatter: each chunk goes to the worker that sums it", phase);
+               "reduce-scatter: each chunk goes to the worker that sums it", phase)
+            .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
         sum.add(Part::Communication, "K (w-1) W/(w B)",
-            "allgather: each worker sends its summed chunk to all others", phase);
-        sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
+               "allgather: each worker sends its summed chunk to all others", phase)
+            .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
+        sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency)
+            .describe(TermRole::Latency, 2);
         addOverlap(sum, ArchitectureKind::P2pSharded, c,
             (static_cast<double>(c.buckets.size()) - 1) * 2 * c.latency);
     }
@@ -36,9 +39,10 @@ void addFolds(Sum& sum, const Constants& c) {
     if (powerOf(c) == c.workers)
         return;
     sum.add(Part::Communication, "2 K W/B",
-        "w is not a power of two, so each extra worker sends its gradient to a partner and "
-        "receives the sum",
-        2 * c.modelBytes / c.bandwidth);
+           "w is not a power of two, so each extra worker sends its gradient to a partner and "
+           "receives the sum",
+           2 * c.modelBytes / c.bandwidth)
+        .describe(TermRole::Hops, 2, c.bandwidth);
     sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
 }
 
@@ -46,8 +50,9 @@ Corrected recursiveDoubling(const Constants& c) {
     Sum sum(c);
     if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
         sum.add(Part::Communication, "K log2(w) W/B",
-            "in each hop, pairs of workers exchange full-size partial sums",
-            exchanges * c.modelBytes / c.bandwidth);
+               "in each hop, pairs of workers exchange full-size partial sums",
+               exchanges * c.modelBytes / c.bandwidth)
+            .describe(TermRole::Hops, exchanges, c.bandwidth);
         sum.add(Part::Latency, "K log2(w) alpha", "one latency per hop", exchanges * c.latency);
         addFolds(sum, c);
     }
@@ -60,8 +65,9 @@ Corrected halvingDoubling(const Constants& c) {
     if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
         const double power = powerOf(c);
         sum.add(Part::Communication, "2 K (w-1) W/(w B)",
-            "reduce-scatter by recursive halving, then allgather by doubling",
-            2 * (power - 1) * c.modelBytes / (power * c.bandwidth));
+               "reduce-scatter by recursive halving, then allgather by doubling",
+               2 * (power - 1) * c.modelBytes / (power * c.bandwidth))
+            .describe(TermRole::Hops, 2 * exchanges, c.bandwidth);
         sum.add(
             Part::Latency, "2 K log2(w) alpha", "one latency per hop", 2 * exchanges * c.latency);
         addFolds(sum, c);

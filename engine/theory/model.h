@@ -79,12 +79,43 @@ Constants constantsOf(const Scenario&, std::int64_t samples, double computeSecon
 Constants constantsOf(
     const Scenario&, std::int64_t samples, double computeSeconds, ComputeDraws draws);
 
+/// What a term stands for in a worked calculation.
+enum class TermRole : std::uint8_t {
+    Compute,
+    Recomputation,
+    Straggler, ///< waiting for the slowest worker
+    Bubble,
+    UnevenSplit,
+    Update,
+    Queueing,
+    Hops, ///< transfers in a row; the next term is their latency
+    Messages, ///< transfers that share one link
+    Latency,
+    Communication,
+    Overlap,
+    Allreduce, ///< from a table or NCCL's model
+    TensorAllreduces,
+    StageMessages,
+    ReplicaExchange,
+    OtherCommunication, ///< the last two together
+    Correction
+};
+
 /// One term of an equation, with the formula in symbols and its value, for the term-by-term
 /// display.
 struct Term {
     std::string symbol; ///< "2(w-1)(alpha + W/(wB))"
     std::string meaning; ///< plain words
     double seconds = 0; ///< per epoch
+    TermRole role = TermRole::Correction;
+    double count = 1; ///< equal parts per step, such as hops
+    double bandwidth = 0; ///< of hops and messages; 0 if their links differ
+
+    void describe(TermRole what, double parts = 1, double bytesPerSecond = 0) {
+        role = what;
+        count = parts;
+        bandwidth = bytesPerSecond;
+    }
 };
 
 /// The model as it should be (papers: 1.6), exact for the emulated network of semantics.md.

@@ -87,7 +87,8 @@ public:
         , costs(stageCosts(c, tensorRank))
         , passes(withTensorAllreduces(costs.stages))
         , compute(freeStepSeconds(grid, costs.stages))
-        , tensorAllreduces(freeStepSeconds(grid, passes) - compute) {
+        , tensorAllreduces(freeStepSeconds(grid, passes) - compute)
+        , bandwidth(costs.crossesRacks ? 0 : c.bandwidth) {
         if (grid.stages > 1)
             addMessages();
         addReplicaAllreduces();
@@ -102,6 +103,7 @@ public:
     Stages passes;
     double compute; ///< with the bubble
     double tensorAllreduces;
+    double bandwidth; ///< of all links that are used; 0 if they differ
     int criticalMessages = 0;
     NetworkTime messages; ///< between stages, on the critical path
     double queueing = 0;
@@ -168,18 +170,21 @@ void addComputeTerms(Sum& sum, const Constants& c, const SplitStep& step) {
         "the p stages and t tensor ranks of a replica share the computation of each batch",
         share * c.computeSeconds);
     if (recomputed > 0)
-        sum.add(
-            Part::Compute, "K t_r", "forward passes that are repeated to save memory", recomputed);
+        sum.add(Part::Compute, "K t_r", "forward passes that are repeated to save memory",
+               recomputed)
+            .describe(TermRole::Recomputation);
     if (busiest > mean + rounding)
         sum.add(Part::Wait, "K (t_max - t_c/(p t))",
-            "the model is split unevenly, and the busiest worker computes for t_max per step",
-            busiest - mean);
+               "the model is split unevenly, and the busiest worker computes for t_max per step",
+               busiest - mean)
+            .describe(TermRole::UnevenSplit);
     const bool textbook
         = stageImbalance(step.costs.stages) <= rounding && weightGradientExcess(step) <= rounding;
     if (grid.stages > 1)
         sum.add(Part::Wait, textbook ? bubbleSymbol(grid) : "K t_idle",
-            "pipeline bubble: stages are idle while the pipeline fills and drains",
-            step.compute - busiest);
+               "pipeline bubble: stages are idle while the pipeline fills and drains",
+               step.compute - busiest)
+            .describe(TermRole::Bubble, textbook && grid.virtualStages == 1 ? grid.stages - 1 : 1);
     if (workersDiffer(c))
         sum.add(Part::Wait, "K (E[max t_c] - t_c)/(p t)",
             "waiting for the slowest worker of each step",
@@ -193,37 +198,45 @@ void addStageMessageTerms(Sum& sum, const SplitStep& step) {
     if (grid.virtualStages > 1)
         count = "2 K (p v - 1)";
     sum.add(Part::Communication, count + " A/B",
-        "activations and their gradients, A bytes each, cross between stages on the critical path",
-        step.messages.transfer);
+           "activations and their gradients, A bytes each, cross between stages on the critical "
+           "path",
+           step.messages.transfer)
+        .describe(TermRole::Hops, step.criticalMessages, step.bandwidth);
     sum.add(Part::Latency, count + " alpha", "one latency per hop", step.messages.latency);
     if (step.queueing > 0)
         sum.add(Part::Communication,
-            gpipe ? "K (m-1) (max(0, A/B - t_F) + max(0, A/B - t_B))" : "K t_q",
-            "micro-batches queue for a link that is slower than the stages", step.queueing);
+               gpipe ? "K (m-1) (max(0, A/B - t_F) + max(0, A/B - t_B))" : "K t_q",
+               "micro-batches queue for a link that is slower than the stages", step.queueing)
+            .describe(TermRole::Queueing);
 }
 
 void addAllreduceTerms(Sum& sum, const SplitStep& step) {
     const ParallelGrid& grid = step.grid;
     const StageCost& first = step.passes.front();
+    const double replicaHops = 2.0 * (grid.replicas - 1);
     if (grid.tensorRanks > 1 && (grid.stages > 1 || first.recompute > 0)) {
         sum.add(Part::Communication, "K t_ar",
-            "tensor allreduces lengthen the passes on the critical path", step.tensorAllreduces);
+               "tensor allreduces lengthen the passes on the critical path", step.tensorAllreduces)
+            .describe(TermRole::TensorAllreduces);
     } else if (grid.tensorRanks > 1) {
         NetworkTime all = first.forwardAllreduces;
         all += first.backwardAllreduces;
         const std::string count = grid.microbatches > 1 ? "2 K m (L-1) (t-1)" : "2 K (L-1) (t-1)";
         sum.add(Part::Communication, count + " A/(t B)",
-            "the L layers need L-1 ring allreduces of activations or their gradients, A bytes on "
-            "average",
-            grid.microbatches * all.transfer);
+               "the L layers need L-1 ring allreduces of activations or their gradients, A bytes "
+               "on "
+               "average",
+               grid.microbatches * all.transfer)
+            .describe(TermRole::Hops, first.messages - replicaHops, step.bandwidth);
         sum.add(Part::Latency, count + " alpha", "one latency per hop",
             grid.microbatches * all.latency);
     }
     if (grid.replicas == 1)
         return;
     sum.add(Part::Communication, "2 K (d-1) W_1/(d B)",
-        "ring allreduce of the first worker's gradient (W_1 bytes) among the d replicas",
-        first.replicaAllreduce.transfer);
+           "ring allreduce of the first worker's gradient (W_1 bytes) among the d replicas",
+           first.replicaAllreduce.transfer)
+        .describe(TermRole::Hops, replicaHops, step.bandwidth);
     sum.add(
         Part::Latency, "2 K (d-1) alpha", "one latency per hop", first.replicaAllreduce.latency);
     if (step.laterAllreduce > 0)

@@ -98,10 +98,11 @@ void addOverlap(Sum& sum, ArchitectureKind kind, const Constants& c, double extr
             "times",
             extraLatency);
     sum.add(Part::Communication, "-K h",
-        c.buckets.empty()
-            ? "overlapping communication with both passes saves time h per step"
-            : "overlapping communication with the backward pass saves time h per step",
-        -overlapped(kind, c).hidden);
+           c.buckets.empty()
+               ? "overlapping communication with both passes saves time h per step"
+               : "overlapping communication with the backward pass saves time h per step",
+           -overlapped(kind, c).hidden)
+        .describe(TermRole::Overlap);
 }
 
 std::optional<double> overlapEfficiency(ArchitectureKind kind, const Constants& constants) {

@@ -37,9 +37,10 @@ void addRingOfRacks(Sum& sum, const Constants& c, const Hops& hops) {
     if (busy >= transfer + latency) {
         const bool between = busy == hops.bytes / c.farBandwidth;
         sum.add(Part::Communication, hops.count + ' ' + hops.size + (between ? "/B'" : "/B"),
-            between ? "the links between racks (bandwidth B') are the bottleneck for every chunk"
-                    : "the links within racks are the bottleneck for every chunk",
-            hops.perStep * busy);
+               between ? "the links between racks (bandwidth B') are the bottleneck for every chunk"
+                       : "the links within racks are the bottleneck for every chunk",
+               hops.perStep * busy)
+            .describe(TermRole::Messages, hops.perStep, between ? c.farBandwidth : c.bandwidth);
         return;
     }
     sum.add(Part::Communication,
@@ -66,15 +67,18 @@ Corrected hierarchical(const Constants& c) {
     const double inside = 2.0 * (rackSize - 1), between = 2.0 * (c.racks - 1);
     if (inside > 0) {
         sum.add(Part::Communication, "2 K (g-1) W/(g B)",
-            "reduce-scatter and allgather within each rack of g workers",
-            inside * c.modelBytes / (rackSize * c.bandwidth));
+               "reduce-scatter and allgather within each rack of g workers",
+               inside * c.modelBytes / (rackSize * c.bandwidth))
+            .describe(TermRole::Hops, inside, c.bandwidth);
         sum.add(Part::Latency, "2 K (g-1) alpha", "one latency per hop", inside * c.latency);
     }
     if (between > 0) {
         sum.add(Part::Communication, "2 K (R-1) W/(w B')",
-            "allreduce of each worker's chunk across the R racks; B' is the inter-rack bandwidth "
-            "per worker",
-            between * c.modelBytes / (c.workers * c.farBandwidth));
+               "allreduce of each worker's chunk across the R racks; B' is the inter-rack "
+               "bandwidth "
+               "per worker",
+               between * c.modelBytes / (c.workers * c.farBandwidth))
+            .describe(TermRole::Hops, between, c.farBandwidth);
         sum.add(Part::Latency, "2 K (R-1) alpha'", "one inter-rack latency per hop",
             between * c.farLatency);
     }
@@ -117,8 +121,9 @@ Corrected doubleTree(const Constants& c) {
         const char* const symbols[]{"K W/B", "3/2 K W/B", "2 K W/B"}; // of 2, 3 and more workers
         const int most = std::min(c.workers, 4); // halves through the busiest link
         sum.add(Part::Communication, symbols[most - 2],
-            "both trees reduce and broadcast over the same link",
-            most * c.modelBytes / (2 * c.bandwidth));
+               "both trees reduce and broadcast over the same link",
+               most * c.modelBytes / (2 * c.bandwidth))
+            .describe(TermRole::Messages, most, c.bandwidth);
         if (c.workers > 2)
             sum.add(Part::Communication, "K (3 log2(w) - 5) W/(2 n B)",
                 "pipeline fill: the first of n chunks crosses the whole tree",

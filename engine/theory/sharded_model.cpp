@@ -161,20 +161,25 @@ void addShardedCollectives(Sum& sum, const Constants& c) {
     const std::string count = perBatch ? "K k" : "K";
     const std::string batches = perBatch ? ", for each of the k accumulated batches" : "";
     sum.add(Part::Communication, count + " (w-1) W/(w B)",
-        c.zeroStage == 3 ? "forward pass: allgather of each FSDP unit's weights" + batches
-                         : "after the update: allgather of each unit's weights",
-        forwardGathers(c) * whole);
+           c.zeroStage == 3 ? "forward pass: allgather of each FSDP unit's weights" + batches
+                            : "after the update: allgather of each unit's weights",
+           forwardGathers(c) * whole)
+        .describe(TermRole::Messages, forwardGathers(c) * (c.workers - 1), c.bandwidth);
     if (c.reshards && c.units.size() > 1)
         sum.add(Part::Communication, count + " (1-f) (w-1) W/(w B)",
-            "backward pass: weights are gathered again, except those of the last FSDP unit "
-            "(fraction f of the model)"
-                + batches,
-            backwardGathers(c) * whole);
-    sum.add(Part::Communication, "K (w-1) W/(w B)", "reduce-scatter of the gradient", whole);
+               "backward pass: weights are gathered again, except those of the last FSDP unit "
+               "(fraction f of the model)"
+                   + batches,
+               backwardGathers(c) * whole)
+            .describe(TermRole::Messages, (perBatch ? forwardGathers(c) : 1) * (c.workers - 1),
+                c.bandwidth);
+    sum.add(Part::Communication, "K (w-1) W/(w B)", "reduce-scatter of the gradient", whole)
+        .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
     const char* const latencies[2][2]{{"2 K G (w-1) alpha", "K (3 G - 1) (w-1) alpha"},
         {"K (k+1) G (w-1) alpha", "K (k (2 G - 1) + G) (w-1) alpha"}};
     sum.add(Part::Latency, latencies[perBatch ? 1 : 0][c.reshards ? 1 : 0],
-        "one latency per hop for each of the G FSDP units", shardedMessages(c) * c.latency);
+           "one latency per hop for each of the G FSDP units", shardedMessages(c) * c.latency)
+        .describe(TermRole::Latency, shardedMessages(c));
 }
 
 } // namespace
@@ -237,9 +242,10 @@ Corrected shardedModel(const Constants& c) {
     }
     if (exchanges && c.overlap)
         sum.add(Part::Communication, "-K h",
-            "overlapping communication with the forward and backward passes saves time h per "
-            "step",
-            -overlappedUnits(c).hidden);
+               "overlapping communication with the forward and backward passes saves time h per "
+               "step",
+               -overlappedUnits(c).hidden)
+            .describe(TermRole::Overlap);
     addLateness(sum, c);
     return sum.take();
 }

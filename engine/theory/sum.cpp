@@ -4,6 +4,7 @@
 #include "engine/theory/equations.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ringside::theory {
 
@@ -16,11 +17,15 @@ Sum::Sum(const Constants& constants)
         constants.computeSeconds);
 }
 
-void Sum::add(Part part, std::string symbol, std::string meaning, double seconds) {
+Term& Sum::add(Part part, std::string symbol, std::string meaning, double seconds) {
     const double epoch = m_steps * seconds;
-    m_result.terms.push_back({std::move(symbol), std::move(meaning), epoch});
     sumOf(part) += epoch;
     m_result.epochSeconds += epoch;
+    constexpr std::array roles{
+        TermRole::Compute, TermRole::Communication, TermRole::Latency, TermRole::Straggler};
+    const TermRole role
+        = seconds < 0 ? TermRole::Correction : roles[static_cast<std::size_t>(part)];
+    return m_result.terms.emplace_back(Term{std::move(symbol), std::move(meaning), epoch, role});
 }
 
 /// A term that saves time can exceed its own part: overlap also hides latency, a ring's head start

@@ -20,8 +20,8 @@ public:
     /// Starts without terms.
     explicit Sum(Step stepsPerEpoch)
         : m_steps(static_cast<double>(stepsPerEpoch)) { }
-    /// `seconds` of one step.
-    void add(Part, std::string symbol, std::string meaning, double seconds);
+    /// `seconds` of one step. The term has the usual role of its part until it is described.
+    Term& add(Part, std::string symbol, std::string meaning, double seconds);
     double stepSeconds() const { return m_steps > 0 ? m_result.epochSeconds / m_steps : 0; }
     /// No part of the result is negative.
     Corrected take();

@@ -5,6 +5,7 @@
 #include "engine/scenario/transformer/transformer_blocks.h"
 #include "engine/scenario/transformer/transformer_links.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/theory/coverage.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/formula_table.h"
 #include "engine/theory/sum.h"
@@ -18,54 +19,113 @@ namespace {
 /// One stage's time per micro-batch, and its time after the last one.
 struct StageTimes {
     StepParts microbatch;
-    double exchange = 0, update = 0;
+    double exchange = 0, update = 0, exchangeRatio = 0;
 };
+
+/// What remains of the exchange among the replicas after a stage's last pass. `gather` is one
+/// allgather or reduce-scatter of its weights, and `forward` and `backward` are one micro-batch's.
+double exposedExchange(const TransformerCosts& costs, const StageContent& content, double gather,
+    double forward, double backward, bool overlaps) {
+    const double layer = 1.0 / std::max(1, content.layers),
+                 once = costs.exchangesPerStep() * gather;
+    if (costs.zeroStage == 3)
+        return gather * layer;
+    // The first layer's gradient, and the embedding's, are complete only when the pass ends.
+    const double embedding = costs.parameters({0, content.hasEmbedding, false})
+        / std::max(1.0, costs.parameters(content));
+    const double last = embedding + (1 - embedding) * layer;
+    if (costs.zeroStage < 2)
+        return overlaps ? std::max(once - backward, once * last) : once;
+    // The reductions of all micro-batches and the allgather queue for one link, which has nothing
+    // to send before the first backward pass.
+    const int m = costs.grid.microbatches;
+    const double queued = overlaps ? gather + once : gather;
+    const double backlog = (m - 1) * gather + queued - (m * (forward + backward) - forward);
+    return std::max({backlog, queued - backward, queued * last}) + (overlaps ? 0 : once);
+}
 
 StageTimes stageTimes(
     const TransformerCosts& costs, const TransformerLinks& links, int stage, bool overlaps) {
-    // Allgathers or reduce-scatters of the stage's weights, by ZeRO stage.
-    constexpr std::array perMicrobatch{0, 0, 1, 3};
-    const auto zero = static_cast<std::size_t>(std::clamp(costs.zeroStage, 0, 3));
     const StageContent content = costs.contentOf(stage);
     const int layers = content.layers;
     const double gather = links.replicas.gatherSeconds(
         costs.grid.replicas, costs.bytes.weight * costs.parameters(content));
-
+    const double allreduce
+        = 2 * links.tensor.gatherSeconds(costs.grid.tensorRanks, costs.messageBytes);
     StepParts parts{.compute = costs.computeSeconds(content),
         .recomputation = layers * costs.layer.recompute,
-        .tensor = layers * (4 + costs.recomputedAllreduces) * 2
-            * links.tensor.gatherSeconds(costs.grid.tensorRanks, costs.messageBytes)};
-    // Prefetching hides all but one layer's collective, if the passes last long enough.
-    const double sharding = perMicrobatch[zero] * gather, once = costs.exchangesPerStep() * gather;
-    parts.data = std::max(0.0, sharding - parts.total()) + sharding / std::max(1, layers) / 3;
-    const double hidden = overlaps ? layers * (costs.layer.backward() + costs.layer.recompute) : 0;
-    return {
-        parts, std::max(once - hidden, once / std::max(1, layers)), costs.updateSeconds(content)};
+        .tensor = layers * (4 + costs.recomputedAllreduces) * allreduce};
+    const double forward = layers * (costs.layer.forward + 2 * allreduce)
+        + (content.hasHead ? costs.head.forward : 0);
+    const double backward = parts.total() - forward;
+    if (costs.zeroStage == 3) // prefetching hides one collective forward, and two backward
+        parts.data = std::max(0.0, gather - forward) + std::max(0.0, 2 * gather - backward);
+    const double inBackward = (costs.zeroStage >= 2 ? 2 : costs.exchangesPerStep()) * gather;
+    const double inForward = costs.zeroStage == 3 ? gather : 0;
+    return {parts, exposedExchange(costs, content, gather, forward, backward, overlaps),
+        costs.updateSeconds(content),
+        forward > 0 ? std::max(inForward / forward, inBackward / backward) : 0};
+}
+
+/// The time that messages between stages add to a step. Activations and gradients travel at the
+/// same time, so only those on the critical path count, unless the links are the bottleneck.
+double stageMessageSeconds(
+    const ParallelGrid& grid, const EffectiveLink& link, double bytes, double passesSeconds) {
+    const int p = grid.stages, m = grid.microbatches, v = grid.virtualStages;
+    const int critical = v > 1                     ? m * v + p - 1
+        : grid.schedule == PipelineSchedule::GPipe ? p - 1
+                                                   : m + p - 2 - (m + p - 2) / p;
+    const int sends = m * (p > 2 ? 2 * v : 2 * v - 1);
+    return std::max(
+        2 * critical * link.messageSeconds(bytes), sends * bytes / link.bytesPerS - passesSeconds);
 }
 
 Corrected transformerEpoch(const Constants& c) {
     const StepParts& parts = c.transformer->step.parts;
     Sum sum(c.stepsPerEpoch);
-    const auto add = [&](Part part, const char* symbol, const char* meaning, double seconds) {
-        if (seconds > 0)
-            sum.add(part, symbol, meaning, seconds);
-    };
-    add(Part::Compute, "K t_max", "the passes and the update of the slowest stage", parts.compute);
-    add(Part::Compute, "K t_r", "forward passes that are repeated to save memory",
-        parts.recomputation);
-    add(Part::Wait, "K t_idle",
-        "pipeline bubble: stages are idle while the pipeline fills and drains", parts.bubble);
-    add(Part::Communication, "K t_ar", "tensor allreduces lengthen the passes on the critical path",
-        parts.tensor);
-    add(Part::Communication, "K t_pp", "activations and their gradients cross between stages",
-        parts.pipeline);
-    add(Part::Communication, "K t_dp",
+    const auto add
+        = [&](Part part, TermRole role, const char* symbol, const char* meaning, double seconds) {
+              if (seconds > 0)
+                  sum.add(part, symbol, meaning, seconds).describe(role);
+          };
+    add(Part::Compute, TermRole::Compute, "K t_c",
+        "the passes and the update, as a mean of the stages", parts.compute);
+    add(Part::Compute, TermRole::Recomputation, "K t_r",
+        "forward passes that are repeated to save memory", parts.recomputation);
+    add(Part::Wait, TermRole::Bubble, "K t_idle",
+        "pipeline bubble: stages wait while the pipeline fills and drains, and for the slowest "
+        "stage",
+        parts.bubble);
+    add(Part::Communication, TermRole::TensorAllreduces, "K t_ar",
+        "tensor allreduces lengthen the passes on the critical path", parts.tensor);
+    add(Part::Communication, TermRole::StageMessages, "K t_pp",
+        "activations and their gradients cross between stages", parts.pipeline);
+    add(Part::Communication, TermRole::ReplicaExchange, "K t_dp",
         "the part of the exchange among the replicas that the passes do not hide", parts.data);
     if (workersDiffer(c))
-        add(Part::Wait, "K t_max (E[max t_c] - t_c)/t_c",
+        add(Part::Wait, TermRole::Straggler, "K (E[max t_c] - t_c)",
             "waiting for the slowest worker of each step",
             (parts.compute + parts.recomputation) * (slowestSeconds(c) / c.computeSeconds - 1));
     return sum.take();
+}
+
+/// Exposed communication depends on the order of the messages, which the formula only estimates.
+std::string_view transformerLimit(const Scenario& scenario, const Constants& c) {
+    constexpr double mostExposed = 0.03;
+    const StepParts& parts = c.transformer->step.parts;
+    // ZeRO-3 prefetches one block ahead, which is not enough to hide the embedding's gather.
+    const TransformerCosts costs(scenario);
+    const double embedding
+        = costs.parameters({0, true, false}) / costs.parameters(costs.contentOf(0));
+    // The exchange delays the tensor allreduces, whose links it shares.
+    const int passesPerExchange = costs.zeroStage < 2 ? costs.grid.microbatches : 1;
+    const double mostBesideAllreduces = std::max(0.3, 0.06 * passesPerExchange);
+    const double ratio = c.transformer->step.exchangeRatio;
+    return parts.data + parts.pipeline > mostExposed * parts.total()
+            || (costs.grid.tensorRanks > 1 && ratio > mostBesideAllreduces)
+            || (costs.zeroStage == 3 && embedding * ratio > coverageTolerance)
+        ? "The formula only estimates how much of the communication the passes hide."
+        : "";
 }
 
 } // namespace
@@ -74,38 +134,42 @@ TransformerStep transformerStep(const Scenario& scenario) {
     const TransformerCosts costs(scenario);
     const TransformerLinks links(scenario);
     const ParallelGrid& grid = costs.grid;
-    StepParts slowest;
+    StepParts slowest, mean;
     StageTimes last;
-    double allStages = 0;
+    double allStages = 0, exchangeRatio = 0;
     for (int stage = 0; stage < grid.stages; ++stage) {
         const StageTimes times
             = stageTimes(costs, links, stage, scenario.architecture.overlap != Overlap::None);
         allStages += times.microbatch.total() - times.microbatch.data
             - costs.accumulationSeconds(costs.contentOf(stage));
+        exchangeRatio = std::max(exchangeRatio, times.exchangeRatio);
+        for (const auto part : {&StepParts::compute, &StepParts::recomputation, &StepParts::tensor})
+            mean.*part += times.microbatch.*part / grid.stages;
         if (times.microbatch.total() > slowest.total())
             slowest = times.microbatch;
         if (times.exchange + times.update > last.exchange + last.update)
             last = times;
     }
     const int m = grid.microbatches;
-    StepParts parts{.compute = m * slowest.compute + last.update,
-        .recomputation = m * slowest.recomputation,
-        .tensor = m * slowest.tensor,
+    StepParts parts{.compute = m * mean.compute + last.update,
+        .recomputation = m * mean.recomputation,
+        .tensor = m * mean.tensor,
         .data = m * slowest.data + last.exchange};
     if (grid.stages > 1) {
-        parts.bubble = std::max(0.0, allStages - slowest.total()) / grid.virtualStages
+        const double fillAndDrain = std::max(0.0, allStages - slowest.total()) / grid.virtualStages
             / (grid.schedule == PipelineSchedule::ZeroBubbleH1 ? 3 : 1);
-        parts.pipeline = 2 * (m * grid.virtualStages + grid.stages - 1)
-            * links.stages.messageSeconds(costs.messageBytes / grid.tensorRanks);
+        parts.bubble = fillAndDrain + m * (slowest.total() - slowest.data - mean.total());
+        parts.pipeline = stageMessageSeconds(
+            grid, links.stages, costs.messageBytes / grid.tensorRanks, m * slowest.total());
     }
     const double peakFlops = scenario.cluster.gpu.value_or(GpuSettings()).flops * grid.workers();
-    return {parts, costs.stepFlops / peakFlops / parts.total()};
+    return {parts, costs.stepFlops / peakFlops / parts.total(), exchangeRatio};
 }
 
-Scenario withMeasuredStep(Scenario scenario, double seconds) {
+Scenario withMeasuredStep(Scenario scenario, double seconds, double estimatedSeconds) {
     constexpr double largestFactor = 100;
     GpuSettings gpu = scenario.cluster.gpu.value_or(GpuSettings());
-    const double estimate = transformerStep(scenario).parts.total() / gpu.slowdown;
+    const double estimate = estimatedSeconds / gpu.slowdown;
     gpu.slowdown = seconds / estimate;
     scenario.cluster.gpu = gpu;
     if (!(gpu.slowdown <= largestFactor && transformerStep(scenario).mfu <= 1))
@@ -132,8 +196,7 @@ const Formulas& transformerFormulas() {
         .kind = ArchitectureKind::Pipeline,
         .corrected = transformerEpoch,
         .printedFlaw
-        = "A transformer's times come from efficiencies that were fitted to published runs. On "
-          "other runs, their median error was 21 %.",
+        = "A transformer's times come from efficiencies that were fitted to published runs.",
         .bytesPerStep = [](const Constants& c) { return c.transformer->bytesPerStep; },
         .chunks = [](const Constants&) { return 1; },
         .messagesPerStep = [](const Constants& c) { return c.transformer->messagesPerStep; },
@@ -143,6 +206,7 @@ const Formulas& transformerFormulas() {
             },
         .assumption = nullptr,
         .isExact = [](const Constants&) { return false; },
+        .limit = transformerLimit,
     };
     return formulas;
 }

@@ -20,15 +20,18 @@ struct StepParts {
 struct TransformerStep {
     StepParts parts;
     double mfu = 0; ///< model FLOPs utilization
+    /// The exchange among the replicas over the passes that can hide it, on the stage where that is
+    /// largest.
+    double exchangeRatio = 0;
 };
 
 /// The slowest stage runs all micro-batches, the others add the bubble, and the gradient exchange
 /// and the update follow. All workers are taken to be equally fast.
 TransformerStep transformerStep(const Scenario&);
 
-/// Sets cluster.gpu.slowdown so that the formula gives this step time. Throws ScenarioError if no
+/// Sets cluster.gpu.slowdown so that the estimated step takes `seconds`. Throws ScenarioError if no
 /// slowdown in its range does.
-Scenario withMeasuredStep(Scenario, double seconds);
+Scenario withMeasuredStep(Scenario, double seconds, double estimatedSeconds);
 
 /// What the formulas know of a transformer; see Constants::transformer.
 struct TransformerModel {

@@ -2,6 +2,7 @@
 // The formulas of pipeline and tensor parallelism, ZeRO and gradient accumulation against the
 // simulator.
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/validation/split_validation.h"
