@@ -2,7 +2,7 @@
 #include "engine/explain/residuals.h"
 
 #include "engine/explain/run_events.h"
-#include "engine/prediction/run_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/record/throughput.h"
 #include "engine/results/phase_analysis.h"
 #include "engine/scenario/cluster/compute_times.h"

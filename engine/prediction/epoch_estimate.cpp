@@ -2,7 +2,6 @@
 #include "engine/prediction/epoch_estimate.h"
 
 #include "engine/prediction/calibration_cache.h"
-#include "engine/prediction/extrapolation.h"
 #include "engine/record/rows.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
@@ -10,9 +9,9 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/whole_epoch.h"
-#include "engine/simulated/epoch_time.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/scaling_baseline.h"
 
@@ -59,6 +58,10 @@ ModelInput modelInput(const Scenario& scenario, std::int64_t samples, double cal
     return {scenario, samples, ComputeTimes(scenario, calibratedSeconds).meanSeconds()};
 }
 
+ModelInput modelInput(const Scenario& scenario, double calibratedSeconds) {
+    return modelInput(scenario, assumedSampleCount(scenario), calibratedSeconds);
+}
+
 std::optional<ModelInput> modelInputOfRun(
     const Scenario& scenario, const RunRow& run, const HostRow& host) {
     const bool needsProfile = !scenario.cluster.emulate && isThisHost(host);
@@ -98,6 +101,7 @@ EpochEstimate formulaEstimate(const ModelInput& input, const theory::ComputeDraw
         estimate.source = EstimateSource::Approximation;
     estimate.epoch = estimate.formula.corrected;
     estimate.wholeFactor = wholeEpochFactor(scenario, input.samples);
+    estimate.runSteps = averagedSteps(scenario, input.samples);
     estimate.samplesPerSecond = estimate.formula.throughputSamplesPerS;
     if (isEager(scenario.architecture.kind))
         countEagerSamples(estimate, constants, scenario.training.epochBy);
@@ -107,36 +111,8 @@ EpochEstimate formulaEstimate(const ModelInput& input, const theory::ComputeDraw
     return estimate;
 }
 
-bool isQuickToSimulate(const Scenario& scenario) {
-    constexpr double maxTransfers = 1.6e6;
-    const int steps = scenario.model.transformer ? 2 : 8; // the fewest of simulatedEpochTime()
-    return steps * transfersPerStep(scenario) <= maxTransfers;
-}
-
-EpochEstimate estimateEpoch(const ModelInput& input, const std::function<bool()>& keepGoing) {
-    const EpochEstimate estimate = formulaEstimate(input);
-    if (estimate.source == EstimateSource::Formula)
-        return estimate;
-    if (isQuickToSimulate(input.scenario))
-        return simulatedEstimate(input, keepGoing);
-    const std::optional<ModelInput> smaller = largestQuickCluster(input);
-    return smaller
-        ? extrapolatedEstimate(estimate, *smaller, simulatedEstimate(*smaller, keepGoing))
-        : estimate;
-}
-
-EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<bool()>& keepGoing) {
-    EpochEstimate estimate = formulaEstimate(input);
-    Scenario scenario = input.scenario;
-    scenario.cluster.emulate = true;
-    if (!validate(scenario).empty())
-        return estimate;
-    EpochTime simulated;
-    try {
-        simulated = simulatedEpochTime(scenario, input.computeSeconds, keepGoing, input.samples);
-    } catch (const Error&) {
-        return estimate;
-    }
+EpochEstimate withSimulatedTimes(
+    EpochEstimate estimate, const ModelInput& input, const EpochTime& simulated) {
     const double seconds = simulated.seconds / estimate.wholeFactor;
     estimate.source = EstimateSource::Simulation;
     estimate.epoch = {.computeSeconds = seconds * simulated.computeFraction,
@@ -145,6 +121,9 @@ EpochEstimate simulatedEstimate(const ModelInput& input, const std::function<boo
         = seconds * std::max(0.0, 1 - simulated.computeFraction - simulated.sendFraction),
         .epochSeconds = seconds};
     estimate.samplesPerSecond = simulated.samplesPerSecond;
+    estimate.simulatedSteps = estimate.drawnSteps = simulated.steps;
+    estimate.simulatedWorkers = input.scenario.cluster.workers;
+    estimate.simulation = simulated;
     addPerStepValues(estimate, input);
     return estimate;
 }

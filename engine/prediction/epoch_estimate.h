@@ -3,9 +3,9 @@
 
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/adaptation/adaptation.h"
+#include "engine/simulated/epoch_time.h"
 #include "engine/theory/model.h"
 
-#include <functional>
 #include <string_view>
 
 namespace ringside {
@@ -22,6 +22,8 @@ struct ModelInput {
 };
 /// `calibratedSeconds` is used only with compute kind "measured".
 ModelInput modelInput(const Scenario&, std::int64_t samples, double calibratedSeconds);
+/// The same with assumedSampleCount().
+ModelInput modelInput(const Scenario&, double calibratedSeconds);
 /// The input for a recorded run, from constants that were not measured during its training.
 /// nullopt if it ran without emulation on one host, and that host's calibration is not cached.
 std::optional<ModelInput> modelInputOfRun(const Scenario&, const RunRow&, const HostRow&);
@@ -31,7 +33,7 @@ std::optional<ModelInput> modelInputOfRun(
 
 enum class EstimateSource : std::uint8_t {
     Formula,
-    Simulation, ///< no formula covers the scenario
+    Simulation,
     Approximation ///< from a formula that does not cover it; see extrapolation.h
 };
 /// "predicted", "simulated" or "approximate".
@@ -46,22 +48,22 @@ struct EpochEstimate {
     double stepSeconds = 0; ///< epoch time over the steps of a synchronous epoch
     double scalingEfficiency = 0; ///< throughput over that of as many independent workers
     theory::Prediction formula; ///< whatever the source
+    int phases = 1; ///< over which the times are means
+    Step runSteps = 0; ///< see averagedSteps()
+    Step simulatedSteps = 0; ///< of all phases
+    int simulatedWorkers = 0; ///< fewer than the scenario's if the times are extrapolated
+    Step drawnSteps = 0; ///< whose random compute times a simulated value reflects
+    std::optional<EpochTime> simulation; ///< if the times are those of a single one
 
     double wholeEpochSeconds() const { return epoch.epochSeconds * wholeFactor; }
 };
 
-/// Fast, and never simulates. `draws` saves time when several architectures share a cluster.
+/// The formula alone, whether it covers the scenario or not; outputs use estimator.h. `draws`
+/// saves time when several architectures share a cluster.
 EpochEstimate formulaEstimate(const ModelInput&, const theory::ComputeDraws* draws = nullptr);
-/// Whether simulating the scenario takes about two seconds or less.
-bool isQuickToSimulate(const Scenario&);
-/// The formula's value if it covers the scenario, else the simulator's. Stays an approximation if
-/// the simulation would be slow, fails, or is cancelled by `keepGoing`.
-EpochEstimate estimateEpoch(const ModelInput&, const std::function<bool()>& keepGoing = {});
 
-/// The simulator's value, however long that takes; see transfersPerStep(). Falls back to the
-/// formula if the simulation fails or is cancelled.
-EpochEstimate simulatedEstimate(
-    const ModelInput& input, const std::function<bool()>& keepGoing = {});
+/// The formula's estimate with the times of a simulation of the same input in its place.
+EpochEstimate withSimulatedTimes(EpochEstimate formula, const ModelInput&, const EpochTime&);
 
 /// How much longer a run took than the model, as a fraction of the model's time.
 inline double deviationFromModel(double runSeconds, double modelSeconds) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/prediction/extrapolation.h"
 
+#include "engine/prediction/budgets.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/topology.h"
@@ -11,7 +12,20 @@
 
 namespace ringside {
 
-std::optional<ModelInput> largestQuickCluster(const ModelInput& input) {
+EpochEstimate withMeanJitter(
+    EpochEstimate formula, const ModelInput& input, const theory::ComputeDraws* draws) {
+    if (input.scenario.cluster.jitterS <= 0)
+        return formula;
+    ModelInput delayed = input;
+    ClusterSettings& cluster = delayed.scenario.cluster;
+    cluster.latencyS += cluster.jitterS / 2;
+    cluster.betweenRacks.latencyS += cluster.jitterS / 2;
+    EpochEstimate estimate = formulaEstimate(delayed, draws);
+    estimate.formula = std::move(formula.formula);
+    return estimate;
+}
+
+std::optional<ModelInput> standInCluster(const ModelInput& input) {
     const Scenario& scenario = input.scenario;
     if (splitsModel(scenario.architecture.kind) || scenario.model.transformer)
         return std::nullopt;
@@ -20,7 +34,9 @@ std::optional<ModelInput> largestQuickCluster(const ModelInput& input) {
     int quick = 1, slow = scenario.cluster.workers / group;
     while (slow - quick > 1) {
         const int middle = (quick + slow) / 2;
-        (isQuickToSimulate(scaledDownTo(scenario, middle * group)) ? quick : slow) = middle;
+        (transfersPerStep(scaledDownTo(scenario, middle * group)) <= budget::standInStep ? quick
+                                                                                         : slow)
+            = middle;
     }
     constexpr int minWorkers = 8;
     if (quick < 2 || quick * group < minWorkers)
@@ -37,16 +53,11 @@ std::optional<ModelInput> largestQuickCluster(const ModelInput& input) {
 
 EpochEstimate extrapolatedEstimate(
     EpochEstimate formula, const ModelInput& smaller, const EpochEstimate& smallerSimulated) {
-    if (smallerSimulated.source != EstimateSource::Simulation)
-        return formula;
-    // With the draws of the few steps that were simulated, their luck cancels out.
-    constexpr Step simulatedSteps = 8;
-    const Scenario& scenario = smaller.scenario;
-    const Step steps
-        = std::max(stepsPerEpoch(scenario, smaller.samples), totalSteps(scenario, smaller.samples));
-    const theory::ComputeDraws draws
-        = theory::computeDraws(scenario, smaller.computeSeconds, std::min(steps, simulatedSteps));
-    const EpochEstimate smallerFormula = formulaEstimate(smaller, &draws);
+    // With the same draws as the simulation, their luck cancels out.
+    const theory::ComputeDraws draws = theory::computeDraws(
+        smaller.scenario, smaller.computeSeconds, smallerSimulated.drawnSteps);
+    const EpochEstimate smallerFormula
+        = withMeanJitter(formulaEstimate(smaller, &draws), smaller, &draws);
     const double slowdown = smallerSimulated.stepSeconds / smallerFormula.stepSeconds;
     const double speedup = smallerSimulated.samplesPerSecond / smallerFormula.samplesPerSecond;
     theory::Corrected& epoch = formula.epoch;
@@ -60,6 +71,9 @@ EpochEstimate extrapolatedEstimate(
         change -= applied;
     }
     epoch.terms.clear();
+    formula.simulatedSteps = smallerSimulated.simulatedSteps;
+    formula.simulatedWorkers = smallerSimulated.simulatedWorkers;
+    formula.drawnSteps = smallerSimulated.drawnSteps;
     formula.stepSeconds *= slowdown;
     formula.samplesPerSecond *= speedup;
     formula.scalingEfficiency *= speedup;

@@ -7,13 +7,17 @@
 
 namespace ringside {
 
-/// The same scenario with the most workers that are quick to simulate. nullopt for a split model,
-/// whose layout depends on the count, and if such a cluster would be too small to resemble it.
-std::optional<ModelInput> largestQuickCluster(const ModelInput& input);
+/// The formula's times with the mean jitter added to every latency. Its effect grows with the hops
+/// of a step, which a correction from a smaller cluster would miss.
+EpochEstimate withMeanJitter(
+    EpochEstimate formula, const ModelInput& input, const theory::ComputeDraws* draws);
 
-/// Corrects an approximation by the formula's relative error on a smaller cluster. What the formula
-/// omits, such as jitter, then does not vanish at the size where simulation ends. Returns `formula`
-/// if the smaller cluster's estimate is not from a simulation.
+/// The same scenario with few enough workers to simulate. nullopt for a split model, whose layout
+/// depends on the count, and if such a cluster would be too small to resemble it.
+std::optional<ModelInput> standInCluster(const ModelInput& input);
+
+/// Corrects an approximation by its relative error on a smaller cluster. What the formula omits
+/// then does not vanish at the size where simulation ends.
 EpochEstimate extrapolatedEstimate(
     EpochEstimate formula, const ModelInput& smaller, const EpochEstimate& smallerSimulated);
 

@@ -37,40 +37,69 @@ Step periodOf(const Scenario& scenario) {
     return hasLocalSteps(scenario.architecture.kind) ? scenario.architecture.period : 1;
 }
 
-/// From the steps after the first few, which have the start-up in them.
-double secondsFromSteps(
-    const Scenario& scenario, const RunResult& longer, const SimulateOptions& options) {
+bool plansEvents(const Scenario& scenario) {
+    return !scenario.faults.empty() || !scenario.changes.empty();
+}
+
+/// Takes the time from the steps after the first few, which have the start-up in them.
+void omitStartUp(EpochTime& time, const Scenario& scenario, const RunResult& longer,
+    const SimulateOptions& options) {
     const Step few = longer.run.steps / 4 / periodOf(scenario) * periodOf(scenario);
     const double shorter = few > 0 ? finished(scenario, few, options).end.cluster.seconds() : 0;
-    return (longer.end.cluster.seconds() - shorter) / static_cast<double>(longer.run.steps - few)
-        * static_cast<double>(longer.run.stepsPerEpoch);
+    time.firstStep = few;
+    time.seconds = wholeEpochFactor(scenario, options.samples)
+        * ((longer.end.cluster.seconds() - shorter) / static_cast<double>(longer.run.steps - few)
+            * static_cast<double>(longer.run.stepsPerEpoch));
+}
+
+void addTimeFractions(EpochTime& time, const RunResult& result) {
+    const int workers = result.scenario.cluster.workers;
+    const double cluster = result.end.cluster.seconds(), all = cluster * workers;
+    const NodeAccount typical = medianWorker(result.accounts, workers);
+    time.computeFraction = typical.compute.seconds() / cluster;
+    time.sendFraction = typical.exposedCommunication.seconds() / cluster;
+    for (const NodeAccount& account : result.accounts)
+        time.meanComputeFraction += account.compute.seconds() / all;
+    for (const WaitSums& waits : result.waits) {
+        for (std::size_t cause = 0; cause < waits.size(); ++cause)
+            if (cause != static_cast<std::size_t>(WaitCause::Link))
+                time.idleFraction += waits[cause].seconds() / all;
+        time.stragglerFraction
+            += waits[static_cast<std::size_t>(WaitCause::Straggler)].seconds() / all;
+    }
 }
 
 } // namespace
 
-EpochTime simulatedEpochTime(const Scenario& scenario, double measuredSeconds,
-    const std::function<bool()>& keepGoing, std::int64_t samples) {
-    SimulateOptions options;
-    options.causes = false;
-    options.measuredSeconds = measuredSeconds;
-    options.keepGoing = keepGoing;
-    options.samples = samples = samples > 0 ? samples : trainingSamples(scenario);
+Step averagedSteps(const Scenario& scenario, std::int64_t samples) {
     const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, samples));
-    // A run shorter than an epoch makes epochs none the shorter.
-    const Step wanted = std::max(epoch, totalSteps(scenario, samples) / epoch * epoch);
-    const Step period = periodOf(scenario);
-    const Step bearable = std::max(period, bearableSteps(scenario) / period * period);
-    const Step steps = std::min(wanted, bearable < epoch ? bearable : bearable / epoch * epoch);
+    const Step total = totalSteps(scenario, samples);
+    return total >= epoch                    ? total / epoch * epoch
+        : plansEvents(scenario) && total > 0 ? total
+                                             : epoch;
+}
+
+EpochTime simulatedEpochTime(const Scenario& scenario, const EpochTimeOptions& given) {
+    SimulateOptions options;
+    options.causes = given.causes;
+    options.measuredSeconds = given.measuredSeconds;
+    options.keepGoing = given.keepGoing;
+    options.samples = given.samples > 0 ? given.samples : trainingSamples(scenario);
+    const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, options.samples));
+    const Step period = periodOf(scenario),
+               most = given.maxSteps > 0 ? given.maxSteps : bearableSteps(scenario);
+    Step steps = averagedSteps(scenario, options.samples);
+    if (steps > most)
+        steps = most >= epoch ? most / epoch * epoch
+                              : std::min(steps, std::max(period, most / period * period));
     const RunResult result = finished(scenario, steps, options);
-    const double cluster = result.end.cluster.seconds();
     const RunMetrics metrics = runMetrics(result);
-    EpochTime time{metrics.wholeEpochSeconds, steps, metrics.samplesPerSecond};
-    const NodeAccount typical = medianWorker(result.accounts, scenario.cluster.workers);
-    time.computeFraction = typical.compute.seconds() / cluster;
-    time.sendFraction = typical.exposedCommunication.seconds() / cluster;
-    if (result.epochs.empty() && !hasSampleEpochs(scenario))
-        time.seconds
-            = wholeEpochFactor(scenario, samples) * secondsFromSteps(scenario, result, options);
+    EpochTime time{.seconds = metrics.wholeEpochSeconds,
+        .steps = steps,
+        .samplesPerSecond = metrics.samplesPerSecond};
+    addTimeFractions(time, result);
+    if (result.epochs.empty() && !hasSampleEpochs(scenario) && !plansEvents(scenario))
+        omitStartUp(time, scenario, result, options);
     return time;
 }
 

@@ -12,16 +12,29 @@ namespace ringside {
 struct EpochTime {
     double seconds = 0; ///< mean, as if no sample were dropped (engine/scenario/whole_epoch.h)
     Step steps = 0; ///< that were simulated
+    Step firstStep = 0; ///< those before it are start-up, and do not count
     double samplesPerSecond = 0;
     double computeFraction = 0, sendFraction = 0; ///< of the median worker's time
+    /// Of all workers' time. The last two are waits for other causes than a link, and for
+    /// stragglers; they need EpochTimeOptions::causes.
+    double meanComputeFraction = 0, idleFraction = 0, stragglerFraction = 0;
 };
 
-/// Simulates the whole run, so that the answer is what its record would say to the bit; of a long
-/// one only so many epochs, of a long epoch only so many steps, as take a fraction of a second.
-/// `measuredSeconds`: calibrated t_c, for compute kind "measured". Throws ScenarioError when the
-/// scenario cannot be simulated, Error when it does not end, RunStopped when `keepGoing` ended it.
-/// `samples`: size of the training set; 0 reads it from the data.
-EpochTime simulatedEpochTime(const Scenario&, double measuredSeconds = 0,
-    const std::function<bool()>& keepGoing = {}, std::int64_t samples = 0);
+struct EpochTimeOptions {
+    double measuredSeconds = 0; ///< calibrated t_c, for compute kind "measured"
+    std::int64_t samples = 0; ///< size of the training set; 0 reads it from the data
+    Step maxSteps = 0; ///< 0 for bearableSteps()
+    bool causes = false;
+    std::function<bool()> keepGoing;
+};
+
+/// The steps over which a run's mean epoch is taken: its whole epochs, and at least one. A shorter
+/// run with planned faults or changes counts as it is, because their share depends on its length.
+Step averagedSteps(const Scenario&, std::int64_t samples);
+
+/// Simulates these steps, or as many as the options allow. Only engine/prediction knows when that
+/// is enough. Throws ScenarioError when the scenario cannot be simulated, Error when it does not
+/// end, and RunStopped when `keepGoing` ended it.
+EpochTime simulatedEpochTime(const Scenario&, const EpochTimeOptions& = {});
 
 } // namespace ringside

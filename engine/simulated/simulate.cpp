@@ -94,15 +94,7 @@ void addAnalysis(RunResult& result, RunAnalysis& analysis, const SimulateOptions
 
 void requireSimulable(
     const Scenario& scenario, const SimulateOptions& options, const RunPlan& plan) {
-    if (scenario.cluster.compute.kind == ComputeKind::Measured && options.measuredSeconds <= 0
-        && !scriptOf(scenario))
-        throw ScenarioError("cluster.compute",
-            "a simulation cannot measure compute times. Pass --calibration with a run file of the "
-            "same model and batch size, or replace \"measured\" with {\"kind\": \"fixed\", "
-            "\"seconds\": ...}");
-    if (!scenario.cluster.emulate)
-        throw ScenarioError(
-            "cluster.emulate", "simulation requires an emulated network; set this field to true");
+    requireSimulatedTimes(scenario, options.measuredSeconds);
     if (options.train)
         requireTrainable(scenario);
     if (auto faults = !supports(scenario, Capability::Training) ? durationFaults(scenario)
@@ -124,6 +116,18 @@ void requireSimulable(
 }
 
 } // namespace
+
+void requireSimulatedTimes(const Scenario& scenario, double measuredSeconds) {
+    if (scenario.cluster.compute.kind == ComputeKind::Measured && measuredSeconds <= 0
+        && !scriptOf(scenario))
+        throw ScenarioError("cluster.compute",
+            "a simulation cannot measure compute times. Pass --calibration with a run file of the "
+            "same model and batch size, or replace \"measured\" with {\"kind\": \"fixed\", "
+            "\"seconds\": ...}");
+    if (!scenario.cluster.emulate)
+        throw ScenarioError(
+            "cluster.emulate", "simulation requires an emulated network; set this field to true");
+}
 
 RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
     const auto begin = std::chrono::steady_clock::now();

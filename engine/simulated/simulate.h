@@ -28,6 +28,9 @@ struct SimulateOptions {
     std::shared_ptr<const UserCode> userCode; ///< required for Python code, which always trains
 };
 
+/// Throws ScenarioError if only a real run can tell the compute or network times.
+void requireSimulatedTimes(const Scenario&, double measuredSeconds);
+
 /// Runs the scenario's strategy in virtual time. Deterministic but for wallS. Throws ScenarioError
 /// when the scenario cannot be simulated, FileError for data and record. Told to stop, it
 /// ends the record as a stopped run and returns what it has.

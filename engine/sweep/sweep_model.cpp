@@ -3,6 +3,7 @@
 
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/sample_count.h"

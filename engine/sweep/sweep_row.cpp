@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/export_table.h"
 #include "engine/prediction/epoch_estimate.h"
-#include "engine/prediction/run_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/record/deprecated_names.h"
 #include "engine/record/schema.h"
 #include "engine/results/metric_table.h"

@@ -37,6 +37,9 @@ const std::vector<Rule>& rules() {
             {"engine/hosts/supplies", "engine/process/run_directory.cpp",
                 "engine/strategies/training_start.cpp"}, // for a run
             "loses a good file on a full disk; use ExportFile"},
+        {"estimates", QRegularExpression(R"(\bsimulatedEpochTime\b)"),
+            {"engine/prediction/simulators.cpp", "engine/simulated/epoch_time"},
+            "stops before a late change and knows no budget; use estimateEpoch()"},
         {"reading", QRegularExpression(R"(\b(ifstream|fopen|readAll)\b)"),
             // The kernel's files, those of a run under way, and files that have been looked at.
             {"app/ringside-cli/over_machines.cpp", "app/ringside-cli/host_probes.cpp",

@@ -1,1 +1,3 @@
 ringside_test(prediction)
+ringside_test(estimator)
+ringside_test(calculation)

@@ -3,6 +3,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/schema/json_text.h"
@@ -134,7 +135,7 @@ private slots:
             if (formula.source != EstimateSource::Formula)
                 continue;
             ++checked;
-            const EpochEstimate simulated = simulatedEstimate(input);
+            const EpochEstimate simulated = estimateEpoch(input, {Effort::Simulation});
             QCOMPARE(simulated.source, EstimateSource::Simulation);
             QVERIFY2(std::abs(simulated.stepSeconds / formula.stepSeconds - 1)
                     < theory::coverageTolerance,
@@ -262,6 +263,7 @@ private slots:
         scenario.training.epochs = 1;
         const EpochEstimate found = estimate(scenario);
         QCOMPARE(found.source, EstimateSource::Approximation);
+        QVERIFY(found.simulatedWorkers > 64 && found.simulatedWorkers < 400);
         QVERIFY(
             std::abs(found.wholeEpochSeconds() / simulatedEpochTime(scenario).seconds - 1) < 0.1);
     }
