@@ -3,12 +3,12 @@
 
 #include "engine/advice/conclusion.h"
 #include "engine/advice/normal_nodes.h"
-#include "engine/advice/planned_epoch.h"
+#include "engine/advice/what_if.h"
 #include "engine/base/side_by_side.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/planned_changes.h"
 #include "engine/scenario/workload.h"
-#include "engine/simulated/epoch_time.h"
 
 #include <algorithm>
 #include <array>
@@ -21,24 +21,23 @@ namespace ringside {
 
 namespace {
 
-double predictedSeconds(const Setup& setup) {
-    return predictedMeanEpochSeconds(setup.scenario, setup.measuredSeconds);
-}
-
-template <typename Seconds>
-Advice adviceBy(const Setup& setup, const Seconds& secondsOf) {
+Advice adviceBy(const Setup& setup, const std::function<EpochEstimate(const Setup&)>& estimateOf) {
     Advice advice{.setup = {comparableScenario(setup.scenario), setup.measuredSeconds}};
     std::vector<Remedied> remedies = remediesOf(advice.setup);
-    const std::vector<double> seconds = sideBySide(remedies.size() + 1, [&](std::size_t number) {
-        return secondsOf(number == 0 ? advice.setup : remedies[number - 1].setup);
-    });
-    advice.epochSeconds = seconds.front();
-    for (std::size_t i = 0; i < remedies.size(); ++i)
-        advice.rows.push_back({std::move(remedies[i]), seconds[i + 1]});
+    const std::vector<EpochEstimate> estimates
+        = sideBySide(remedies.size() + 1, [&](std::size_t number) {
+              return estimateOf(number == 0 ? advice.setup : remedies[number - 1].setup);
+          });
+    advice.estimate = estimates.front();
+    advice.epochSeconds = advice.estimate.wholeEpochSeconds();
+    for (std::size_t i = 0; i < remedies.size(); ++i) {
+        advice.rows.push_back({std::move(remedies[i]), estimates[i + 1].wholeEpochSeconds()});
+        advice.rows.back().source = estimates[i + 1].source;
+    }
     if (std::ranges::any_of(advice.rows, std::bind_front(&Advice::losesOverlap, &advice))) {
         Setup plain = advice.setup;
         plain.scenario.architecture.overlap = Overlap::None;
-        advice.epochSecondsWithoutOverlap = secondsOf(plain);
+        advice.epochSecondsWithoutOverlap = estimateOf(plain).wholeEpochSeconds();
     }
     rankBy(advice, Ranking::EpochTime);
     return advice;
@@ -98,31 +97,20 @@ void rankBy(Advice& advice, Ranking ranking) {
 }
 
 Advice predictedAdvice(const Setup& setup) {
-    return adviceBy(setup, predictedSeconds);
-}
-
-bool isAffordableToSimulate(const Scenario& scenario) {
-    constexpr double maxTransfersPerStep = 3e6;
-    return transfersPerStep(scenario) <= maxTransfersPerStep;
+    return adviceBy(setup, [](const Setup& one) {
+        return estimateEpoch(modelInput(one.scenario, one.measuredSeconds), {Effort::Formula});
+    });
 }
 
 Advice simulatedAdvice(const Setup& setup, const KeepGoing& keepGoing) {
-    const auto tooLarge = [](const Setup& one) {
-        return !supports(one.scenario, Capability::Training)
-            && !isAffordableToSimulate(one.scenario);
+    const auto estimateOf = [&](const Setup& one) {
+        return simulatedEstimate(one.scenario, one.measuredSeconds, keepGoing);
     };
-    if (tooLarge(setup))
-        return predictedAdvice(setup);
-    const auto secondsOf = [&](const Setup& one) {
-        return tooLarge(one)
-            ? predictedSeconds(one)
-            : simulatedMeanEpoch(one.scenario, one.measuredSeconds, keepGoing).seconds;
-    };
-    Advice advice = adviceBy(setup, secondsOf);
+    Advice advice = adviceBy(setup, estimateOf);
     advice.simulated = true;
-    for (Advised& row : advice.rows)
-        row.predicted = tooLarge(row.setup);
-    addOtherSeeds(advice, secondsOf);
+    if (advice.estimate.source == EstimateSource::Simulation)
+        addOtherSeeds(
+            advice, [&](const Setup& one) { return estimateOf(one).wholeEpochSeconds(); });
     return advice;
 }
 
@@ -134,7 +122,7 @@ std::optional<SlowNodes> slowNodes(const Setup& setup, const KeepGoing& keepGoin
     const std::array setups{now, normal, withPerfectLinks(now), withPerfectLinks(normal)};
     const std::vector<double> seconds = sideBySide(setups.size(), [&](std::size_t number) {
         const Setup& one = setups[number];
-        return simulatedMeanEpoch(one.scenario, one.measuredSeconds, keepGoing).seconds;
+        return simulatedEstimate(one.scenario, one.measuredSeconds, keepGoing).wholeEpochSeconds();
     });
     return SlowNodes{onlyStraggler(now.scenario), seconds[0], seconds[1], seconds[2], seconds[3]};
 }

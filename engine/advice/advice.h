@@ -3,6 +3,7 @@
 
 #include "engine/advice/remedies.h"
 #include "engine/base/chance.h"
+#include "engine/prediction/epoch_estimate.h"
 
 #include <functional>
 #include <optional>
@@ -26,7 +27,7 @@ struct Advised : Remedied {
     /// Not trained for the goal: late gradients teach no more than fresh ones, and its epochs are
     /// no shorter than those of an architecture that waits for everybody.
     bool hopeless = false;
-    bool predicted = false; ///< by formula, in advice that is otherwise simulated
+    EstimateSource source = EstimateSource::Formula;
     /// Its goal comes from a training of its own with one seed, so it cannot be ranked.
     bool goalFromOneSeed = false;
     BySeed otherSeeds; ///< epoch seconds; only of the leading rows, and only if timing is random
@@ -41,7 +42,8 @@ struct Advice {
     double epochSeconds = 0;
     BySeed otherSeeds; ///< as in Advised
     std::optional<double> epochSecondsWithoutOverlap; ///< set if any row losesOverlap()
-    bool simulated = false; ///< else by formula
+    EpochEstimate estimate; ///< of the set-up
+    bool simulated = false; ///< from simulatedAdvice(), whatever the sources of its times
     std::vector<Advised> rows; ///< by secondsOf(), also those with goalFromOneSeed
     std::optional<Goal> goal;
     Ranking ranking = Ranking::EpochTime; ///< of the rows
@@ -55,13 +57,9 @@ void rankBy(Advice&, Ranking);
 
 using KeepGoing = std::function<bool()>;
 
-/// Whether a few steps can be simulated within seconds.
-bool isAffordableToSimulate(const Scenario&);
-
 /// By formula, at once: a few milliseconds.
 Advice predictedAdvice(const Setup&);
-/// By the simulator, so that a run of processes shows the same times; up to some seconds. Throws as
-/// simulatedEpochTime(). What is not affordable in a timing study is predicted instead.
+/// From simulatedEstimate(); takes up to some seconds.
 Advice simulatedAdvice(const Setup&, const KeepGoing& = {});
 /// Trains in virtual time to find the goal, and when the rows reach it, and ranks them by that.
 /// Leaves the goal out where there is no accuracy, and where that would take more than some

@@ -5,7 +5,6 @@
 #include "engine/scenario/cluster/random_timing.h"
 
 #include <algorithm>
-#include <set>
 #include <vector>
 
 namespace ringside {
@@ -32,11 +31,7 @@ bool isSignificantSaving(const BySeed& faster, const BySeed& slower) {
 } // namespace
 
 void addOtherSeeds(Advice& advice, const std::function<double(const Setup&)>& epochSecondsOf) {
-    std::set<std::size_t> leaders;
-    for (const bool onlyAlike : {false, true})
-        for (const std::size_t index :
-            leadingRows(advice, [&](const Advised& row) { return row.learnsAlike || !onlyAlike; }))
-            leaders.insert(index);
+    const std::vector<std::size_t> leaders = leadingRows(advice, &Advised::learnsAlike);
     if (!hasRandomTiming(advice.setup.scenario)
         && std::ranges::none_of(leaders,
             [&](std::size_t index) { return hasRandomTiming(advice.rows[index].setup.scenario); }))
@@ -63,13 +58,13 @@ void addOtherSeeds(Advice& advice, const std::function<double(const Setup&)>& ep
 Conclusion conclusionOf(const Advice& advice) {
     constexpr double minSavedShare = 0.005;
     const std::vector<std::size_t> leaders = leadingRows(advice, [&](const Advised& row) {
-        return advice.ranking == Ranking::EpochTime || !row.goalFromOneSeed;
+        return row.learnsAlike && (advice.ranking == Ranking::EpochTime || !row.goalFromOneSeed);
     });
     if (leaders.empty())
         return {};
     const Advised& first = advice.rows[leaders.front()];
     const auto isRandom = [&](const Setup& other) {
-        return advice.simulated
+        return advice.estimate.source == EstimateSource::Simulation
             && (hasRandomTiming(first.setup.scenario) || hasRandomTiming(other.scenario));
     };
     if (isRandom(advice.setup) && !isSignificantSaving(first.otherSeeds, advice.otherSeeds))

@@ -11,11 +11,12 @@ namespace ringside {
 /// The seeds, besides the scenario's own, on which a lead is tested.
 inline constexpr int otherSeedCount = 5;
 
-/// Where timing is random, fills `otherSeeds` of the set-up and of the rows that lead either
-/// ranking. The scenario's own seed chose these rows, so it does not count.
+/// Where timing is random, fills `otherSeeds` of the set-up and of the leading rows that keep the
+/// training. The scenario's own seed chose these rows, so it does not count.
 void addOtherSeeds(Advice& advice, const std::function<double(const Setup&)>& epochSecondsOf);
 
-/// What may be claimed about a ranking. The pointers refer to its rows.
+/// What may be claimed about the changes of a ranking that keep the training. For the others, a
+/// shorter epoch need not mean faster learning. The pointers refer to its rows.
 struct Conclusion {
     const Advised* best = nullptr; ///< null: no ranked row saves time, or `inconclusive`
     bool inconclusive = false; ///< the first row's gain is not significant over the other seeds

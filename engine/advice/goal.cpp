@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/advice.h"
-#include "engine/advice/planned_epoch.h"
 
+#include "engine/advice/what_if.h"
 #include "engine/base/side_by_side.h"
 #include "engine/node/node.h"
+#include "engine/prediction/budgets.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/sample_count.h"
-#include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
 
@@ -91,8 +91,8 @@ double secondsOfEpochs(const Setup& setup, int epochs, const KeepGoing& keepGoin
     Scenario scenario = setup.scenario;
     scenario.training.steps.reset();
     scenario.training.epochs = epochs;
-    return epochs * simulatedMeanEpoch(scenario, setup.measuredSeconds, keepGoing).seconds
-        / wholeEpochFactor(scenario, assumedSampleCount(scenario));
+    return epochs
+        * simulatedEstimate(scenario, setup.measuredSeconds, keepGoing).epoch.epochSeconds;
 }
 
 /// After as many epochs, which take as long as the row says. With planned events, epochs differ.
@@ -139,7 +139,10 @@ void addGoal(Advice& advice, const KeepGoing& keepGoing) {
     const Scenario& scenario = advice.setup.scenario;
     const int epochs = std::clamp(scenario.training.epochs, fewestEpochs, mostEpochs);
     if (!supports(scenario, Capability::Training) || isRegression(scenario)
-        || workOf(scenario, epochs) > mostWork)
+        || workOf(scenario, epochs) > mostWork
+        || epochs * static_cast<double>(stepsPerEpoch(scenario, assumedSampleCount(scenario)))
+                * transfersPerStep(scenario)
+            > budget::training)
         return;
     const auto evaluations = trained(advice.setup, epochs, keepGoing);
     const auto goal = reached(evaluations, goalAccuracy(evaluations));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/advice/remedies.h"
+#include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/theory/transformer_step.h"
 
@@ -35,7 +36,7 @@ struct Layout {
     double idleFraction = 0; ///< of the workers' time, in which they do not compute
     MemoryRange memory; ///< of the fullest worker; an MLP's is exact
     MemoryVerdict verdict = MemoryVerdict::Fits;
-    bool simulated = true; ///< else estimated by formula
+    EstimateSource source = EstimateSource::Approximation;
     bool tied = false; ///< a transformer's estimate cannot tell it from the best layout
     bool needless = false; ///< recomputes, although it fits without and is faster then
     /// Paths of the settings that have an effect in the scenario but not in this layout.

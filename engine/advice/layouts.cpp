@@ -4,6 +4,7 @@
 #include "engine/advice/transformer_layouts.h"
 #include "engine/base/side_by_side.h"
 #include "engine/node/node.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -14,7 +15,6 @@
 #include "engine/scenario/schema/synonyms.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/validation/unused_settings.h"
-#include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
 #include "engine/theory/stage_costs.h"
@@ -29,7 +29,7 @@ namespace ringside {
 namespace {
 
 constexpr int maxLayoutMicrobatches = 64;
-constexpr double transfersPerLayout = 4e5; ///< to simulate the candidates of one layout
+constexpr Step steadyLayoutSteps = 4;
 
 /// Without what no layout can use, and with a learning rate that does not depend on the layout.
 Setup commonSetup(Setup setup) {
@@ -118,7 +118,7 @@ Layout checkedLayout(const Setup& common, const ParallelGrid& grid) {
 }
 
 Layout sizedLayout(Setup setup, const ParallelGrid& grid) {
-    Layout layout{.grid = grid, .setup = std::move(setup), .simulated = false};
+    Layout layout{.grid = grid, .setup = std::move(setup)};
     const Scenario& scenario = layout.setup.scenario;
     for (int stage = 0; stage < grid.stages; ++stage) // tensor rank 0 has the largest shards
         if (const MemoryFootprint memory = memoryFootprint(scenario, grid.rankAt({.stage = stage}));
@@ -208,36 +208,30 @@ void addFormulaTimes(std::vector<Layout>& candidates) {
 Step layoutSteps(const Scenario& scenario) {
     const bool random = theory::stepsDiffer(scenario) || scenario.cluster.jitterS > 0
         || scenario.cluster.loss > 0;
-    return random || stepsOverlap(scenario.architecture) ? 24 : 4;
+    return random || stepsOverlap(scenario.architecture) ? 24 : steadyLayoutSteps;
 }
 
-void simulateLayout(Layout& layout, const KeepGoing& keepGoing) {
+/// `steps`: as an epoch of its own, or 0 for the scenario's run.
+void simulateLayout(Layout& layout, Step steps, const KeepGoing& keepGoing) {
     Scenario scenario = layout.setup.scenario;
-    const Step steps = layoutSteps(scenario);
-    scenario.training.steps = steps;
     scenario.cluster.emulate = true;
-    const RunResult result = simulate(scenario,
-        {.measuredSeconds = layout.setup.measuredSeconds,
-            .keepGoing = keepGoing,
-            .samples = std::max(assumedSampleCount(scenario), globalBatch(scenario))});
-    if (result.end.outcome == Outcome::Stopped)
-        throw RunStopped();
-    const double seconds = result.end.cluster.seconds();
-    if (result.end.outcome != Outcome::Finished || seconds <= 0)
-        return;
-    double compute = 0;
-    for (const NodeAccount& account : result.accounts)
-        compute += account.compute.seconds();
-    layout.stepSeconds = seconds / static_cast<double>(steps);
-    double idle = 0, forStragglers = 0;
-    for (const WaitSums& waits : result.waits) {
-        for (std::size_t cause = 0; cause < waits.size(); ++cause)
-            idle += cause == static_cast<std::size_t>(WaitCause::Link) ? 0 : waits[cause].seconds();
-        forStragglers += waits[static_cast<std::size_t>(WaitCause::Straggler)].seconds();
+    requireSimulatedTimes(scenario, layout.setup.measuredSeconds);
+    std::int64_t samples = std::max(assumedSampleCount(scenario), globalBatch(scenario));
+    if (steps > 0) {
+        scenario.training.steps = steps;
+        samples = steps * globalBatch(scenario);
     }
-    const double workerSteps = static_cast<double>(steps) * scenario.cluster.workers;
-    setStepParts(layout, compute / workerSteps, idle / workerSteps, forStragglers / workerSteps);
-    layout.simulated = true;
+    const EpochEstimate estimate
+        = estimateEpoch(modelInput(scenario, samples, layout.setup.measuredSeconds),
+            {Effort::Simulation, throwingSimulator(keepGoing, true)});
+    const double seconds = layout.stepSeconds = estimate.stepSeconds;
+    layout.source = estimate.source;
+    if (const std::optional<EpochTime>& time = estimate.simulation)
+        setStepParts(layout, seconds * time->meanComputeFraction, seconds * time->idleFraction,
+            seconds * time->stragglerFraction);
+    else
+        setStepParts(layout, estimate.epoch.computeSeconds / estimate.epoch.epochSeconds * seconds,
+            layout.parts.bubble + layout.parts.waiting, layout.parts.waiting);
 }
 
 /// Among equally fast layouts, the one with less memory wins.
@@ -252,17 +246,21 @@ bool isBetterLayout(const Layout& one, const Layout& other) {
 Layout fastestLayout(std::vector<Layout> candidates, const KeepGoing& keepGoing) {
     addFormulaTimes(candidates);
     std::ranges::stable_sort(candidates, {}, &Layout::stepSeconds);
-    const Layout* best = &candidates.front();
+    Layout* best = &candidates.front();
     double transfers = 0;
     for (Layout& layout : candidates) {
         const Scenario& scenario = layout.setup.scenario;
         transfers += transfersPerStep(scenario) * static_cast<double>(layoutSteps(scenario));
-        if (transfers > (&layout == best ? 10 : 1) * transfersPerLayout)
+        if (transfers > budget::layout)
             break;
-        simulateLayout(layout, keepGoing);
-        if (layout.simulated && isBetterLayout(layout, *best))
+        simulateLayout(layout, layoutSteps(scenario), keepGoing);
+        if (isBetterLayout(layout, *best))
             best = &layout;
     }
+    // A few steps rank the candidates, but they need not give the mean of the run.
+    if (best->source != EstimateSource::Simulation
+        || layoutSteps(best->setup.scenario) > steadyLayoutSteps)
+        simulateLayout(*best, 0, keepGoing);
     return *best;
 }
 
@@ -348,7 +346,7 @@ std::vector<Layout> rankLayouts(
 LayoutReport layoutReport(
     const Setup& setup, const LayoutQuery& query, const KeepGoing& keepGoing) {
     if (setup.scenario.model.transformer)
-        return rankTransformerLayouts(setup.scenario, query);
+        return rankTransformerLayouts(setup.scenario, query, keepGoing);
     return {setup.scenario, globalBatch(setup.scenario), query.memoryLimit,
         rankLayouts(setup, query.memoryLimit, keepGoing), {}};
 }

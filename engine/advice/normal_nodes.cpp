@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/cluster/slow_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/planned_changes.h"
 
@@ -20,17 +21,6 @@ namespace {
 template <typename Values, typename Value>
 bool includesValue(const Values& values, const Value& value) {
     return std::ranges::find(values, value) != values.end();
-}
-
-void removeSlowLinks(
-    ClusterSettings& cluster, const std::function<bool(const std::string&)>& isChosen) {
-    std::vector<NodeOverride> links;
-    for (const NodeOverride& link : cluster.nodes) {
-        const NodeOverride kept = isChosen(link.node) ? withoutSlowParts(link, cluster) : link;
-        if (kept == link || kept != NodeOverride{.node = link.node})
-            links.push_back(kept);
-    }
-    cluster.nodes = std::move(links);
 }
 
 /// Removes the stragglers and faults that name one of the workers and slow it down.
@@ -101,22 +91,6 @@ Scenario withoutStragglerSettings(Scenario scenario) {
 }
 
 } // namespace
-
-NodeOverride withoutSlowParts(NodeOverride link, const ClusterSettings& cluster) {
-    if (link.bandwidthBitsPerS && *link.bandwidthBitsPerS < cluster.bandwidthBitsPerS)
-        link.bandwidthBitsPerS.reset();
-    for (const auto& [own, usual] : {std::pair{&link.latencyS, cluster.latencyS},
-             {&link.jitterS, cluster.jitterS}, {&link.loss, cluster.loss}})
-        if (*own && **own > usual)
-            own->reset();
-    return link;
-}
-
-Scenario withoutSlowLinks(const Scenario& scenario) {
-    return withEditThroughout(scenario, [](Scenario& state) {
-        removeSlowLinks(state.cluster, [](const std::string&) { return true; });
-    });
-}
 
 std::vector<Rank> stragglersOfRun(const Scenario& scenario) {
     std::set<Rank> workers;

@@ -7,11 +7,6 @@
 
 namespace ringside {
 
-/// The scenario in which no node's link is worse than the cluster's. Better links stay.
-Scenario withoutSlowLinks(const Scenario& scenario);
-/// The parts of a node's link that are at least as good as the cluster's.
-NodeOverride withoutSlowParts(NodeOverride link, const ClusterSettings& cluster);
-
 /// The workers that are slower than in withoutStragglers() at any point of the run, by rank.
 std::vector<Rank> stragglersOfRun(const Scenario& scenario);
 /// noRank unless there is exactly one.

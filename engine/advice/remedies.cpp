@@ -6,6 +6,7 @@
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/slow_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/planned_changes.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/transformer_layouts.h"
 
+#include "engine/prediction/estimator.h"
+#include "engine/prediction/transformer_parts.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/validation/split_validation.h"
@@ -134,8 +136,7 @@ private:
             .mfu = step.mfu,
             .idleFraction
             = 1 - (step.parts.compute + step.parts.recomputation) / step.parts.total(),
-            .memory = peakMemory(TransformerCosts(scenario)),
-            .simulated = false};
+            .memory = peakMemory(TransformerCosts(scenario))};
         row.verdict = row.memory.verdict(m_capacity);
         row.status
             = row.verdict == MemoryVerdict::TooBig ? LayoutStatus::OverLimit : LayoutStatus::Fits;
@@ -220,9 +221,49 @@ std::vector<std::string> ignoredByFormula(const Scenario& scenario) {
     return paths;
 }
 
+/// For equal workers and links, like the formula of the other rows.
+void takeEstimate(Layout& row, const Simulator& simulator) {
+    Scenario scenario = row.setup.scenario;
+    ClusterSettings& cluster = scenario.cluster;
+    cluster.nodes.clear();
+    cluster.stragglers.clear();
+    cluster.jitterS = cluster.loss = 0;
+    const EpochEstimate estimate
+        = estimateEpoch(modelInput(scenario, 0), {Effort::Standard, simulator});
+    row.source = estimate.source;
+    if (row.source != EstimateSource::Simulation)
+        return;
+    const theory::TransformerStep step = transformerStepOf(scenario, estimate.stepSeconds);
+    row.stepSeconds = estimate.stepSeconds;
+    row.parts = step.parts;
+    row.mfu = step.mfu;
+    row.idleFraction = 1 - (step.parts.compute + step.parts.recomputation) / row.stepSeconds;
+}
+
+/// Estimates rows until the first few of the ranking all have their estimate.
+void estimateLeadingRows(std::vector<Layout>& rows, const std::function<bool()>& keepGoing) {
+    constexpr std::ptrdiff_t leading = 6;
+    constexpr int mostEstimates = 16;
+    const Simulator simulator
+        = limitedSimulator(directSimulator(keepGoing), budget::transformerLayouts);
+    std::vector<Layout> estimated;
+    for (int count = 0; count < mostEstimates && !rows.empty(); ++count) {
+        const auto isAhead = [&](const Layout& row) {
+            return !row.needless && rankingKey(row) < rankingKey(rows.front());
+        };
+        if (std::ranges::count_if(estimated, isAhead) >= leading)
+            break;
+        takeEstimate(estimated.emplace_back(std::move(rows.front())), simulator);
+        rows.erase(rows.begin());
+    }
+    rows.insert(rows.begin(), estimated.begin(), estimated.end());
+    std::ranges::stable_sort(rows, {}, rankingKey);
+}
+
 } // namespace
 
-LayoutReport rankTransformerLayouts(const Scenario& scenario, const LayoutQuery& query) {
+LayoutReport rankTransformerLayouts(
+    const Scenario& scenario, const LayoutQuery& query, const std::function<bool()>& keepGoing) {
     const double capacity = query.memoryLimit.value_or(
         scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0));
     LayoutReport report{
@@ -235,6 +276,8 @@ LayoutReport rankTransformerLayouts(const Scenario& scenario, const LayoutQuery&
                 + " workers has a global batch of " + std::to_string(report.globalBatch)
                 + ": the replicas must divide it, into at most 4,096 micro-batches of at most 32 "
                   "sequences each.");
+    estimateLeadingRows(rows, keepGoing);
+    rows.front().needless = false;
     for (Layout& row : rows) {
         row.droppedSettings = ignoredByFormula(scenario);
         row.tied = row.status == LayoutStatus::Fits && row.verdict == rows.front().verdict

@@ -2,9 +2,13 @@
 #include "engine/advice/what_if.h"
 
 #include "engine/advice/normal_nodes.h"
-#include "engine/advice/planned_epoch.h"
-#include "engine/simulated/epoch_time.h"
+#include "engine/data/dataset.h"
+#include "engine/prediction/estimator.h"
+#include "engine/scenario/adaptation/equal_work.h"
+#include "engine/simulated/simulate.h"
 #include "engine/trace/phases.h"
+
+#include <algorithm>
 
 namespace ringside {
 
@@ -12,15 +16,32 @@ Scenario asItStands(const Scenario& scenario, std::span<const ChangeEvent> chang
     return PhaseList(scenario, changes).last().scenario;
 }
 
+Scenario comparableScenario(Scenario scenario) {
+    std::erase_if(scenario.faults,
+        [](const PlannedFault& fault) { return fault.action != FaultAction::Slow; });
+    return withEqualSamples(std::move(scenario));
+}
+
+EpochEstimate simulatedEstimate(
+    const Scenario& scenario, double measuredSeconds, const std::function<bool()>& keepGoing) {
+    requireSimulatedTimes(scenario, measuredSeconds);
+    const std::int64_t samples = trainingSamples(scenario);
+    requireOneStep(scenario, samples);
+    return estimateEpoch(modelInput(scenario, samples, measuredSeconds),
+        {Effort::Simulation, throwingSimulator(keepGoing)});
+}
+
 WhatIf whatIfEdited(const Scenario& scenario, const WhatIfEdit& edit, double measuredSeconds,
     const std::function<bool()>& keepGoing, const WhatIf* earlier) {
     const Scenario now = comparableScenario(scenario);
-    const EpochTime before = earlier ? EpochTime{earlier->epochSeconds, earlier->steps}
-                                     : simulatedMeanEpoch(now, measuredSeconds, keepGoing);
-    const Scenario normal = edit(now, before.steps);
-    WhatIf answer{before.seconds, before.seconds, before.steps, !(normal == now)};
+    const EpochEstimate before
+        = earlier ? earlier->estimate : simulatedEstimate(now, measuredSeconds, keepGoing);
+    const Scenario normal = edit(now, std::max<Step>(1, before.drawnSteps));
+    WhatIf answer{before.wholeEpochSeconds(), before.wholeEpochSeconds(), before.simulatedSteps,
+        !(normal == now), before};
     if (answer.different)
-        answer.normalEpochSeconds = simulatedMeanEpoch(normal, measuredSeconds, keepGoing).seconds;
+        answer.normalEpochSeconds
+            = simulatedEstimate(normal, measuredSeconds, keepGoing).wholeEpochSeconds();
     return answer;
 }
 

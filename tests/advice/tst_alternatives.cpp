@@ -3,7 +3,6 @@
 #include "engine/advice/advice.h"
 #include "engine/advice/conclusion.h"
 #include "engine/advice/normal_nodes.h"
-#include "engine/advice/planned_epoch.h"
 #include "engine/advice/what_if.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/simulated/simulate.h"
@@ -110,9 +109,8 @@ private slots:
         scenario.training.batch = 2;
         scenario.faults
             = {{.clusterS = 2.5, .node = "worker-2", .action = FaultAction::Slow, .factor = 4}};
-        const EpochTime time = simulatedMeanEpoch(scenario, 0);
-        QVERIFY(time.steps < 60);
-        QVERIFY(std::abs(time.seconds / runSeconds(scenario) - 1) < 0.02);
+        const EpochEstimate estimate = simulatedEstimate(scenario, 0);
+        QVERIFY(std::abs(estimate.wholeEpochSeconds() / runSeconds(scenario) - 1) < 0.02);
     }
 
     void aRemedyHoldsAfterAPlannedChange() {

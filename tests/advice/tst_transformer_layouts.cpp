@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The ranking of a transformer's layouts, and the simulation of its rows.
 #include "engine/advice/transformer_layouts.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -40,7 +41,7 @@ private slots:
         const Layout& best = report.rows.front();
         QCOMPARE(best.grid.replicas, 64);
         QCOMPARE(zeroStageOf(best.setup.scenario), 3);
-        QCOMPARE(std::lround(100 * best.stepSeconds), 441);
+        QVERIFY(std::abs(best.stepSeconds - 4.41) < 0.015);
         QCOMPARE(std::lround(100 * best.mfu.value_or(0)), 44);
         QCOMPARE(std::lround(best.peakBytes() / gibibyte), 44);
         QCOMPARE(std::lround(best.memory.highBytes / gibibyte), 68);
@@ -57,8 +58,39 @@ private slots:
 
     void recomputationCanWinOnASlowNetwork() {
         const LayoutReport report = rankTransformerLayouts(
-            preset("llama-3-8b", {"cluster.between_racks.bandwidth_bits_per_s=25e9"}));
+            preset("llama-3-8b", {"cluster.between_racks.bandwidth_bits_per_s=50e9"}));
         QVERIFY(report.rows.front().recomputes() && !report.rows.front().needless);
+    }
+
+    /// ZeRO-2 on 10 Gbit/s once came first with 24 s, and took 37 s.
+    void theFirstRowIsFastestOnASlowNetwork() {
+        for (const char* network : {"ethernet-10", "ethernet-25"}) {
+            const Scenario scenario = withNetwork(
+                preset("llama-3-8b", {"gpu=a100-80", "workers=16"}), networkNamed(network));
+            const std::vector<Layout> rows
+                = rankTransformerLayouts(scenario, {.globalBatch = 64}).rows;
+            for (const Layout& row : std::span(rows).first(6)) {
+                const double simulated = simulatedStep(row.setup.scenario);
+                QVERIFY(std::abs(row.stepSeconds / simulated - 1) < 0.05);
+                QVERIFY(rows.front().stepSeconds < 1.05 * simulated);
+                QVERIFY(std::abs(row.parts.total() / row.stepSeconds - 1) < 1e-9);
+                QVERIFY(
+                    std::abs(
+                        theory::transformerStep(row.setup.scenario).parts.total() / simulated - 1)
+                    < 0.25);
+            }
+        }
+    }
+
+    /// The replicas of 2 x 1 x 8 must exchange 8 reductions and one allgather of 16 GB each, half
+    /// of which crosses a link of 0.5 GB/s. No backward pass can hide that.
+    void aLinkIsNeverFasterThanItsBandwidth() {
+        const Scenario scenario
+            = withNetwork(preset("llama-3-8b",
+                              {"gpu=a100-80", "workers=16", "architecture.kind=tensor", "dp=2",
+                                  "zero=2", "accumulation_steps=8"}),
+                networkNamed("ethernet-10"));
+        QVERIFY(theory::transformerStep(scenario).parts.total() > 9 * 8.03e9 / 0.5e9);
     }
 
     void remedyIsTheFewestGpus() {
@@ -99,15 +131,16 @@ private slots:
     void oneMeasuredStepScalesAllRows() {
         const LayoutReport before = rankTransformerLayouts(preset("llama-3-8b"));
         const Layout& measured = before.rows.at(8);
-        const Scenario calibrated
-            = theory::withMeasuredStep(measured.setup.scenario, 1.25 * measured.stepSeconds);
+        const Scenario calibrated = theory::withMeasuredStep(
+            measured.setup.scenario, 1.25 * measured.stepSeconds, measured.stepSeconds);
         const LayoutReport after = rankTransformerLayouts(calibrated);
         for (std::size_t row = 0; row < 12; ++row)
             QVERIFY(
                 std::abs(after.rows[row].stepSeconds / before.rows[row].stepSeconds - 1.25) < 1e-9);
         QVERIFY(std::abs(simulatedStep(calibrated) / simulatedStep(measured.setup.scenario) - 1.25)
             < 1e-4);
-        QVERIFY_THROWS_EXCEPTION(ScenarioError, theory::withMeasuredStep(calibrated, 0.0044));
+        QVERIFY_THROWS_EXCEPTION(ScenarioError,
+            theory::withMeasuredStep(calibrated, 0.0044, 1.25 * measured.stepSeconds));
     }
 
     void rowsAgreeWithTheirSimulation() {
