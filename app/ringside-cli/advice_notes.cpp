@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/advice_notes.h"
 
-#include "engine/advice/planned_epoch.h"
+#include "engine/advice/what_if.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/workload.h"
 

@@ -7,6 +7,7 @@
 #include "engine/advice/advice.h"
 #include "engine/advice/conclusion.h"
 #include "engine/catalog/catalog.h"
+#include "engine/prediction/calculation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/cluster/stragglers.h"
@@ -103,8 +104,9 @@ std::string changeText(double now, double then) {
 }
 
 nlohmann::ordered_json toJson(const Advice& advice, bool all) {
-    nlohmann::ordered_json json{{"kind", advice.simulated ? "simulated" : "predicted"},
-        {"epoch_s", advice.epochSeconds},
+    nlohmann::ordered_json json{{"kind", estimateSourceId(advice.estimate.source)},
+        {"simulated_steps", advice.estimate.simulatedSteps},
+        {"simulated_workers", advice.estimate.simulatedWorkers}, {"epoch_s", advice.epochSeconds},
         {"epoch_samples", assumedSampleCount(advice.setup.scenario)},
         {"random_timing", hasRandomTiming(advice.setup.scenario)}};
     if (advice.goal)
@@ -118,7 +120,7 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
             {"architecture", wordOf(row.setup.scenario.architecture.kind)},
             {"epoch_s", row.epochSeconds}, {"learns_alike", row.learnsAlike},
             {"exceeds_memory", memoryExcess(row.setup.scenario).has_value()},
-            {"source", advice.simulated && !row.predicted ? "simulated" : "predicted"}};
+            {"source", estimateSourceId(row.source)}};
         if (advice.goal) {
             one["goal_s"] = row.goal ? nlohmann::ordered_json(row.goal->seconds) : nullptr;
             one["goal_epochs"] = row.goal ? nlohmann::ordered_json(row.goal->epochs) : nullptr;
@@ -131,33 +133,43 @@ nlohmann::ordered_json toJson(const Advice& advice, bool all) {
     return json;
 }
 
-std::string toText(const Advice& advice, bool all) {
-    std::vector<std::string> heads{"proposed change", timeHeading(advice.setup.scenario), ""};
-    if (advice.goal) // the quantity that orders the rows comes first
-        heads.insert(heads.begin() + 1,
-            {"time to " + percentText(advice.goal->accuracy) + " accuracy", "epochs"});
-    TextTable table(heads);
+bool isMarked(const Advised& row) {
+    return !row.learnsAlike || row.goalFromOneSeed;
+}
+
+/// The times are those by which the rows are ranked.
+std::string adviceTable(const Advice& advice, bool all) {
+    TextTable table(advice.goal
+            ? std::vector<std::string>{"proposed change",
+                "time to " + percentText(advice.goal->accuracy) + " accuracy", "epochs", ""}
+            : std::vector<std::string>{"proposed change", timeHeading(advice.setup.scenario), ""});
     const auto add = [&](const std::string& name, double seconds, const std::string& change,
                          const std::optional<Goal>& goal, bool tried) {
-        std::vector<std::string> cells{name};
-        if (advice.goal) {
-            cells.push_back(goal ? timeText(goal->lowSeconds) + " to " + timeText(goal->seconds)
-                    : tried      ? "not reached"
-                                 : "not tried");
-            cells.push_back(goal ? std::to_string(goal->epochs) : "");
-        }
-        cells.insert(cells.end(), {timeText(seconds), change});
-        table.add(std::move(cells));
+        if (!advice.goal)
+            table.add({name, timeText(seconds), change});
+        else if (goal)
+            table.add({name, timeText(goal->lowSeconds) + " to " + timeText(goal->seconds),
+                std::to_string(goal->epochs), change});
+        else
+            table.add({name, tried ? "not reached" : "not tried", "", ""});
     };
     add("(no change)" + memoryRemark(advice.setup.scenario), advice.epochSeconds, "", advice.goal,
         true);
     for (const Advised& row : advice.rows)
         if (!row.behind || all)
             add(remedyText(row, advice.setup) + (advice.losesOverlap(row) ? " (no overlap)" : "")
-                    + (row.predicted ? " (predicted)" : "") + (row.goalFromOneSeed ? " *" : ""),
-                row.epochSeconds, changeText(advice.epochSeconds, row.epochSeconds), row.goal,
-                !row.hopeless);
-    std::string text = table.text();
+                    + (row.source == advice.estimate.source
+                            ? ""
+                            : " (" + std::string(estimateSourceId(row.source)) + ')')
+                    + (isMarked(row) ? " *" : ""),
+                row.epochSeconds,
+                row.goalFromOneSeed ? "" : changeText(advice.seconds(), advice.secondsOf(row)),
+                row.goal, !row.hopeless);
+    return table.text();
+}
+
+std::string toText(const Advice& advice, bool all) {
+    std::string text = adviceTable(advice, all);
     const auto shows = [&](const auto& predicate) {
         return std::ranges::any_of(advice.rows,
             [&](const Advised& row) { return (all || !row.behind) && predicate(row); });
@@ -168,12 +180,17 @@ std::string toText(const Advice& advice, bool all) {
             + reportedPartText(advice.setup.scenario) + ".\n";
     const auto isEagerRow
         = [](const Advised& row) { return isEager(row.setup.scenario.architecture.kind); };
-    if (std::ranges::any_of(advice.rows, isEagerRow))
+    if (shows(isEagerRow))
         text += "To keep the comparison fair, eager-SGD processes as many samples per epoch as "
                 "synchronous SGD.\n";
-    if (shows([](const Advised& row) { return row.goalFromOneSeed; }))
-        text += "* Changes the training. One seed cannot rank these rows; use sweep with "
-                "--repeat.\n";
+    if (shows([](const Advised& row) {
+            return row.setup.scenario.architecture.compression != Compression::None;
+        }))
+        text += compressionAssumption() + '\n';
+    if (shows(isMarked))
+        text += advice.goal
+            ? "* Changes the training. One seed cannot rank these rows; use sweep with --repeat.\n"
+            : "* Changes the training, which may then need more epochs.\n";
     return text;
 }
 
@@ -186,17 +203,16 @@ std::string bestSentence(const Advice& advice) {
         return "One seed cannot show which change reduces the time" + end + '.';
     const Conclusion conclusion = conclusionOf(advice);
     if (conclusion.inconclusive)
-        return "No verdict: over " + seeds + ", the first change saves no significant time.";
+        return "No verdict: over " + seeds
+            + ", the first change without * saves no significant time.";
     if (!conclusion.best)
-        return (advice.goal ? "None of the changes without * reduces the time"
-                            : "None of these changes reduces the time")
-            + end + '.';
+        return "None of the changes without * reduces the time" + end + '.';
     const std::string name = remedyText(*conclusion.best, advice.setup);
     const double now = advice.seconds(), then = advice.secondsOf(*conclusion.best);
-    std::string text = advice.goal
-        ? "Without changing the training: " + name + ", " + changeText(now, then) + " time" + end
-            + '.'
-        : name + ": " + timeText(then) + end + " instead of " + timeText(now) + '.';
+    std::string text = "Without changing the training: " + name + ", "
+        + (advice.goal ? changeText(now, then) + " time" + end
+                       : timeText(then) + end + " instead of " + timeText(now))
+        + '.';
     if (const auto& saved = conclusion.savedSeconds)
         text += " Over " + seeds + ", it saves " + timeText(saved->mean) + " +- "
             + timeText(saved->halfWidth.value_or(0)) + perPart + " (95 % confidence).";
@@ -219,13 +235,15 @@ int advise(const AdviseArguments& arguments) {
         say("warning: --accuracy has no effect, because a timing study is not trained.");
     else if (arguments.accuracy)
         addGoal(advice, keepGoing);
+    if (arguments.accuracy && !advice.goal && supports(advice.setup.scenario, Capability::Training))
+        say("warning: --accuracy has no effect, because this model has no accuracy or takes too "
+            "long to train. Use sweep.");
     if (arguments.json)
         std::cout << jsonText(toJson(advice, arguments.all), 2) << std::endl;
     else
         std::cout << toText(asReported(advice), arguments.all) << adviceNotes(setup.scenario)
-                  << bestSentence(asReported(advice))
-                  << (advice.simulated ? " (Simulated.)" : " (Predicted: too large to simulate.)")
-                  << std::endl;
+                  << bestSentence(asReported(advice)) << "\nTimes are "
+                  << sourceWithExtent(advice.estimate) << '.' << std::endl;
     return exitCode::done;
 }
 

@@ -65,7 +65,7 @@ int listLayouts(const LayoutsArguments& arguments) {
     ScenarioArgument argument = arguments.scenario;
     const std::string measuredStep
         = argument.takeMeasuredStep(); // it refers to the new global batch
-    Setup setup = setupOf(argument, arguments.calibration);
+    Setup setup = setupOf(argument, arguments.calibration, {.wholeTraining = true});
     const bool isTransformer = supports(setup.scenario, Capability::GpuCosts);
     if (arguments.globalBatch > 0) {
         query.globalBatch = arguments.globalBatch;

@@ -3,6 +3,7 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/transformer_output.h"
+#include "engine/prediction/transformer_worksheet.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -57,10 +58,9 @@ nlohmann::ordered_json layoutToJson(const Layout& layout, const Scenario& scenar
         {"recompute", textOf(own.training.recompute)}, {"step_s", layout.stepSeconds},
         {"idle_fraction", layout.idleFraction}, {"peak_memory_bytes", layout.peakBytes()}});
     json.update(estimateJson(layout.memory, layout.verdict, layout.parts, layout.mfu));
-    json["time"]["waiting_s"] = layout.parts.waiting;
-    json.update(
-        Json{{"tie", layout.tied}, {"source", layout.simulated ? "simulated" : "approximate"},
-            {"dropped_settings", layout.droppedSettings}, {"scenario", scenarioToJson(own)}});
+
+    json.update(Json{{"tie", layout.tied}, {"source", estimateSourceId(layout.source)},
+        {"dropped_settings", layout.droppedSettings}, {"scenario", scenarioToJson(own)}});
     return json;
 }
 
@@ -96,10 +96,11 @@ std::string mlpLayoutsText(const LayoutReport& report) {
         if (grid.virtualStages > 1)
             schedule += ", v = " + std::to_string(grid.virtualStages);
         table.add({layoutName(grid), schedule, std::to_string(grid.microbatches),
-            timeText(layout.stepSeconds) + (layout.simulated ? "" : "*"),
+            timeText(layout.stepSeconds)
+                + (layout.source == EstimateSource::Approximation ? "*" : ""),
             percentText(layout.idleFraction), byteText(layout.peakBytes()),
             layoutReason(layout, report.scenario)});
-        estimates = estimates || !layout.simulated;
+        estimates = estimates || layout.source == EstimateSource::Approximation;
     }
     const Layout& best = report.rows.front();
     const std::string verdict = best.status == LayoutStatus::Fits ? "Fastest layout that fits: "
@@ -108,7 +109,7 @@ std::string mlpLayoutsText(const LayoutReport& report) {
     return "Simulated layouts. Workers: " + std::to_string(report.scenario.cluster.workers)
         + "; global batch: " + std::to_string(report.globalBatch) + "; memory limit per worker: "
         + (report.memoryLimit ? byteText(*report.memoryLimit) : "none") + "\n\n" + table.text()
-        + (estimates ? "* Estimated by formula: too large to simulate.\n" : "")
+        + (estimates ? "* Approximate: too large to simulate.\n" : "")
         + (impossible.empty() ? "" : "\nImpossible:\n" + impossible) + '\n'
         + droppedSettingsLine(report.rows) + verdict;
 }
@@ -148,9 +149,10 @@ std::string transformerAnswer(const LayoutReport& report) {
     if (best.verdict == MemoryVerdict::TooBig)
         return "No layout fits. The smallest needs " + gibText(best.peakBytes()) + " per GPU. "
             + remediesText(report.remedies);
+    const std::string training = trainingTimeText(best.setup.scenario, best.stepSeconds);
     const std::string costs = transformerLayoutText(best.setup.scenario) + " ("
         + memoryRangeText(best.memory) + " per GPU, about " + timeText(best.stepSeconds)
-        + " per step).";
+        + " per step" + (training.empty() ? "" : " and " + training + " in all") + ").";
     if (best.verdict == MemoryVerdict::Tight)
         return "It is tight. The fastest layout that may fit: " + costs + ' '
             + remediesText(report.remedies);
@@ -190,6 +192,9 @@ std::string transformerLayoutsText(const LayoutReport& report, bool allRows) {
             row.tied ? "tie" : ""});
     }
     const std::size_t hidden = report.rows.size() - shown;
+    const Scenario& best = report.rows.front().setup.scenario;
+    const std::optional<double> spare
+        = scarceBytesPerParameter(best, report.memoryLimit.value_or(0));
     return transformerHeading(report.scenario,
                "; " + std::to_string(report.scenario.cluster.workers)
                    + " GPUs; global batch: " + std::to_string(report.globalBatch))
@@ -204,7 +209,7 @@ std::string transformerLayoutsText(const LayoutReport& report, bool allRows) {
         + (report.fasterBatch ? "A global batch of " + std::to_string(*report.fasterBatch)
                     + " would allow more replicas and a higher MFU.\n"
                               : "")
-        + transformerCaveat(report.scenario);
+        + (spare ? scarceMemoryText(best, *spare) : "") + transformerCaveat(report.scenario);
 }
 
 } // namespace

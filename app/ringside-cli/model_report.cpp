@@ -3,7 +3,7 @@
 
 #include "app/ringside-cli/messages.h"
 #include "engine/prediction/calibration_cache.h"
-#include "engine/prediction/run_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
@@ -33,7 +33,9 @@ std::string deviationText(double deviation) {
 nlohmann::ordered_json estimateToJson(const EpochEstimate& estimate) {
     return {{"source", estimateSourceId(estimate.source)}, {"epoch_s", estimate.epoch.epochSeconds},
         {"whole_epoch_s", estimate.wholeEpochSeconds()},
-        {"samples_per_s", estimate.samplesPerSecond}, {"formula_limit", estimate.formulaLimit}};
+        {"samples_per_s", estimate.samplesPerSecond}, {"formula_limit", estimate.formulaLimit},
+        {"simulated_steps", estimate.simulatedSteps},
+        {"simulated_workers", estimate.simulatedWorkers}};
 }
 
 nlohmann::ordered_json modelToJson(const RunResult& result) {

@@ -4,6 +4,7 @@
 #include "app/ringside-cli/missing_stragglers.h"
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/prediction_rows.h"
+#include "app/ringside-cli/prediction_terms.h"
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
@@ -11,6 +12,8 @@
 #include "engine/catalog/catalog.h"
 #include "engine/data/dataset.h"
 #include "engine/explain/calibration.h"
+#include "engine/prediction/transformer_parts.h"
+#include "engine/prediction/transformer_worksheet.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/presets/workload_presets.h"
@@ -25,6 +28,7 @@
 #include <algorithm>
 #include <functional>
 #include <iostream>
+#include <limits>
 #include <map>
 #include <set>
 #include <string>
@@ -56,19 +60,6 @@ std::vector<ArchitectureKind> kindsOf(const PredictArguments& arguments) {
         if (arguments.kinds.empty())
             kinds.insert(row.kind);
     return {kinds.begin(), kinds.end()};
-}
-
-/// The asked numbers of workers, each one that a scenario can have.
-std::vector<int> countsOf(const PredictArguments& arguments, const Scenario& scenario) {
-    if (arguments.workers.empty())
-        return {scenario.cluster.workers};
-    const std::vector<int> counts = workerCounts(arguments.workers);
-    Scenario largest;
-    largest.cluster.workers = *std::max_element(counts.begin(), counts.end());
-    for (const Fault& fault : validate(largest))
-        if (fault.path == "cluster.workers")
-            throw ScenarioError("--workers", fault.sentence);
-    return counts;
 }
 
 /// t_c of the formulas and where it comes from.
@@ -120,23 +111,27 @@ std::string tableWithOverlapCost(std::vector<std::string> heads,
     return table.text();
 }
 
-std::string predictionTable(const std::vector<PredictedRow>& rows) {
-    const auto cellsOf = [](const PredictedRow& row) -> std::vector<std::string> {
+/// `equations`: also the epoch of the first paper's equation, and of its correction.
+std::string predictionTable(const std::vector<PredictedRow>& rows, bool equations) {
+    const auto cellsOf = [equations](const PredictedRow& row) {
+        std::vector<std::string> cells{std::string(architecture(row.architecture).name),
+            std::to_string(row.workers), secondsCell(row.model.epoch.epochSeconds),
+            timeText(row.model.stepSeconds), fixedText(row.model.samplesPerSecond, 0),
+            percentText(row.model.scalingEfficiency), byteText(row.bytesPerStepWorker),
+            sourceWithExtent(row.model)};
         const bool reported = row.printed && row.printed->source == "reported";
         const std::string printed = row.printed ? secondsCell(row.printed->epochSeconds) : "-";
-        return {std::string(architecture(row.architecture).name), std::to_string(row.workers),
-            reported ? printed : "-", reported ? "-" : printed,
-            secondsCell(row.corrected.epochSeconds) + (row.model.formulaLimit.empty() ? "" : "*"),
-            row.model.source == EstimateSource::Simulation
-                ? secondsCell(row.model.epoch.epochSeconds)
-                : "-",
-            fixedText(row.model.samplesPerSecond, 0), byteText(row.bytesPerStepWorker),
-            timeText(row.model.stepSeconds), percentText(row.model.scalingEfficiency)};
+        if (equations)
+            cells.insert(cells.end(),
+                {reported ? printed : "-", reported ? "-" : printed,
+                    secondsCell(row.corrected.epochSeconds)});
+        return cells;
     };
-    return tableWithOverlapCost({"architecture", "workers", "published equation",
-                                    "published, adapted", "corrected", "simulated", "samples/s",
-                                    "sent per worker per step", "step time", "scaling efficiency"},
-        rows, cellsOf);
+    std::vector<std::string> heads{"architecture", "workers", "s per epoch", "step time",
+        "samples/s", "scaling efficiency", "sent per worker per step", "source"};
+    if (equations)
+        heads.insert(heads.end(), {"published equation", "published, adapted", "corrected"});
+    return tableWithOverlapCost(std::move(heads), rows, cellsOf);
 }
 
 /// Leaves out the published equations, which know neither overlap nor multi-GPU nodes.
@@ -145,7 +140,7 @@ std::string timingStudyTable(const std::vector<PredictedRow>& rows) {
         return {std::string(architecture(row.architecture).name), std::to_string(row.workers),
             timeText(row.model.stepSeconds), perSecondText(row.model.samplesPerSecond),
             percentText(row.model.scalingEfficiency), timeText(row.model.epoch.epochSeconds),
-            row.overlaps ? "yes" : "no", std::string(estimateSourceId(row.model.source))};
+            row.overlaps ? "yes" : "no", sourceWithExtent(row.model)};
     };
     return tableWithOverlapCost({"architecture", "workers", "step time", "samples/s",
                                     "scaling efficiency", "epoch time", "overlap", "source"},
@@ -165,12 +160,11 @@ std::string overlapLine(const std::vector<PredictedRow>& rows) {
             + ". To compare the algorithms, use the last column.\n";
 }
 
-std::string approximationLine(const std::vector<PredictedRow>& rows) {
-    const auto isApproximate
-        = [](const PredictedRow& row) { return row.model.source == EstimateSource::Approximation; };
-    return std::ranges::any_of(rows, isApproximate)
-        ? "Rows that no formula covers and that were not simulated are approximate.\n"
-        : "";
+std::string compressionLine(const std::vector<PredictedRow>& rows) {
+    const auto compresses = [](const PredictedRow& row) {
+        return row.scenario.architecture.compression != Compression::None;
+    };
+    return std::ranges::any_of(rows, compresses) ? compressionAssumption() + '\n' : "";
 }
 
 std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) {
@@ -179,26 +173,45 @@ std::string timingStudyHeading(const Scenario& scenario, double computeSeconds) 
         + byteText(gradientBytes(scenario)) + " gradient, batch size "
         + std::to_string(scenario.training.batch) + ", " + timeText(computeSeconds)
         + " compute per step" + (workload ? " on one " + std::string(workload->gpu) : "") + '\n'
-        + clusterLinksText(scenario.cluster)
-        + "\nThe manual's validation page lists the errors against real systems.\n\n";
+        + clusterLinksText(scenario.cluster) + "\n\n";
 }
 
 std::string transformerTable(const std::vector<PredictedRow>& rows) {
-    TextTable table({"architecture", "workers", "data x pipeline x tensor", "ZeRO", "recompute",
-        "global batch", "memory per GPU", "verdict", "step time", "tokens/s", "MFU", "source"});
+    const bool hasTokens = !rows.empty() && transformerOf(rows.front().scenario).trainingTokens;
+    std::vector<std::string> heads{"architecture", "workers", "step time", "tokens/s", "MFU",
+        "memory per GPU", "verdict", "data x pipeline x tensor", "ZeRO", "recompute",
+        "global batch", "source"};
+    if (hasTokens)
+        heads.insert(heads.begin() + 3, "training time");
+    TextTable table(heads);
     for (const PredictedRow& row : rows) {
         const TransformerCosts costs(row.scenario);
-        const theory::TransformerStep step = theory::transformerStep(row.scenario);
-        table.add({std::string(architecture(row.architecture).name), std::to_string(row.workers),
+
+        std::vector<std::string> cells{std::string(architecture(row.architecture).name),
+            std::to_string(row.workers), timeText(row.model.stepSeconds),
+            perSecondText(row.model.samplesPerSecond * transformerOf(row.scenario).sequence),
+            percentText(transformerStepOf(row.scenario, row.model.stepSeconds).mfu),
+            memoryRangeText(peakMemory(costs)), verdictText(verdictOf(row.scenario)),
             layoutName(costs.grid), std::to_string(costs.zeroStage),
             std::string(textOf(row.scenario.training.recompute)), std::to_string(row.globalBatch),
-            memoryRangeText(peakMemory(costs)), verdictText(verdictOf(row.scenario)),
-            timeText(row.model.stepSeconds),
-            perSecondText(row.model.samplesPerSecond * transformerOf(row.scenario).sequence),
-            percentText(step.mfu * step.parts.total() / row.model.stepSeconds),
-            std::string(estimateSourceId(row.model.source))});
+            sourceWithExtent(row.model)};
+        if (hasTokens)
+            cells.insert(cells.begin() + 3, trainingTimeText(row.scenario, row.model.stepSeconds));
+        table.add(std::move(cells));
     }
     return table.text();
+}
+
+/// For the row that has the least room.
+std::string scarceMemoryLine(const std::vector<PredictedRow>& rows) {
+    std::pair<double, std::string> least{std::numeric_limits<double>::infinity(), ""};
+    for (const PredictedRow& row : rows) {
+        const double capacity
+            = row.scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0);
+        if (const std::optional<double> spare = scarceBytesPerParameter(row.scenario, capacity))
+            least = std::min(least, {*spare, scarceMemoryText(row.scenario, *spare)});
+    }
+    return least.second;
 }
 
 /// Names the rows of a workload whose model state does not fit.
@@ -214,38 +227,6 @@ void warnOfMemory(const std::vector<PredictedRow>& rows) {
             list.append(list.empty() ? "" : ", ").append(id);
         say("warning: out of memory on real GPUs with " + list + ": " + text);
     }
-}
-
-void addTerms(TextTable& table, const std::string& form, const std::vector<theory::Term>& terms) {
-    for (const theory::Term& term : terms)
-        table.add({"  " + form, term.symbol, term.meaning, secondsCell(term.seconds)});
-}
-
-std::string termTables(const std::vector<PredictedRow>& rows) {
-    std::string text
-        = "\nK: steps per epoch; w: workers; S: servers; W: gradient size; B: bandwidth; alpha: "
-          "latency\n"
-          "t_c: compute time per batch; t_u: server update time; E[...]: expected value\n"
-          "`ringside-cli catalog` explains further symbols.\n";
-    if (std::ranges::any_of(rows, splitsModel, &PredictedRow::architecture))
-        text += "With a split model: d: replicas; p: pipeline stages; t: tensor ranks; m: "
-                "micro-batches; v: virtual stages per worker;\n"
-                "L: layers; A: one micro-batch's activations between two layers\n";
-    if (!rows.empty() && !supports(rows.front().scenario, Capability::Epochs))
-        text += "These terms assume an epoch of "
-            + std::to_string(knownSampleCount(rows.front().scenario).value_or(0)) + " sequences.\n";
-    for (const PredictedRow& row : rows) {
-        TextTable table({"  equation", "term", "meaning", "s per epoch"}, 3);
-        if (row.printed)
-            addTerms(table,
-                row.printed->source == "reported" ? "published equation" : "published, adapted",
-                row.printed->terms);
-        addTerms(table, "corrected", row.corrected.terms);
-        text += '\n' + std::string(architecture(row.architecture).name) + ", "
-            + std::to_string(row.workers) + (row.workers == 1 ? " worker\n" : " workers\n")
-            + table.text();
-    }
-    return text;
 }
 
 /// Each note once for the rows of its architecture, and once for all where it holds for all.
@@ -321,18 +302,16 @@ void omitSingleNodeRows(PredictedRows& all, const Scenario& scenario) {
     std::ranges::stable_sort(all.omitted, {}, &OmittedRow::workers);
 }
 
-std::string trainingHeading(const Scenario& scenario, const Calibration& calibration,
-    const Calibration& time, const std::vector<PredictedRow>& rows) {
-    std::string text = "The table shows seconds per epoch. Compute time per batch: "
+std::string trainingHeading(
+    const Scenario& scenario, const Calibration& calibration, const Calibration& time) {
+    const ComputeKind kind = scenario.cluster.compute.kind;
+    const bool isMean = kind == ComputeKind::PerWorker || kind == ComputeKind::Table;
+    std::string text = (isMean ? "Mean compute time per batch: " : "Compute time per batch: ")
         + timeText(time.seconds) + " (" + time.source + ")\n";
     if (calibration.host && !scenario.cluster.emulate)
         text += "Usable cores, shared by all nodes: " + std::to_string(calibration.host->cores)
             + ". The predicted compute time includes the weight update and the time spent waiting "
               "for a core.\n";
-    if (std::ranges::any_of(
-            rows, [](const PredictedRow& row) { return !row.model.formulaLimit.empty(); }))
-        text += "* The formula does not cover this configuration (see --notes). Use the simulated "
-                "time, if shown.\n";
     return text;
 }
 
@@ -342,10 +321,13 @@ int predictScenario(const PredictArguments& arguments) {
         .calibrated = arguments.calibration.empty(),
         .architectures = kinds,
         .mostWorkers
-        = arguments.workers.empty() ? 0 : std::ranges::max(workerCounts(arguments.workers))});
+        = arguments.workers.empty() ? 0 : std::ranges::max(workerCounts(arguments.workers)),
+        .wholeTraining = true});
     if (supports(scenario, Capability::GpuCosts) && arguments.kinds.empty())
         std::erase_if(kinds, [](ArchitectureKind kind) { return !supportsTransformers(kind); });
-    const std::vector<int> counts = countsOf(arguments, scenario);
+    const std::vector<int> counts = arguments.workers.empty()
+        ? std::vector{scenario.cluster.workers}
+        : workerCounts(arguments.workers);
     const std::int64_t samples = trainingSamples(scenario);
     const Calibration calibration = calibrationOrHost(scenario, arguments.calibration);
     const Calibration time = computeTimeOf(scenario, calibration);
@@ -361,22 +343,25 @@ int predictScenario(const PredictArguments& arguments) {
     if (arguments.kinds.empty())
         omitSingleNodeRows(all, scenario);
     const std::vector<PredictedRow>& rows = all.rows;
-    if (supports(scenario, Capability::GpuCosts))
-        std::cout << transformerHeading(scenario) << '\n'
-                  << transformerTable(rows) << '\n'
-                  << transformerCaveat(scenario);
+    const bool isTransformer = supports(scenario, Capability::GpuCosts);
+    const bool showsEquations
+        = arguments.terms || arguments.notes || scenario.name.starts_with("paper-a");
+    if (isTransformer)
+        std::cout << transformerHeading(scenario) << '\n' << transformerTable(rows);
     else if (!supports(scenario, Capability::Training))
         std::cout << timingStudyHeading(scenario, time.seconds) << timingStudyTable(rows);
     else
-        std::cout << trainingHeading(scenario, calibration, time, rows)
+        std::cout << trainingHeading(scenario, calibration, time)
                   << leftOutLine(scenario, counts, samples) << '\n'
-                  << predictionTable(rows);
-    std::cout << (arguments.terms ? termTables(rows) : "") << '\n'
-              << overlapLine(rows) << approximationLine(rows) << omissionLines(all.omitted)
-              << missingStragglerLine(scenario, counts) << globalBatchLine(rows)
-              << epochMeaningLines(scenario, rows)
-              << (arguments.notes ? noteLines(rows)
-                                  : "--notes lists the assumptions of each formula.\n")
+                  << predictionTable(rows, showsEquations);
+    const std::string footer
+        = (isTransformer ? scarceMemoryLine(rows) + transformerCaveat(scenario) : "")
+        + overlapLine(rows) + compressionLine(rows) + omissionLines(all.omitted)
+        + missingStragglerLine(scenario, counts) + globalBatchLine(rows)
+        + epochMeaningLines(scenario, rows)
+        + (arguments.notes && isTransformer ? transformerAssumptions(scenario) : "")
+        + (arguments.notes ? noteLines(rows) : "");
+    std::cout << (arguments.terms ? termsText(rows) : "") << (footer.empty() ? "" : "\n") << footer
               << std::flush;
     return exitCode::done;
 }
@@ -385,9 +370,8 @@ int predictScenario(const PredictArguments& arguments) {
 
 void addPredictCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "predict",
-        "Predict epoch time, step time, throughput and scaling efficiency from formulas. Shows "
-        "both the equations published in arXiv 1909.02061 "
-        "and Ringside's corrected versions",
+        "Predict epoch time, step time, throughput and scaling efficiency, by formula or else by a "
+        "short simulation",
         predictScenario);
     arguments.scenario.addTo(command);
     addValue(command, "--workers", arguments.workers,
@@ -399,7 +383,9 @@ void addPredictCommand(CLI::App& program, Chosen& chosen) {
         "ID")
         ->allow_extra_args(false);
     addCalibrationOption(command, arguments.calibration);
-    command.add_flag("--terms", arguments.terms, "Show each term of each formula");
+    command.add_flag("--terms", arguments.terms,
+        "Show how each time is calculated, with the equations of arXiv 1909.02061 or a "
+        "transformer's textbook values");
     command.add_flag("--notes", arguments.notes,
         "Show the assumptions of each formula, and the errors in the published equations");
     command.add_flag("--json", arguments.json, "Print the prediction as JSON");

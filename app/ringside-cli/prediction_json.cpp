@@ -3,6 +3,7 @@
 
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/transformer_output.h"
+#include "engine/prediction/transformer_worksheet.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/workload.h"
@@ -40,19 +41,35 @@ Json correctedToJson(const theory::Corrected& corrected, bool terms) {
     return json;
 }
 
+Json worksheetToJson(const PredictedRow& row) {
+    Json json = Json::array();
+    for (const WorksheetRow& line : transformerWorksheet(row.scenario, row.model.stepSeconds))
+        json.push_back({{"id", line.id}, {"formula", line.formula}, {"textbook", line.textbook},
+            {"estimate", line.estimate ? Json(*line.estimate) : Json()}, {"reason", line.reason}});
+    return json;
+}
+
 Json rowToJson(const PredictedRow& row, bool terms) {
-    return {{"architecture", architecture(row.architecture).id}, {"workers", row.workers},
+    Json json{{"architecture", architecture(row.architecture).id}, {"workers", row.workers},
         {"printed", row.printed ? printedToJson(*row.printed, terms) : Json()},
         {"corrected", correctedToJson(row.corrected, terms)}, {"model", estimateToJson(row.model)},
         {"throughput_samples_per_s", row.model.samplesPerSecond}, {"step_s", row.model.stepSeconds},
         {"scaling_efficiency", row.model.scalingEfficiency},
         {"bytes_per_step_worker", row.bytesPerStepWorker}, {"global_batch", row.globalBatch},
         {"transformer",
-            supports(row.scenario, Capability::GpuCosts) ? transformerJson(row.scenario) : Json()},
+            supports(row.scenario, Capability::GpuCosts)
+                ? transformerJson(row.scenario, row.model.stepSeconds)
+                : Json()},
         {"overlap", row.overlaps},
         {"step_without_overlap_s",
             row.stepSecondsWithoutOverlap ? Json(*row.stepSecondsWithoutOverlap) : Json()},
         {"notes", row.notes}};
+    if (terms)
+        json["calculation"]
+            = {{"text", row.calculation.text()}, {"remark", row.calculation.remark}};
+    if (terms && supports(row.scenario, Capability::GpuCosts))
+        json["worksheet"] = worksheetToJson(row);
+    return json;
 }
 
 } // namespace

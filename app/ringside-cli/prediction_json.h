@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/explain/calibration.h"
+#include "engine/prediction/calculation.h"
 #include "engine/prediction/epoch_estimate.h"
 
 #include <optional>
@@ -16,6 +17,7 @@ struct PredictedRow : theory::Prediction {
     std::optional<double> stepSecondsWithoutOverlap;
     std::int64_t globalBatch = 0;
     Scenario scenario; ///< with this architecture and worker count
+    Calculation calculation;
 };
 
 struct OmittedRow {

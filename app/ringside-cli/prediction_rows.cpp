@@ -3,6 +3,7 @@
 
 #include "app/ringside-cli/messages.h"
 #include "engine/data/dataset.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/transformer/transformer_memory.h"
@@ -13,12 +14,14 @@ namespace ringside {
 
 namespace {
 
-PredictedRow predictedRow(
-    const Scenario& variant, std::int64_t samples, const Calibration& calibration) {
+PredictedRow predictedRow(const Scenario& variant, std::int64_t samples,
+    const Calibration& calibration, const EstimateOptions& options) {
     requireOneStep(variant, samples);
-    const EpochEstimate estimate = estimateEpoch(
-        modelInput(withHostLink(variant, calibration), samples, calibration.seconds));
+    const ModelInput input
+        = modelInput(withHostLink(variant, calibration), samples, calibration.seconds);
+    const EpochEstimate estimate = estimateEpoch(input, options);
     PredictedRow row{estimate.formula, estimate};
+    row.calculation = calculationOf(input, estimate);
     row.overlaps = variant.architecture.overlap != Overlap::None;
     row.globalBatch = globalBatch(variant);
     row.scenario = variant;
@@ -57,8 +60,8 @@ Fault sharedReason(const Scenario& scenario, ArchitectureKind kind, const Fault&
                 + " racks"};
 }
 
-void addStepsWithoutOverlap(
-    std::vector<PredictedRow>& rows, std::int64_t samples, const Calibration& calibration) {
+void addStepsWithoutOverlap(std::vector<PredictedRow>& rows, std::int64_t samples,
+    const Calibration& calibration, const EstimateOptions& options) {
     const auto overlapping = std::ranges::count_if(rows, &PredictedRow::overlaps);
     if (overlapping == 0 || overlapping == std::ssize(rows))
         return;
@@ -66,7 +69,7 @@ void addStepsWithoutOverlap(
         Scenario plain = row.scenario;
         plain.architecture.overlap = Overlap::None;
         row.stepSecondsWithoutOverlap = row.overlaps
-            ? predictedRow(plain, samples, calibration).model.stepSeconds
+            ? predictedRow(plain, samples, calibration, options).model.stepSeconds
             : row.model.stepSeconds;
     }
 }
@@ -80,17 +83,18 @@ void addOnce(std::vector<std::string>& list, std::string item) {
 
 PredictedRows predictedRows(const Scenario& scenario, const std::vector<ArchitectureKind>& kinds,
     const std::vector<int>& counts, std::int64_t samples, const Calibration& calibration) {
+    const EstimateOptions options{.simulator = limitedSimulator(directSimulator(), budget::table)};
     PredictedRows result;
     for (const ArchitectureKind kind : kinds)
         for (const int workers : counts) {
             Fault obstacle;
             if (const auto variant
                 = scalingVariant(scenario, kind, workers, AdaptationScope::Options, &obstacle))
-                result.rows.push_back(predictedRow(*variant, samples, calibration));
+                result.rows.push_back(predictedRow(*variant, samples, calibration, options));
             else
                 result.omitted.push_back({kind, workers, sharedReason(scenario, kind, obstacle)});
         }
-    addStepsWithoutOverlap(result.rows, samples, calibration);
+    addStepsWithoutOverlap(result.rows, samples, calibration, options);
     if (!result.rows.empty())
         return result;
     const OmittedRow& first = result.omitted.front();

@@ -17,14 +17,17 @@ RoundRange roundsFrom(const std::string& text) {
 }
 
 std::vector<int> workerCounts(const std::string& text) {
-    constexpr Step most = 9999;
+    constexpr Step most = 4096;
     std::vector<int> counts;
     std::istringstream parts(text + ' '); // a comma at the end has nothing behind it
     for (std::string part; std::getline(parts, part, ',');) {
         if (parts.eof())
             part.pop_back();
         const auto range = wholeRangeFrom(part);
-        if (!range || range->first < 1 || range->last > most)
+        if (range && range->last > most)
+            throw ScenarioError("--workers",
+                "must be at most " + std::to_string(most) + ", got " + std::to_string(range->last));
+        if (!range || range->first < 1)
             throw ScenarioError("--workers",
                 "must be a number (4), a list (1,2,4) or a range (1..8), got \"" + text + '"');
         for (Step workers = range->first; workers <= range->last; ++workers)

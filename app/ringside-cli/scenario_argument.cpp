@@ -5,6 +5,7 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/transformer_output.h"
 #include "engine/data/table_scenario.h"
+#include "engine/prediction/estimator.h"
 #include "engine/record/overview_reader.h"
 #include "engine/results/data_check.h"
 #include "engine/scenario/adaptation/steady_state.h"
@@ -151,7 +152,8 @@ Scenario withMeasuredStepArgument(const Scenario& scenario, const std::string& t
         throw ScenarioError("--measured-step", "must be a positive time, such as 4.9s");
     say("note: --measured-step is taken as the time of " + transformerLayoutText(scenario)
         + ", with a global batch of " + std::to_string(globalBatch(scenario)) + '.');
-    return theory::withMeasuredStep(scenario, *seconds);
+    return theory::withMeasuredStep(
+        scenario, *seconds, estimateEpoch(modelInput(scenario, 0)).stepSeconds);
 }
 
 void ScenarioArgument::addTo(CLI::App& command) {

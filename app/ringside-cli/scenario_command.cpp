@@ -29,7 +29,7 @@ int listScenarios() {
 }
 
 int showScenario(const ScenarioArgument& argument) {
-    std::cout << scenarioToText(argument.loadWithCode()) << std::endl;
+    std::cout << scenarioToText(argument.loadWithCode({.wholeTraining = true})) << std::endl;
     return exitCode::done;
 }
 
@@ -44,7 +44,7 @@ int showCode(const ScenarioArgument& argument) {
 }
 
 int validateScenario(const ScenarioArgument& argument) {
-    argument.loadWithCode(); // throws all faults
+    argument.loadWithCode({.wholeTraining = true}); // throws all faults
     std::cout << "valid" << std::endl;
     return exitCode::done;
 }

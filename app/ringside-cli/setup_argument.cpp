@@ -41,8 +41,9 @@ Calibration calibrationOrHost(const Scenario& scenario, const std::string& path)
     return calibrationFor(scenario, path.empty() ? hostCalibrationOf(scenario) : path);
 }
 
-Setup setupOf(const ScenarioArgument& argument, const std::string& path) {
-    ScenarioUse use{.modelled = true, .triesRecomputation = !argument.sets("training.recompute")};
+Setup setupOf(const ScenarioArgument& argument, const std::string& path, ScenarioUse use) {
+    use.modelled = true;
+    use.triesRecomputation = !argument.sets("training.recompute");
     for (const Architecture& row : catalog()) // remedies include changing the architecture
         use.architectures.push_back(row.kind);
     Scenario scenario = argument.load(use);

@@ -15,7 +15,7 @@ Calibration calibrationFor(const Scenario&, const std::string& path);
 Calibration calibrationOrHost(const Scenario&, const std::string& path);
 /// The cluster that a question is asked about. Of a run file: as it stood at the end, what was
 /// changed while it ran included, with the run's own batch time unless `calibration` has another.
-Setup setupOf(const ScenarioArgument&, const std::string& calibration);
+Setup setupOf(const ScenarioArgument&, const std::string& calibration, ScenarioUse use = {});
 /// Adds --calibration FILE.
 void addCalibrationOption(CLI::App& command, std::string& calibration);
 

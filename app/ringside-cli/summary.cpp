@@ -5,6 +5,7 @@
 #include "app/ringside-cli/model_report.h"
 #include "app/ringside-cli/script_summary.h"
 #include "app/ringside-cli/transformer_output.h"
+#include "engine/prediction/calculation.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/architectures.h"
@@ -143,6 +144,8 @@ std::string workLines(const RunResult& result) {
             + " % of it";
     }
     text += epochNote(result, metrics);
+    if (scenario.architecture.compression != Compression::None && scenario.cluster.emulate)
+        text += '\n' + compressionAssumption();
     if (supports(scenario, Capability::GpuCosts))
         text += "\nlayout: " + transformerLayoutText(scenario)
             + "\nprecision: " + precisionSummary(scenario);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/transformer_output.h"
 
+#include "engine/prediction/transformer_parts.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
@@ -44,15 +45,19 @@ std::string transformerLayoutText(const Scenario& scenario) {
 std::string transformerHeading(const Scenario& scenario, const std::string& details) {
     const TransformerSettings& model = transformerOf(scenario);
     const std::string gpu = gpuName(scenario.cluster);
-    return transformerName(model) + " (" + std::to_string(parameterCount(model))
-        + " parameters, sequences of " + std::to_string(model.sequence) + " tokens)"
+    const std::string shape = !model.parameters ? ""
+                                                : " as " + std::to_string(model.layers)
+            + " layers of width " + std::to_string(model.hidden);
+    return transformerName(model) + " (" + std::to_string(parameterCount(model)) + " parameters"
+        + shape + ", " + std::to_string(parameterBytes(model).total())
+        + " bytes per parameter, sequences of " + std::to_string(model.sequence) + " tokens)"
         + (gpu.empty() ? "" : " on " + gpu) + details + '\n' + clusterLinksText(scenario.cluster)
         + '\n';
 }
 
 std::string precisionSummary(const Scenario& scenario) {
     const TransformerSettings& model = transformerOf(scenario);
-    const ParameterBytes bytes = parameterBytes(model.precision);
+    const ParameterBytes bytes = parameterBytes(model);
     return std::string(textOf(model.precision)) + ", " + std::to_string(bytes.total())
         + " bytes per parameter (" + std::to_string(bytes.weight) + " weights, "
         + std::to_string(bytes.gradient) + " gradients, " + std::to_string(bytes.optimizer)
@@ -62,23 +67,34 @@ std::string precisionSummary(const Scenario& scenario) {
 
 std::string transformerCaveat(const Scenario& scenario) {
     const TransformerSettings& model = transformerOf(scenario);
-    const std::string assumptions = "Precision: " + precisionSummary(scenario)
+    const GpuSettings gpu = scenario.cluster.gpu.value_or(GpuSettings());
+    const std::string times = gpu.slowdown != 1
+        ? "Times are calibrated with cluster.gpu.slowdown=" + fixedText(gpu.slowdown, 4) + '.'
+        : gpu.mfu
+        ? "The GPUs compute at the given MFU of " + percentText(*gpu.mfu)
+            + "; idle time and recomputation lower it."
+        : "Times are estimates: on published runs, their median error was 11 to 21 %, depending on "
+          "the software.";
+    return times + (model.precision == Precision::Float32 ? " MFU refers to the 16-bit peak." : "")
+        + (model.recomputeFraction < 1 ? " Where recompute is full, it covers "
+                    + percentText(model.recomputeFraction) + " of the layers."
+                                       : "")
+        + '\n';
+}
+
+std::string transformerAssumptions(const Scenario& scenario) {
+    return "Precision: " + precisionSummary(scenario)
         + ". --set precision=mixed|mixed-16|fp32|bf16 changes it.\n"
-        + (model.precision == Precision::Float32 ? "MFU refers to the 16-bit peak.\n" : "")
-        + (model.recomputeFraction < 1 ? "Where recompute is full, it covers "
-                    + percentText(model.recomputeFraction) + " of the layers.\n"
-                                       : "");
-    const double slowdown = scenario.cluster.gpu.value_or(GpuSettings()).slowdown;
-    return (slowdown == 1
-                   ? "Times and MFU are estimates: 9 of 10 published runs took 0.94 to 1.74 times "
-                     "as long. "
-                     "--measured-step calibrates them.\n"
-                   : "Times are calibrated with cluster.gpu.slowdown=" + fixedText(slowdown, 4)
-                       + ". For published runs, the median error was then 10 %.\n")
-        + assumptions
-        + "Not modelled: LoRA and other frozen weights, offloading, quantized weights or "
+          "Not modelled: LoRA and other frozen weights, offloading, quantized weights or "
           "optimizers, "
           "hybrid sharding, experts, context parallelism and FP8.\n";
+}
+
+std::string scarceMemoryText(const Scenario& scenario, double spareBytesPerParameter) {
+    return "The layout " + layoutName(gridOf(scenario)) + " fits, with room for "
+        + fixedText(spareBytesPerParameter, 1)
+        + " more bytes per parameter. Some optimizers copy the gradients: DeepSpeed's BF16 "
+          "optimizer needed 6 to 10 more.\n";
 }
 
 std::string memoryRangeText(const MemoryRange& memory) {
@@ -106,7 +122,8 @@ nlohmann::ordered_json estimateJson(const MemoryRange& memory, MemoryVerdict ver
         {"time",
             {{"compute_s", time.compute}, {"recomputation_s", time.recomputation},
                 {"bubble_s", time.bubble}, {"tensor_communication_s", time.tensor},
-                {"pipeline_communication_s", time.pipeline}, {"data_communication_s", time.data}}}};
+                {"pipeline_communication_s", time.pipeline}, {"data_communication_s", time.data},
+                {"waiting_s", time.waiting}}}};
 }
 
 MemoryVerdict verdictOf(const Scenario& scenario) {
@@ -114,9 +131,9 @@ MemoryVerdict verdictOf(const Scenario& scenario) {
         .verdict(scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0));
 }
 
-nlohmann::ordered_json transformerJson(const Scenario& scenario) {
+nlohmann::ordered_json transformerJson(const Scenario& scenario, double stepSeconds) {
     const TransformerCosts costs(scenario);
-    const theory::TransformerStep step = theory::transformerStep(scenario);
+    const theory::TransformerStep step = transformerStepOf(scenario, stepSeconds);
     nlohmann::ordered_json json
         = estimateJson(peakMemory(costs), verdictOf(scenario), step.parts, step.mfu);
     json["parameters"] = modelParameters(scenario);

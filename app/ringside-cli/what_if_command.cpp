@@ -5,9 +5,10 @@
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/setup_argument.h"
 #include "engine/advice/normal_nodes.h"
-#include "engine/advice/planned_epoch.h"
 #include "engine/advice/what_if.h"
+#include "engine/prediction/calculation.h"
 #include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/cluster/slow_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
@@ -114,7 +115,7 @@ int whatIf(const WhatIfArguments& arguments) {
     const double part = reportedPartOfEpoch(scenario);
     TextTable table({"node set to normal speed", "current " + heading, "new " + heading, "change"});
     WhatIf answer;
-    const auto earlier = [&] { return answer.steps > 0 ? &answer : nullptr; };
+    const auto earlier = [&] { return answer.epochSeconds > 0 ? &answer : nullptr; };
     const auto add = [&](nlohmann::ordered_json& list, const char* key, const std::string& id,
                          const std::string& name) {
         list.push_back({{key, id}, {"epoch_s", answer.epochSeconds},
@@ -132,16 +133,17 @@ int whatIf(const WhatIfArguments& arguments) {
         add(together, "nodes", group.id, group.name);
     }
     if (arguments.json)
-        std::cout << jsonText(nlohmann::ordered_json{{"kind", "simulated"}, {"steps", answer.steps},
-                                  {"rows", rows}, {"together", together},
-                                  {"random_timing", hasRandomTiming(comparableScenario(scenario))}},
+        std::cout << jsonText(
+            nlohmann::ordered_json{{"kind", estimateSourceId(answer.estimate.source)},
+                {"steps", answer.steps}, {"rows", rows}, {"together", together},
+                {"random_timing", hasRandomTiming(comparableScenario(scenario))}},
             2) << '\n';
     else
         std::cout << table.text() << omitted << adviceNotes(scenario)
                   << (isEager(scenario.architecture.kind)
                              ? "Eager-SGD processes as many samples per epoch as synchronous SGD.\n"
                              : "")
-                  << "Each time comes from a simulation of " << answer.steps << " steps.\n";
+                  << "Times are " << sourceWithExtent(answer.estimate) << ".\n";
     std::cout << std::flush;
     return exitCode::done;
 }
