@@ -62,6 +62,20 @@ Texts wordsOfModels(const std::filesystem::path& folder) {
     return texts;
 }
 
+/// The patterns that the files of a folder pass to TextLanguage::phrase().
+Texts phrasesIn(const std::filesystem::path& folder) {
+    const std::regex call(R"re(\bphrase\(\s*("[^"]*"(?:\s*"[^"]*")*))re"), seam(R"("\s*")");
+    Texts texts;
+    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+        std::ifstream file(entry.path());
+        const auto source = std::string(std::istreambuf_iterator(file), {});
+        for (std::sregex_iterator found(source.begin(), source.end(), call), end; found != end;
+             ++found)
+            texts.insert(nlohmann::json::parse(std::regex_replace(found->str(1), seam, "")));
+    }
+    return texts;
+}
+
 } // namespace
 
 /// The argument is the folder of the sources.
@@ -113,5 +127,6 @@ int main(int, char** arguments) {
         glossary.insert(definition.get<std::string>());
     }
     write("Glossary", glossary);
+    write("Calculation", phrasesIn(std::filesystem::path(arguments[1]) / "engine/prediction"));
     write("Theory", wordsOfModels(std::filesystem::path(arguments[1]) / "engine/theory"));
 }

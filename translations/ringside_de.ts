@@ -262,10 +262,6 @@
         <translation>andere Updates</translation>
     </message>
     <message>
-        <source>top-k, keeping %1</source>
-        <translation>Top-k, behält %1</translation>
-    </message>
-    <message>
         <source>needs over %1 epochs instead of %2</source>
         <translation>braucht über %1 Epochen statt %2</translation>
     </message>
@@ -366,10 +362,6 @@
         <translation>Ein Seed zeigt nicht, welche Änderung %1 Genauigkeit früher erreicht.</translation>
     </message>
     <message>
-        <source>Timing is random, and the first change saves no significant time.</source>
-        <translation>Die Zeiten sind zufällig, und die erste Änderung spart nicht signifikant Zeit.</translation>
-    </message>
-    <message>
         <source>No change that keeps the weight updates reaches %1 accuracy sooner.</source>
         <translation>Keine Änderung mit denselben Updates erreicht %1 Genauigkeit früher.</translation>
     </message>
@@ -398,16 +390,24 @@
         <translation>halb so viele Schritte</translation>
     </message>
     <message>
-        <source>None of these changes saves time.</source>
-        <translation>Keine dieser Änderungen spart Zeit.</translation>
-    </message>
-    <message>
-        <source>%1: %2 instead of %3.</source>
-        <translation>%1: %2 statt %3.</translation>
-    </message>
-    <message>
         <source>In an otherwise ideal cluster, %1 would add %2.</source>
         <translation>In einem sonst idealen Cluster würde %1 zusätzlich %2 kosten.</translation>
+    </message>
+    <message>
+        <source>top-k, %1, assumed free</source>
+        <translation>Top-k, %1, ohne Zeitaufwand</translation>
+    </message>
+    <message>
+        <source>Timing is random, and no change that keeps the training saves significant time.</source>
+        <translation>Die Zeiten sind zufällig, und keine Änderung, die das Training beibehält, spart signifikant Zeit.</translation>
+    </message>
+    <message>
+        <source>No change that keeps the training saves time.</source>
+        <translation>Keine Änderung, die das Training beibehält, spart Zeit.</translation>
+    </message>
+    <message>
+        <source>Without changing the training: %1, %2 instead of %3.</source>
+        <translation>Bei gleichem Training: %1, %2 statt %3.</translation>
     </message>
 </context>
 <context>
@@ -548,6 +548,305 @@
             <numerusform>%n Mikro-Batch</numerusform>
             <numerusform>%n Mikro-Batches</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>Calculation</name>
+    <message>
+        <source>%1 (%2 per full epoch)</source>
+        <translation>%1 (%2 pro volle Epoche)</translation>
+    </message>
+    <message>
+        <source>%1 (%2 per step)</source>
+        <translation>%1 (%2 pro Schritt)</translation>
+    </message>
+    <message>
+        <source>%1 allreduce</source>
+        <translation>%1 Allreduce</translation>
+    </message>
+    <message>
+        <source>%1 between replicas</source>
+        <translation>%1 zwischen Replikaten</translation>
+    </message>
+    <message>
+        <source>%1 between stages</source>
+        <translation>%1 zwischen Stufen</translation>
+    </message>
+    <message>
+        <source>%1 between stages or replicas</source>
+        <translation>%1 zwischen Stufen oder Replikaten</translation>
+    </message>
+    <message>
+        <source>%1 bubble</source>
+        <translation>%1 Blase</translation>
+    </message>
+    <message>
+        <source>%1 communication</source>
+        <translation>%1 Kommunikation</translation>
+    </message>
+    <message>
+        <source>%1 compute</source>
+        <translation>%1 Rechnen</translation>
+    </message>
+    <message>
+        <source>%1 corrections</source>
+        <translation>%1 Korrekturen</translation>
+    </message>
+    <message>
+        <source>%1 days</source>
+        <translation>%1 Tage</translation>
+    </message>
+    <message>
+        <source>%1 hops</source>
+        <translation>%1 Hops</translation>
+    </message>
+    <message>
+        <source>%1 latency</source>
+        <translation>%1 Latenz</translation>
+    </message>
+    <message>
+        <source>%1 overlap</source>
+        <translation>%1 Überlappung</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1 queueing</source>
+        <translation>%1 Warteschlange</translation>
+    </message>
+    <message>
+        <source>%1 recomputation</source>
+        <translation>%1 Neuberechnung</translation>
+    </message>
+    <message>
+        <source>%1 rounds</source>
+        <translation>%1 Runden</translation>
+    </message>
+    <message>
+        <source>%1 sending</source>
+        <translation>%1 Senden</translation>
+    </message>
+    <message>
+        <source>%1 server update</source>
+        <translation>%1 Server-Update</translation>
+    </message>
+    <message>
+        <source>%1 steps</source>
+        <translation>%1 Schritte</translation>
+    </message>
+    <message>
+        <source>%1 such steps, without restarts or checkpoints.</source>
+        <translation>%1 solche Schritte, ohne Neustarts und Checkpoints.</translation>
+    </message>
+    <message>
+        <source>%1 tensor allreduces</source>
+        <translation>%1 Tensor-Allreduces</translation>
+    </message>
+    <message>
+        <source>%1 transfers</source>
+        <translation>%1 Übertragungen</translation>
+    </message>
+    <message>
+        <source>%1 uneven split</source>
+        <translation>%1 ungleiche Aufteilung</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 Warten</translation>
+    </message>
+    <message>
+        <source>%1 waiting for W%2</source>
+        <translation>%1 Warten auf W%2</translation>
+    </message>
+    <message>
+        <source>%1 waiting for the slowest worker</source>
+        <translation>%1 Warten auf den langsamsten Worker</translation>
+    </message>
+    <message>
+        <source>1 hop</source>
+        <translation>1 Hop</translation>
+    </message>
+    <message>
+        <source>1 round</source>
+        <translation>1 Runde</translation>
+    </message>
+    <message>
+        <source>1 step</source>
+        <translation>1 Schritt</translation>
+    </message>
+    <message>
+        <source>1 transfer</source>
+        <translation>1 Übertragung</translation>
+    </message>
+    <message>
+        <source>Activations and buffers need another %1 to %2.</source>
+        <translation>Aktivierungen und Puffer brauchen weitere %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Attention adds %1 at this sequence length.</source>
+        <translation>Attention kostet bei dieser Sequenzlänge %1 mehr.</translation>
+    </message>
+    <message>
+        <source>Compression is assumed to cost no time.</source>
+        <translation>Es wird angenommen, dass die Kompression keine Zeit kostet.</translation>
+    </message>
+    <message>
+        <source>Each hop adds %1 of latency.</source>
+        <translation>Jeder Hop kostet zusätzlich %1 Latenz.</translation>
+    </message>
+    <message>
+        <source>Embedding lookups, biases and norms need no matrix product.</source>
+        <translation>Embedding-Zugriffe, Biases und Normen brauchen kein Matrixprodukt.</translation>
+    </message>
+    <message>
+        <source>FLOPs in total</source>
+        <translation>FLOPs insgesamt</translation>
+    </message>
+    <message>
+        <source>FLOPs per step</source>
+        <translation>FLOPs pro Schritt</translation>
+    </message>
+    <message>
+        <source>FLOPs per token</source>
+        <translation>FLOPs pro Token</translation>
+    </message>
+    <message>
+        <source>Gradient allreduce</source>
+        <translation>Allreduce der Gradienten</translation>
+    </message>
+    <message>
+        <source>Gradient reduce-scatter</source>
+        <translation>Reduce-Scatter der Gradienten</translation>
+    </message>
+    <message>
+        <source>It does not overlap communication.</source>
+        <translation>Es überlappt die Kommunikation nicht.</translation>
+    </message>
+    <message>
+        <source>Mean of %1 phases.</source>
+        <translation>Mittel aus %1 Phasen.</translation>
+    </message>
+    <message>
+        <source>Message between stages</source>
+        <translation>Nachricht zwischen Stufen</translation>
+    </message>
+    <message>
+        <source>Model state per GPU</source>
+        <translation>Modellzustand pro GPU</translation>
+    </message>
+    <message>
+        <source>Pipeline bubble</source>
+        <translation>Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>Ringside adds attention and idle time, and ends at an MFU of %1.</source>
+        <translation>Ringside zählt Attention und Leerlauf hinzu und kommt auf eine MFU von %1.</translation>
+    </message>
+    <message>
+        <source>Ringside counts attention.</source>
+        <translation>Ringside zählt Attention mit.</translation>
+    </message>
+    <message>
+        <source>Ringside uses the exchange above, and its own compute time.</source>
+        <translation>Ringside rechnet mit dem Austausch oben und seiner eigenen Rechenzeit.</translation>
+    </message>
+    <message>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Tensor allreduce</source>
+        <translation>Tensor-Allreduce</translation>
+    </message>
+    <message>
+        <source>The last term is %1.</source>
+        <translation>Der letzte Term ist %1.</translation>
+    </message>
+    <message>
+        <source>The link reaches %1 of this rate, and each hop adds %2.</source>
+        <translation>Der Link erreicht %1 dieser Rate, und jeder Hop kostet zusätzlich %2.</translation>
+    </message>
+    <message>
+        <source>The same with attention</source>
+        <translation>Dasselbe mit Attention</translation>
+    </message>
+    <message>
+        <source>The textbook value is at the peak rate. Ringside estimates an MFU of %1.</source>
+        <translation>Der Lehrbuchwert gilt bei Spitzenleistung. Ringside schätzt eine MFU von %1.</translation>
+    </message>
+    <message>
+        <source>These are the median worker&apos;s times, %1.</source>
+        <translation>Dies sind die Zeiten des Median-Workers, %1.</translation>
+    </message>
+    <message>
+        <source>These times are %1.</source>
+        <translation>Diese Zeiten sind %1.</translation>
+    </message>
+    <message>
+        <source>This is the fullest stage. Activations and buffers need another %1 to %2.</source>
+        <translation>Dies ist die vollste Stufe. Aktivierungen und Puffer brauchen weitere %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>This layout has %1.</source>
+        <translation>Dieses Layout hat %1.</translation>
+    </message>
+    <message>
+        <source>Tokens per GPU that hide the exchange</source>
+        <translation>Tokens pro GPU, die den Austausch verdecken</translation>
+    </message>
+    <message>
+        <source>Training time</source>
+        <translation>Trainingsdauer</translation>
+    </message>
+    <message>
+        <source>Weight allgather</source>
+        <translation>Allgather der Gewichte</translation>
+    </message>
+    <message>
+        <source>approximate (from %1 steps of %2 workers)</source>
+        <translation>genähert (aus %1 Schritten mit %2 Workern)</translation>
+    </message>
+    <message>
+        <source>approximate (not simulated)</source>
+        <translation>genähert (nicht simuliert)</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>nie</translation>
+    </message>
+    <message>
+        <source>predicted</source>
+        <translation>vorhergesagt</translation>
+    </message>
+    <message>
+        <source>simulated</source>
+        <translation>simuliert</translation>
+    </message>
+    <message>
+        <source>simulated (%1 steps)</source>
+        <translation>simuliert (%1 Schritte)</translation>
+    </message>
+    <message>
+        <source>Each of its %1 micro-batches would have to hide a whole exchange.</source>
+        <translation>Jeder seiner %1 Mikro-Batches müsste einen ganzen Austausch verdecken.</translation>
+    </message>
+    <message>
+        <source>It includes %1 of recomputation.</source>
+        <translation>Darin sind %1 Neuberechnung enthalten.</translation>
+    </message>
+    <message>
+        <source>Only the last of its %1 micro-batches can hide the exchange.</source>
+        <translation>Nur der letzte seiner %1 Mikro-Batches kann den Austausch verdecken.</translation>
+    </message>
+    <message>
+        <source>The calibration multiplies all times by %1.</source>
+        <translation>Die Kalibrierung multipliziert alle Zeiten mit %1.</translation>
+    </message>
+    <message>
+        <source>The last stage also computes the output layer, so the others wait for it. Communication lengthens the step.</source>
+        <translation>Die letzte Stufe berechnet auch die Ausgabeschicht, daher warten die anderen auf sie. Kommunikation verlängert den Schritt.</translation>
     </message>
 </context>
 <context>
@@ -4229,10 +4528,6 @@
         <translation>selektiv</translation>
     </message>
     <message>
-        <source>9 of 10 published runs took 0.94 to 1.74 times the estimate.</source>
-        <translation>9 von 10 veröffentlichten Läufen brauchten das 0,94- bis 1,74-Fache der Schätzung.</translation>
-    </message>
-    <message>
         <source>All times are calibrated by the factor %1.</source>
         <translation>Alle Zeiten sind mit dem Faktor %1 kalibriert.</translation>
     </message>
@@ -4261,10 +4556,6 @@
         <translation>%1, selektiv (spart keinen Speicher)</translation>
     </message>
     <message>
-        <source>Assumes %1. Not modelled: LoRA, offloading, quantization, hybrid sharding, experts and context parallelism.</source>
-        <translation>Annahme: %1. Nicht modelliert: LoRA, Offloading, Quantisierung, hybrides Sharding, Experten und Kontextparallelität.</translation>
-    </message>
-    <message>
         <source>%1 bytes per parameter</source>
         <translation>%1 Byte pro Parameter</translation>
     </message>
@@ -4275,6 +4566,22 @@
     <message>
         <source>stragglers</source>
         <translation>Straggler</translation>
+    </message>
+    <message>
+        <source>The best layout has room for %1 more bytes per parameter; DeepSpeed&apos;s BF16 optimizer needed 6 to 10 more.</source>
+        <translation>Das beste Layout hat Platz für %1 weitere Bytes pro Parameter; der BF16-Optimierer von DeepSpeed brauchte 6 bis 10 mehr.</translation>
+    </message>
+    <message>
+        <source>The GPUs compute at the given MFU of %1.</source>
+        <translation>Die GPUs rechnen mit der vorgegebenen MFU von %1.</translation>
+    </message>
+    <message>
+        <source>On published runs, the median error of these times was 11 to 21 %.</source>
+        <translation>Bei veröffentlichten Läufen lag der Median des Fehlers dieser Zeiten bei 11 bis 21 %.</translation>
+    </message>
+    <message>
+        <source>Assumes %1.</source>
+        <translation>Angenommen sind %1.</translation>
     </message>
 </context>
 <context>
@@ -6471,6 +6778,38 @@
         <source>Mean staleness: %1 updates (max. %2).</source>
         <translation>Mittlere Staleness: %1 Updates (max. %2).</translation>
     </message>
+    <message>
+        <source>Before that, a fault lasted for %1 of the run&apos;s %2.</source>
+        <translation>Davor dauerte eine Störung %1 von insgesamt %2.</translation>
+    </message>
+    <message>
+        <source>Before that, communication cost %1 of the run&apos;s %2.</source>
+        <translation>Davor kostete die Kommunikation %1 von insgesamt %2.</translation>
+    </message>
+    <message>
+        <source>Before that, slow links cost %1 of the run&apos;s %2.</source>
+        <translation>Davor kosteten langsame Links %1 von insgesamt %2.</translation>
+    </message>
+    <message>
+        <source>Before that, the straggler cost %1 of the run&apos;s %2.</source>
+        <translation>Davor kostete der Straggler %1 von insgesamt %2.</translation>
+    </message>
+    <message>
+        <source>Before that, the stragglers cost %1 of the run&apos;s %2.</source>
+        <translation>Davor kosteten die Straggler %1 von insgesamt %2.</translation>
+    </message>
+    <message>
+        <source>Before that, varying compute times cost %1 of the run&apos;s %2.</source>
+        <translation>Davor kosteten schwankende Rechenzeiten %1 von insgesamt %2.</translation>
+    </message>
+    <message>
+        <source>The slow link of %3 costs %1 of %2.</source>
+        <translation>Der langsame Link von %3 kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The slow links cost %1 of %2.</source>
+        <translation>Die langsamen Links kosten %1 von %2.</translation>
+    </message>
 </context>
 <context>
     <name>Scaling</name>
@@ -8383,6 +8722,50 @@
     <message>
         <source>Applies only to ring, tree and hierarchical allreduce, fully sharded training, local SGD, and pipeline and tensor parallelism.</source>
         <translation>Gilt nur für Ring-, Baum- und hierarchisches Allreduce, Fully Sharded, Local SGD sowie Pipeline- und Tensorparallelität.</translation>
+    </message>
+    <message>
+        <source>Applies only to a transformer without a parameter count.</source>
+        <translation>Gilt nur für einen Transformer ohne vorgegebene Parameterzahl.</translation>
+    </message>
+    <message>
+        <source>Bytes per parameter</source>
+        <translation>Bytes pro Parameter</translation>
+    </message>
+    <message>
+        <source>Fraction of the nominal bandwidth that all links reach. It replaces the fitted efficiencies and the fitted minimum latency.</source>
+        <translation>Anteil der Nennbandbreite, den alle Links erreichen. Er ersetzt die angepassten Wirkungsgrade und die angepasste Mindestlatenz.</translation>
+    </message>
+    <message>
+        <source>Fraction of the peak FLOP/s at which the model is computed. It replaces the fitted efficiencies; communication and the pipeline bubble come on top.</source>
+        <translation>Anteil der Spitzen-FLOP/s, mit dem das Modell berechnet wird. Er ersetzt die angepassten Wirkungsgrade; Kommunikation und Pipeline-Blase kommen hinzu.</translation>
+    </message>
+    <message>
+        <source>Given MFU</source>
+        <translation>Vorgegebene MFU</translation>
+    </message>
+    <message>
+        <source>Given link efficiency</source>
+        <translation>Vorgegebener Wirkungsgrad der Links</translation>
+    </message>
+    <message>
+        <source>Parameter count</source>
+        <translation>Parameterzahl</translation>
+    </message>
+    <message>
+        <source>Replaces the shape by a GPT-like one with this many parameters, such as 70B.</source>
+        <translation>Ersetzt die Form durch eine GPT-ähnliche mit so vielen Parametern, etwa 70e9.</translation>
+    </message>
+    <message>
+        <source>Tokens of the whole training, such as 15T. Predictions then give its duration.</source>
+        <translation>Tokens des ganzen Trainings, etwa 15e12. Vorhersagen nennen dann seine Dauer.</translation>
+    </message>
+    <message>
+        <source>Training tokens</source>
+        <translation>Trainings-Tokens</translation>
+    </message>
+    <message>
+        <source>Weights, gradients and optimizer state together, if the precision implies another sum.</source>
+        <translation>Gewichte, Gradienten und Optimiererzustand zusammen, falls die Präzision eine andere Summe ergibt.</translation>
     </message>
 </context>
 <context>
@@ -11763,10 +12146,6 @@
         <translation>. Prüfen Sie die Einheit, das Layout und den globalen Batch.</translation>
     </message>
     <message>
-        <source>A transformer&apos;s times come from efficiencies that were fitted to published runs. On other runs, their median error was 21 %.</source>
-        <translation>Die Zeiten eines Transformers beruhen auf Effizienzen, die an veröffentlichte Läufe angepasst wurden. Bei anderen Läufen lag der Median des Fehlers bei 21 %.</translation>
-    </message>
-    <message>
         <source>activations and their gradients cross between stages</source>
         <translation>Aktivierungen und ihre Gradienten wechseln die Stufe</translation>
     </message>
@@ -11777,10 +12156,6 @@
     <message>
         <source>the part of the exchange among the replicas that the passes do not hide</source>
         <translation>der Teil des Austauschs zwischen den Replikaten, den die Durchläufe nicht verbergen</translation>
-    </message>
-    <message>
-        <source>the passes and the update of the slowest stage</source>
-        <translation>die Durchläufe und das Update der langsamsten Stufe</translation>
     </message>
     <message>
         <source>Compute times vary. Delays partly even out between averaging steps, so h is computed period by period from the scenario&apos;s times.</source>
@@ -11817,6 +12192,30 @@
     <message>
         <source>overlapping communication with both passes saves time h per step</source>
         <translation>die Überlappung der Kommunikation mit beiden Pässen spart pro Schritt die Zeit h</translation>
+    </message>
+    <message>
+        <source>A transformer&apos;s times come from efficiencies that were fitted to published runs.</source>
+        <translation>Die Zeiten eines Transformers beruhen auf Wirkungsgraden, die an veröffentlichte Läufe angepasst wurden.</translation>
+    </message>
+    <message>
+        <source>The formula only estimates how much of the communication the passes hide.</source>
+        <translation>Die Formel schätzt nur, wie viel Kommunikation das Rechnen verdeckt.</translation>
+    </message>
+    <message>
+        <source>The run was not simulated to its end, so faults other than slowdowns are left out.</source>
+        <translation>Der Lauf wurde nicht bis zum Ende simuliert, daher fehlen alle Störungen außer Verlangsamungen.</translation>
+    </message>
+    <message>
+        <source>A short run may need one more round for its last samples.</source>
+        <translation>Ein kurzer Lauf kann für seine letzten Samples eine weitere Runde brauchen.</translation>
+    </message>
+    <message>
+        <source>pipeline bubble: stages wait while the pipeline fills and drains, and for the slowest stage</source>
+        <translation>Pipeline-Blase: Stufen warten, während sich die Pipeline füllt und leert, und auf die langsamste Stufe</translation>
+    </message>
+    <message>
+        <source>the passes and the update, as a mean of the stages</source>
+        <translation>die Durchläufe und das Update, gemittelt über die Stufen</translation>
     </message>
 </context>
 <context>
@@ -12643,14 +13042,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Aktuelle Zeit %1</translation>
     </message>
     <message>
-        <source>This is a timing study: effects on accuracy are unknown.</source>
-        <translation>Dies ist eine Zeitstudie: Die Folgen für die Genauigkeit sind unbekannt.</translation>
-    </message>
-    <message>
-        <source>Dashed bars are simulated; “Try it” starts a real run.</source>
-        <translation>Gestrichelte Balken sind simuliert; „Testen“ startet echte Prozesse.</translation>
-    </message>
-    <message>
         <source>step time</source>
         <translation>Schrittzeit</translation>
     </message>
@@ -12669,6 +13060,14 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Time %1 with one change</source>
         <translation>Zeit %1 mit einer Änderung</translation>
+    </message>
+    <message>
+        <source>* Changes the training, which may then need more epochs.</source>
+        <translation>* Ändert das Training, das dann mehr Epochen brauchen kann.</translation>
+    </message>
+    <message>
+        <source>Dashed bars are simulated; “Try it” starts a real run.</source>
+        <translation>Gestrichelte Balken sind simuliert; „Testen“ startet echte Prozesse.</translation>
     </message>
 </context>
 <context>
@@ -12756,6 +13155,13 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Calibrating this computer to predict epoch times …</source>
         <translation>Dieser Rechner wird für die Vorhersage kalibriert …</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::CalculationLine</name>
+    <message>
+        <source>Calculation</source>
+        <translation>Rechnung</translation>
     </message>
 </context>
 <context>
@@ -13836,16 +14242,8 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
 <context>
     <name>ringside::ExploreWindow</name>
     <message>
-        <source>predicted</source>
-        <translation>vorhergesagt</translation>
-    </message>
-    <message>
         <source>Only predictions are shown because the simulation failed: %1</source>
         <translation>Nur Vorhersagen werden gezeigt, weil die Simulation fehlgeschlagen ist: %1</translation>
-    </message>
-    <message>
-        <source>Curves come from formulas unless labelled otherwise. The listed times are simulated.</source>
-        <translation>Kurven ohne andere Angabe sind vorhergesagt. Die Zeiten der Liste sind simuliert.</translation>
     </message>
     <message>
         <source>The prediction was calibrated on a plotted run, so it is not independent. Calibrate it with a separate single-worker run.</source>
@@ -13854,10 +14252,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Showing predictions until the simulation finishes …</source>
         <translation>Vorhergesagt; Simulation läuft …</translation>
-    </message>
-    <message>
-        <source>These times come from formulas, because the scenario is too large to simulate here.</source>
-        <translation>Diese Zeiten stammen aus Formeln, da das Szenario für eine Simulation hier zu groß ist.</translation>
     </message>
     <message>
         <source>These are timing estimates. Real clusters are usually slower.</source>
@@ -13870,6 +14264,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Before this change: %1 at %2</source>
         <translation>Vor dieser Änderung: %1 bei %2</translation>
+    </message>
+    <message>
+        <source>Curves come from formulas unless labelled otherwise. The listed times are %1.</source>
+        <translation>Kurven stammen aus Formeln, sofern nicht anders beschriftet. Die aufgeführten Zeiten sind %1.</translation>
     </message>
 </context>
 <context>
@@ -14637,6 +15035,14 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>Use the transformer %1</source>
         <translation>Den Transformer %1 verwenden</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Shows the textbook values of the selected layout beside Ringside&apos;s</source>
+        <translation>Zeigt die Lehrbuchwerte des ausgewählten Layouts neben denen von Ringside</translation>
     </message>
 </context>
 <context>
@@ -16317,10 +16723,6 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Zeigt den Lauf im Tab „Lauf“</translation>
     </message>
     <message>
-        <source>predicted: too large to simulate</source>
-        <translation>vorhergesagt: zu groß für eine Simulation</translation>
-    </message>
-    <message>
         <source>Simulate and animate: %1</source>
         <translation>Simulieren und animieren: %1</translation>
     </message>
@@ -16335,6 +16737,10 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     <message>
         <source>no overlap; your scenario would take %1 without it</source>
         <translation>ohne Überlappung; Ihr Szenario bräuchte ohne sie %1</translation>
+    </message>
+    <message>
+        <source>%1; changes the training</source>
+        <translation>%1; ändert das Training</translation>
     </message>
 </context>
 <context>
@@ -17445,6 +17851,18 @@ bei %2</translation>
         <source>accuracy %1 % after epoch %2</source>
         <translation>Genauigkeit %1 % nach Epoche %2</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Shows how this time is calculated</source>
+        <translation>Zeigt, wie diese Zeit berechnet wird</translation>
+    </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
+    </message>
 </context>
 <context>
     <name>ringside::StudentDialog</name>
@@ -18206,6 +18624,37 @@ bei %2</translation>
     <message>
         <source>Message</source>
         <translation>Meldung</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::WorksheetView</name>
+    <message>
+        <source>Calculation for the selected layout</source>
+        <translation>Rechnung für das ausgewählte Layout</translation>
+    </message>
+    <message>
+        <source>Quantity</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Textbook formula</source>
+        <translation>Lehrbuchformel</translation>
+    </message>
+    <message>
+        <source>Textbook</source>
+        <translation>Lehrbuch</translation>
+    </message>
+    <message>
+        <source>Ringside</source>
+        <translation>Ringside</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Unterschied</translation>
+    </message>
+    <message>
+        <source>%1: textbook %2 = %3, Ringside %4. %5</source>
+        <translation>%1: Lehrbuch %2 = %3, Ringside %4. %5</translation>
     </message>
 </context>
 <context>

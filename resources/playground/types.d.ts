@@ -10,7 +10,7 @@ interface LayoutsData { answer: string; remark: string; capacity: number; capaci
 interface EditedScenario { link: string; choices: string; file: string; name: string; notes: string; trainable: boolean; controls: Control[]; layouts: LayoutsData | null }
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
-  page: RunData; hue: number; complete: boolean; summary: string; extent: string;
+  page: RunData; hue: number; complete: boolean; summary: string; extent: string; calculation: string;
   curve: [number, number, boolean][]; point: [number, number] | null; epochs: string[]; nodes: string[];
 }
 interface Slot { scenario: EditedScenario; run: RunAnswer; effort: 'quick' | 'full' | 'train' }

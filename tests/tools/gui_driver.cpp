@@ -12,6 +12,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QKeyEvent>
 #include <QMenu>
 #include <QSocketNotifier>
 #include <QTabBar>
@@ -125,6 +126,18 @@ bool triggerAction(const QString& text) {
     return false;
 }
 
+/// Focuses the widget first.
+bool pressKey(const QString& name, const QString& key) {
+    QWidget* widget = namedWidget(name);
+    if (!widget)
+        return false;
+    widget->activateWindow();
+    widget->setFocus();
+    QKeyEvent press(QEvent::KeyPress, QKeySequence(key)[0].key(), Qt::NoModifier);
+    QApplication::sendEvent(widget, &press);
+    return true;
+}
+
 bool clickButton(const QString& text) {
     for (QAbstractButton* button : visibleWidgets<QAbstractButton>())
         if ((plainText(button->text()) == text || button->accessibleName() == text)
@@ -218,6 +231,8 @@ private:
             return chooseEntry(name, value.toString());
         if (verb == u"slide")
             return moveSlider(name, value.toDouble());
+        if (verb == u"key")
+            return pressKey(name, value.toString());
         if (verb == u"texts")
             return visibleTexts();
         if (verb == u"measure")

@@ -161,9 +161,11 @@ void AdvicePanel::choose(Ranking ranking) {
 }
 
 QString AdvicePanel::howText() const {
+    const QString marked = tr("* Changes the training, which may then need more epochs.");
     if (!supports(m_advice.setup.scenario, Capability::Training))
-        return tr("This is a timing study: effects on accuracy are unknown.");
-    const QString how = tr("Dashed bars are simulated; “Try it” starts a real run.");
+        return marked;
+    const QString how
+        = marked + u' ' + tr("Dashed bars are simulated; “Try it” starts a real run.");
     if (m_growing && m_wanted == Ranking::GoalTime)
         return tr("Ranked by epoch time until the time to reach the target accuracy is known.")
             + u' ' + how;

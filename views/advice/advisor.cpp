@@ -9,7 +9,6 @@ namespace ringside {
 namespace {
 
 constexpr int restMs = 150; ///< without a newer set-up, before the simulator begins
-constexpr int mostSimulatedWorkers = 128; ///< more take too long to wait for
 
 void rest(const KeepGoing& keepGoing) {
     constexpr int slice = 10;
@@ -35,9 +34,7 @@ void Advisor::answer(const Setup& setup, const LatestJob::Control& job) {
         m_slowNodes.reset();
     });
     rest(job.keepGoing);
-    if (!job.keepGoing() || !isAffordableToSimulate(setup.scenario)
-        || (setup.scenario.cluster.workers > mostSimulatedWorkers
-            && supports(setup.scenario, Capability::Training)))
+    if (!job.keepGoing())
         return;
     Advice advice = simulatedAdvice(setup, job.keepGoing);
     job.post([this, advice, slow = ringside::slowNodes(setup, job.keepGoing)] {

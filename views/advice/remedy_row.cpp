@@ -3,6 +3,7 @@
 
 #include "engine/scenario/workload.h"
 #include "views/advice/remedy_words.h"
+#include "views/portable/scenario/source_text.h"
 #include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -179,14 +180,14 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     const QString name = remedyName(row, advice.setup);
     const bool unranked = advice.ranking == Ranking::GoalTime && row.goalFromOneSeed;
     m_place->setText(unranked ? QStringLiteral("–") : QString::number(shown.place));
-    m_name->setText(name);
+    m_name->setText(row.learnsAlike ? name : QStringLiteral("* ") + name);
     m_detail->setText(remedyDetail(row));
-    m_bar->setAccessibleName(name);
+    m_bar->setAccessibleName(row.learnsAlike ? name : tr("%1; changes the training").arg(name));
     m_compare->setToolTip(tr("Compare with the scenario: %1").arg(name));
     m_compare->setAccessibleName(m_compare->toolTip());
     QStringList words{runs ? runsText(*runs, m_scenario) : QString(), goalText(row, advice)};
-    if (row.predicted)
-        words << tr("predicted: too large to simulate");
+    if (advice.simulated && row.source != advice.estimate.source)
+        words << sourceText(row.source);
     if (advice.losesOverlap(row) && advice.epochSecondsWithoutOverlap)
         words << tr("no overlap; your scenario would take %1 without it")
                      .arg(reportedTimeText(

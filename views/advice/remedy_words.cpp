@@ -47,7 +47,8 @@ QString compared(
     constexpr double close = 0.05; // of the shorter one
     const double a = first.epochSeconds, b = second.epochSeconds;
     const bool none = !differs(advice.epochSeconds, std::min(a, b));
-    const bool oneSeed = advice.simulated && hasRandomTiming(advice.setup.scenario);
+    const bool oneSeed = advice.estimate.source == EstimateSource::Simulation
+        && hasRandomTiming(advice.setup.scenario);
     if (!oneSeed && !none && std::abs(a - b) > close * std::min(a, b))
         return AdviceText::tr("%1 would help more: %2 instead of %3. %4: %5.")
             .arg(remedyName(a < b ? first : second, advice.setup),
@@ -152,7 +153,7 @@ QString remedyDetail(const Advised& row) {
             return AdviceText::tr("%1 replicas, half the steps").arg(replicaCount(scenario));
         return AdviceText::tr("%1 workers, half the steps").arg(scenario.cluster.workers);
     case Remedy::Compression:
-        return AdviceText::tr("top-k, keeping %1").arg(shareText(scenario.architecture.keep));
+        return AdviceText::tr("top-k, %1, assumed free").arg(shareText(scenario.architecture.keep));
     case Remedy::Microbatches:
         return AdviceText::tr("a smaller bubble");
     case Remedy::Schedule:
@@ -197,18 +198,19 @@ QString bestSentence(const Advice& advice) {
             .arg(accuracy);
     const Conclusion conclusion = conclusionOf(advice);
     if (conclusion.inconclusive)
-        return AdviceText::tr("Timing is random, and the first change saves no significant time.");
+        return AdviceText::tr(
+            "Timing is random, and no change that keeps the training saves significant time.");
     if (!conclusion.best)
         return byGoal ? AdviceText::tr("No change that keeps the weight updates reaches %1 "
                                        "accuracy sooner.")
                             .arg(accuracy)
-                      : AdviceText::tr("None of these changes saves time.");
+                      : AdviceText::tr("No change that keeps the training saves time.");
     const QString name = remedyName(*conclusion.best, advice.setup);
     const double today = advice.seconds(), then = advice.secondsOf(*conclusion.best);
     const QString sentence = byGoal
         ? AdviceText::tr("%1: the same weight updates, and %2 less time to %3 accuracy.")
               .arg(name, shareText(1 - then / today), accuracy)
-        : AdviceText::tr("%1: %2 instead of %3.")
+        : AdviceText::tr("Without changing the training: %1, %2 instead of %3.")
               .arg(name, reportedTimeText(advice.setup.scenario, then), durationText(today));
     return conclusion.rival ? sentence + u' '
             + AdviceText::tr("“%1” is not significantly slower.")

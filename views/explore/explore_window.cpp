@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/explore_window.h"
 
+#include "engine/prediction/calculation.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
 #include "views/advice/advice_panel.h"
@@ -12,9 +13,11 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/scaling_page.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/scenario/source_text.h"
 #include "views/portable/scenario/workload_view.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/verdict_words.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/widgets/plain_label.h"
@@ -403,11 +406,11 @@ void ExploreWindow::showState() {
                 ? pending
                 : tr("These are timing estimates. Real clusters are usually slower."));
     }
-    const bool simulated = m_advisor.advice().simulated;
-    QString state = m_advisor.busy() ? pending
-        : simulated
-        ? tr("Curves come from formulas unless labelled otherwise. The listed times are simulated.")
-        : tr("These times come from formulas, because the scenario is too large to simulate here.");
+    const EpochEstimate& estimate = m_advisor.advice().estimate;
+    QString state = m_advisor.busy()
+        ? pending
+        : tr("Curves come from formulas unless labelled otherwise. The listed times are %1.")
+              .arg(QString::fromStdString(sourceWithExtent(estimate, calculationLanguage())));
     const bool fromARun = scenario().cluster.compute.kind == ComputeKind::Measured
         && m_measurements.calibratedSeconds(scenario())
         && !m_measurements.isCalibratedAlone(scenario());
@@ -422,8 +425,7 @@ void ExploreWindow::showState() {
     else if (fromARun)
         state = tr("The prediction was calibrated on a plotted run, so it is not independent. "
                    "Calibrate it with a separate single-worker run.");
-    m_footer->setTexts(simulated ? runKindText(RunKind::Simulated) : tr("predicted"),
-        bestSentence(m_advice->advice()), state);
+    m_footer->setTexts(sourceText(estimate.source), bestSentence(m_advice->advice()), state);
 }
 
 } // namespace ringside

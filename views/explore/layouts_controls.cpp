@@ -115,7 +115,7 @@ QString LayoutsControls::calibrate(const Layout* layout) {
     if (!seconds || *seconds <= 0 || !layout)
         return tr("Select a layout, and enter its step time, such as 4.9 s or 800 ms.");
     try {
-        m_slowdown = theory::withMeasuredStep(layout->setup.scenario, *seconds)
+        m_slowdown = theory::withMeasuredStep(layout->setup.scenario, *seconds, layout->stepSeconds)
                          .cluster.gpu.value_or(GpuSettings())
                          .slowdown;
     } catch (const ScenarioError&) {

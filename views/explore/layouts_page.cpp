@@ -8,6 +8,7 @@
 #include "views/explore/layout_figures.h"
 #include "views/explore/layouts_controls.h"
 #include "views/explore/layouts_table.h"
+#include "views/explore/worksheet_view.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/words/fault_text.h"
 #include "views/widgets/plain_label.h"
@@ -51,16 +52,22 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     , m_remark(wrappedLabel({}, "secondary", this))
     , m_controls(new LayoutsControls)
     , m_table(new LayoutsTable)
+    , m_worksheet(new WorksheetView)
     , m_offer(new QPushButton)
+    , m_why(new QPushButton(tr("Why?")))
     , m_export(new QPushButton(tr("Export"))) {
     auto* figures = new QMenu(m_export);
     figures->addAction(tr("Memory figure …"), this, [this] { exportFigure(layoutMemoryFigure); });
     figures->addAction(tr("Step time figure …"), this, [this] { exportFigure(layoutTimeFigure); });
     m_export->setMenu(figures);
     m_offer->setProperty("primary", true);
+    m_why->setCheckable(true);
+    m_why->setToolTip(tr("Shows the textbook values of the selected layout beside Ringside's"));
+    m_worksheet->hide();
 
     auto* controls = new QHBoxLayout;
     controls->addWidget(m_controls, 1);
+    controls->addWidget(m_why);
     controls->addWidget(m_export);
     auto* panel = new QFrame;
     panel->setObjectName(QStringLiteral("panel"));
@@ -71,6 +78,7 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     inside->addWidget(m_offer, 0, Qt::AlignLeft);
     inside->addLayout(controls);
     inside->addWidget(m_table, 1);
+    inside->addWidget(m_worksheet, 2);
     inside->addStretch();
     m_remark->hide();
     m_offer->hide();
@@ -91,6 +99,7 @@ void LayoutsPage::connectParts() {
     });
     connect(&m_search, &LatestJob::changed, this, &LayoutsPage::showResult);
     connect(m_table, &LayoutsTable::selectionChanged, this, &LayoutsPage::showSelection);
+    connect(m_why, &QPushButton::toggled, this, &LayoutsPage::showSelection);
     connect(m_table, &LayoutsTable::activated, this, &LayoutsPage::runWanted);
     connect(m_offer, &QPushButton::clicked, this, [this] {
         if (const TransformerPreset* preset = matchingTransformer(m_ranking.setup.scenario))
@@ -196,7 +205,14 @@ void LayoutsPage::showResult() {
 }
 
 void LayoutsPage::showSelection() {
-    m_export->setEnabled(selected() != nullptr);
+    const Layout* layout = selected();
+    const bool isTransformer = supports(m_ranking.setup.scenario, Capability::GpuCosts);
+    m_export->setEnabled(layout != nullptr);
+    m_why->setVisible(isTransformer);
+    m_worksheet->setVisible(isTransformer && m_why->isChecked());
+    m_worksheet->setEnabled(layout != nullptr);
+    if (layout && !m_worksheet->isHidden())
+        m_worksheet->showLayout(*layout);
     emit changed();
 }
 

@@ -14,6 +14,7 @@ namespace ringside {
 
 class LayoutsControls;
 class LayoutsTable;
+class WorksheetView;
 struct Figure;
 struct TransformerPreset;
 
@@ -73,7 +74,8 @@ private:
     QLabel* m_remark;
     LayoutsControls* m_controls;
     LayoutsTable* m_table;
-    QPushButton *m_offer, *m_export;
+    WorksheetView* m_worksheet;
+    QPushButton *m_offer, *m_why, *m_export;
 };
 
 } // namespace ringside

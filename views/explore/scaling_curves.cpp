@@ -5,7 +5,6 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "engine/simulated/epoch_time.h"
 #include "views/explore/adjusted_setup.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
@@ -79,8 +78,6 @@ ScalingCurve scalingCurveOn(const LinkPreset& network, Modelled model) {
 
 bool addSimulations(ScalingCurves& curves, const Scenario& scenario) {
     constexpr int maxCheckedWorkers = 64;
-    // The scenario's own point may take half a minute, which is enough for FSDP on 1,024 workers.
-    constexpr double maxTransfersPerStep = 3e7;
     bool pending = false;
     for (ScalingCurve& curve : curves)
         for (ScalingPoint& point : curve.points) {
@@ -90,16 +87,15 @@ bool addSimulations(ScalingCurves& curves, const Scenario& scenario) {
                        covered = point.forecast.source == EstimateSource::Formula;
             const bool wanted = selected
                 || (point.workers > 1 && point.workers <= maxCheckedWorkers) || (own && !covered);
-            if (!wanted
-                || !(own && selected ? transfersPerStep(input.scenario) <= maxTransfersPerStep
-                                     : isAffordableToSimulate(input.scenario)))
+            if (!wanted)
                 continue;
-            const auto estimate = BackgroundEstimates::instance().request(input);
-            point.forecast.simulating = !estimate;
-            pending = pending || !estimate;
-            if (estimate && estimate->source == EstimateSource::Simulation)
+            const auto [estimate, waits] = BackgroundEstimates::instance().estimate(
+                input, own && selected ? Effort::Thorough : Effort::Simulation);
+            point.forecast.simulating = waits;
+            pending = pending || waits;
+            if (estimate.source == EstimateSource::Simulation)
                 (covered ? point.simulated.emplace() : point.forecast)
-                    = forecastOf(input, *estimate);
+                    = forecastOf(input, estimate);
         }
     return pending;
 }

@@ -3,11 +3,12 @@
 
 #include "engine/data/dataset.h"
 #include "engine/export/export_table.h"
-#include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/calculation.h"
+#include "engine/prediction/estimator.h"
 #include "engine/results/run_metrics.h"
+#include "engine/results/simulation_cost.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
-#include "engine/simulated/epoch_time.h"
 #include "engine/simulated/simulate.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
@@ -73,6 +74,20 @@ PageRequest animatedSteps(const Scenario& scenario, const PlaygroundRunOptions& 
     return request;
 }
 
+Effort estimateEffort(RunEffort effort) {
+    return effort == RunEffort::Quick ? Effort::Formula : Effort::Standard;
+}
+
+/// Empty while the estimate waits for its simulation.
+QString calculationLine(const ModelInput& input, const EpochEstimate& estimate, RunEffort effort) {
+    if (effort == RunEffort::Quick && estimate.source == EstimateSource::Approximation)
+        return {};
+    const Calculation calculation = calculationOf(input, estimate, calculationLanguage());
+    const QString remark = calculationRemark(calculation, estimate);
+    return QString::fromStdString(calculation.text())
+        + (remark.isEmpty() ? QString() : QStringLiteral(". ") + remark);
+}
+
 /// Epoch times are scaled to the whole data set, so that worker counts are comparable.
 Json modelCurve(const Scenario& scenario, std::int64_t samples, RunEffort effort) {
     const int own = scenario.cluster.workers, highest = std::max(8, own);
@@ -85,16 +100,10 @@ Json modelCurve(const Scenario& scenario, std::int64_t samples, RunEffort effort
         if (!variant || stepsPerEpoch(*variant, samples) < 1)
             continue;
         const ModelInput input = modelInput(*variant, samples, 0);
-        const EpochEstimate estimate = formulaEstimate(input);
-        if (estimate.source == EstimateSource::Formula) {
-            curve.push_back({workers, estimate.wholeEpochSeconds(), false});
-        } else if (effort != RunEffort::Quick) {
-            ModelInput shorter = input;
-            shorter.scenario.training.epochs = std::min(2, scenario.training.epochs);
-            const EpochEstimate simulated = estimateEpoch(shorter);
-            if (simulated.source == EstimateSource::Simulation)
-                curve.push_back({workers, simulated.wholeEpochSeconds(), true});
-        }
+        const EpochEstimate estimate = estimateEpoch(input, {estimateEffort(effort)});
+        if (estimate.source != EstimateSource::Approximation)
+            curve.push_back({workers, estimate.wholeEpochSeconds(),
+                estimate.source == EstimateSource::Simulation});
     }
     return curve;
 }
@@ -211,10 +220,12 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
             QCoreApplication::translate("Playground", "The run ended before its first step: %1")
                 .arg(QString::fromStdString(reasonOf(result)))
                 .toStdString());
-    const EpochEstimate model = formulaEstimate(modelInput(scenario, samples, 0));
+    const ModelInput input = modelInput(scenario, samples, 0);
+    const EpochEstimate model = estimateEpoch(input, {estimateEffort(options.effort)});
     const bool hasEpochs = supports(scenario, Capability::Epochs);
     Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
         {"summary", runSummary(result, model).toStdString()},
+        {"calculation", calculationLine(input, model, options.effort).toStdString()},
         {"extent", runExtent(result, wanted, options.effort).toStdString()},
         {"curve", hasEpochs ? modelCurve(scenario, samples, options.effort) : Json::array()},
         {"point",

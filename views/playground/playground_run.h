@@ -25,9 +25,9 @@ struct PlaygroundRunOptions {
 };
 
 /// A JSON object: "page" for the player, "hue", "complete" if all steps were simulated, "summary"
-/// and "extent" as sentences, the model's "curve" as [workers, seconds, simulated], this run's
-/// "point", the tables "epochs" and "nodes" as CSV lines, and after training the "result" of
-/// `ringside-cli simulate --json`. Throws ScenarioError and Error.
+/// and "extent" as sentences, the estimate's "calculation", the model's "curve" as [workers,
+/// seconds, simulated], this run's "point", the tables "epochs" and "nodes" as CSV lines, and after
+/// training the "result" of `ringside-cli simulate --json`. Throws ScenarioError and Error.
 std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& options);
 
 } // namespace ringside

@@ -25,17 +25,26 @@ BackgroundEstimates::BackgroundEstimates(QObject* parent)
     });
 }
 
-std::optional<EpochEstimate> BackgroundEstimates::request(const ModelInput& input) {
-    for (const auto& [known, estimate] : m_results)
-        if (known == input)
-            return estimate;
+BackgroundEstimates::Result BackgroundEstimates::estimate(
+    const ModelInput& input, Effort effort, const theory::ComputeDraws* draws) {
+    Result result;
+    const auto simulator = [&](const SimulationJob& job) { return request(job, result.pending); };
+    result.estimate = estimateEpoch(input, {effort, simulator, draws});
+    return result;
+}
+
+std::optional<EpochTime> BackgroundEstimates::request(const SimulationJob& job, bool& pending) {
+    for (const auto& [known, time] : m_results)
+        if (known == job)
+            return time;
     if (m_blocking) {
-        store(input, simulatedEstimate(input));
+        store(job, directSimulator()(job));
         return m_results.front().second;
     }
-    if (m_running != input && std::ranges::find(m_waiting, input) == m_waiting.end())
-        m_waiting.push_back(input);
+    if (m_running != job && std::ranges::find(m_waiting, job) == m_waiting.end())
+        m_waiting.push_back(job);
     startNext();
+    pending = true;
     return std::nullopt;
 }
 
@@ -46,9 +55,9 @@ void BackgroundEstimates::cancel() {
         m_notify.start();
 }
 
-void BackgroundEstimates::store(const ModelInput& input, const EpochEstimate& estimate) {
+void BackgroundEstimates::store(const SimulationJob& job, const std::optional<EpochTime>& time) {
     constexpr std::size_t maxResults = 1200; // all architectures at all worker counts fit
-    m_results.emplace_front(input, estimate);
+    m_results.emplace_front(job, time);
     if (m_results.size() > maxResults)
         m_results.pop_back();
 }
@@ -56,15 +65,15 @@ void BackgroundEstimates::store(const ModelInput& input, const EpochEstimate& es
 void BackgroundEstimates::startNext() {
     if (m_running || m_waiting.empty())
         return;
-    const auto smallest = std::ranges::min_element(
-        m_waiting, {}, [](const ModelInput& waiting) { return waiting.scenario.cluster.workers; });
-    const ModelInput input = std::move(*smallest);
+    const auto smallest = std::ranges::min_element(m_waiting, {},
+        [](const SimulationJob& waiting) { return waiting.input.scenario.cluster.workers; });
+    const SimulationJob next = std::move(*smallest);
     m_waiting.erase(smallest);
-    m_running = input;
-    m_job.start([this, input](const LatestJob::Control& job) {
-        job.post([this, input, estimate = simulatedEstimate(input, job.keepGoing)] {
+    m_running = next;
+    m_job.start([this, next](const LatestJob::Control& job) {
+        job.post([this, next, time = directSimulator(job.keepGoing)(next)] {
             m_running.reset();
-            store(input, estimate);
+            store(next, time);
             if (!m_notify.isActive())
                 m_notify.start();
             startNext();

@@ -1,29 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/prediction/epoch_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "views/widgets/latest_job.h"
 
-#include <QObject>
 #include <QTimer>
 
 #include <deque>
 
 namespace ringside {
 
-/// Runs simulatedEstimate() off the GUI thread and caches its results.
+/// Runs the estimator's simulations off the GUI thread and caches their results.
 class BackgroundEstimates : public QObject {
     Q_OBJECT
 public:
     /// Lives as long as the application; for its thread only.
     static BackgroundEstimates& instance();
 
-    /// nullopt until the result is known. changed() then follows and drops all waiting requests, so
-    /// that a slider leaves no backlog: ask again for what is still needed.
-    std::optional<EpochEstimate> request(const ModelInput&);
+    struct Result {
+        EpochEstimate estimate;
+        bool pending = false; ///< formulas stand in for simulations that have not finished
+    };
+    /// After a pending result, changed() follows and drops all waiting simulations, so that a
+    /// slider leaves no backlog: ask again for what is still needed.
+    Result estimate(
+        const ModelInput&, Effort = Effort::Standard, const theory::ComputeDraws* draws = nullptr);
     /// Abandons the running simulation and those that wait. changed() follows if there were any.
     void cancel();
-    /// Makes request() wait for the result, for programs that draw without an event loop.
+    /// Makes estimate() wait for its simulations, for programs that draw without an event loop.
     void setBlocking(bool blocking) { m_blocking = blocking; }
 
 signals:
@@ -31,12 +35,13 @@ signals:
 
 private:
     explicit BackgroundEstimates(QObject* parent);
+    std::optional<EpochTime> request(const SimulationJob&, bool& pending);
     void startNext();
-    void store(const ModelInput&, const EpochEstimate&);
+    void store(const SimulationJob&, const std::optional<EpochTime>&);
 
-    std::deque<std::pair<ModelInput, EpochEstimate>> m_results; ///< newest first
-    std::vector<ModelInput> m_waiting;
-    std::optional<ModelInput> m_running;
+    std::deque<std::pair<SimulationJob, std::optional<EpochTime>>> m_results; ///< newest first
+    std::vector<SimulationJob> m_waiting;
+    std::optional<SimulationJob> m_running;
     bool m_blocking = false;
     QTimer m_notify;
     LatestJob m_job{5};

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/scenario/forecast.h"
 
-#include "engine/prediction/extrapolation.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/sample_count.h"
@@ -68,19 +67,10 @@ std::optional<Forecast> forecast(
 }
 
 Forecast forecast(const ModelInput& input, const ComputeDraws* draws) {
-    const EpochEstimate formula = formulaEstimate(input, draws);
-    if (formula.source == EstimateSource::Formula)
-        return forecastOf(input, formula);
-    const bool quick = isQuickToSimulate(input.scenario);
-    const std::optional<ModelInput> cluster = quick ? input : largestQuickCluster(input);
-    if (!cluster)
-        return forecastOf(input, formula);
-    const auto simulated = BackgroundEstimates::instance().request(*cluster);
-    Forecast result = forecastOf(input,
-        !simulated  ? formula
-            : quick ? *simulated
-                    : extrapolatedEstimate(formula, *cluster, *simulated));
-    result.simulating = !simulated;
+    const auto [estimate, pending]
+        = BackgroundEstimates::instance().estimate(input, Effort::Standard, draws);
+    Forecast result = forecastOf(input, estimate);
+    result.simulating = pending;
     return result;
 }
 

@@ -2,6 +2,7 @@
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/epoch_starts.h"
 #include "views/timeline/lane_boxes.h"
+#include "views/timeline/timeline_highlight.h"
 #include "views/timeline/timeline_painter.h"
 #include "views/timeline/timeline_picture.h"
 #include "views/timeline/timeline_view.h"
@@ -16,6 +17,7 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <utility>
 
 namespace ringside {
 
@@ -253,6 +255,11 @@ void TimelineView::setTheme(const Theme& theme) {
     changed();
 }
 
+void TimelineView::highlight(TimePart part) {
+    if (std::exchange(m_highlighted, part) != part)
+        changed();
+}
+
 void TimelineView::resizeEvent(QResizeEvent*) {
     updateLayout();
     changed();
@@ -323,6 +330,8 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
         addStepDetails(scene, layout);
     paints.paintHeader(painter, subtitle, paints.paintLegend(painter, scene, right), m_variantName);
     paints.paintScene(painter, scene);
+    if (screen && m_highlighted != TimePart::None)
+        paintHighlight(painter, scene, layout, m_theme, m_highlighted);
     if (const QString words = sentence(); !words.isEmpty())
         paints.paintSentence(painter, words, right);
 }

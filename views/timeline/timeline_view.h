@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/trace/time_part.h"
 #include "views/playback/run_navigator.h"
 #include "views/portable/theme/theme.h"
 #include "views/session/selection.h"
@@ -43,6 +44,9 @@ public:
     void setUnit(TimelineUnit);
     /// Clicks select in it, and what is selected elsewhere is marked here. It outlives the view.
     void setSelection(Selection*);
+    /// Fades everything else; TimePart::None shows all.
+    void highlight(TimePart);
+    TimePart highlighted() const { return m_highlighted; }
     TimelineUnit unit() const { return m_axis.unit(); }
 
     /// What is on screen, in the axis' unit.
@@ -141,6 +145,7 @@ private:
     bool m_wholeRun = false;
     std::optional<WaitInterval> m_selected;
     Selection* m_selection = nullptr;
+    TimePart m_highlighted = TimePart::None;
     std::optional<Time> m_moment;
     QString m_notice;
     QPixmap m_still; ///< all but the playhead

@@ -11,6 +11,7 @@
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/plain_label.h"
+#include "views/window/calculation_line.h"
 #include "views/window/status_strip.h"
 
 #include <QBoxLayout>
@@ -34,7 +35,7 @@ RunPage::RunPage(Workbench& bench)
     , m_charts(new ChartColumn(bench.session, bench.measurements))
     , m_source(new SourcePanel)
     , m_playback(new PlaybackBar(bench.navigator))
-    , m_status(new StatusStrip(bench.session, bench.navigator, m_charts))
+    , m_status(new StatusStrip(bench.session, bench.measurements, bench.navigator, m_charts))
     , m_columns(new QSplitter)
     , m_rows(new QSplitter(Qt::Vertical))
     , m_details(new QSplitter)
@@ -110,6 +111,9 @@ void RunPage::connectViews() {
     appearance.dress(m_charts);
     appearance.dress(m_source);
     appearance.dress(m_playback);
+    appearance.dress(m_status->calculation());
+    connect(m_status->calculation(), &CalculationLine::partChosen, m_timeline,
+        &TimelineView::highlight);
 }
 
 void RunPage::addCommands(QMenu* menu) {

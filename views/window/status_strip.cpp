@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/status_strip.h"
 
+#include "engine/prediction/calculation.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/chart_column.h"
+#include "views/charts/live_epoch.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/portable/words/verdict_words.h"
+#include "views/scenario/background_estimates.h"
 #include "views/session/short_simulation.h"
 #include "views/session/status_sentence.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"
+#include "views/window/calculation_line.h"
 
 #include <QFileInfo>
 #include <QFrame>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
@@ -26,19 +32,23 @@ namespace ringside {
 namespace {
 
 constexpr QSize signSize(18, 18);
+constexpr int statusGap = 14;
 
 } // namespace
 
-StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
-    const ChartColumn* charts, QWidget* parent)
+StatusStrip::StatusStrip(const Session& session, const Measurements& measurements,
+    const RunNavigator* navigator, const ChartColumn* charts, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
+    , m_measurements(measurements)
     , m_badge(plainLabel({}, "badge", this))
     , m_line(new QFrame(this))
     , m_sign(plainLabel({}, "sign", m_line))
     , m_sentence(new Headline(m_line))
     , m_facts(plainLabel({}, "secondary", this))
-    , m_explain(new QPushButton(tr("Explain"))) {
+    , m_explain(new QPushButton(tr("Explain")))
+    , m_why(new QPushButton(tr("Why?")))
+    , m_calculation(new CalculationLine(this)) {
     setObjectName(QStringLiteral("bottomBar"));
     setAttribute(Qt::WA_StyledBackground);
     m_sign->setPixmap(
@@ -52,6 +62,7 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     auto* kind = new QHBoxLayout;
     kind->addStretch(1);
     kind->addWidget(m_explain);
+    kind->addWidget(m_why);
     kind->addWidget(m_badge);
     auto* side = new QVBoxLayout;
     side->setSpacing(2);
@@ -59,16 +70,16 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     side->addLayout(kind);
     side->addWidget(m_facts, 0, Qt::AlignRight);
     side->addStretch(1);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(14, 2, 10, 1);
-    row->setSpacing(14);
-    row->addWidget(m_line, 1);
-    row->addLayout(side);
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(14, 2, 10, 1);
+    grid->setHorizontalSpacing(statusGap);
+    grid->setVerticalSpacing(0);
+    grid->setColumnStretch(0, 1);
+    grid->addWidget(m_line, 0, 0);
+    grid->addLayout(side, 0, 1);
+    grid->addWidget(m_calculation, 1, 0, 1, 2);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    m_explain->setObjectName(QStringLiteral("link"));
-    m_explain->setToolTip(tr("Shows why this run deviates from its prediction"));
-    m_explain->hide();
-    connect(m_explain, &QPushButton::clicked, this, &StatusStrip::explainWanted);
+    setUpButtons();
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
     connect(charts, &ChartColumn::totalsChanged, this, [this, charts] {
         m_totals = charts->totals();
@@ -78,6 +89,47 @@ StatusStrip::StatusStrip(const Session& session, const RunNavigator* navigator,
     });
     connect(&session, &Session::warningChanged, this, &StatusStrip::refresh);
     connect(&session.machines(), &JoinedMachines::changed, this, &StatusStrip::refresh);
+}
+
+void StatusStrip::setUpButtons() {
+    for (QPushButton* button : {m_explain, m_why}) {
+        button->setObjectName(QStringLiteral("link"));
+        button->hide();
+    }
+    m_explain->setToolTip(tr("Shows why this run deviates from its prediction"));
+    connect(m_explain, &QPushButton::clicked, this, &StatusStrip::explainWanted);
+    m_why->setCheckable(true);
+    m_why->setToolTip(tr("Shows how this time is calculated"));
+    m_calculation->hide();
+    setTabOrder(m_why, m_calculation);
+    connect(m_why, &QPushButton::toggled, this, &StatusStrip::refresh);
+    connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, [this] {
+        if (m_why->isChecked())
+            refresh();
+    });
+}
+
+/// Of the phase on screen. A disrupted phase and a user's code have none.
+void StatusStrip::showCalculation(bool isRunShown) {
+    const RunStore& store = m_session.store();
+    const std::optional<RunRow>& run = store.run();
+    const Phase& phase = store.phases()[store.phaseOf(m_step)];
+    const bool isOffered = isRunShown && run && run->kind != RunKind::Measured
+        && !m_session.failed() && !phase.isDisrupted()
+        && supports(store.scenario(), Capability::BuiltInMessages);
+    m_why->setVisible(isOffered);
+    const std::optional<ModelInput> input = isOffered && m_why->isChecked()
+        ? modelInputOfPhase(store, phase, m_measurements)
+        : std::nullopt;
+    m_calculation->setVisible(input.has_value());
+    if (!input || input == m_calculated)
+        return;
+    const auto [estimate, pending] = BackgroundEstimates::instance().estimate(*input);
+    m_calculated = pending ? std::nullopt : input;
+    if (pending)
+        return m_calculation->setCalculation({}, tr("Simulating …"));
+    const Calculation calculation = calculationOf(*input, estimate, calculationLanguage());
+    m_calculation->setCalculation(calculation, calculationRemark(calculation, estimate));
 }
 
 void StatusStrip::setElsewhere(const QString& sentence) {
@@ -112,9 +164,10 @@ void StatusStrip::refresh() {
     const bool shown = !m_session.store().empty() && !waits && (!idle || m_session.showsScenario());
     const auto& run = m_session.store().run();
     m_facts->setText(facts(shown).join(QStringLiteral(" · ")));
-    m_explain->setVisible(shown && idle && run && run->kind != RunKind::Simulated
+    m_explain->setVisible(shown && idle && run && run->kind == RunKind::Measured
         && !m_session.failed()
         && supports(m_session.store().scenario(), Capability::BuiltInMessages));
+    showCalculation(shown);
     if (shown) {
         showRun();
     } else {
@@ -176,7 +229,7 @@ QString StatusStrip::sentence() const {
 void StatusStrip::showSentence() {
     m_sentence->setText(m_text.simplified());
     // The facts give way to a long sentence.
-    const int beside = m_facts->sizeHint().width() + 3 * layout()->spacing();
+    const int beside = m_facts->sizeHint().width() + 3 * statusGap;
     m_facts->setVisible(!m_facts->text().isEmpty() && m_sentence->fitsWell(width() - beside));
 }
 

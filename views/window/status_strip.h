@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/prediction/epoch_estimate.h"
 #include "views/playback/run_navigator.h"
 #include "views/session/run_totals.h"
 
@@ -12,7 +13,9 @@ class QPushButton;
 
 namespace ringside {
 
+class CalculationLine;
 class ChartColumn;
+class Measurements;
 class Headline;
 
 /// The bottom row: the verdict as the page's headline, and what kind of numbers these are. While
@@ -20,13 +23,15 @@ class Headline;
 class StatusStrip : public QWidget {
     Q_OBJECT
 public:
-    /// The session and the navigator outlive it. The sentence takes its numbers from `charts`.
-    StatusStrip(const Session& session, const RunNavigator* navigator, const ChartColumn* charts,
-        QWidget* parent = nullptr);
+    /// The arguments outlive it. The sentence takes its numbers from `charts`.
+    StatusStrip(const Session& session, const Measurements& measurements,
+        const RunNavigator* navigator, const ChartColumn* charts, QWidget* parent = nullptr);
     QString sentence() const;
     /// What another tab is at; shown while there is no run here. Empty = nothing.
     void setElsewhere(const QString& sentence);
     bool warns() const { return m_warns; }
+    /// What *Why?* opens.
+    CalculationLine* calculation() const { return m_calculation; }
 
 signals:
     void explainWanted();
@@ -36,13 +41,16 @@ protected:
 
 private:
     void refresh();
+    void setUpButtons();
     void showRun();
+    void showCalculation(bool isRunShown);
     QStringList facts(bool isRunShown) const;
     QString startWords() const;
     void setWarns(bool warns);
     void showSentence();
 
     const Session& m_session;
+    const Measurements& m_measurements;
     std::shared_ptr<const RunTotals> m_totals;
     std::optional<Step> m_step; ///< on screen; none = the newest
     QLabel* m_badge;
@@ -50,7 +58,10 @@ private:
     QLabel* m_sign;
     Headline* m_sentence;
     QLabel* m_facts;
-    QPushButton* m_explain;
+    QPushButton* m_explain; ///< for measured runs
+    QPushButton* m_why; ///< for the others
+    CalculationLine* m_calculation;
+    std::optional<ModelInput> m_calculated; ///< none while its estimate is pending
     QString m_text;
     QString m_elsewhere;
     bool m_warns = false;

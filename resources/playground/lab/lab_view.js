@@ -47,6 +47,11 @@ function showRuns(keepsPlace) {
     const paragraph = document.createElement('p'), extent = document.createElement('span');
     extent.textContent = run.extent;
     paragraph.append(several ? `${'AB'[i]}: ` : '', run.summary, ' ', extent);
+    if (!run.calculation) return paragraph;
+    const calculation = document.createElement('span');
+    calculation.className = 'calculation';
+    calculation.textContent = run.calculation;
+    paragraph.append(' ', calculation);
     return paragraph;
   }));
   if (!keepsPlace || lead.place !== before.place || lead.rounds[index]?.number !== before.rounds[index].number) {

@@ -282,6 +282,12 @@ private slots:
                 QTest::keyClicks(field, "2 s\r");
         QTRY_VERIFY(layouts->selected() && std::abs(layouts->selected()->stepSeconds - 2) < 1e-9);
         QCOMPARE(layouts->selected()->grid, grid);
+        for (QPushButton* button : layouts->findChildren<QPushButton*>())
+            button->setChecked(button->text() == "Why?");
+        const QString worksheet = layouts->findChild<WorksheetView*>()->accessibleDescription();
+        QVERIFY2(worksheet.startsWith("FLOPs per token: textbook 6 × 7.24e9 = 43.5e9")
+                && worksheet.contains("Ringside 2 s."),
+            qPrintable(worksheet));
 
         emit layouts->findChild<QTreeWidget*>()->itemDoubleClicked(nullptr, 0);
         const Session& session = m_window.session();
@@ -372,4 +378,5 @@ private slots:
 
 QTEST_MAIN(TestWhatIfTab)
 #include "tst_what_if_tab.moc"
+#include "views/explore/worksheet_view.h"
 #include "views/portable/words/number_text.h"

@@ -2,6 +2,7 @@
 // Every sentence and number of the Run tab, for every architecture with and without a straggler.
 #include "engine/catalog/catalog.h"
 #include "engine/results/result.h"
+#include "engine/results/run_metrics.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_column.h"
@@ -18,6 +19,7 @@
 
 #include <QLabel>
 #include <QProgressBar>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
@@ -88,7 +90,7 @@ struct RunTab {
     LensPlayer player;
     RunNavigator navigator{store, &player};
     ChartColumn charts{session, measurements};
-    StatusStrip status{session, &navigator, &charts};
+    StatusStrip status{session, measurements, &navigator, &charts};
     RunBar bar;
     RunScrubber scrubber{&navigator};
     StageView stage;
@@ -177,6 +179,20 @@ void verifyChart(const RunTab& tab, const Figure& chart, bool straggler) {
     }
 }
 
+/// *Why?* ends with the run's epoch time.
+void verifyCalculation(RunTab& tab, const RunResult& result) {
+    CalculationLine& line = *tab.status.calculation();
+    QVERIFY(line.isHidden());
+    for (QPushButton* button : tab.status.findChildren<QPushButton*>()) {
+        QCOMPARE(button->isHidden(), button->text() != "Why?");
+        button->setChecked(true);
+    }
+    QTRY_VERIFY_WITH_TIMEOUT(line.text().contains("≈"), 30000);
+    const double shown
+        = valueOf(line.text().section("≈ ", 1).section(u' ', 0, 1), Unit::Seconds).value_or(0);
+    QVERIFY2(std::abs(shown / runMetrics(result).epochSeconds - 1) < 0.02, qPrintable(line.text()));
+}
+
 /// The run bar, the slider's ticks and the epoch axis of the learning curves agree.
 void verifyEpochs(const RunTab& tab) {
     QVERIFY2(tab.barTexts().contains("epoch 3 of 3"), qPrintable(tab.barTexts().join(u'|')));
@@ -201,6 +217,30 @@ class TestRunTabTexts : public QObject {
     qsizetype m_checked = 0;
 
 private slots:
+    void theArrowKeysGoThroughTheTerms() {
+        RunTab tab;
+        QVERIFY(tab.show(shortScenario(ArchitectureKind::Ring, true)));
+        for (QPushButton* button : tab.status.findChildren<QPushButton*>())
+            button->setChecked(true);
+        CalculationLine* line = tab.status.calculation();
+        TimePart part = TimePart::None;
+        connect(line, &CalculationLine::partChosen, line, [&](TimePart chosen) { part = chosen; });
+        tab.status.show();
+        QVERIFY(QTest::qWaitForWindowActive(&tab.status));
+        line->setFocus();
+        for (const TimePart expected :
+            {TimePart::Compute, TimePart::Straggler, TimePart::Network}) {
+            QCOMPARE(part, expected);
+            QTest::keyClick(line, Qt::Key_Right);
+        }
+        QTest::keyClick(line, Qt::Key_Left);
+        QVERIFY(
+            line->accessibleDescription().startsWith("6 hops × (13.3 kB ÷ 100 Mbit/s + 100 µs)"));
+        tab.status.hide();
+        QCOMPARE(part, TimePart::None);
+        line->disconnect();
+    }
+
     void textsAreTrueAndMatchTheChart_data() {
         QTest::addColumn<int>("kind");
         QTest::addColumn<bool>("straggler");
@@ -224,6 +264,7 @@ private slots:
                 .replace(" us", " µs"));
         verifyChart(tab, chart, straggler);
         verifyEpochs(tab);
+        verifyCalculation(tab, result);
 
         QStringList texts = QStringList{status} + tab.barTexts() + chartTexts(chart)
             + animationTexts(tab) + contributionTexts(tab.contributions.rows());
@@ -271,3 +312,4 @@ private slots:
 
 QTEST_MAIN(TestRunTabTexts)
 #include "tst_run_tab_texts.moc"
+#include "views/window/calculation_line.h"

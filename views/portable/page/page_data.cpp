@@ -3,7 +3,7 @@
 
 #include "engine/library/measurement.h"
 #include "engine/prediction/epoch_estimate.h"
-#include "engine/prediction/run_estimate.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"

@@ -92,7 +92,9 @@ LayoutTableRow layoutTableRow(const LayoutReport& report, std::size_t index) {
             time.data, time.waiting},
         .memoryText = rangeOfMemory(layout),
         .verdict = report.memoryLimit ? verdictWord(layout.verdict) : QString(),
-        .timeText = (layout.simulated || layout.mfu ? QString() : QStringLiteral("≈ "))
+        .timeText
+        = (layout.source != EstimateSource::Approximation || layout.mfu ? QString()
+                                                                        : QStringLiteral("≈ "))
             + durationText(layout.stepSeconds),
         .mfu = layout.mfu ? shareText(*layout.mfu) : QString()};
     if (grid.stages > 1)
@@ -167,7 +169,14 @@ QString layoutRemarks(const LayoutReport& report) {
                                     "model state alone, and at least %2 in all.")
                          .arg(gibibyteText(plain->memory.low.modelState()),
                              gibibyteText(plain->peakBytes()));
-    if (report.rows.front().tied)
+    const Layout& best = report.rows.front();
+    if (const std::optional<double> spare = best.mfu
+            ? scarceBytesPerParameter(best.setup.scenario, report.memoryLimit.value_or(0))
+            : std::nullopt)
+        sentences << LayoutText::tr("The best layout has room for %1 more bytes per parameter; "
+                                    "DeepSpeed's BF16 optimizer needed 6 to 10 more.")
+                         .arg(QLocale().toString(*spare, 'f', 1));
+    if (best.tied)
         sentences << LayoutText::tr("Layouts within 15 % are a tie.");
     if (report.fasterBatch)
         sentences << LayoutText::tr(
@@ -259,20 +268,19 @@ QString gibibyteText(double bytes) {
 }
 
 QString transformerCaveatText(const Scenario& scenario) {
-    const double slowdown = scenario.cluster.gpu.value_or(GpuSettings()).slowdown;
-    return (slowdown == 1
-                   ? LayoutText::tr("9 of 10 published runs took 0.94 to 1.74 times the estimate.")
-                   : LayoutText::tr("All times are calibrated by the factor %1.")
-                         .arg(QLocale().toString(slowdown, 'f', 2)))
-        + u' '
-        + LayoutText::tr("Assumes %1. Not modelled: LoRA, offloading, quantization, hybrid "
-                         "sharding, experts and context parallelism.")
-              .arg(precisionText(scenario));
+    const GpuSettings gpu = scenario.cluster.gpu.value_or(GpuSettings());
+    const QString times = gpu.slowdown != 1
+        ? LayoutText::tr("All times are calibrated by the factor %1.")
+              .arg(QLocale().toString(gpu.slowdown, 'f', 2))
+        : gpu.mfu
+        ? LayoutText::tr("The GPUs compute at the given MFU of %1.").arg(shareText(*gpu.mfu))
+        : LayoutText::tr("On published runs, the median error of these times was 11 to 21 %.");
+    return times + u' ' + LayoutText::tr("Assumes %1.").arg(precisionText(scenario));
 }
 
 QString precisionText(const Scenario& scenario) {
     return LayoutText::tr("%1 bytes per parameter")
-        .arg(parameterBytes(transformerOf(scenario).precision).total());
+        .arg(parameterBytes(transformerOf(scenario)).total());
 }
 
 QString doesNotFitText() {
