@@ -30,7 +30,7 @@ class Gui:
         return json.loads(answer)[0]
 
     def do(self, *command: str | float) -> None:
-        """Runs action, click, tab, choose, slide or grab, as soon as its control is available."""
+        """Runs action, click, tab, choose, slide, key or grab, as soon as its control is available."""
         deadline = time.monotonic() + TIMEOUT_S
         while not self.ask(*command):
             if time.monotonic() > deadline:

@@ -158,6 +158,15 @@ def class_eager(space: Workspace, path: Path) -> None:
                ("Architecture", "Eager, solo"))
 
 
+def why(space: Workspace, path: Path) -> None:
+    straggler = json.dumps([{"kind": "fixed", "worker": 3, "factor": 2}])
+    with space.gui(space.record(f"first-run --set training.epochs=2 --set 'stragglers={straggler}'")) as gui:
+        pause_at(gui, 6, 2)
+        gui.do("click", "Why?")
+        gui.do("key", "Calculation", "Right")
+        grab(gui, path)
+
+
 def tried(space: Workspace, path: Path) -> None:
     scenario = space.folder / "short.json"
     scenario.write_text(space.cli("scenario show first-run --set training.epochs=2"))
@@ -379,7 +388,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
                  layouts, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
                  paper_send_order, paper_eager, paper_baselines, animation_ring, animation_families, playground,
                  timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server,
-                 class_straggler, class_eager, tried)}
+                 class_straggler, class_eager, tried, why)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:
