@@ -13069,6 +13069,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Dashed bars are simulated; “Try it” starts a real run.</source>
         <translation>Gestrichelte Balken sind simuliert; „Testen“ startet echte Prozesse.</translation>
     </message>
+    <message>
+        <source>* Changes the training, which may then need more samples.</source>
+        <translation>* Ändert das Training, das dann mehr Samples brauchen kann.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::AnswerBook</name>

@@ -190,7 +190,9 @@ std::string toText(const Advice& advice, bool all) {
     if (shows(isMarked))
         text += advice.goal
             ? "* Changes the training. One seed cannot rank these rows; use sweep with --repeat.\n"
-            : "* Changes the training, which may then need more epochs.\n";
+            : supports(advice.setup.scenario, Capability::Epochs)
+            ? "* Changes the training, which may then need more epochs.\n"
+            : "* Changes the training, which may then need more samples.\n";
     return text;
 }
 

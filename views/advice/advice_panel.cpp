@@ -161,7 +161,9 @@ void AdvicePanel::choose(Ranking ranking) {
 }
 
 QString AdvicePanel::howText() const {
-    const QString marked = tr("* Changes the training, which may then need more epochs.");
+    const QString marked = supports(m_advice.setup.scenario, Capability::Epochs)
+        ? tr("* Changes the training, which may then need more epochs.")
+        : tr("* Changes the training, which may then need more samples.");
     if (!supports(m_advice.setup.scenario, Capability::Training))
         return marked;
     const QString how
