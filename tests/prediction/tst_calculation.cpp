@@ -110,7 +110,8 @@ class CalculationTest : public QObject {
         return isWithin(value, printed, 0.01) && isWithin(printed, simulated, 0.02) && saysItsSource
             ? QString()
             : QString::asprintf("%s: %s gives %g; simulated: %g\n",
-                architecture(scenario.architecture.kind).id.data(), text.c_str(), value, simulated);
+                std::string(architecture(scenario.architecture.kind).id).c_str(), text.c_str(),
+                value, simulated);
     }
 
 private slots:
@@ -157,7 +158,7 @@ private slots:
                     faults += faultOf(adapted.scenario);
                     ++checked;
                 }
-            QVERIFY2(checked >= 4, row.id.data());
+            QVERIFY2(checked >= 4, std::string(row.id).c_str());
         }
         QVERIFY2(faults.isEmpty(), qPrintable(faults));
     }

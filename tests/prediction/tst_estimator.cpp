@@ -111,10 +111,11 @@ private slots:
             double worst = 0;
             for (const double seconds : {predicted, advised, afterwards})
                 worst = std::max(worst, std::abs(seconds / metrics.wholeEpochSeconds - 1));
-            const QString line = QString::asprintf(
-                "seed %u: %s, %d workers, %.1f %% off: %g, %g and %g for %g s", seed,
-                architecture(scenario.architecture.kind).id.data(), scenario.cluster.workers,
-                100 * worst, predicted, advised, afterwards, metrics.wholeEpochSeconds);
+            const QString line
+                = QString::asprintf("seed %u: %s, %d workers, %.1f %% off: %g, %g and %g for %g s",
+                    seed, std::string(architecture(scenario.architecture.kind).id).c_str(),
+                    scenario.cluster.workers, 100 * worst, predicted, advised, afterwards,
+                    metrics.wholeEpochSeconds);
             qInfo().noquote() << line;
             if (worst > 0.05)
                 wrong << line;

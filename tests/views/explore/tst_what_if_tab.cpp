@@ -19,6 +19,7 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/scaling_figures.h"
 #include "views/explore/scaling_page.h"
+#include "views/explore/worksheet_view.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/stage/stage_layout.h"
 #include "views/portable/words/number_text.h"
@@ -378,5 +379,3 @@ private slots:
 
 QTEST_MAIN(TestWhatIfTab)
 #include "tst_what_if_tab.moc"
-#include "views/explore/worksheet_view.h"
-#include "views/portable/words/number_text.h"

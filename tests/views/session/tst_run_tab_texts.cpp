@@ -14,6 +14,7 @@
 #include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
 #include "views/stage/stage_view.h"
+#include "views/window/calculation_line.h"
 #include "views/window/run_bar.h"
 #include "views/window/status_strip.h"
 
@@ -312,4 +313,3 @@ private slots:
 
 QTEST_MAIN(TestRunTabTexts)
 #include "tst_run_tab_texts.moc"
-#include "views/window/calculation_line.h"
