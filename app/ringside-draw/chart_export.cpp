@@ -72,12 +72,12 @@ void readRuns(const std::vector<std::string>& files, Runs& runs) {
         if (!runs.eagerEpochs && isEager(store.scenario().architecture.kind))
             runs.eagerEpochs = store.scenario().training.epochBy;
         if (auto measurement = measurementOf(store.scenario(), store.run(), store.end(),
-                store.epochs(), store.evaluations(), store.changes())) {
+                store.epochs(), store.evaluations(), store.changes(), store.times())) {
             measurement->path = files[i];
             runs.measurements.add(*measurement);
         }
         std::vector<Measurement> phases
-            = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.phases());
+            = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.times());
         for (Measurement& phase : phases)
             phase.path = files[i];
         runs.measurements.addPhases(phases);

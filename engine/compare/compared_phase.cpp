@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/compared_phase.h"
 
-#include "engine/library/measurement.h"
 #include "engine/record/record.h"
 #include "engine/record/rows.h"
-#include "engine/record/throughput.h"
+#include "engine/results/phase_times.h"
 #include "engine/results/phase_totals.h"
 #include "engine/results/result.h"
 #include "engine/results/run_analysis.h"
@@ -58,22 +57,20 @@ double secondsPerGradient(
 
 /// As runMetrics() defines them for a whole run.
 RunMetrics metricsOfPhase(const RunResult& result, const PhaseTotals& totals,
-    const PhaseSteps& steps, std::span<const EpochRow> epochs) {
+    const PhaseSteps& steps, const StepTime& time) {
     const Scenario& scenario = result.scenario;
     const double perGradient = secondsPerGradient(scenario, totals, steps);
     if (steps.count == 0 || perGradient <= 0)
         return {};
+    const double perRound = time.perRound > 0 ? time.perRound : steps.meanSeconds;
     RunMetrics metrics{.steps = steps.count};
-    metrics.stepSeconds = isEager(scenario.architecture.kind) ? steps.meanSeconds : perGradient;
+    metrics.stepSeconds = isEager(scenario.architecture.kind) ? perRound : perGradient;
     metrics.samplesPerSecond
         = double(samplesOfGradients(scenario, scenario.cluster.workers)) / perGradient;
     if (const auto& model = scenario.model.transformer)
         metrics.tokensPerSecond
             = double(globalBatch(scenario)) * model->sequence / metrics.stepSeconds;
-    metrics.epochSeconds = epochs.empty()
-        ? (hasSampleEpochs(scenario) ? perGradient : metrics.stepSeconds)
-            * double(result.run.stepsPerEpoch)
-        : meanEpochSeconds(epochs);
+    metrics.epochSeconds = epochSeconds(scenario, result.run, {perGradient, perRound});
     metrics.wholeEpochSeconds
         = metrics.epochSeconds * wholeEpochFactor(scenario, result.run.samples);
     return metrics;
@@ -86,11 +83,13 @@ std::vector<ComparedPhase> readComparedPhases(const std::string& path, const Run
         return {};
     RunAnalysis analysis(
         result.scenario, RunAnalysis::Depth::Culprits, {.hostCores = result.host.cores});
+    PhaseTimes times(result.scenario);
     std::vector<RoundRow> rounds;
     RunReader reader(path);
     readBatches(reader, [&](const RunBatch& batch) {
         rounds.insert(rounds.end(), batch.rounds.begin(), batch.rounds.end());
         analysis.add(batch);
+        times.add(batch);
     });
     analysis.events().settle(true);
 
@@ -108,8 +107,7 @@ std::vector<ComparedPhase> readComparedPhases(const std::string& path, const Run
             .scenario = phase.scenario,
             .disruptions = phase.disruptions,
             .firstStep = steps.first,
-            .metrics
-            = metricsOfPhase(result, totals, steps, epochsOfPhase(result.epochs, phases, index)),
+            .metrics = metricsOfPhase(result, totals, steps, times.stepTime(index)),
             .accounts = totals.accounts,
             .waits = analysis.waits(index).waits,
             .verdict = analysis.verdict(index)});

@@ -3,8 +3,9 @@
 
 #include "engine/explain/run_events.h"
 #include "engine/prediction/estimator.h"
-#include "engine/record/throughput.h"
 #include "engine/results/phase_analysis.h"
+#include "engine/results/phase_times.h"
+#include "engine/results/run_metrics.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/workload.h"
 #include "engine/sim/simulation.h"
@@ -20,20 +21,30 @@ constexpr std::int64_t mostMessages = 1'500'000; // some 200 MB in memory
 
 struct ExplainedRows {
     RunContext context;
-    std::vector<EpochRow> epochs;
-    std::vector<ChangeEvent> changes;
+    RunResult result; ///< only what runMetrics() needs
 };
 
 ExplainedRows explainedRowsOf(const std::string& path) {
     RunReader reader(path, RowsRead::AllButMessages);
-    ExplainedRows rows{.context = {.hostCores = reader.host().cores}};
+    ExplainedRows rows{.context = {.hostCores = reader.host().cores},
+        .result = {.scenario = reader.scenario(), .ended = false}};
+    RunResult& result = rows.result;
+    PhaseTimes times(reader.scenario());
     std::optional<RunRow> run;
     readBatches(reader, [&](const RunBatch& batch) {
         run = batch.run ? batch.run : run;
         std::ranges::copy(batch.machines, std::back_inserter(rows.context.machines));
-        std::ranges::copy(batch.epochs, std::back_inserter(rows.epochs));
-        std::ranges::copy(batch.changes, std::back_inserter(rows.changes));
+        std::ranges::copy(batch.changes, std::back_inserter(result.changes));
+        times.add(batch);
+        if (!batch.rounds.empty())
+            result.lastRound = batch.rounds.back();
+        result.end = batch.end.value_or(result.end);
+        result.ended = result.ended || batch.end;
     });
+    if (!result.ended && result.lastRound)
+        result.end.cluster = result.lastRound->end;
+    result.appliedGradients = times.gradients();
+    result.onlyPhase = times.phases().size() == 1 ? times.stepTime(0) : StepTime();
     if (!run)
         throw FileError(path + " contains no training steps to explain.");
     if (run->kind == RunKind::Simulated)
@@ -42,7 +53,7 @@ ExplainedRows explainedRowsOf(const std::string& path) {
             + (supports(reader.scenario(), Capability::Training)
                     ? "Record a run with ringside-cli run instead."
                     : lackOf(reader.scenario(), Capability::Training)));
-    rows.context.run = *run;
+    rows.context.run = result.run = *run;
     return rows;
 }
 
@@ -206,7 +217,6 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     Residuals found;
     const ExplainedRows rows = explainedRowsOf(runPath);
     const RunRow& run = rows.context.run;
-    const std::vector<EpochRow>& epochs = rows.epochs;
     const Calibration calibration = calibrationOf(run, given);
     found.scenario = RunReader(runPath).scenario();
     const Scenario linked = withHostLink(found.scenario, calibration);
@@ -218,12 +228,10 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     found.stepsPerEpoch = run.stepsPerEpoch > 0 ? run.stepsPerEpoch : measured.steps;
     found.constants = theory::constantsOf(linked, run.samples, compute);
     found.constants.stepsPerEpoch = found.stepsPerEpoch;
-    const double stepsDone = hasSampleEpochs(linked)
-        ? static_cast<double>(measured.gradients) / linked.cluster.workers
-        : static_cast<double>(measured.steps);
-    const auto predicted = estimateWithChanges({linked, run.samples, compute}, rows.changes,
-        epochs.empty() ? stepsDone / static_cast<double>(found.stepsPerEpoch)
-                       : static_cast<double>(epochs.size()));
+    const RunMetrics metrics = runMetrics(rows.result);
+    const std::vector<ChangeEvent>& changes = rows.result.changes;
+    const auto predicted
+        = estimateWithChanges({linked, run.samples, compute}, changes, metrics.epochs);
     if (!predicted)
         throw FileError(runPath
             + " has no prediction to compare with, because of a fault during the run, such as a "
@@ -238,10 +246,9 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     if (!found.scenario.cluster.emulate)
         found.sharedCores = sharedCores(rows.context, linked.cluster.workers + serverCount(linked));
     fillGap(found, measured,
-        idealTimes(idealOf(withChangesPlanned(linked, rows.changes), compute), run.samples,
+        idealTimes(idealOf(withChangesPlanned(linked, changes), compute), run.samples,
             stepsToSimulate(measured)),
-        epochs.empty() ? measured.seconds / stepsDone * static_cast<double>(found.stepsPerEpoch)
-                       : meanEpochSeconds(epochs));
+        metrics.epochSeconds > 0 ? metrics.epochSeconds : measured.seconds); // without epochs
     fillSensitivity(found);
     fillNotes(found, calibration, run.linkBandwidthBitsPerS > 0);
     fitCompute(std::span(&found, 1));

@@ -21,7 +21,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 14; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 15; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {

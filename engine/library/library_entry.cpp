@@ -7,12 +7,13 @@
 #include "engine/record/row_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/record/schema.h"
-#include "engine/record/throughput.h"
+#include "engine/results/phase_times.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/recorded_scenario.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
 
 #include <QDateTime>
 
@@ -24,6 +25,7 @@
 #include <sstream>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <utility>
 
 namespace ringside {
 
@@ -61,9 +63,11 @@ private:
     void readEpochs(const std::vector<EpochRow>& epochs);
     void readEnd(const EndRow& end);
     void readLastRound();
-    void readLastPhase(const PhaseList&, std::span<const EpochRow>);
+    PhaseTimes readTimes(const Scenario&, const RunBatch& head);
+    template <typename Row>
+    void addAllRows(PhaseTimes&, std::vector<Row> RunBatch::*table);
+    void readLastPhase(const PhaseTimes&);
     void readChanges();
-    std::int64_t stepRows();
     std::vector<NodeAccount> accounts();
     void readCurve();
     CurvePoint pointAt(Statement& rounds, std::int64_t seq);
@@ -94,20 +98,24 @@ void EntryReader::read(SimulatedRuns simulated) {
         m_entry.accuracy = evaluations.back().testAccuracy;
     readLastRound();
     const auto changes = rows<ChangeEvent>("WHERE action NOT IN (" + pauses + ") ORDER BY seq");
-    const PhaseList phases(scenario, changes);
-    readLastPhase(phases, epochs);
-    m_entry.epochSeconds *= wholeEpochFactor(scenario, run ? run->samples : 0);
+    RunBatch head;
+    head.run = run;
+    head.end = end;
+    head.epochs = epochs;
+    head.changes = changes;
+    head.accounts = accounts();
+    const PhaseTimes times = readTimes(scenario, head);
+    readLastPhase(times);
     if (end)
         readEnd(*end);
     if (isThere<MachineRow>(m_database))
         m_entry.machines = static_cast<std::int64_t>(rows<MachineRow>("ORDER BY seq").size());
     readChanges();
-    const std::int64_t gradients = finishedGradients(stepRows(), accounts(), changes, end);
     m_entry.measurement
-        = measurementOf(scenario, run, end, epochs, evaluations, changes, gradients, simulated);
+        = measurementOf(scenario, run, end, epochs, evaluations, changes, times, simulated);
     if (m_entry.measurement)
         m_entry.measurement->path = m_entry.path;
-    m_entry.phaseMeasurements = phaseMeasurements(scenario, run, epochs, phases);
+    m_entry.phaseMeasurements = phaseMeasurements(scenario, run, epochs, times);
     std::erase_if(m_entry.phaseMeasurements, [&](const Measurement& phase) {
         return m_entry.measurement && phase.setupKey == m_entry.measurement->setupKey;
     });
@@ -155,8 +163,33 @@ void EntryReader::readEpochs(const std::vector<EpochRow>& epochs) {
     m_entry.loss = epochs.back().trainLoss;
 }
 
+/// In batches, so that memory does not grow with the run.
+template <typename Row>
+void EntryReader::addAllRows(PhaseTimes& times, std::vector<Row> RunBatch::*table) {
+    constexpr std::size_t rowsPerBatch = 4096;
+    Statement found(m_database, selectOf<Row>(m_database) + " ORDER BY seq");
+    RunBatch batch;
+    while (found.next()) {
+        CheckedRow row(found, m_entry.path, rowTable<Row>.name);
+        (batch.*table).push_back(rowFrom<Row>(row, m_ranks));
+        if ((batch.*table).size() == rowsPerBatch)
+            times.add(std::exchange(batch, {}));
+    }
+    times.add(batch);
+}
+
+PhaseTimes EntryReader::readTimes(const Scenario& scenario, const RunBatch& head) {
+    PhaseTimes times(scenario);
+    times.add(head);
+    addAllRows(times, &RunBatch::steps);
+    if (isEager(scenario.architecture.kind))
+        addAllRows(times, &RunBatch::rounds);
+    return times;
+}
+
 /// A mean over several phases would describe none of them.
-void EntryReader::readLastPhase(const PhaseList& phases, std::span<const EpochRow> epochs) {
+void EntryReader::readLastPhase(const PhaseTimes& times) {
+    const PhaseList& phases = times.phases();
     const Time lastStep = Time::fromSeconds(m_entry.clusterSeconds) - Time::fromPicoseconds(1);
     const std::size_t index = phases.indexAt(lastStep);
     const ClusterSettings& cluster = phases[index].scenario.cluster;
@@ -165,9 +198,8 @@ void EntryReader::readLastPhase(const PhaseList& phases, std::span<const EpochRo
         cluster.bandwidthBitsPerS, cluster.latencyS, appliedStragglers(cluster)};
     if (phases.size() > 1)
         m_entry.phaseBeginSeconds = phases[index].begin.seconds();
-    if (const std::span<const EpochRow> complete = epochsOfPhase(epochs, phases, index);
-        !complete.empty() && !phases[index].isDisrupted())
-        m_entry.epochSeconds = meanEpochSeconds(complete);
+    if (supports(phases[index].scenario, Capability::Epochs))
+        m_entry.epochSeconds = times.wholeEpochSeconds(index).value_or(m_entry.epochSeconds);
 }
 
 void EntryReader::readLastRound() {
@@ -188,11 +220,6 @@ void EntryReader::readEnd(const EndRow& end) {
         : end.outcome == Outcome::Stopped               ? RunStanding::Stopped
                                                         : RunStanding::Failed;
     m_ended = true;
-}
-
-std::int64_t EntryReader::stepRows() {
-    Statement count(m_database, "SELECT 0, count(*) AS rows FROM step");
-    return count.next() ? CheckedRow(count, m_entry.path, "step").count("rows") : 0;
 }
 
 std::vector<NodeAccount> EntryReader::accounts() {

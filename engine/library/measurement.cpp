@@ -65,12 +65,18 @@ bool plansChanges(const Scenario& scenario) {
     return !scenario.faults.empty() || !scenario.changes.empty();
 }
 
+bool hasCompleteEpoch(
+    std::span<const EpochRow> epochs, const PhaseList& phases, std::size_t phase) {
+    const auto first = std::ranges::lower_bound(epochs, phases[phase].begin, {}, &EpochRow::begin);
+    return first != epochs.end() && first->end <= phases.endOf(phase);
+}
+
 } // namespace
 
 std::optional<Measurement> measurementOf(const Scenario& scenario, const std::optional<RunRow>& run,
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
     const std::vector<EvaluationRow>& evaluations, const std::vector<ChangeEvent>& changes,
-    std::int64_t gradients, SimulatedRuns simulated) {
+    const PhaseTimes& times, SimulatedRuns simulated) {
     if (scenario.python) // its time is not that of the architecture
         return std::nullopt;
     if (!run || !end || (run->kind == RunKind::Simulated && simulated == SimulatedRuns::Skip)
@@ -79,33 +85,29 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     Measurement measurement = measurementOfSetup(scenario, *run);
     measurement.evaluations = evaluations;
     measurement.weightsSha256 = end->weightsSha256;
-    if (end->outcome == Outcome::Finished || !plansChanges(scenario))
-        measurement.epochSeconds = meanEpochSeconds(scenario, *run, epochs, end, gradients)
-            * wholeEpochFactor(scenario, run->samples);
+    const std::int64_t gradients = times.gradients();
+    if (end->outcome == Outcome::Finished)
+        measurement.epochSeconds = wholeEpochFactor(scenario, run->samples)
+            * epochSeconds(scenario, *run, stepTimeOfRun(scenario, *run, *end, epochs, gradients));
+    else if (!plansChanges(scenario))
+        measurement.epochSeconds = times.wholeEpochSeconds(0).value_or(0);
     measurement.samplesPerSecond = samplesPerSecond(scenario, gradients, end->cluster);
     return measurement;
 }
 
-std::span<const EpochRow> epochsOfPhase(
-    std::span<const EpochRow> epochs, const PhaseList& phases, std::size_t phase) {
-    const auto first = std::ranges::lower_bound(epochs, phases[phase].begin, {}, &EpochRow::begin);
-    return {first,
-        std::ranges::upper_bound(first, epochs.end(), phases.endOf(phase), {}, &EpochRow::end)};
-}
-
 std::vector<Measurement> phaseMeasurements(const Scenario& scenario,
-    const std::optional<RunRow>& run, std::span<const EpochRow> epochs, const PhaseList& phases) {
+    const std::optional<RunRow>& run, std::span<const EpochRow> epochs, const PhaseTimes& times) {
+    const PhaseList& phases = times.phases();
     std::vector<Measurement> found;
     if (scenario.python || !run || run->kind == RunKind::Simulated)
         return found;
     for (std::size_t index = 0; index < phases.size(); ++index) {
         const Scenario& settings = phases[index].scenario;
-        const std::span<const EpochRow> complete = epochsOfPhase(epochs, phases, index);
-        if (complete.empty() || phases[index].isDisrupted())
+        const std::optional<double> seconds = times.wholeEpochSeconds(index);
+        if (!seconds || !hasCompleteEpoch(epochs, phases, index))
             continue;
         Measurement& measurement = found.emplace_back(measurementOfSetup(settings, *run));
-        measurement.epochSeconds
-            = meanEpochSeconds(complete) * wholeEpochFactor(settings, run->samples);
+        measurement.epochSeconds = *seconds;
         if (!isEager(settings.architecture.kind) || hasSampleEpochs(settings))
             measurement.samplesPerSecond
                 = static_cast<double>(run->samples) / measurement.epochSeconds;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
-#include "engine/trace/phases.h"
+#include "engine/results/phase_times.h"
 
 #include <optional>
 #include <string>
@@ -36,18 +36,15 @@ enum class SimulatedRuns { Skip, Measure };
 std::string setupKey(const Scenario& scenario);
 /// What a calibrated batch time depends on.
 std::string computeKey(const Scenario& scenario);
-/// The measurement that a run's complete epochs contribute; nullopt when it was simulated, failed,
-/// has none, or was changed by hand.
+/// The measurement of a whole run; nullopt if it was simulated, failed, has no complete epoch, or
+/// was changed by hand.
 std::optional<Measurement> measurementOf(const Scenario& scenario, const std::optional<RunRow>& run,
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
     const std::vector<EvaluationRow>& evaluations, const std::vector<ChangeEvent>& changes,
-    std::int64_t gradients = 0, SimulatedRuns = SimulatedRuns::Skip);
-/// The complete epochs of one phase.
-std::span<const EpochRow> epochsOfPhase(
-    std::span<const EpochRow>, const PhaseList&, std::size_t phase);
+    const PhaseTimes&, SimulatedRuns = SimulatedRuns::Skip);
 /// One measurement per undisturbed phase that has a complete epoch; none for a simulated run or
 /// Python code. They have no evaluations.
 std::vector<Measurement> phaseMeasurements(
-    const Scenario&, const std::optional<RunRow>&, std::span<const EpochRow>, const PhaseList&);
+    const Scenario&, const std::optional<RunRow>&, std::span<const EpochRow>, const PhaseTimes&);
 
 } // namespace ringside

@@ -5,25 +5,6 @@
 
 namespace ringside {
 
-double meanEpochSeconds(std::span<const EpochRow> epochs) {
-    double sum = 0;
-    for (const EpochRow& epoch : epochs)
-        sum += (epoch.end - epoch.begin).seconds();
-    return epochs.empty() ? 0 : sum / static_cast<double>(epochs.size());
-}
-
-double meanEpochSeconds(const Scenario& scenario, const RunRow& run,
-    std::span<const EpochRow> epochs, const std::optional<EndRow>& end, std::int64_t gradients) {
-    const bool bySamples = hasSampleEpochs(scenario);
-    const bool hasPartialEpoch = bySamples ? scenario.training.steps.has_value()
-                                           : run.steps > std::ssize(epochs) * run.stepsPerEpoch;
-    const double steps = bySamples ? static_cast<double>(gradients) / scenario.cluster.workers
-                                   : static_cast<double>(run.steps);
-    if (!end || end->outcome != Outcome::Finished || !hasPartialEpoch || steps <= 0)
-        return meanEpochSeconds(epochs);
-    return end->cluster.seconds() / steps * static_cast<double>(run.stepsPerEpoch);
-}
-
 std::int64_t finishedGradients(std::int64_t stepRows, std::span<const NodeAccount> accounts,
     std::span<const ChangeEvent> changes, const std::optional<EndRow>& end) {
     if (stepRows > 0 && (!end || end->outcome == Outcome::Failed))

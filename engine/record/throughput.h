@@ -8,14 +8,6 @@
 
 namespace ringside {
 
-/// Mean duration of these epochs; 0 without any.
-double meanEpochSeconds(std::span<const EpochRow>);
-
-/// The mean epoch time of a run with at least one complete epoch. If a finished run also has part
-/// of an epoch, that part counts too, so that the time agrees with the throughput.
-double meanEpochSeconds(const Scenario&, const RunRow&, std::span<const EpochRow>,
-    const std::optional<EndRow>&, std::int64_t gradients);
-
 /// Gradients that were computed to the end, whether applied or dropped: one per row of the step
 /// table. A very large run file omits such rows; the workers' own counters are used then, which
 /// include the gradients that the end of the run interrupted.

@@ -37,7 +37,8 @@ public:
         : m_reader(path)
         , m_book(nodeCount(m_reader.scenario()))
         , m_analysis(m_reader.scenario(), RunAnalysis::Depth::Culprits,
-              {.hostCores = m_reader.host().cores}) {
+              {.hostCores = m_reader.host().cores})
+        , m_times(m_reader.scenario()) {
         if (scriptOf(m_reader.scenario()))
             readScriptSteps(path);
         if (m_result.steadyState)
@@ -63,6 +64,7 @@ private:
     RunReader m_reader;
     AccountBook m_book;
     RunAnalysis m_analysis;
+    PhaseTimes m_times;
     std::optional<OverlapMeter> m_overlap; ///< in runs with overlap
     std::int64_t m_steps = 0;
     Step m_stepsDone = 0; ///< by the fastest worker
@@ -113,7 +115,7 @@ void Gatherer::add(RunBatch& batch) {
         m_result.lastRound = batch.rounds.back();
     addEvents(batch);
     m_analysis.add(batch);
-
+    m_times.add(batch);
     std::move(batch.epochs.begin(), batch.epochs.end(), std::back_inserter(m_result.epochs));
     std::move(batch.evaluations.begin(), batch.evaluations.end(),
         std::back_inserter(m_result.evaluations));
@@ -183,6 +185,8 @@ void Gatherer::analyse() {
     m_result.blame = std::move(attributed.blame);
     m_result.verdict = m_analysis.verdictOfRun();
     const PhaseList& phases = m_analysis.phases();
+    if (phases.size() == 1)
+        m_result.onlyPhase = m_times.stepTime(0);
     if (m_result.steadyState
         && (phases.size() > 1 || !tracedCausesHold(phases.last(), m_result.run.kind)))
         m_result.steadyState->useCausesOf(m_result.waits);

@@ -4,6 +4,7 @@
 #include "engine/record/model_tables.h"
 #include "engine/record/record.h"
 #include "engine/record/v1_timing.h"
+#include "engine/results/phase_times.h"
 #include "engine/results/run_verdict.h"
 #include "engine/results/steady_state_totals.h"
 #include "engine/trace/blame.h"
@@ -39,6 +40,7 @@ struct RunResult {
     std::vector<EagerRound> eagerRounds;
     std::vector<DriftEvent> drift; ///< eager kinds that measure it
     std::vector<WaitSums> waits; ///< by rank; may be empty: no causes known
+    StepTime onlyPhase; ///< of a run file with a single phase
     std::optional<RunVerdict> verdict; ///< of the last phase
     /// What of the communication was hidden behind computing (engine/trace/overlap.h); nullopt
     /// without overlap. For reading; not part of the JSON.

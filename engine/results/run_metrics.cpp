@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/run_metrics.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/whole_epoch.h"
 
@@ -21,8 +22,11 @@ Step completedSteps(const RunResult& result, std::int64_t gradients) {
     const bool finished = result.ended && result.end.outcome == Outcome::Finished;
     if (finished && !hasSampleEpochs(result.scenario))
         return result.run.steps;
-    return result.eager ? result.eager->rounds()
-                        : gradients / std::max(1, result.scenario.cluster.workers);
+    if (result.eager)
+        return result.eager->rounds();
+    return isEager(result.scenario.architecture.kind) && result.lastRound
+        ? result.lastRound->step + 1
+        : gradients / std::max(1, result.scenario.cluster.workers);
 }
 
 /// A synchronous run that ended early has spent time on a step that it did not complete.
@@ -39,6 +43,18 @@ double meanStepSeconds(const RunResult& result, Step steps) {
     if (const RoundRow* last = lastRoundOfCutRun(result))
         return last->end.seconds() / static_cast<double>(last->step + 1);
     return steps > 0 ? result.end.cluster.seconds() / static_cast<double>(steps) : 0;
+}
+
+StepTime stepTimeOf(const RunResult& result, const RunMetrics& metrics) {
+    const Scenario& scenario = result.scenario;
+    if (result.ended && result.end.outcome == Outcome::Finished)
+        return stepTimeOfRun(scenario, result.run, result.end, result.epochs, metrics.gradients);
+    if (epochSeconds(scenario, result.run, result.onlyPhase) > 0)
+        return result.onlyPhase;
+    const double steps = static_cast<double>(metrics.gradients) / scenario.cluster.workers;
+    return {hasSampleEpochs(scenario) && steps > 0 ? result.end.cluster.seconds() / steps
+                                                   : metrics.stepSeconds,
+        metrics.stepSeconds};
 }
 
 } // namespace
@@ -62,21 +78,11 @@ RunMetrics runMetrics(const RunResult& result) {
         model && metrics.stepSeconds > 0)
         metrics.tokensPerSecond
             = static_cast<double>(globalBatch(scenario)) * model->sequence / metrics.stepSeconds;
-    metrics.epochSeconds = meanEpochSeconds(scenario, result.run, result.epochs,
-        result.ended ? std::optional(result.end) : std::nullopt, metrics.gradients);
-    const double steps = hasSampleEpochs(scenario)
-        ? static_cast<double>(metrics.gradients) / scenario.cluster.workers
-        : static_cast<double>(metrics.steps);
-    if (result.epochs.empty() && steps > 0)
-        metrics.epochSeconds
-            = result.end.cluster.seconds() / steps * static_cast<double>(result.run.stepsPerEpoch);
+    metrics.epochSeconds = epochSeconds(scenario, result.run, stepTimeOf(result, metrics));
     metrics.wholeEpochSeconds
         = metrics.epochSeconds * wholeEpochFactor(scenario, result.run.samples);
     if (metrics.epochSeconds > 0)
-        metrics.epochs
-            = result.epochs.empty() || (result.ended && result.end.outcome == Outcome::Finished)
-            ? result.end.cluster.seconds() / metrics.epochSeconds
-            : static_cast<double>(result.epochs.size());
+        metrics.epochs = result.end.cluster.seconds() / metrics.epochSeconds;
     return metrics;
 }
 

@@ -16,8 +16,7 @@ struct RunMetrics {
     /// which includes the setup.
     double stepSeconds = 0;
     double samplesPerSecond = 0, tokensPerSecond = 0; ///< of cluster time
-    /// See meanEpochSeconds(); extrapolated without a complete epoch, and 0 without a complete
-    /// step.
+    /// See phase_times.h; 0 without a complete step.
     double epochSeconds = 0;
     double wholeEpochSeconds = 0; ///< scaled by wholeEpochFactor()
     double epochs = 0; ///< that epochSeconds is the mean of; may be fractional

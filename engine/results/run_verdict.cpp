@@ -110,7 +110,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "Eager-SGD adds %1 to a synchronous run's %2.",
     "Eager-SGD saves nothing of a synchronous run's %1.",
     "Of all contributions, %1 are stale and %2 are skipped.",
-    "%1 of the gradients are never applied.",
+    "%1 of the gradients are dropped.",
     "Mean staleness: %1 updates (max. %2).",
     "The slow link of %3 costs %1 of %2.",
     "The slow links cost %1 of %2.",

@@ -21,15 +21,13 @@ inline double wholeEpochFactor(const Scenario& scenario, std::int64_t samples) {
     return used > 0 ? static_cast<double>(samples) / static_cast<double>(used) : 1;
 }
 
-/// The steps over which a run's mean epoch is taken: its whole epochs, and at least one. A shorter
+/// The steps over which a run's mean epoch is taken: all of them, and at least one epoch. A shorter
 /// run with planned faults or changes counts as it is, because their share depends on its length.
 inline Step averagedSteps(const Scenario& scenario, std::int64_t samples) {
     const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, samples));
     const Step total = totalSteps(scenario, samples);
-    if (total >= epoch)
-        return total / epoch * epoch;
     const bool hasPlan = !scenario.faults.empty() || !scenario.changes.empty();
-    return hasPlan && total > 0 ? total : epoch;
+    return hasPlan && total > 0 ? total : std::max(total, epoch);
 }
 
 } // namespace ringside

@@ -20,7 +20,7 @@ RunResult finished(Scenario scenario, Step steps, const SimulateOptions& options
     const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, options.samples));
     scenario.python.reset(); // estimates describe the built-in algorithm
     scenario.training.steps = steps;
-    if (hasSampleEpochs(scenario) && steps >= epoch) { // the number of rounds is not known
+    if (hasSampleEpochs(scenario) && steps % epoch == 0) { // the number of rounds is not known
         scenario.training.steps.reset();
         scenario.training.epochs = static_cast<int>(steps / epoch);
     }

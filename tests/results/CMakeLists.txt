@@ -1,5 +1,6 @@
 ringside_test(equal_work LINK engine-advice engine-compare engine-fork engine-simulated)
 ringside_test(evaluator)
+ringside_test(phase_times LINK engine-compare engine-library engine-prediction engine-simulated)
 ringside_test(result LINK engine-sim engine-simulated)
 ringside_test(round_book)
 ringside_test(run_analysis LINK engine-prediction engine-simulated)

@@ -31,8 +31,35 @@ double secondsOfCell(const std::string& picoseconds) {
     return static_cast<double>(std::stoll(picoseconds)) / 1e12;
 }
 
-double slowdownIn(const nlohmann::json& stragglers) {
-    return stragglers.empty() ? 1 : stragglers[0].at("factor").get<double>();
+QString stragglersIn(const nlohmann::json& stragglers) {
+    if (stragglers.empty())
+        return "no stragglers";
+    const std::string kind = stragglers[0].at("kind");
+    if (kind == "fixed")
+        return QString("one straggler × %1").arg(stragglers[0].at("factor").get<double>());
+    return kind == "bursty" ? "occasional slow phases" : "one random worker per step";
+}
+
+/// From the intervals between each worker's steps, whether or not their epoch is complete. None
+/// for a phase that is shorter than half an epoch.
+std::optional<double> meanEpochSeconds(sqlite3* database, double begin, double end) {
+    const SqlRows workers = query(database,
+        QString("SELECT count(*) - 1, max(done_ps) - min(done_ps) FROM step WHERE "
+                "compute_begin_ps >= %1 AND done_ps <= %2 GROUP BY node")
+            .arg(begin * 1e12, 0, 'f', 0)
+            .arg(std::min(end, 1e6) * 1e12, 0, 'f', 0)
+            .toStdString());
+    const double stepsPerEpoch
+        = std::stod(query(database, "SELECT steps_per_epoch FROM run")[0][0]);
+    double steps = 0, stepsPerSecond = 0;
+    for (const auto& row : workers) {
+        if (row[0] == "0")
+            return std::nullopt;
+        steps += std::stod(row[0]);
+        stepsPerSecond += std::stod(row[0]) / secondsOfCell(row[1]);
+    }
+    const double epochSteps = stepsPerEpoch * static_cast<double>(workers.size());
+    return steps > epochSteps / 2 ? std::optional(epochSteps / stepsPerSecond) : std::nullopt;
 }
 
 /// Applies the changes before `stepEnd`, and returns the time of the next one.
@@ -52,7 +79,7 @@ double applyChanges(sqlite3* database, double stepEnd, RecordedFacts& facts) {
         facts.phaseBegin = at;
         facts.frozenInStep = facts.frozenAtEnd;
         if (row[2] == "cluster.stragglers")
-            facts.slowdown = slowdownIn(nlohmann::json::parse(row[3]));
+            facts.stragglers = stragglersIn(nlohmann::json::parse(row[3]));
         if (row[2] == "cluster.bandwidth_bits_per_s")
             facts.bitsPerSecond = nlohmann::json::parse(row[3]);
     }
@@ -74,22 +101,14 @@ std::optional<RecordedFacts> recordedFacts(const QString& file, std::int64_t ste
     const nlohmann::json& cluster = scenario.at("cluster");
     RecordedFacts facts{QString::fromStdString(scenario.at("architecture").at("kind")),
         cluster.at("workers"), cluster.at("bandwidth_bits_per_s"),
-        slowdownIn(cluster.at("stragglers"))};
+        stragglersIn(cluster.at("stragglers"))};
     facts.lastStep = std::stoll(query(opened, "SELECT max(step) FROM round")[0][0]);
     const double phaseEnd = applyChanges(
         opened, isStalled ? std::numeric_limits<double>::max() : secondsOfCell(round[0][0]), facts);
-    double sum = 0;
-    int count = 0;
-    for (const auto& row : query(opened, "SELECT begin_ps, end_ps FROM epoch ORDER BY epoch")) {
-        const double begin = secondsOfCell(row[0]), end = secondsOfCell(row[1]);
-        facts.epochEnds.push_back(end);
-        if (begin >= facts.phaseBegin && end <= phaseEnd) {
-            sum += end - begin;
-            ++count;
-        }
-    }
-    if (count > 0 && !facts.frozenInStep)
-        facts.epochSeconds = sum / count;
+    for (const auto& row : query(opened, "SELECT end_ps FROM epoch ORDER BY epoch"))
+        facts.epochEnds.push_back(secondsOfCell(row[0]));
+    if (!facts.frozenInStep)
+        facts.epochSeconds = meanEpochSeconds(opened, facts.phaseBegin, phaseEnd);
     return facts;
 }
 

@@ -15,9 +15,9 @@ struct RecordedFacts {
     QString architecture; ///< the id
     int workers = 0;
     double bitsPerSecond = 0;
-    double slowdown = 1; ///< of the straggler
+    QString stragglers; ///< as the setup bar names them
     double phaseBegin = 0; ///< seconds
-    std::optional<double> epochSeconds; ///< mean of the complete epochs of the step's phase
+    std::optional<double> epochSeconds; ///< from all steps of the step's phase
     bool hasChanges = false;
     bool frozenInStep = false, frozenAtEnd = false;
     std::int64_t lastStep = -1;

@@ -10,7 +10,6 @@
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_caption.h"
 #include "views/setup/setup_bar.h"
-#include "views/widgets/plain_label.h"
 #include "views/window/exports.h"
 #include "views/window/main_window.h"
 #include "views/window/presentation.h"
@@ -44,20 +43,16 @@ QMap<QString, QString> architecturesById() {
 
 /// The network and the stragglers as the setup bar names them.
 QStringList expectedValues(const RecordedFacts& facts) {
-    return {facts.bitsPerSecond == 1e9 ? "1 Gbit/s" : "100 Mbit/s",
-        facts.slowdown == 1 ? "no stragglers" : QString("one straggler × %1").arg(facts.slowdown)};
+    return {facts.bitsPerSecond == 1e9 ? "1 Gbit/s" : "100 Mbit/s", facts.stragglers};
 }
 
-/// The run's own epoch time in a verdict.
-std::optional<double> verdictSeconds(const QString& verdict) {
-    static const QRegularExpression time("([0-9.]+) (m?)s per epoch");
-    static const QRegularExpression difference("(saves|adds) ([0-9.]+) (m?)s");
-    const QRegularExpressionMatch total = time.match(verdict), other = difference.match(verdict);
-    if (!total.hasMatch())
+/// The epoch time with which the headline begins.
+std::optional<double> headlineSeconds(const QString& headline) {
+    static const QRegularExpression time("^([0-9.]+) (m?)s per epoch");
+    const QRegularExpressionMatch match = time.match(headline);
+    if (!match.hasMatch())
         return std::nullopt;
-    return total.captured(1).toDouble() * (total.capturedLength(2) > 0 ? 1e-3 : 1)
-        + other.captured(2).toDouble() * (other.capturedLength(3) > 0 ? 1e-3 : 1)
-        * (other.captured(1) == "saves" ? -1 : 1);
+    return match.captured(1).toDouble() * (match.capturedLength(2) > 0 ? 1e-3 : 1);
 }
 
 } // namespace
@@ -65,6 +60,8 @@ std::optional<double> verdictSeconds(const QString& verdict) {
 class GuiActions : public QObject {
     Q_OBJECT
     static constexpr int patienceMs = 30000;
+    /// The screen has three digits, and a whole run's time includes its start-up.
+    static constexpr double tolerance = 0.01;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
     std::mt19937_64 m_random;
@@ -102,13 +99,13 @@ class GuiActions : public QObject {
         if (facts.frozenAtEnd && isLatest)
             return expectAll("verdict", verdict, {"frozen"});
         expect(!verdict.contains("stalled"), "verdict of a step that was completed", verdict);
-        const std::optional<double> seconds = verdictSeconds(verdict);
-        if (!facts.epochSeconds || session().paused())
+        const std::optional<double> seconds = headlineSeconds(verdict);
+        if (!facts.epochSeconds)
             return;
-        expect(seconds && std::abs(*seconds / *facts.epochSeconds - 1) < 0.05,
+        expect(seconds && std::abs(*seconds / *facts.epochSeconds - 1) < tolerance,
             QString("verdict, for %1 s").arg(*facts.epochSeconds), verdict);
-        expect(verdict.startsWith("After the change") == (facts.phaseBegin > 0), "phase", verdict);
-        expect(facts.slowdown > 1 || !verdict.contains("straggler"), "straggler", verdict);
+        expect(facts.stragglers != "no stragglers" || !verdict.contains("straggler"), "straggler",
+            verdict);
     }
 
     void checkTried(const RecordedFacts& facts) {
@@ -116,7 +113,7 @@ class GuiActions : public QObject {
         if (!charts.panel(ChartKind::Tried) || !facts.epochSeconds)
             return;
         const FigureTable table = figureTable(charts.upToDate(ChartKind::Tried).whole());
-        const std::vector<TriedRow>& rows = charts.tried().rows();
+        const std::vector<TriedRow> rows = charts.tried().listedRows();
         const auto index = static_cast<std::size_t>(
             std::ranges::find(rows, true, &TriedRow::isDisplayed) - rows.begin());
         if (index >= table.rows.size())
@@ -124,7 +121,7 @@ class GuiActions : public QObject {
         const QVariantList& row = table.rows[index];
         expectAll("Tried", row[1].toString(),
             expectedValues(facts) << architecturesById()[facts.architecture]);
-        expect(std::abs(row[4].toDouble() / *facts.epochSeconds - 1) < 0.01,
+        expect(std::abs(row[4].toDouble() / *facts.epochSeconds - 1) < tolerance,
             QString("Tried, for %1 s").arg(*facts.epochSeconds), row[4].toString());
         ++m_checkedTimes;
     }
@@ -136,9 +133,6 @@ class GuiActions : public QObject {
         const QStringList names{
             architecturesById()[facts->architecture], QString("%1 workers").arg(facts->workers)};
         expectAll("window title", m_window->windowTitle(), names);
-        const auto* line = page().findChild<ElidedLabel*>({}, Qt::FindDirectChildrenOnly);
-        if (line->isVisible())
-            expectAll("full-screen line", line->text(), names + expectedValues(*facts));
         for (const ChartKind kind : {ChartKind::Waiting, ChartKind::EpochTime})
             expectAll(chartTitle(kind), figureCaption(page().charts()->upToDate(kind).whole()),
                 expectedValues(*facts));
@@ -239,7 +233,8 @@ class GuiActions : public QObject {
 
     QList<std::pair<const char*, std::function<void()>>> actions() {
         const auto stragglers = [this] {
-            choose("Stragglers", {"no stragglers", "one straggler × 2", "one straggler × 4"});
+            choose("Stragglers",
+                {"no stragglers", "one straggler × 4", "one random worker", "occasional slow"});
         };
         const auto seek = [this] {
             if (const std::size_t steps = bench().navigator->rounds(); steps > 0)
@@ -299,7 +294,7 @@ private slots:
             SessionPaths{buildPath("bin/ringside-cli"), m_folder->filePath("runs")},
             m_folder->filePath("settings.json"));
         m_window->show();
-        bench().setup.loadExample(withSetting(bench().setup.scenario(), "training.epochs=16"));
+        bench().setup.loadExample(withSetting(bench().setup.scenario(), "training.steps=815"));
         session().setPace(12);
         m_history.clear();
     }
@@ -311,6 +306,39 @@ private slots:
     void cleanupTestCase() {
         qInfo("%d checks of a step, %d with an epoch time", m_checkedSteps, m_checkedTimes);
         QVERIFY(m_checkedSteps > 0);
+        QVERIFY(m_checkedTimes > 0);
+    }
+
+    void aRunWithoutAStepIsNotSaved() {
+        bench().setup.loadExample(
+            withSetting(bench().setup.scenario(), "cluster.compute.seconds=30"));
+        session().setPace(1);
+        session().start();
+        QTRY_VERIFY_WITH_TIMEOUT(session().store().run().has_value(), patienceMs);
+        session().stop();
+        QTRY_COMPARE_WITH_TIMEOUT(session().state(), SessionState::Idle, patienceMs);
+        QVERIFY(session().store().rounds().empty());
+        QTRY_COMPARE_WITH_TIMEOUT(
+            QDir(m_folder->filePath("runs")).entryList(QDir::Files), QStringList(), patienceMs);
+    }
+
+    /// The slow steps fall into the two partial epochs of the second phase.
+    void aPhaseHasOneEpochTime() {
+        Scenario scenario = withSetting(bench().setup.scenario(), "training.steps=150");
+        scenario = withSetting(scenario,
+            R"(changes=[{"at": {"cluster_s": 2}, "path": "cluster.stragglers", "value":
+                [{"kind": "bursty", "factor": 3, "probability": 0.02, "mean_steps": 10}]}])");
+        bench().setup.loadExample(scenario);
+        session().start();
+        QTRY_COMPARE_WITH_TIMEOUT(session().store().epochs().size(), 3U, patienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(session().state(), SessionState::Idle, patienceMs);
+        bench().navigator->goToPosition(149.5);
+        const auto check = [this] {
+            const std::optional<RecordedFacts> facts = factsOnScreen();
+            expect(facts && facts->phaseBegin > 0 && facts->epochSeconds, "phase", "none");
+            checkScreen();
+        };
+        QVERIFY2(settles(check), qPrintable(m_errors.join('\n')));
     }
 
     void theScreenAgreesWithTheRunFile_data() {

@@ -106,7 +106,7 @@ class SharedQuantities : public QObject {
                 {"whole_epoch_s", valueAt(chart, dots, workers)}});
         add("live chart",
             {{"model", valueAt(epochHistoryFigure({store}, measurements), m_source, 0)},
-                {"whole_epoch_s", runningEpochSeconds({store}).value_or(NAN)}});
+                {"whole_epoch_s", ShownPhase{store}.epochSeconds().value_or(NAN)}});
         const auto curves
             = scalingCurves({scenario, scenario.cluster.compute.seconds}, {kind}, workers);
         const Figure times

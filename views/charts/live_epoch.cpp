@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/live_epoch.h"
 
-#include "engine/library/measurement.h"
 #include "engine/prediction/calibration_cache.h"
-#include "engine/record/throughput.h"
-#include "engine/scenario/architectures.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
@@ -18,6 +15,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -47,20 +45,25 @@ public:
     QString nameOf(const Forecast& model) const {
         return m_isPython ? LiveEpochText::tr("built-in") : sourceText(model.source);
     }
-    QString text(const QString& subject, double runSeconds) const {
-        const QString own = QStringLiteral("%1: %2 %3")
-                                .arg(subject, durationText(runSeconds), runKindText(m_kind));
+    QString text(double runSeconds) const {
+        const QString own
+            = QStringLiteral("%1 %2").arg(durationText(runSeconds), runKindText(m_kind));
         // Emulated and simulated times of a built-in algorithm are equal by construction.
         if (!m_model
             || (m_model->source == EstimateSource::Simulation && m_kind != RunKind::Measured
                 && !m_isPython))
             return own;
-        return QStringLiteral("%1, %2 %3 (%4)")
-            .arg(own, durationText(m_model->epochSeconds), nameOf(*m_model),
-                deviationPercent(runSeconds, m_model->epochSeconds));
+        const double predicted = m_model->epochSeconds;
+        const QString both
+            = QStringLiteral("%1, %2 %3").arg(own, durationText(predicted), nameOf(*m_model));
+        constexpr double roundsToZero = 0.0005;
+        return std::abs(deviationFromModel(runSeconds, predicted)) < roundsToZero
+            ? both
+            : QStringLiteral("%1 (%2)").arg(both, deviationPercent(runSeconds, predicted));
     }
     QString text(const EpochRow& epoch) const {
-        return text(LiveEpochText::tr("Epoch %1").arg(epoch.epoch + 1), seconds(epoch));
+        return QStringLiteral("%1: %2").arg(
+            LiveEpochText::tr("Epoch %1").arg(epoch.epoch + 1), text(seconds(epoch)));
     }
 
 private:
@@ -69,45 +72,6 @@ private:
     double m_wholeFactor;
     std::optional<Forecast> m_model;
 };
-
-/// Seconds per step from the first rounds of a run that was not changed.
-std::optional<double> stepSecondsSinceStart(const RunStore& store, bool byRounds) {
-    const double steps = byRounds
-        ? static_cast<double>(store.rounds().back().step + 1)
-        : static_cast<double>(store.gradients()) / store.scenario().cluster.workers;
-    if (steps < 1)
-        return std::nullopt;
-    return (byRounds ? store.rounds().back().end : store.now()).seconds() / steps;
-}
-
-/// The same from the rounds that lie in a phase. The first of them only marks the start.
-std::optional<double> roundSecondsOf(const ShownPhase& phase) {
-    const std::vector<RoundRow>& rounds = phase.store.rounds();
-    const PhaseList& phases = phase.store.phases();
-    const auto first
-        = std::ranges::lower_bound(rounds, phases[phase.index].begin, {}, &RoundRow::begin);
-    const auto end = std::ranges::upper_bound(
-        first, rounds.end(), phases.endOf(phase.index), {}, &RoundRow::end);
-    if (end - first < 2)
-        return std::nullopt;
-    const RoundRow& last = *std::prev(end);
-    return (last.end - first->end).seconds() / static_cast<double>(last.step - first->step);
-}
-
-std::optional<double> stepSecondsOf(const ShownPhase& phase) {
-    const RunStore& store = phase.store;
-    const ArchitectureKind kind = store.scenario().architecture.kind;
-    const bool byRounds
-        = !store.rounds().empty() && !hasSampleEpochs(store.scenario()) && !updatesOnArrival(kind);
-    const bool isOnlyPhase = store.phases().size() == 1;
-    if (byRounds && isEager(kind)) // a round is not one gradient per worker
-        return isOnlyPhase ? stepSecondsSinceStart(store, true) : roundSecondsOf(phase);
-    // As in the verdict. The longer first step would otherwise be multiplied with the others.
-    if (phase.totals && phase.index < phase.totals->phases.size())
-        if (const double seconds = phase.totals->phases[phase.index].stepSeconds; seconds > 0)
-            return seconds;
-    return isOnlyPhase ? stepSecondsSinceStart(store, byRounds) : std::nullopt;
-}
 
 /// The prediction of each phase, as a line over the epochs of that phase. A disrupted phase leaves
 /// a gap.
@@ -158,22 +122,9 @@ std::optional<ModelInput> modelInputOfPhase(
     return modelInputOfRun(phase.scenario, *run, host);
 }
 
-std::optional<double> runningEpochSeconds(const ShownPhase& phase) {
-    const RunStore& store = phase.store;
-    const std::optional<RunRow>& run = store.run();
-    if (!run || store.phases()[phase.index].isDisrupted())
-        return std::nullopt;
-    const Scenario& scenario = store.scenario();
-    const double whole = wholeEpochFactor(scenario, run->samples);
-    if (const auto epochs = epochsOfPhase(store.epochs(), store.phases(), phase.index);
-        !epochs.empty())
-        return whole
-            * (store.phases().size() == 1
-                    ? meanEpochSeconds(scenario, *run, epochs, store.end(), store.gradients())
-                    : meanEpochSeconds(epochs));
-    const std::optional<double> step = stepSecondsOf(phase);
-    return step ? std::optional(whole * *step * static_cast<double>(run->stepsPerEpoch))
-                : std::nullopt;
+std::optional<double> ShownPhase::epochSeconds() const {
+    return totals && index < totals->phases.size() ? totals->phases[index].epochSeconds
+                                                   : store.times().wholeEpochSeconds(index);
 }
 
 QString epochReadout(const ShownPhase& phase, const Measurements& measurements) {
@@ -184,22 +135,10 @@ QString epochReadout(const ShownPhase& phase, const Measurements& measurements) 
         return phases[phase.index].disruptions.back().kind == Disruption::Kind::UnknownChange
             ? QString()
             : LiveEpochText::tr("No prediction: a node or link has failed.");
-    const std::optional<double> seconds = runningEpochSeconds(phase);
+    const std::optional<double> seconds = phase.epochSeconds();
     if (!run || !seconds)
         return {};
-    const EpochComparison comparison(store, *run, phases[phase.index], measurements);
-    const auto epochs = epochsOfPhase(store.epochs(), phases, phase.index);
-    if (epochs.empty())
-        return comparison.text(LiveEpochText::tr("Estimate"), *seconds);
-    const bool isLast = phase.index + 1 == phases.size();
-    if (isLast && !store.end())
-        return comparison.text(epochs.back());
-    const QString subject = phases.size() == 1 ? LiveEpochText::tr("Mean")
-        : epochs.size() == 1 ? LiveEpochText::tr("Epoch %1").arg(epochs.front().epoch + 1)
-                             : LiveEpochText::tr("Epochs %1–%2")
-                                   .arg(epochs.front().epoch + 1)
-                                   .arg(epochs.back().epoch + 1);
-    return comparison.text(subject, *seconds);
+    return EpochComparison(store, *run, phases[phase.index], measurements).text(*seconds);
 }
 
 Figure epochHistoryFigure(const ShownPhase& shown, const Measurements& measurements) {

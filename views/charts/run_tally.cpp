@@ -24,6 +24,7 @@ RunTally::RunTally(const Scenario& scenario, const HostRow& host, std::function<
     : m_workers(std::max(scenario.cluster.workers, 0))
     , m_analysis(
           scenario, RunAnalysis::Depth::Culprits, {.hostCores = host.cores}, std::move(keepGoing))
+    , m_times(scenario)
     , m_book(nodeCount(scenario))
     , m_computes(scenario) {
     const auto nodes = std::size_t(nodeCount(scenario)), workers = std::size_t(m_workers);
@@ -38,6 +39,7 @@ RunTally::RunTally(const Scenario& scenario, const HostRow& host, std::function<
 
 void RunTally::add(const RunBatch& batch) {
     m_analysis.add(batch);
+    m_times.add(batch);
     m_computes.addFreezes(batch.changes);
     for (const MessageEvent& message : batch.messages)
         m_book.message(message);
@@ -87,8 +89,8 @@ void RunTally::addPhases(RunTotals& totals) const {
                  index < m_phaseComputes.size() ? m_phaseComputes[index].meanFactors()
                                                 : std::vector<double>(),
                  phase.duration},
-                phase.meanGradients(), phase.stepSeconds(), m_analysis.verdict(index),
-                phase.contributions, phase.stale, phase.skipped});
+                phase.meanGradients(), phase.stepSeconds(), m_times.wholeEpochSeconds(index),
+                m_analysis.verdict(index), phase.contributions, phase.stale, phase.skipped});
     }
     totals.waits = std::move(all.waits);
     for (const Blame& entry : all.blame.entries())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
+#include "engine/results/phase_times.h"
 #include "engine/results/run_analysis.h"
 #include "engine/trace/statistics.h"
 #include "views/portable/moment/compute_history.h"
@@ -40,6 +41,7 @@ private:
     int m_stepsPerArrival = 1; ///< a worker arrives after the last local step of a round
     std::map<Rank, Step> m_gradients;
     RunAnalysis m_analysis;
+    PhaseTimes m_times;
     AccountBook m_book;
     ComputeHistory m_computes;
     std::vector<ComputeHistory> m_phaseComputes;

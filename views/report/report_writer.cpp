@@ -94,8 +94,9 @@ void ReportFolder::readRuns() {
                   .arg(m_runs.size(), 2, 10, QLatin1Char('0'))
                   .arg(QString::fromUtf8(kind.id.data(), qsizetype(kind.id.size())))
                   .arg(run.scenario().cluster.workers);
-        if (auto measurement = measurementOf(run.scenario(), run.store.run(), run.store.end(),
-                run.store.epochs(), run.store.evaluations(), run.store.changes())) {
+        if (auto measurement
+            = measurementOf(run.scenario(), run.store.run(), run.store.end(), run.store.epochs(),
+                run.store.evaluations(), run.store.changes(), run.store.times())) {
             measurement->path = file;
             m_measurements.add(*measurement);
         }

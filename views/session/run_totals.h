@@ -23,6 +23,7 @@ struct TimeTotals {
 struct PhaseSummary : TimeTotals {
     double steps = 0; ///< gradients per worker
     double stepSeconds = 0; ///< see PhaseTotals::stepSeconds()
+    std::optional<double> epochSeconds; ///< see PhaseTimes::wholeEpochSeconds()
     RunVerdict verdict;
     std::int64_t contributions = 0, stale = 0, skipped = 0; ///< of eager-SGD
 };

@@ -134,8 +134,8 @@ private slots:
         const Scenario last = addRandomChanges(scenario, seed);
         const ChartedRun changed(scenario), fresh(last);
         QCOMPARE(changed.predictedSeconds(), fresh.predictedSeconds());
-        const double epoch = runningEpochSeconds(fresh.lastPhase()).value_or(0);
-        AGREE(runningEpochSeconds(changed.lastPhase()).value_or(0), epoch, 0.02 * epoch);
+        const double epoch = fresh.lastPhase().epochSeconds().value_or(0);
+        AGREE(changed.lastPhase().epochSeconds().value_or(0), epoch, 0.02 * epoch);
 
         const Figure bars = changed.chart(ChartKind::Waiting),
                      freshBars = fresh.chart(ChartKind::Waiting);
@@ -166,8 +166,8 @@ private slots:
         scenario.faults
             = {{.clusterS = 3, .node = "worker-2", .action = FaultAction::Slow, .factor = 4}};
         const ChartedRun run(scenario);
-        QCOMPARE(epochReadout(run.lastPhase(), run.measurements),
-            "Epochs 4–6: 4.34 s simulated, 4.34 s predicted (+0.0 %)");
+        QCOMPARE(
+            epochReadout(run.lastPhase(), run.measurements), "4.34 s simulated, 4.34 s predicted");
         AGREE(curveOf(run.chart(ChartKind::EpochTime), ArchitectureKind::Ring)[3].y(), 4.34, 0.01);
         AGREE(curveOf(run.chart(ChartKind::EpochTime, 10), ArchitectureKind::Ring)[3].y(), 1.35,
             0.01);
@@ -188,7 +188,7 @@ private slots:
         const ChartedRun run(scenario);
         QCOMPARE(epochReadout(run.lastPhase(), run.measurements),
             "No prediction: a node or link has failed.");
-        QVERIFY(!runningEpochSeconds(run.lastPhase()));
+        QVERIFY(!run.lastPhase().epochSeconds());
         QVERIFY(StatusSentence::ofRun(run.store, &run.totals)
                     .startsWith("The run ended while stalled: W2 is frozen."));
     }
@@ -198,19 +198,30 @@ private slots:
         const Scenario slow = withSetting(start, "cluster.latency_s=0.01");
         const auto s = Time::fromSeconds;
         const std::vector<EpochRow> epochs{{0, s(0), s(1)}, {1, s(1), s(3)}, {2, s(3), s(6)}};
-        const std::vector<ChangeEvent> changes{
-            {.at = s(1.5), .field = "cluster.latency_s", .value = "0.01"}};
+        RunBatch batch{
+            .run = RunRow{.kind = RunKind::Emulated, .samples = 5000, .stepsPerEpoch = 50}};
+        batch.changes = {{.at = s(1.5), .field = "cluster.latency_s", .value = "0.01"}};
+        for (Step step = 0; step < 150; ++step) { // of 20 ms, and of 60 ms after the change
+            const auto endOf = [&s](Step count) {
+                return s(0.02 * double(count) + 0.04 * double(std::max<Step>(0, count - 75)));
+            };
+            for (Rank node = 0; node < 4; ++node)
+                batch.steps.push_back({.node = node,
+                    .step = step,
+                    .computeBegin = endOf(step),
+                    .done = endOf(step + 1)});
+        }
+        PhaseTimes times(start);
+        times.add(batch);
         Measurements measurements;
         for (int repeat = 0; repeat < 2; ++repeat) // from the session and from the library
-            measurements.addPhases(
-                phaseMeasurements(start, RunRow{.kind = RunKind::Emulated, .samples = 5000}, epochs,
-                    PhaseList(start, changes)));
+            measurements.addPhases(phaseMeasurements(start, batch.run, epochs, times));
         for (const auto& [scenario, seconds] : {std::pair{start, 1.0}, {slow, 3.0}}) {
             const std::vector<MeasuredPoint> points
                 = measurements.points(scenario, ArchitectureKind::Gossip);
             QCOMPARE(points.size(), std::size_t(1));
             QCOMPARE(points[0].runs, 1);
-            QCOMPARE(points[0].mean, seconds);
+            AGREE(points[0].mean, seconds, 1e-6);
         }
     }
 };

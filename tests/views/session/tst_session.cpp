@@ -72,7 +72,7 @@ private slots:
         QVERIFY2(sentence.contains(" per epoch."), qPrintable(sentence));
         const auto measured = [&store](const std::vector<ChangeEvent>& changes) {
             return measurementOf(store.scenario(), store.run(), store.end(), store.epochs(),
-                store.evaluations(), changes)
+                store.evaluations(), changes, store.times())
                 .has_value();
         };
         QVERIFY(measured({}));

@@ -44,6 +44,7 @@ void RunStore::setHead(const Scenario& scenario, const HostRow& host) {
     m_scenario = scenario;
     m_host = host;
     m_phases = PhaseList(scenario, m_changes);
+    m_times = PhaseTimes(scenario);
     const auto workers = static_cast<std::size_t>(std::max(scenario.cluster.workers, 0));
     const auto nodes = workers + static_cast<std::size_t>(std::max(serverCount(scenario), 0));
     m_nodes.resize(nodes);
@@ -87,6 +88,7 @@ void RunStore::appendAhead(const RunBatch& batch) {
 }
 
 void RunStore::append(const RunBatch& batch) {
+    m_times.add(batch);
     appendTables(batch);
     if (!batch.end && !(batch.states.empty() && batch.messages.empty()))
         m_blockedUntil.reset();

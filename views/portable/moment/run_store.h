@@ -3,6 +3,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "engine/record/record.h"
+#include "engine/results/phase_times.h"
 #include "engine/trace/phases.h"
 #include "engine/trace/wait_cycle.h"
 #include "views/portable/moment/round_slice.h"
@@ -56,6 +57,8 @@ public:
     /// Faults and live changes.
     const std::vector<ChangeEvent>& changes() const { return m_changes; }
     const PhaseList& phases() const { return m_phases; }
+    /// Of the rows that append() has brought.
+    const PhaseTimes& times() const { return m_times; }
     /// The phase in which a step ends; the last one if that step is not known.
     std::size_t phaseOf(std::optional<Step>) const;
     const std::vector<NodeAccount>& accounts() const { return m_accounts; }
@@ -131,6 +134,7 @@ private:
     std::vector<NoteRow> m_notes;
     std::vector<ChangeEvent> m_changes;
     PhaseList m_phases;
+    PhaseTimes m_times;
     std::vector<NodeAccount> m_accounts;
     std::vector<NodeNow> m_nodes;
     std::vector<std::deque<StateEvent>> m_states; ///< per node, by time

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/results/phase_times.h"
+
+#include "engine/record/record.h"
+#include "engine/record/throughput.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/whole_epoch.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+double epochSeconds(const Scenario& scenario, const RunRow& run, const StepTime& time) {
+    const bool countsRounds = isEager(scenario.architecture.kind) && !hasSampleEpochs(scenario);
+    return (countsRounds ? time.perRound : time.perGradient)
+        * static_cast<double>(run.stepsPerEpoch);
+}
+
+StepTime stepTimeOfRun(const Scenario& scenario, const RunRow& run, const EndRow& end,
+    std::span<const EpochRow> epochs, std::int64_t gradients) {
+    const auto steps = static_cast<double>(run.steps);
+    const bool endsWithEpoch = hasSampleEpochs(scenario)
+        ? !scenario.training.steps
+        : run.steps <= std::ssize(epochs) * run.stepsPerEpoch;
+    if (endsWithEpoch
+        && !epochs.empty()) { // without gradients that were finished too late to count
+        const double seconds = (epochs.back().end - epochs.front().begin).seconds()
+            / static_cast<double>(std::ssize(epochs) * run.stepsPerEpoch);
+        return {seconds, seconds};
+    }
+    const auto per = [&end](double count) { return count > 0 ? end.cluster.seconds() / count : 0; };
+    return {per(isEager(scenario.architecture.kind)
+                    ? static_cast<double>(gradients) / scenario.cluster.workers
+                    : steps),
+        per(steps)};
+}
+
+PhaseTimes::PhaseTimes(const Scenario& scenario)
+    : m_tracker(scenario, PhaseTracker::Tracing::None) { }
+
+void PhaseTimes::add(const RunBatch& batch) {
+    if (batch.run)
+        m_run = batch.run;
+    for (const ChangeEvent& change : batch.changes) {
+        m_tracker.change(change);
+        m_changes.push_back(change);
+    }
+    for (const StepEvent& step : batch.steps)
+        m_tracker.step(step);
+    m_stepRows += std::ssize(batch.steps);
+    m_rounds.resize(phases().size());
+    for (const RoundRow& round : batch.rounds) {
+        RoundRange& range = m_rounds[phases().indexAt(round.end - Time::fromPicoseconds(1))];
+        range.first = range.first.value_or(round);
+        range.last = round;
+    }
+    m_epochs.insert(m_epochs.end(), batch.epochs.begin(), batch.epochs.end());
+    if (!batch.accounts.empty())
+        m_accounts = batch.accounts;
+    if (batch.end)
+        m_announcedEnd = batch.end;
+    if (!batch.more)
+        m_end = m_announcedEnd;
+}
+
+std::int64_t PhaseTimes::gradients() const {
+    return finishedGradients(m_stepRows, m_accounts, m_changes, m_end);
+}
+
+StepTime PhaseTimes::stepTime(std::size_t phase) const {
+    if (m_run && m_end && m_end->outcome == Outcome::Finished && phases().size() == 1)
+        return stepTimeOfRun(phases().last().scenario, *m_run, *m_end, m_epochs, gradients());
+    if (phase >= m_rounds.size())
+        return {};
+    const auto& [first, last] = m_rounds[phase];
+    return {m_tracker.totals(phase).steadyStepSeconds,
+        first && last.step > first->step
+            ? (last.end - first->end).seconds() / static_cast<double>(last.step - first->step)
+            : 0};
+}
+
+std::optional<double> PhaseTimes::wholeEpochSeconds(std::size_t phase) const {
+    if (!m_run || phase >= phases().size() || phases()[phase].isDisrupted())
+        return std::nullopt;
+    const Scenario& scenario = phases()[phase].scenario;
+    const double seconds = epochSeconds(scenario, *m_run, stepTime(phase))
+        * wholeEpochFactor(scenario, m_run->samples);
+    return seconds > 0 ? std::optional(seconds) : std::nullopt;
+}
+
+} // namespace ringside
