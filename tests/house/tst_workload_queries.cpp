@@ -27,7 +27,7 @@ private slots:
             "python_runs report_writer run_command run_page run_queue scenario_argument "
             "scenario_command script_advice_page "
             "script_runs script_summary session session_process setup_edits "
-            "setup_summary simulate_command stage_key stage_view summary variant_bar");
+            "setup_summary simulate_command stage_key stage_view summary tried_log variant_bar");
     }
 };
 

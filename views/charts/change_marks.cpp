@@ -3,7 +3,7 @@
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
-#include "views/scenario/setting_differences.h"
+#include "views/portable/scenario/result_names.h"
 
 #include <algorithm>
 
@@ -25,7 +25,8 @@ std::vector<FigureMark> changeMarks(const RunStore& store, LearningClock clock) 
         if (change.action == ChangeAction::Set && !change.field.empty())
             words = phase == 0 || phases[phase].begin != change.at
                 ? QString()
-                : settingDifferences(phases[phase - 1].scenario, phases[phase].scenario)
+                : phaseDifferences(
+                    {.scenario = phases[phase - 1].scenario}, {.scenario = phases[phase].scenario})
                       .join(QStringLiteral(", "));
         const FigureMark mark{
             clock == LearningClock::Seconds ? change.at.seconds() : epochsAt(store, change.at),

@@ -6,8 +6,8 @@
 #include "engine/trace/phases.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/setting_differences.h"
 
 #include <QCoreApplication>
 
@@ -27,14 +27,11 @@ struct SettingsCaptionText {
     Q_DECLARE_TR_FUNCTIONS(SettingsCaption)
 };
 
+/// Captions state the architecture and the workers elsewhere.
 QStringList phaseValues(const PhaseList& phases, std::size_t index) {
-    const Scenario& settings = phases[index].scenario;
-    QStringList values = liveSettings(settings);
-    for (const std::size_t other : {std::size_t{0}, index + 1, phases.size() - 1})
-        if (other < phases.size())
-            values << settingDifferences(phases[other].scenario, settings);
-    values.removeDuplicates();
-    return values + disruptionTexts(phases[index]);
+    return nameResults(std::vector{phases[index]},
+        {.ignored = {"architecture.kind", "cluster.workers"}, .onlyCaption = true})
+        .caption;
 }
 
 QString changeClause(const RunStore& store, std::size_t index, const QStringList& values) {

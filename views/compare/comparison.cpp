@@ -6,7 +6,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
-#include "views/compare/variant_names.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/scenario/setup_summary.h"
 #include "views/portable/words/fault_text.h"
 #include "views/scenario/forecast.h"
@@ -127,7 +127,7 @@ void Comparison::adaptAll() {
     noteCommonChanges(base.adapted().scenario);
     shortenTimingStudies();
     attachRuns();
-    for (std::size_t index = 0; const QString& name : variantNames(scenarios()))
+    for (std::size_t index = 0; const QString& name : nameResults(scenarios()).names)
         m_entries[index++].name = name;
 }
 

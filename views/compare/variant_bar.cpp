@@ -6,9 +6,9 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
-#include "views/compare/variant_names.h"
 #include "views/library/library_words.h"
 #include "views/portable/scenario/architecture_options.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -206,7 +206,7 @@ void VariantBar::addPhaseMenu(QMenu* menu, std::size_t index) {
     if (phases.size() < 2)
         return;
     QMenu* list = menu->addMenu(tr("Phase"));
-    for (std::size_t place = 0; const QString& name : variantNames(settings)) {
+    for (std::size_t place = 0; const QString& name : nameResults(settings).names) {
         const ComparedPhase* phase = phases[place++];
         const Variant chosen{.origin = phase->scenario, .runFile = variant.runFile};
         QAction* action

@@ -44,7 +44,7 @@ static QString unappliedNote(const SweepResults& results) {
     const auto most = std::ranges::max_element(results.means, {}, shareOf);
     if (most == results.means.end() || shareOf(*most) <= 0)
         return {};
-    return StudyConditionsText::tr("Up to %1 of the gradients were never applied (%2).")
+    return StudyConditionsText::tr("Up to %1 of the gradients were dropped (%2).")
         .arg(shareText(shareOf(*most)), setupPhrase(results.plan, most->values));
 }
 

@@ -5,6 +5,7 @@
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -66,7 +67,7 @@ constexpr std::array<ResultColumn, 18> resultColumns{{
         QT_TRANSLATE_NOOP("SweepText", "rounds")},
     {stalenessColumn, QT_TRANSLATE_NOOP("SweepText", "Largest delay of one gradient"),
         QT_TRANSLATE_NOOP("SweepText", "rounds")},
-    {neverAppliedColumn, QT_TRANSLATE_NOOP("SweepText", "Gradients never applied"), "%", 100},
+    {neverAppliedColumn, QT_TRANSLATE_NOOP("SweepText", "Gradients dropped"), "%", 100},
     {driftColumn, QT_TRANSLATE_NOOP("SweepText", "Largest drift / published bound"), ""},
     {targetRoundsColumn, QT_TRANSLATE_NOOP("SweepText", "Rounds to the target"), ""},
     {targetTimeColumn, QT_TRANSLATE_NOOP("SweepText", "Time to the target"), "s"},
@@ -75,18 +76,6 @@ const ResultColumn* resultColumn(const std::string& column) {
     const auto found = std::ranges::find_if(
         resultColumns, [&](const ResultColumn& row) { return column == row.column; });
     return found == resultColumns.end() ? nullptr : &*found;
-}
-
-QString imbalanceText(const Scenario& scenario) {
-    const std::vector<Straggler>& stragglers = scenario.cluster.stragglers;
-    if (stragglers.size() == 1 && stragglers.front().kind == StragglerKind::VideoLike)
-        return SweepText::tr("compute times that vary like video lengths");
-    if (stragglers.size() == 1 && stragglers.front().kind == StragglerKind::Bursty)
-        return SweepText::tr("random slowdowns by a factor of %L1").arg(stragglers.front().factor);
-    if (stragglers.size() == 1 && stragglers.front().kind == StragglerKind::Random)
-        return SweepText::tr("%n random worker(s) delayed by %1", nullptr, stragglers.front().count)
-            .arg(durationText(stragglers.front().delayS));
-    return stragglerText(scenario);
 }
 
 QString withUnit(const QString& name, const QString& unit) {
@@ -357,84 +346,19 @@ QString howItRuns(const SweepPlan& plan) {
     return plan.simulate ? SweepText::tr("simulated") : SweepText::tr("real processes");
 }
 
-static bool anyStartsWith(const PathSet& paths, std::string_view prefix) {
-    return std::ranges::any_of(
-        paths, [prefix](const std::string& path) { return path.starts_with(prefix); });
-}
-
-static QStringList commonTransformerSetup(const Scenario& base, const PathSet& paths) {
-    const auto varied = [&](std::string_view prefix) { return anyStartsWith(paths, prefix); };
-    const std::string sequence = "model.transformer.sequence",
-                      precision = "model.transformer.precision",
-                      fraction = "model.transformer.recompute_fraction";
-    const auto changesModel = [&](const std::string& path) {
-        return path.starts_with("model") && path != sequence && path != precision
-            && path != fraction;
-    };
-    QStringList words;
-    if (std::ranges::none_of(paths, changesModel))
-        words << modelText(base);
-    if (!varied(sequence))
-        words << sequenceText(base);
-    if (!varied(precision))
-        words << sweepValuePhrase(precision, std::string(textOf(transformerOf(base).precision)));
-    if (base.training.recompute != Recompute::None && !varied("training.recompute")
-        && !varied(fraction))
-        words << (base.training.recompute == Recompute::Full
-                ? SweepText::tr("recomputation of %1 of the layers")
-                      .arg(shareText(recomputedLayerFraction(base)))
-                : SweepText::tr("selective recomputation"));
-    if (!varied("cluster.gpu"))
-        words << (varied("cluster.workers") ? QString::fromStdString(gpuName(base.cluster))
-                                            : gpusText(base.cluster));
-    if (!varied("training") && !varied("cluster.workers") && !varied("architecture"))
-        words << SweepText::tr("global batch %1").arg(countText(globalBatch(base)));
-    words.removeAll(QString());
-    return words;
-}
-
 QString commonSetup(const SweepPlan& plan) {
-    PathSet paths;
-    for (const SweepAxis& axis : plan.axes)
-        paths.insert(axis.path);
-    for (const auto& [name, setup] : plan.setups)
-        paths.merge(changedPaths(plan.base, setup));
-    const auto varied = [&](std::string_view prefix) { return anyStartsWith(paths, prefix); };
-    QStringList words;
-    if (!varied(kindPath) && !varied("python"))
-        words << architectureName(plan.base);
-    if (const std::string rounds = "architecture.steps_per_round";
-        isFederated(plan.base.architecture) && !varied(rounds))
-        words << SweepText::tr(
-            "%n local step(s) per round", nullptr, plan.base.architecture.stepsPerRound);
-    if (!varied("architecture.overlap") && plan.base.architecture.overlap != Overlap::None)
-        words << sweepValuePhrase("architecture.overlap",
-            plan.base.architecture.overlap == Overlap::WithinStep ? "within_step" : "across_steps");
-    if (!varied("cluster.workers"))
-        words << workersText(plan.base.cluster.workers);
-    if (!varied("cluster.bandwidth") && !varied("cluster.latency"))
-        words << networkText(plan.base);
-    if (!varied("cluster.stragglers") && !plan.base.cluster.stragglers.empty())
-        words << imbalanceText(plan.base);
-    const Workload workload = workloadOf(plan.base);
-    if (workload == Workload::Script)
-        return (varied("cluster.gpu") ? words : words << deviceFact(plan.base))
-            .join(QStringLiteral(", "));
-    if (workload == Workload::Transformer)
-        return (words << commonTransformerSetup(plan.base, paths)).join(QStringLiteral(", "));
-    if (!varied("cluster.compute") && plan.base.cluster.compute.kind == ComputeKind::PerSample)
-        words << SweepText::tr("compute time %1 per sample")
-                     .arg(durationText(plan.base.cluster.compute.seconds));
-    if (!varied("model"))
-        words << (plan.base.cluster.gradientBytes
-                ? modelText(plan.base)
-                : SweepText::tr("layer sizes %1").arg(layersText(plan.base.model.layers)));
-    if (!varied("training.batch"))
-        words << SweepText::tr("batch size %1").arg(plan.base.training.batch);
-    if (!varied("training"))
-        words << (plan.base.training.steps
-                ? SweepText::tr("%1 steps").arg(countText(*plan.base.training.steps))
-                : SweepText::tr("%n epoch(s)", nullptr, plan.base.training.epochs));
+    std::vector<Scenario> scenarios;
+    for (std::size_t place = 0; place < placesOf(plan); ++place)
+        try {
+            scenarios.push_back(scenarioAt(plan, valuesAt(plan, place)));
+        } catch (const ScenarioError&) {
+            continue; // the sweep skips it too
+        }
+    QStringList words = nameResults(scenarios,
+        {.stated = {"model.layers", "training.batch", "cluster.compute", "cluster.gpu.flops",
+             "model.transformer.sequence", "model.transformer.precision", "training.epochs"},
+            .onlyCaption = true})
+                            .caption;
     return words.join(QStringLiteral(", "));
 }
 

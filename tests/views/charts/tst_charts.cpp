@@ -214,7 +214,7 @@ private slots:
         const auto bySeconds = changeMarks(store, LearningClock::Seconds);
         QCOMPARE(bySeconds.size(), std::size_t(2));
         QCOMPARE(bySeconds[0].x, 1.5);
-        QCOMPARE(bySeconds[0].text, QStringLiteral("100 Mbit/s, 10 ms"));
+        QCOMPARE(bySeconds[0].text, QStringLiteral("latency 10 ms"));
         QCOMPARE(bySeconds[1].text, QString::fromUtf8("W2 slow × 4"));
         const auto byEpochs = changeMarks(store, LearningClock::Epochs);
         QCOMPARE(byEpochs[1].x, 1.0); // after two of two steps

@@ -10,8 +10,8 @@
 #include "views/compare/compare_toolbar.h"
 #include "views/compare/race_clock.h"
 #include "views/compare/variant_bar.h"
-#include "views/compare/variant_names.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/stage/stage_view.h"
@@ -76,11 +76,9 @@ private slots:
     void namesSayWhatDiffers() {
         m_page->showPair(readyMadePairs(shortScenario())[2]);
         QCOMPARE(names(), (QStringList{"GPipe", "1F1B"}));
-        QCOMPARE(variantNames({shortScenario({"cluster.bandwidth_bits_per_s=1e9"}),
-                     shortScenario({"cluster.bandwidth_bits_per_s=1e10"})}),
-            (QStringList{"1 Gbit/s", "10 Gbit/s"}));
-        QCOMPARE(variantNames({shortScenario(), shortScenario()}),
-            (QStringList{"Ring (1)", "Ring (2)"}));
+        const std::vector networks{shortScenario({"cluster.bandwidth_bits_per_s=1e9"}),
+            shortScenario({"cluster.bandwidth_bits_per_s=1e10"})};
+        QCOMPARE(nameResults(networks).names, (QStringList{"1 Gbit/s", "10 Gbit/s"}));
     }
 
     void everyPairIsValidAndFairFromEveryArchitecture() {

@@ -1,1 +1,2 @@
 ringside_test(fields)
+ringside_test(result_names)

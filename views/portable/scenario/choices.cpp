@@ -281,6 +281,13 @@ QString networkName(const Scenario& scenario) {
                       rateText(speed.bandwidthBitsPerS), durationText(speed.latencyS));
 }
 
+QString networkPlaceName(const Scenario& scenario) {
+    for (const NetworkPreset& preset : networkPresets())
+        if (preset.jitterS > 0 && withPreset(scenario, preset) == scenario)
+            return placeName(preset);
+    return {};
+}
+
 QString deviceFact(const Scenario& scenario) {
     const GpuSettings device = scenario.cluster.gpu.value_or(GpuSettings());
     const auto giga = [&](double perSecond) {
@@ -357,6 +364,15 @@ QString stragglerText(const Scenario& given) {
     if (stragglers.size() > 1)
         return severalStragglersText(stragglers);
     const Straggler& straggler = stragglers.front();
+    if (straggler.kind == StragglerKind::VideoLike)
+        return QCoreApplication::translate("Choices", "compute times that vary like video lengths");
+    if (straggler.kind == StragglerKind::Bursty)
+        return QCoreApplication::translate("Choices", "random slowdowns by a factor of %L1")
+            .arg(straggler.factor);
+    if (straggler.kind == StragglerKind::Random)
+        return QCoreApplication::translate(
+            "Choices", "%n random worker(s) delayed by %1", nullptr, straggler.count)
+            .arg(durationText(straggler.delayS));
     if (straggler.kind != StragglerKind::Fixed || (straggler.delayS > 0 && straggler.factor != 1))
         return QCoreApplication::translate("Choices", "custom stragglers");
     if (straggler.delayS > 0)

@@ -51,6 +51,8 @@ QString sequenceText(const Scenario& scenario);
 QString deviceFact(const Scenario& scenario);
 /// The name of the network preset, or else its bandwidth and latency.
 QString networkName(const Scenario& scenario);
+/// "home Wi-Fi", if the network is a preset that also sets jitter and loss; else empty.
+QString networkPlaceName(const Scenario& scenario);
 QString layersText(const std::vector<int>& layers);
 /// "Fashion-MNIST 14 × 14, 5,000 images".
 QString dataText(const Scenario& scenario);

@@ -41,7 +41,7 @@ Setting policiesSetting() {
     policies.label = QT_TRANSLATE_NOOP("ScenarioField", "Policies");
     policies.about = QT_TRANSLATE_NOOP("ScenarioField",
         "Selects how eager-SGD handles late workers and their gradients. The backup workers preset "
-        "waits for a set number of gradients (the quorum) and discards those that arrive later.");
+        "waits for a set number of gradients (the quorum) and drops those that arrive later.");
     return policies;
 }
 

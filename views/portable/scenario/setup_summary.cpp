@@ -82,7 +82,8 @@ bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOpt
         "training.epoch", "training.steps", "training.learning_rate", "training.evaluate",
         "architecture.kind", "architecture.on_death", "architecture.quota", "architecture.units",
         "architecture.bucket", "architecture.piece", "architecture.layer_times",
-        "architecture.data_parallel", "architecture.tensor_parallel"};
+        "architecture.data_parallel", "architecture.tensor_parallel", "architecture.policies",
+        "architecture.activation_window"};
     return (path.starts_with("data.") && path != "data.deal")
         || std::ranges::count(options, path, &ArchitectureOption::path) > 0
         || std::ranges::any_of(

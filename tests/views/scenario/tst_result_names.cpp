@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The names of results that are shown together. RINGSIDE_NUMBERS="FIRST COUNT" tries other seeds.
+#include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/validation/unused_settings.h"
+#include "engine/scenario/validation/validate.h"
+#include "tests/support/numbers.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/result_names.h"
+#include "views/portable/words/catalog_words.h"
+
+#include <nlohmann/json.hpp>
+
+#include <QRegularExpression>
+#include <QTest>
+
+#include <map>
+#include <random>
+
+using namespace ringside;
+
+namespace {
+
+Scenario namedExample(const std::vector<std::string>& settings = {}) {
+    return withSettings(scenarioFromJson(builtInScenarios().front().text), settings);
+}
+
+/// As if the user had chosen the architecture in the setup bar, and then these settings.
+Scenario chosenInBar(ArchitectureKind kind, const std::vector<std::string>& settings = {}) {
+    const ScenarioRequest request = ScenarioRequest(namedExample()).withArchitecture(kind);
+    const Scenario shown = request.adapted().scenario;
+    return request.withEdit(shown, withSettings(shown, settings)).adapted().scenario;
+}
+
+QStringList briefNames(const std::vector<Scenario>& scenarios) {
+    return nameResults(scenarios, {.style = NameStyle::Brief}).names;
+}
+
+/// Every architecture, and every built-in scenario.
+std::vector<Scenario> namingStarts() {
+    std::vector<Scenario> starts;
+    for (const Architecture& row : catalog())
+        starts.push_back(chosenInBar(row.kind));
+    for (const BuiltInScenario& example : builtInScenarios())
+        starts.push_back(scenarioFromJson(example.text));
+    return starts;
+}
+
+/// Values for a field, including ones that differ from its own only in the fifth digit.
+std::vector<nlohmann::json> otherValues(const Setting& field, const Scenario& scenario) {
+    static const std::map<std::string, const char*> lists{
+        {"cluster.stragglers", R"([[{"kind": "fixed", "worker": 1, "factor": 4}],
+            [{"kind": "fixed", "worker": 0, "factor": 4}], [{"kind": "random", "delay_s": 0.02}],
+            [{"kind": "random", "delay_s": 0.03}]])"},
+        {"cluster.nodes", R"([[{"node": "worker-0", "latency_s": 0.01}],
+            [{"node": "worker-1", "latency_s": 0.01}]])"},
+        {"model.layers", "[[196, 32, 10], [196, 8, 8, 8, 8, 10], [196, 8, 8, 9, 8, 10]]"},
+        {"training.decay", R"([[{"epoch": 1, "factor": 0.1}], [{"epoch": 1, "factor": 0.2}]])"},
+        {"faults", R"([[{"step": 3, "node": "worker-1", "action": "slow", "factor": 2}],
+            [{"step": 4, "node": "worker-1", "action": "slow", "factor": 2}]])"},
+        {"changes", R"([[{"at": {"cluster_s": 1}, "path": "cluster.latency_s", "value": 0.01}],
+            [{"at": {"cluster_s": 2}, "path": "cluster.latency_s", "value": 0.01}]])"}};
+    const nlohmann::json own = field.value(scenario);
+    const double number = own.is_number() ? own.get<double>() : 0;
+    const auto whole = static_cast<std::int64_t>(number);
+    switch (field.type) {
+    case SettingType::Number:
+        return {number * 1.0001, number / 2, number * 2, field.allowed.low, 0.01, 0.5, 1e6};
+    case SettingType::WholeNumber:
+        return {whole + 1, whole / 2, whole * 2, 2, 4};
+    case SettingType::Switch:
+        return {true, false};
+    case SettingType::Word:
+        return {field.words.begin(), field.words.end()};
+    case SettingType::Text:
+        return {"a", "b"};
+    case SettingType::List:
+        break;
+    }
+    const auto found = lists.find(field.path);
+    return found == lists.end()
+        ? std::vector<nlohmann::json>()
+        : nlohmann::json::parse(found->second).get<std::vector<nlohmann::json>>();
+}
+
+/// Unchanged if the field refuses the value.
+Scenario withRandomValue(const Scenario& scenario, const Setting& field, std::mt19937_64& random) {
+    const std::vector<nlohmann::json> values = otherValues(field, scenario);
+    Scenario changed = scenario;
+    try {
+        if (!values.empty())
+            field.set(changed, values[random() % values.size()]);
+    } catch (const ScenarioError&) {
+        return scenario;
+    }
+    return outOfRange(changed).empty() && contradictions(changed).empty() ? changed : scenario;
+}
+
+bool differWithEffect(const Setting& field, const Scenario& a, const Scenario& b) {
+    return field.path != "name" && field.path != "notes" && takesEffect(field, a)
+        && takesEffect(field, b) && field.value(a) != field.value(b);
+}
+
+/// Statements with a number are compared with the scenario itself, the others with its texts.
+bool holdsFor(const QString& statement, const Scenario& scenario, NameStyle style) {
+    const auto numberIn = [&statement](const char* pattern) {
+        return QRegularExpression(pattern).match(statement).captured(1).remove(u',').toInt();
+    };
+    if (const int workers = numberIn("^(\\d+) worker(s|\\(s\\))?$"))
+        return workers == scenario.cluster.workers;
+    if (const int batch = numberIn("^batch ([\\d,]+)$"))
+        return batch == scenario.training.batch;
+    if (statement == "no stragglers")
+        return scenario.cluster.stragglers.empty();
+    QStringList texts{architectureName(scenario), networkText(scenario), bandwidthText(scenario),
+        latencyText(scenario), settingText("cluster.compute", scenario, style)};
+    for (const Setting& field : settings())
+        if (field.path == "architecture.kind" || takesEffect(field, scenario))
+            texts << settingText(field.path, scenario, style);
+    return texts.contains(statement);
+}
+
+QStringList namingErrors(const std::vector<Scenario>& results, NameStyle style) {
+    const ResultNames named = nameResults(results, {.style = style});
+    QStringList errors;
+    if (QStringList(named.names).removeDuplicates() > 0)
+        errors << "equal names: " + named.names.join(" | ");
+    for (std::size_t a = 0; a < results.size(); ++a) {
+        for (const QString& statement : named.caption)
+            if (!holdsFor(statement, results[a], style))
+                errors << statement + " does not hold for " + named.names[qsizetype(a)];
+        for (std::size_t b = 0; b < a; ++b)
+            for (const Setting& field : settings())
+                if (named.differences[a] == named.differences[b]
+                    && differWithEffect(field, results[a], results[b]))
+                    errors << QString("only a number shows %1: %2")
+                                  .arg(field.path.c_str(), named.names.join(" | "));
+    }
+    return errors;
+}
+
+} // namespace
+
+class ResultNamesTest : public QObject {
+    Q_OBJECT
+private slots:
+    void sideEffectsAreNotNamed() {
+        QCOMPARE(briefNames({chosenInBar(ArchitectureKind::Ring, {"batch=50"}),
+                     chosenInBar(ArchitectureKind::Ring, {"batch=100"})}),
+            (QStringList{"Batch 50", "Batch 100"}));
+        QCOMPARE(briefNames({chosenInBar(ArchitectureKind::Ring),
+                     chosenInBar(ArchitectureKind::Hierarchical),
+                     chosenInBar(ArchitectureKind::EagerSolo)}),
+            (QStringList{"Ring", "Hierarchical, 1 Gbit/s", "Eager solo"}));
+    }
+
+    void serversAreCounted() {
+        QCOMPARE(briefNames({chosenInBar(ArchitectureKind::Ps),
+                     chosenInBar(ArchitectureKind::Ps, {"servers=4"}),
+                     chosenInBar(ArchitectureKind::Ring)}),
+            (QStringList{"1 server(s)", "4 server(s)", "Ring"}));
+    }
+
+    void settingsWithoutEffectAreLeftOut() {
+        Scenario other = namedExample();
+        other.architecture.servers = 4;
+        const ResultNames named = nameResults(std::vector{namedExample(), other});
+        QCOMPARE(named.names, (QStringList{"Ring (1)", "Ring (2)"}));
+        QCOMPARE(named.caption, mainSettings(other));
+        QVERIFY(!named.caption.join(u' ').contains("server"));
+    }
+
+    /// For every field: a few results that differ in it, and two that differ in anything.
+    void namesAndCaptionsHoldForEveryField() {
+        const std::vector<Scenario> starts = namingStarts();
+        QStringList errors;
+        PathSet varied;
+        int sets = 0;
+        for (const std::uint64_t seed : scenarioNumbers(2)) {
+            std::mt19937_64 random(seed);
+            const auto oneOf = [&](const auto& list) { return list[random() % list.size()]; };
+            for (const Setting& field : settings()) {
+                std::vector<Scenario> suitable;
+                std::ranges::copy_if(starts, std::back_inserter(suitable),
+                    [&field](const Scenario& one) { return takesEffect(field, one); });
+                std::vector results{oneOf(suitable.empty() ? starts : suitable)};
+                for (int count = 0; count < 3; ++count) {
+                    results.push_back(withRandomValue(results[0], field, random));
+                    if (differWithEffect(field, results[0], results.back()))
+                        varied.insert(field.path);
+                }
+                if (random() % 2 == 0)
+                    results.push_back(withRandomValue(oneOf(results), oneOf(settings()), random));
+                if (random() % 3 == 0)
+                    results.push_back(oneOf(starts));
+                errors << namingErrors(results, random() % 2 ? NameStyle::Full : NameStyle::Brief);
+                ++sets;
+            }
+        }
+        qInfo("%d sets; %zu of %zu fields differed with an effect", sets, varied.size(),
+            settings().size());
+        QVERIFY2(errors.isEmpty(), qPrintable(errors.mid(0, 12).join(u'\n')));
+        QVERIFY(varied.size() > settings().size() / 2);
+    }
+};
+
+QTEST_MAIN(ResultNamesTest)
+#include "tst_result_names.moc"

@@ -1,0 +1,385 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scenario/result_names.h"
+
+#include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/compute_times.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/validation/unused_settings.h"
+#include "engine/scenario/workload.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/setup_summary.h"
+#include "views/portable/words/catalog_words.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace ringside {
+
+namespace {
+
+/// These are named first. Causes come before the settings that they adjust.
+constexpr std::array<std::string_view, 12> leadingPaths{"architecture.kind", "architecture.servers",
+    "cluster.workers", "cluster.emulate", "cluster.bandwidth_bits_per_s", "cluster.latency_s",
+    "cluster.stragglers", "model.layers", "architecture.data_parallel", "cluster.racks",
+    "training.batch", "cluster.compute"};
+
+std::vector<std::string> inNamingOrder(const PathSet& paths) {
+    std::vector<std::string> ordered(paths.begin(), paths.end());
+    std::ranges::stable_sort(ordered, {}, [](const std::string& path) {
+        return std::ranges::find(leadingPaths, path) - leadingPaths.begin();
+    });
+    return ordered;
+}
+
+void appendOnce(QStringList& texts, const QString& text) {
+    if (!text.isEmpty() && std::ranges::count(texts, text) == 0)
+        texts << text;
+}
+
+bool hasEffect(const std::string& path, const Scenario& scenario) {
+    if (path == "name" || path == "notes")
+        return false;
+    if (path == "cluster.compute")
+        return takesEffect(*setting("cluster.compute.kind"), scenario);
+    const Setting* field = setting(path);
+    return !field || path == "architecture.kind" || takesEffect(*field, scenario);
+}
+
+/// Whether the value says only that something is absent, as "no stragglers" does.
+bool isAbsence(const std::string& path, const Scenario& scenario) {
+    static const Scenario defaults;
+    const Setting* field = setting(path);
+    if (!field || path == "architecture.kind" || path.starts_with("model.layers")
+        || path.starts_with("data.source"))
+        return false;
+    const nlohmann::ordered_json value = field->value(scenario);
+    return value == field->value(defaults) && (!value.is_number() || value == 0);
+}
+
+bool haveSameWorkload(const Scenario& a, const Scenario& b) {
+    return supports(a, Capability::Training) == supports(b, Capability::Training)
+        && a.data.source == b.data.source
+        && (supports(a, Capability::Training) || modelText(a) == modelText(b));
+}
+
+/// Scripts and transformers state their whole layout, so nothing follows from their architecture.
+bool isAdaptable(const Scenario& scenario) {
+    return supports(scenario, Capability::Reconfiguration)
+        && !supports(scenario, Capability::GpuCosts);
+}
+
+/// What the user may have started from: the scenario as a ring, without options and disturbances.
+Scenario startingPoint(Scenario scenario) {
+    if (isAdaptable(scenario)) {
+        scenario = adapt(withoutPython(scenario), ArchitectureKind::Ring).scenario;
+        const ArchitectureSettings& own = scenario.architecture;
+        scenario.architecture = {.buckets = own.buckets, // these describe the workload
+            .bucketBytes = own.bucketBytes,
+            .units = own.units,
+            .layerTimes = own.layerTimes};
+        scenario.training.epochBy = EpochBy::Rounds;
+    }
+    scenario.cluster.stragglers.clear();
+    scenario.cluster.nodes.clear();
+    scenario.cluster.jitterS = scenario.cluster.loss = 0;
+    clearPlans(scenario);
+    return scenario;
+}
+
+class ResultNamer {
+public:
+    ResultNamer(const std::vector<Phase>& results, const NamingOptions& options)
+        : m_results(results)
+        , m_options(options)
+        , m_names{.differences = std::vector<QStringList>(results.size())}
+        , m_absences(results.size()) { }
+
+    ResultNames name();
+
+private:
+    using Text = std::function<QString(const Scenario&)>;
+
+    const Scenario& scenario(std::size_t index) const { return m_results[index].scenario; }
+    bool counts(const std::string& path, const Scenario& one) const {
+        return !m_options.ignored.contains(path) && hasEffect(path, one);
+    }
+    Scenario startOf(std::size_t index) const;
+    PathSet chosenPaths(Scenario asked, const Scenario& result) const;
+    QString sharedText(const Text&) const;
+    void addToAll(const Text&);
+    void addNetwork(const std::vector<Scenario>& starts, bool isChosen);
+    void addSetting(const std::string& path);
+    void addImplied(const Text&, const std::vector<Scenario>& starts);
+    void addModel(const std::vector<Scenario>& starts, bool isChosen);
+    void addDisruptions();
+    void separateEqualNames();
+    void joinNames();
+
+    const std::vector<Phase>& m_results;
+    const NamingOptions& m_options;
+    ResultNames m_names;
+    std::vector<QStringList> m_absences; ///< by result: what its brief name leaves out
+};
+
+/// Results with one workload share it. It comes from one whose architecture keeps the model and
+/// the cluster, if there is such a result.
+Scenario ResultNamer::startOf(std::size_t index) const {
+    const Scenario* best = nullptr;
+    const auto keepsModel = [](const Scenario& one) {
+        const ArchitectureKind kind = one.architecture.kind;
+        return !splitsModel(kind) && !shardsState(kind) && topologyOf(kind) != Topology::Racks;
+    };
+    for (const Phase& other : m_results)
+        if (haveSameWorkload(other.scenario, scenario(index))
+            && (!best || (!keepsModel(*best) && keepsModel(other.scenario))))
+            best = &other.scenario;
+    return startingPoint(best ? *best : scenario(index));
+}
+
+/// The edits that lead from `asked` to `result`, once its architecture and workers are chosen.
+PathSet ResultNamer::chosenPaths(Scenario asked, const Scenario& result) const {
+    PathSet chosen{"architecture.kind", "python", "cluster.workers"};
+    asked.cluster.workers = result.cluster.workers;
+    for (;;) {
+        const Scenario reached = isAdaptable(result) ? adapt(asked, result.architecture.kind,
+                                     {.preferred = {chosen.begin(),
+                                          chosen.end()}}).scenario
+                                                     : asked;
+        PathSet missing = changedPaths(reached, result);
+        std::erase_if(missing, [&](const std::string& path) {
+            return chosen.contains(path) || !counts(path, result);
+        });
+        if (withScaledBatch(asked, result.training.batch).cluster.compute == result.cluster.compute)
+            missing.erase("cluster.compute");
+        if (missing.empty())
+            return chosen;
+        const std::string next = inNamingOrder(missing).front();
+        if (std::ranges::count(leadingPaths, next) == 0) { // the others adjust nothing
+            chosen.merge(missing);
+            return chosen;
+        }
+        chosen.insert(next);
+        if (next == "training.batch")
+            asked = withScaledBatch(asked, result.training.batch);
+        else
+            copySetting(next, result, asked);
+    }
+}
+
+/// Empty unless all results have the same text.
+QString ResultNamer::sharedText(const Text& text) const {
+    const QString first = text(scenario(0));
+    const auto agrees = [&](const Phase& other) { return text(other.scenario) == first; };
+    return std::all_of(m_results.begin() + 1, m_results.end(), agrees) ? first : QString();
+}
+
+void ResultNamer::addToAll(const Text& text) {
+    if (const QString shared = sharedText(text); !shared.isEmpty())
+        return appendOnce(m_names.caption, shared);
+    for (std::size_t index = 0; index < m_results.size(); ++index)
+        appendOnce(m_names.differences[index], text(scenario(index)));
+}
+
+/// A model or network that an architecture brings along is named too, because it changes what is
+/// compared.
+void ResultNamer::addImplied(const Text& text, const std::vector<Scenario>& starts) {
+    for (std::size_t index = 0; index < starts.size(); ++index)
+        if (text(scenario(index)) != text(starts[index]))
+            appendOnce(m_names.differences[index], text(scenario(index)));
+}
+
+void ResultNamer::addNetwork(const std::vector<Scenario>& starts, bool isChosen) {
+    if (m_options.ignored.contains("cluster.bandwidth_bits_per_s"))
+        return;
+    if (const QString shared = sharedText(networkText); !shared.isEmpty())
+        return appendOnce(m_names.caption, shared);
+    if (!isChosen)
+        return addImplied(bandwidthText, starts);
+    addToAll(bandwidthText);
+    const auto hasOtherLatency = [this](const Phase& one) {
+        const QString own = latencyText(one.scenario);
+        return !own.isEmpty() && std::ranges::any_of(m_results, [&](const Phase& other) {
+            return !latencyText(other.scenario).isEmpty() && latencyText(other.scenario) != own;
+        });
+    };
+    if (!sharedText(latencyText).isEmpty() || std::ranges::any_of(m_results, hasOtherLatency))
+        addToAll(latencyText);
+}
+
+void ResultNamer::addSetting(const std::string& path) {
+    const auto text = [&](const Scenario& one) {
+        return counts(path, one) ? settingText(path, one, m_options.style) : QString();
+    };
+    const auto fullName = [](const Scenario& one) { return architectureName(one); };
+    if (const QString shared = sharedText(text); !shared.isEmpty()) {
+        const bool isBare
+            = path == "architecture.kind" && !supports(scenario(0), Capability::GpuCosts);
+        return appendOnce(m_names.caption, isBare ? sharedText(fullName) : shared);
+    }
+    for (std::size_t index = 0; index < m_results.size(); ++index) {
+        const bool isOmitted
+            = m_options.style == NameStyle::Brief && isAbsence(path, scenario(index));
+        appendOnce((isOmitted ? m_absences : m_names.differences)[index], text(scenario(index)));
+    }
+}
+
+void ResultNamer::addModel(const std::vector<Scenario>& starts, bool isChosen) {
+    const auto text
+        = [this](const Scenario& one) { return settingText("model.layers", one, m_options.style); };
+    if (sharedText(text).isEmpty())
+        isChosen ? addToAll(text) : addImplied(text, starts);
+}
+
+void ResultNamer::addDisruptions() {
+    for (std::size_t index = 0; index < m_results.size(); ++index)
+        for (const Disruption& fault : m_results[index].disruptions) {
+            const auto textFor = [&fault](const Phase& one) {
+                return std::ranges::count(one.disruptions, fault) > 0
+                    ? disruptionText(fault, true, one.scenario.cluster.workers)
+                    : QString();
+            };
+            const QString text = textFor(m_results[index]);
+            const bool isShared = std::ranges::all_of(
+                m_results, [&](const Phase& other) { return textFor(other) == text; });
+            appendOnce(isShared ? m_names.caption : m_names.differences[index], text);
+        }
+}
+
+/// Two results can differ in a side effect, or in a way that the short texts do not show.
+void ResultNamer::separateEqualNames() {
+    std::vector<QStringList>& parts = m_names.differences;
+    for (std::size_t a = 0; a < parts.size(); ++a)
+        for (std::size_t b = 0; b < a; ++b) {
+            if (parts[a] != parts[b])
+                continue;
+            for (const std::string& path : inNamingOrder(changedPaths(scenario(a), scenario(b)))) {
+                const auto text = [&](std::size_t index, bool exact) {
+                    return labelledSettingText(path, scenario(index), exact);
+                };
+                const bool exact = text(a, false) == text(b, false);
+                if (!(counts(path, scenario(a)) || counts(path, scenario(b)))
+                    || text(a, exact) == text(b, exact))
+                    continue;
+                const QStringList equal = parts[a];
+                for (std::size_t index = 0; index < parts.size(); ++index)
+                    if (parts[index] == equal)
+                        parts[index] << text(index, exact);
+                a = b = 0; // the groups have changed
+                break;
+            }
+        }
+}
+
+void ResultNamer::joinNames() {
+    QStringList plain;
+    for (std::size_t index = 0; index < m_results.size(); ++index) {
+        const QStringList& parts = m_names.differences[index];
+        const Scenario& own = scenario(index);
+        const QString name = parts.isEmpty()
+            ? settingText("architecture.kind", own, m_options.style)
+            : parts.join(QStringLiteral(", "));
+        plain << (supports(own, Capability::BuiltInMessages) ? capital(name) : name);
+    }
+    for (auto name = plain.cbegin(); name != plain.cend(); ++name)
+        m_names.names << (std::ranges::count(plain, *name) == 1
+                ? *name
+                : QStringLiteral("%1 (%2)").arg(
+                    *name, QString::number(std::count(plain.cbegin(), name + 1, *name))));
+}
+
+ResultNames ResultNamer::name() {
+    if (m_results.empty())
+        return {};
+    std::vector<Scenario> starts;
+    PathSet paths{"cluster.stragglers"};
+    for (std::size_t index = 0; index < (m_options.onlyCaption ? 1 : m_results.size()); ++index)
+        paths.merge(chosenPaths(starts.emplace_back(startOf(index)), scenario(index)));
+    const bool hasOneWorkload = std::ranges::all_of(m_results,
+        [this](const Phase& one) { return haveSameWorkload(one.scenario, scenario(0)); });
+    const bool hasChosenModel = paths.erase("model.layers") > 0 || !hasOneWorkload;
+    const bool hasChosenNetwork
+        = paths.erase("cluster.bandwidth_bits_per_s") + paths.erase("cluster.latency_s") > 0
+        || !hasOneWorkload || m_options.onlyCaption
+        || std::ranges::any_of(paths, [](const std::string& path) {
+               return path == "cluster.emulate" || path == "cluster.allreduce_table"
+                   || path == "cluster.jitter_s" || path == "cluster.loss";
+           });
+    paths.erase("python");
+    paths.insert("cluster.emulate"); // stands for the network
+    for (const Phase& result : m_results)
+        if (triggerOf(result.scenario.architecture.kind) == Trigger::Quorum)
+            paths.insert("architecture.quorum");
+    for (const std::string& path : inNamingOrder(paths))
+        path == "cluster.emulate" ? addNetwork(starts, hasChosenNetwork) : addSetting(path);
+    addModel(starts, hasChosenModel);
+    for (const std::string& path : inNamingOrder(m_options.stated))
+        appendOnce(m_names.caption, sharedText([&](const Scenario& one) {
+            return path == "model.layers" || path == "training.epochs" || counts(path, one)
+                ? settingText(path, one, m_options.style)
+                : QString();
+        }));
+    addDisruptions();
+    if (m_options.onlyCaption)
+        return {.caption = m_names.caption};
+    for (std::size_t index = 0; index < m_results.size(); ++index)
+        if (m_names.differences[index].isEmpty())
+            m_names.differences[index] = m_absences[index];
+    separateEqualNames();
+    joinNames();
+    return m_names;
+}
+
+} // namespace
+
+ResultNames nameResults(const std::vector<Phase>& results, const NamingOptions& options) {
+    return ResultNamer(results, options).name();
+}
+
+ResultNames nameResults(const std::vector<Scenario>& scenarios, const NamingOptions& options) {
+    std::vector<Phase> results;
+    results.reserve(scenarios.size());
+    for (const Scenario& scenario : scenarios)
+        results.push_back({.scenario = scenario});
+    return nameResults(results, options);
+}
+
+QStringList mainSettings(const Scenario& scenario) {
+    return nameResults(std::vector{scenario}, {.onlyCaption = true}).caption;
+}
+
+QStringList phaseDifferences(const Phase& before, const Phase& after) {
+    const int workers = after.scenario.cluster.workers;
+    QStringList texts;
+    for (const Disruption& disruption : after.disruptions)
+        if (std::ranges::count(before.disruptions, disruption) == 0)
+            texts << disruptionText(disruption, true, workers);
+    for (const Disruption& disruption : before.disruptions) {
+        const Disruption death{Disruption::Kind::Dead, disruption.node};
+        if (std::ranges::count(after.disruptions, disruption) == 0
+            && std::ranges::count(after.disruptions, death) == 0)
+            texts << disruptionText(disruption, false, workers);
+    }
+    return texts + nameResults(std::vector{before.scenario, after.scenario}).differences.back();
+}
+
+QStringList sharedFacts(const std::vector<Scenario>& scenarios) {
+    QStringList facts = scenarios.empty() ? QStringList() : setupFacts(scenarios.front());
+    for (std::size_t index = 1; index < scenarios.size(); ++index) {
+        const QStringList own = setupFacts(scenarios[index]);
+        QStringList kept;
+        for (const QString& fact : facts)
+            if (std::ranges::count(own, fact) > 0)
+                kept << fact;
+        facts = kept;
+    }
+    return facts;
+}
+
+} // namespace ringside
