@@ -209,10 +209,24 @@ void ChartPanel::setFigure(const Figure& figure) {
         setAccessibleName(figure.title);
     m_subtitle->setVisible(!figure.subtitle.isEmpty()); // else its width is for other controls
     m_subtitle->setText(figure.subtitle);
+    placeSubtitle();
     if (isTableShown())
         showRows();
     else if (m_plot == m_view)
         m_chart->setFigure(figure, m_theme);
+}
+
+/// The caption of named curves completes their names, so it gets a line of its own before it is
+/// cut.
+void ChartPanel::placeSubtitle() {
+    const int needed = m_subtitle->fontMetrics().horizontalAdvance(m_figure.subtitle) + 12;
+    const bool isBelow = m_figure.labelsAtEnds && m_header->sizeHint().width() + needed > width();
+    if (isBelow == (m_header->indexOf(m_subtitle) < 0))
+        return;
+    m_subtitle->setContentsMargins(isBelow ? 12 : 0, 0, 0, 0);
+    m_subtitle->setAlignment((isBelow ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
+    isBelow ? static_cast<QBoxLayout*>(layout())->insertWidget(1, m_subtitle)
+            : m_header->insertWidget(m_header->indexOf(m_title) + 2, m_subtitle, 100);
 }
 
 int ChartPanel::heightForRows(qsizetype most) const {
@@ -226,10 +240,16 @@ void ChartPanel::setTheme(const Theme& theme) {
     m_chart->setFigure(m_figure, theme);
 }
 
+void ChartPanel::setLargeText(bool large) {
+    if (std::exchange(m_largeText, large) != large)
+        scaleText();
+}
+
 /// The chart's text follows the widget's font, which is larger in presentation mode.
 void ChartPanel::scaleText() {
     constexpr int defaultFont = 13, defaultText = 11;
-    const double scale = std::max(1.0, double(font().pixelSize()) / defaultFont);
+    const double scale
+        = std::max(1.0, double(font().pixelSize()) / (m_largeText ? defaultText : defaultFont));
     const double zoom = scale * (m_enlarge->isChecked() ? 1.5 : 1);
     m_chart->setLineScale(zoom);
     m_chart->setTextPixels(defaultText * zoom);
@@ -255,6 +275,8 @@ bool ChartPanel::event(QEvent* event) {
     if (event->type() == QEvent::FontChange
         && std::exchange(m_fontPixels, font().pixelSize()) != font().pixelSize())
         scaleText();
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        placeSubtitle();
     if (event->type() == QEvent::Show) {
         m_enlarge->setVisible(EnlargeArea::around(this) != nullptr);
         connectExporter();
@@ -322,7 +344,7 @@ bool ChartPanel::eventFilter(QObject* watched, QEvent* event) {
     }
     if (event->type() == QEvent::MouseButtonDblClick)
         if (const auto dot = measuredDotAt(*m_chart, static_cast<QMouseEvent*>(event)->position()))
-            emit dotActivated(dot->architecture, dot->x);
+            emit dotActivated(dot->architecture, dot->x, dot->variant);
     return QFrame::eventFilter(watched, event);
 }
 

@@ -58,6 +58,9 @@ public:
     /// Shows a control in place of the title; null brings the title back.
     void replaceTitle(QWidget* control);
     bool isEnlarged() const;
+    /// For a lecture: no text in the chart is smaller than the widget's font.
+    void setLargeText(bool large);
+    bool hasLargeText() const { return m_largeText; }
     const FigureChart& chart() const { return *m_chart; }
     /// The figure's numbers instead of its picture.
     void setTableShown(bool shown);
@@ -72,7 +75,7 @@ signals:
     void tableShownChanged(bool shown);
     void enlargedChanged();
     /// A measured dot was double-clicked: `x` is its position on the x axis.
-    void dotActivated(ringside::ArchitectureKind architecture, double x);
+    void dotActivated(ringside::ArchitectureKind architecture, double x, int variant);
 
     void pointClicked(const ringside::ChartPoint& point);
     /// Offered in a point's context menu if it is connected.
@@ -98,6 +101,7 @@ private:
     void showRows();
     QString description() const;
     void scaleText();
+    void placeSubtitle();
     void connectExporter();
     void showNote(const QPoint& position);
     /// Gives picture and table to the program on which the chart is dropped.
@@ -110,6 +114,7 @@ private:
     std::optional<ArchitectureKind> m_hovered;
     std::optional<QPoint> m_pressedAt; ///< with the left button
     Theme m_theme = Theme::light();
+    bool m_largeText = false;
     int m_fontPixels = 0; ///< at the last font change
     FigureChart* m_chart;
     QChartView* m_view;

@@ -47,6 +47,7 @@ struct FigureSeries {
     QStringList notes; ///< shown when the mouse is over a point; empty = the numbers
     MarkerFilling filling = MarkerFilling::Full;
     QList<QPointF> singles; ///< what a mean is made of: small dots, on screen only
+    int variant = 0; ///< series of one architecture get another hue for each value
     bool operator==(const FigureSeries&) const = default;
 };
 
@@ -186,6 +187,7 @@ struct Figure {
     bool marksApart = false; ///< coinciding markers are nested by size; see marker_layout.h
     bool keyed = false; ///< dashes follow each series' line style instead of its architecture
     bool columns = false; ///< the points of the series are upright bars, grouped by x
+    bool labelsAtEnds = false; ///< the series' names stand right of the plot, not in the legend
     /// Where the figure comes from, for the file's metadata: "scenario" (JSON), "seed", "version",
     /// "recorded", "run".
     QMap<QString, QString> source;

@@ -29,11 +29,11 @@ bool sameShape(const Figure& a, const Figure& b) {
 }
 
 /// Architectures of one family share a hue. In a chart, all but the first get one that it lacks.
-std::map<ArchitectureKind, QColor> distinctHues(const Figure& figure, const Theme& theme) {
-    std::map<ArchitectureKind, QColor> hues;
+auto distinctHues(const Figure& figure, const Theme& theme) {
+    std::map<std::pair<ArchitectureKind, int>, QColor> hues;
     for (const FigureSeries& series : figure.series)
         if (series.architecture)
-            hues[*series.architecture] = theme.hue(*series.architecture);
+            hues[{*series.architecture, series.variant}] = theme.hue(*series.architecture);
     const auto isUsed = [&](const QColor& colour) {
         return std::ranges::any_of(hues, [&](const auto& other) { return other.second == colour; });
     };
@@ -251,7 +251,8 @@ QColor FigureChart::axisColour() const {
 }
 
 QColor FigureChart::colourOf(const FigureSeries& series) const {
-    const auto hue = series.architecture ? m_hues.find(*series.architecture) : m_hues.end();
+    const auto hue
+        = series.architecture ? m_hues.find({*series.architecture, series.variant}) : m_hues.end();
     const QColor full = hue != m_hues.end() ? hue->second : QColor(m_theme.secondary);
     return series.strength < 1 ? m_theme.soft(full, series.strength) : full;
 }

@@ -50,6 +50,12 @@ public:
     bool standalone() const { return m_standalone; }
     /// Whether the chart is so low that it shows only its headline and curves.
     bool isSparkline() const;
+    /// What a low chart on screen gives up, so that its plot keeps a usable height.
+    enum class Density { Full, WithoutMarkWords, WithoutLegendRows };
+    Density density() const { return m_density; }
+    bool labelsAtEnds() const;
+    /// Empty if the chart is too low for it.
+    QString xTitle() const;
     QFont headlineFont() const { return textFont(11, QFont::DemiBold); }
     /// The text along the y axis. On screen it is empty if the header or the ticks have the unit.
     QString yTitle() const;
@@ -96,7 +102,8 @@ private:
     void rebuild();
     void replacePoints();
     void layOut();
-    bool setArea();
+    void setArea();
+    void measureArea();
     void applyTheme();
     void showAxes();
     void placeLegend();
@@ -110,7 +117,8 @@ private:
 
     Figure m_figure;
     Theme m_theme = Theme::light();
-    std::map<ArchitectureKind, QColor> m_hues; ///< of the series
+    std::map<std::pair<ArchitectureKind, int>, QColor> m_hues; ///< by architecture and variant
+    Density m_density = Density::Full;
     bool m_standalone = false;
     bool m_transparent = false;
     double m_textPixels = 11;

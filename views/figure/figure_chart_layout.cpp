@@ -2,6 +2,7 @@
 // The margins around the plot: all texts have their room before the plot takes the rest.
 #include "views/figure/figure_chart.h"
 
+#include "views/figure/end_labels.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_marks.h"
@@ -18,6 +19,8 @@
 
 namespace ringside {
 
+constexpr double minPlotSide = 10; ///< pixels
+
 /// The least of 1, 2, 5, 10 ... steps at which the labels have room; the axis' whole length where
 /// only its ends have.
 double FigureChart::tickInterval(const FigureAxis& axis, bool upright, const QSizeF& area) const {
@@ -27,7 +30,7 @@ double FigureChart::tickInterval(const FigureAxis& axis, bool upright, const QSi
     const double steps = std::max(1.0, std::floor(length / axis.step + 1e-6));
     const double room = upright ? area.height() / (1.8 * m_textPixels)
                                 : area.width() * axis.panelLength() / (axis.high - axis.low)
-            / (labelWidth(Qt::Horizontal) + 1.5 * m_textPixels);
+            / (labelWidth(Qt::Horizontal) + (m_figure.labelsAtEnds ? 0.8 : 1.5) * m_textPixels);
     for (double decade = 1; decade < steps; decade *= 10)
         for (const double factor : {1.0, 2.0, 5.0})
             if (factor * decade < steps && steps / (factor * decade) <= room)
@@ -63,6 +66,17 @@ double FigureChart::labelWidth(Qt::Orientation along) const {
 bool FigureChart::isSparkline() const {
     return !m_standalone && size().height() < 9 * m_textPixels
         && (!m_figure.headline.isEmpty() || m_figure.isEmpty());
+}
+
+bool FigureChart::labelsAtEnds() const {
+    return !isSparkline() && !m_figure.columns
+        && (m_figure.labelsAtEnds || m_density == Density::WithoutLegendRows);
+}
+
+QString FigureChart::xTitle() const {
+    return m_density == Density::WithoutLegendRows && size().height() < 6 * m_textPixels
+        ? QString()
+        : m_figure.x.displayTitle();
 }
 
 QString FigureChart::yTitle() const {
@@ -143,7 +157,7 @@ double FigureChart::rightMargin() const {
         if (text > 0 && filled > 0)
             margin = std::max(margin, width - (width - text - 0.6 * line) / std::min(filled, 1.0));
     }
-    return edge + std::max(0.0, std::min(margin, 0.5 * width));
+    return std::max(endLabelWidth(*this), edge + std::clamp(margin, 0.0, std::max(0.0, width / 2)));
 }
 
 double FigureChart::belowPlot() const {
@@ -151,7 +165,7 @@ double FigureChart::belowPlot() const {
         return 3.3 * m_textPixels;
     if (!showsAxis(Qt::Horizontal))
         return 0.5 * m_textPixels;
-    const bool titled = !m_figure.x.displayTitle().isEmpty() || !note().isEmpty();
+    const bool titled = !xTitle().isEmpty() || !note().isEmpty();
     return tickLabelHeight() + (0.2 + (titled ? axisTitleHeight : 0)) * m_textPixels;
 }
 
@@ -186,6 +200,8 @@ void FigureChart::placeLegend() {
         || (m_figure.x.panels.isEmpty() && !m_figure.picture
             && placeLegendInPlot(m_legend, *this, m_area)))
         return;
+    if (m_density == Density::WithoutLegendRows)
+        return m_legend.clear();
     const double line = m_textPixels;
     double oneRow = 0;
     for (const LegendItem& item : m_legend)
@@ -197,8 +213,8 @@ void FigureChart::placeLegend() {
     m_area.setTop(m_area.top() + std::ceil(m_legendHeight));
 }
 
-/// False where there is no room for a plot.
-bool FigureChart::setArea() {
+/// What the texts and the legend leave for the plot.
+void FigureChart::measureArea() {
     const double line = m_textPixels;
     const FigureFrame frame(*this);
     const double gap = showsAxis(Qt::Vertical) ? 0.6 : 0.3; // for the highest tick label
@@ -210,18 +226,31 @@ bool FigureChart::setArea() {
     m_area = {std::ceil(left), std::ceil(top), std::floor(size().width() - left - right),
         std::floor(size().height() - top - bottom)};
     m_legend.clear();
-    if (m_area.width() <= 10 || m_area.height() <= 10)
-        return false;
-    placeLegend();
+    if (m_area.width() > minPlotSide && m_area.height() > minPlotSide)
+        placeLegend();
+}
+
+void FigureChart::setArea() {
+    const double wanted = m_figure.series.empty() ? minPlotSide : 3.5 * m_textPixels;
+    for (const Density density :
+        {Density::Full, Density::WithoutMarkWords, Density::WithoutLegendRows}) {
+        m_density = density;
+        measureArea();
+        if (m_standalone || isSparkline() || m_area.height() >= wanted)
+            break;
+    }
+    // Qt Charts ignores an empty area, and would draw the curves in the previous one.
+    const QRectF plot(m_area.topLeft(), m_area.size().expandedTo({minPlotSide, minPlotSide}));
+    if (!m_standalone)
+        m_area = plot; // an export refuses a size that is too small
     // Ticks first: set after the plot area they make Qt Charts keep the old one's axes.
-    setTicks(m_x, m_figure.x, m_area.size());
-    setTicks(m_y, m_figure.y, m_area.size());
-    setPlotArea(m_area);
+    setTicks(m_x, m_figure.x, plot.size());
+    setTicks(m_y, m_figure.y, plot.size());
+    setPlotArea(plot);
     // Axes are placed when the layout is next activated, which may be never for a plot area
     // that has not changed; until then curves and axes would disagree.
     layout()->invalidate();
     layout()->activate();
-    return true;
 }
 
 bool FigureChart::showsAxis(Qt::Orientation along) const {

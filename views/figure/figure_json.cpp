@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 namespace ringside {
 
@@ -157,6 +158,7 @@ void describe(Io& io, FigureSeries& series) {
     io("band_high", series.bandHigh);
     io("point_labels", series.pointLabels);
     io("notes", series.notes);
+    io.choice("variant", series.variant, std::numeric_limits<int>::max());
 }
 
 template <typename Io>
@@ -250,6 +252,7 @@ void describe(Io& io, Figure& figure) {
     io("marks_apart", figure.marksApart);
     io("keyed", figure.keyed);
     io("columns", figure.columns);
+    io("labels_at_ends", figure.labelsAtEnds);
 }
 
 /// A range with few ticks, and a format that prints one number and nothing else.

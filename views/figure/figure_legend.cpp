@@ -139,7 +139,7 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
     std::vector<LegendItem> items;
     if (chart.isSparkline())
         return items;
-    for (std::size_t i = 0; i < figure.series.size(); ++i)
+    for (std::size_t i = 0; i < figure.series.size() && !chart.labelsAtEnds(); ++i)
         if (!figure.series[i].endLabel.isEmpty() && !figure.series[i].points.isEmpty())
             items.push_back(seriesItem(chart, i));
     const bool hasOneColour = figure.bars.parts.size() == 1 && !(figure.bars.whole > 0);

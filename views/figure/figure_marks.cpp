@@ -51,7 +51,8 @@ std::vector<PlacedMark> placed(const FigureChart& chart, const QRectF& area) {
     taken.fill(1e9);
     // Labels may take a fifth of a low chart. The other marks keep their line and tooltip.
     const double usable = chart.size().height() / (5 * markRowHeight * chart.textPixels());
-    std::fill_n(taken.begin(), std::clamp(int(usable), 1, int(mostRows)), -1e9);
+    if (chart.density() == FigureChart::Density::Full)
+        std::fill_n(taken.begin(), std::clamp(int(usable), 1, int(mostRows)), -1e9);
     for (PlacedMark& mark : marks) {
         while (mark.row < mostRows && taken[mark.row] > mark.left)
             ++mark.row;
@@ -73,7 +74,8 @@ int markRows(const FigureChart& chart) {
     const auto [left, right] = chart.sideMargins();
     const QRectF area(left, 0, std::max(1.0, chart.size().width() - left - right), 1);
     for (const PlacedMark& mark : placed(chart, area))
-        rows = std::max(rows, std::min(mark.row + 1, mostRows));
+        if (mark.row < mostRows)
+            rows = std::max(rows, mark.row + 1);
     return int(rows);
 }
 

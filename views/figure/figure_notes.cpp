@@ -113,7 +113,7 @@ std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& 
             if (distance >= nearest)
                 continue;
             nearest = distance;
-            found = {*series.architecture, series.points[i].x()};
+            found = {*series.architecture, series.points[i].x(), series.variant};
         }
     }
     return found;

@@ -25,6 +25,7 @@ QString noteAt(const FigureChart& chart, const QPointF& position);
 struct FigureDot {
     ArchitectureKind architecture = ArchitectureKind::Ring;
     double x = 0; ///< position on the x axis
+    int variant = 0; ///< of its series
 };
 std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& position);
 

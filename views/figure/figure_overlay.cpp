@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/figure_overlay.h"
 
+#include "views/figure/end_labels.h"
 #include "views/figure/figure_bars.h"
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_frame.h"
@@ -56,6 +57,7 @@ void FigureOverlay::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QW
     paintSpans(*painter, *m_chart);
     paintMatrix(*painter, *m_chart);
     paintPointLabels(*painter, *m_chart);
+    paintEndLabels(*painter, *m_chart);
     paintLegend(*painter, *m_chart);
     paintMarkWords(*painter, *m_chart);
     paintXTicks(*painter);
@@ -135,7 +137,7 @@ void FigureOverlay::paintXTitleAndNote(QPainter& painter) const {
     painter.setFont(m_chart->textFont());
     painter.setPen(m_chart->axisColour());
     const QFontMetricsF metrics(painter.font());
-    const QString title = m_chart->figure().x.displayTitle(), note = m_chart->note();
+    const QString title = m_chart->xTitle(), note = m_chart->note();
     const double width = metrics.horizontalAdvance(title);
     const double y = area.bottom() + m_chart->tickLabelHeight() + 0.7 * line;
     const double rightmost = m_chart->size().width() - width - line;

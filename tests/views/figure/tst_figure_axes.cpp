@@ -163,6 +163,24 @@ private slots:
         QCOMPARE(at(100), (QList<double>{0, 2000, 4000}));
     }
 
+    /// Marks and a legend give way before the plot does.
+    void curvesStayBetweenTheAxesOfALowChart() {
+        Figure figure = withMarks({{5, "quorum of 4, and a long text"}, {6, "quorum of 8"}});
+        for (const char* word : {"parameter server", "peer to peer", "eager quorum", "this run"})
+            figure.legend.push_back({.word = word, .line = Qt::SolidLine});
+        QGraphicsScene scene;
+        auto* chart = new FigureChart;
+        scene.addItem(chart);
+        chart->setFigure(figure, Theme::light());
+        for (int height = 200; height >= 60; height -= 7) {
+            chart->resize(300, height);
+            const QRectF plot = chart->plotArea();
+            QVERIFY2(
+                plot.height() >= 20 && plot.bottom() < height, qPrintable(QString::number(height)));
+            QVERIFY(plot.contains(chart->mapToPosition({10, 60})));
+        }
+    }
+
     /// In a paper the caption is the title; the axes still say what and in which unit.
     void axesAreNamedWithoutATitle() {
         FigureStyle style;
