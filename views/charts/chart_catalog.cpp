@@ -57,15 +57,30 @@ std::vector<const RunStore*> allRunsOf(const ChartData& data) {
     return runs;
 }
 
+std::vector<CurveResult> triedResults(const ChartData& data) {
+    std::vector<CurveResult> results;
+    if (data.tried)
+        for (const TriedRow& row : data.tried->rows())
+            if (row.seconds && !row.perStep)
+                results.push_back({row.phase.scenario, *row.seconds, row.kind, row.isDisplayed});
+    return results;
+}
+
 Figure drawEpochTime(const ChartData& data, const ChartChoice& choice) {
     if (!supports(data.scenario, Capability::Epochs))
         return stepTimeByWorkersFigure(scenarioOfCurves(data), data.measurements);
     const ShownPhase phase = displayedPhase(data);
     const bool showsPhase
         = runBelongsToSetup(data) && (data.otherRuns.empty() || data.store.phases().size() == 1);
-    Figure figure = epochTimeFigure(scenarioOfCurves(data), data.measurements,
-        choice.architectures.value_or(relevantArchitectures(data.scenario)), choice.equation,
-        showsPhase ? &phase : nullptr);
+    Scenario displayed = scenarioOfCurves(data);
+    if (!choice.curves.empty())
+        clearPlans(displayed);
+    Figure figure = !choice.curves.empty()
+        ? curvesFigure(
+            displayed, choice.curves, data.measurements, choice.equation, triedResults(data))
+        : epochTimeFigure(displayed, data.measurements,
+            choice.architectures.value_or(relevantArchitectures(data.scenario)), choice.equation,
+            showsPhase ? &phase : nullptr);
     if (!data.onScreen)
         endAtLastRun(figure);
     return figure;
@@ -183,7 +198,7 @@ constexpr std::array<ChartInfo, 19> rows{{
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "The epoch time of every run and change since Ringside was opened"),
         [](const ChartData& data, const ChartChoice&) {
-            return triedFigure(data.tried ? data.tried->rows() : std::vector<TriedRow>());
+            return triedFigure(data.tried ? data.tried->listedRows() : std::vector<TriedRow>());
         },
         ChartScope::Sitting, OnTotals | OnEpochTime | OnPhase},
 }};
@@ -212,6 +227,18 @@ QStringList optimizerStamps(const Scenario& scenario, bool isOneRun) {
         stamps << ChartCatalogText::tr("activation recomputation");
     if (supports(scenario, Capability::GpuCosts))
         stamps << sequenceText(scenario) << gpusText(scenario.cluster) << precisionText(scenario);
+    return stamps;
+}
+
+QStringList predictionStamps(const Scenario& scenario, const Measurements& measurements) {
+    QStringList stamps{wholeEpochText(),
+        ChartCatalogText::tr("prediction and %1 runs").arg(runKindText(kindOfProcesses(scenario)))};
+    if (scenario.cluster.compute.kind == ComputeKind::Measured
+        && measurements.calibratedSeconds(scenario))
+        stamps << (measurements.isCalibratedAlone(scenario)
+                ? ChartCatalogText::tr("calibrated on one worker")
+                : ChartCatalogText::tr(
+                    "not an independent check: the prediction was calibrated on a plotted run"));
     return stamps;
 }
 
@@ -247,17 +274,8 @@ QStringList linesOf(const ChartData& data, const std::optional<QString>& setting
         stamps << doesNotFitText();
     if (shown)
         stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);
-    else if (!ofRun && supports(scenario, Capability::Epochs)) {
-        stamps << wholeEpochText()
-               << ChartCatalogText::tr("prediction and %1 runs")
-                      .arg(runKindText(kindOfProcesses(scenario)));
-        if (scenario.cluster.compute.kind == ComputeKind::Measured
-            && data.measurements.calibratedSeconds(scenario))
-            stamps << (data.measurements.isCalibratedAlone(scenario)
-                    ? ChartCatalogText::tr("calibrated on one worker")
-                    : ChartCatalogText::tr("not an independent check: the prediction was "
-                                           "calibrated on a plotted run"));
-    }
+    else if (!ofRun && supports(scenario, Capability::Epochs))
+        stamps << predictionStamps(scenario, data.measurements);
     return stamps;
 }
 
@@ -354,7 +372,12 @@ Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choi
     const std::size_t phase = store.phaseOf(data.step);
     const std::optional<Step> step = data.step ? data.step : store.newestRound();
     if (info.scope == ChartScope::Settings) {
-        figure.stamps = linesOf(data, std::nullopt);
+        figure.stamps = choice.curves.empty()
+            ? linesOf(data, std::nullopt)
+            : curveNames(choice.curves,
+                  {"model.layers", "training.batch", "cluster.compute", "data.source"})
+                    .caption
+                + predictionStamps(scenarioOfCurves(data), data.measurements);
         figure.source = sourceOf(data, info.id, false);
     } else if (info.scope == ChartScope::OneStep && step) {
         describeRun(figure, data, info.id, *step, *step);

@@ -112,6 +112,7 @@ struct ChartChoice {
     /// Whose epoch times are drawn; none = the relevant ones (relevantArchitectures()), empty =
     /// all.
     std::optional<std::vector<ArchitectureKind>> architectures;
+    std::vector<WorkerCurve> curves; ///< if there are any, they replace the architectures
     bool equation = true; ///< the paper's equation beside the epoch times
 };
 

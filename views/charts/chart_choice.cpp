@@ -93,9 +93,9 @@ void ChartColumn::makeChooser() {
 }
 
 void ChartColumn::choose(ChartKind kind, bool open) {
-    if (m_single && kind != ChartKind::Tried) {
-        m_single = kind;
-        open = true;
+    if (m_lecture) {
+        open = open || !isShown(kind);
+        emit detailsWanted();
     }
     setOpen(kind, open);
     reopenReplacedCharts();
@@ -111,11 +111,20 @@ void ChartColumn::choose(ChartKind kind, bool open) {
     }
 }
 
-void ChartColumn::setSingleChart(bool single) {
-    const ChartKind chart = current().value_or(ChartKind::EpochTime);
-    m_single = !single              ? std::optional<ChartKind>()
-        : chart == ChartKind::Tried ? ChartKind::EpochTime
-                                    : chart;
+ChartKind ChartColumn::lectureChart() const {
+    for (const auto& [kind, replaced] : m_automatic)
+        if (replaced == ChartKind::EpochTime)
+            return kind;
+    return ChartKind::EpochTime;
+}
+
+void ChartColumn::setLecture(bool lecture) {
+    m_lecture = lecture;
+    for (const ChartKind kind : {lectureChart(), ChartKind::Tried})
+        if (lecture)
+            setOpen(kind, true);
+    for (ChartPanel* chart : panels())
+        chart->setLargeText(lecture);
     if (EnlargeArea* area = EnlargeArea::around(this))
         area->restore();
     fillColumn();
@@ -132,8 +141,6 @@ void ChartColumn::openAutomaticCharts(bool mayOpen) {
             m_replaced[replaces] = other->isTableShown();
             setOpen(replaces, false);
         }
-        if (m_single && needed && kind != ChartKind::Loss)
-            m_single = kind;
         m_automatic[kind] = replaces;
         setOpen(kind, needed);
     }
@@ -143,7 +150,7 @@ void ChartColumn::openAutomaticCharts(bool mayOpen) {
 }
 
 std::vector<ChartKind> ChartColumn::tabbedCharts() const {
-    if (!panel(ChartKind::Tried) || m_single)
+    if (!panel(ChartKind::Tried) || m_lecture)
         return {};
     std::vector kinds{ChartKind::Tried, ChartKind::Accuracy, ChartKind::EpochHistory};
     for (const auto& [kind, replaced] : m_automatic)
@@ -157,8 +164,8 @@ std::vector<ChartKind> ChartColumn::tabbedCharts() const {
 bool ChartColumn::isShown(ChartKind kind) const {
     if (!panel(kind))
         return false;
-    if (m_single)
-        return kind == m_single || kind == ChartKind::Tried;
+    if (m_lecture)
+        return kind == lectureChart() || kind == ChartKind::Tried;
     return kind == m_currentTab || std::ranges::count(tabbedCharts(), kind) == 0;
 }
 
@@ -259,8 +266,6 @@ void ChartColumn::setOpen(ChartKind kind, bool open) {
 void ChartColumn::fillColumn() {
     while (QLayoutItem* item = m_column->takeAt(0))
         delete item;
-    if (m_single && !panel(*m_single) && !m_panels.empty())
-        m_single = m_panels.begin()->first;
     showTabs();
     std::vector<ChartKind> order;
     for (const auto& [kind, panel] : m_panels)
@@ -277,7 +282,7 @@ void ChartColumn::fillColumn() {
         m_due.insert(kind);
     }
     // Otherwise each chart's menu and the View menu have the chooser.
-    m_chooserButton->setVisible(m_single || m_panels.empty());
+    m_chooserButton->setVisible(m_panels.empty());
     for (QAction* action : m_chooser->actions())
         if (action->isCheckable()) // the window adds others
             action->setChecked(isShown(ChartKind(action->data().toInt())));

@@ -20,7 +20,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <ranges>
+#include <iterator>
 #include <utility>
 
 namespace ringside {
@@ -33,24 +33,6 @@ constexpr int chartGap = 6;
 constexpr int minColumnWidth = 330;
 constexpr int mainChartReserve = 40; ///< pixels above its minimum height
 constexpr int mostNamedRows = 16; ///< with more nodes some names are left out
-
-/// Writes the epoch time beside the runs with the scenario's number of workers, and the name beside
-/// those of other architectures. A live point has its own label.
-void labelPoints(Figure& figure, const Scenario& scenario) {
-    bool hasLivePoint = false;
-    for (FigureSeries& series : figure.series | std::views::reverse) {
-        hasLivePoint = hasLivePoint || series.filling == MarkerFilling::Half;
-        const bool isOwn = series.architecture == scenario.architecture.kind;
-        if (series.marker == Marker::None || series.filling != MarkerFilling::Full
-            || !series.architecture || (isOwn && hasLivePoint))
-            continue;
-        const QString name = isOwn ? QString() : architectureShortName(*series.architecture) + u' ';
-        for (const QPointF& point : std::as_const(series.points))
-            series.pointLabels << (point.x() == scenario.cluster.workers
-                    ? name + durationText(point.y())
-                    : QString());
-    }
-}
 
 /// For the small panel below the chart of epoch times, which has the same readout.
 void shortenEpochHistory(Figure& figure) {
@@ -115,19 +97,13 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     box->setContentsMargins({});
     box->setSpacing(2);
     makeChooser();
-    m_controls = new QHBoxLayout;
-    m_controls->addStretch(1);
-    m_controls->addWidget(m_chooserButton);
     box->addWidget(m_scroll, 1);
-    box->addLayout(m_controls);
+    box->addWidget(m_chooserButton, 0, Qt::AlignRight);
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
     connect(&m_feed, &TallyFeed::changed, this, [this] {
-        const RunStore& store = m_session.store();
         updateTried();
-        const bool needsTotals = store.phases().size() > 1 // until the phase has an epoch
-            && epochsOfPhase(store.epochs(), store.phases(), store.phaseOf(m_step)).empty();
-        invalidate(needsTotals ? OnTotals | OnEpochTime : OnTotals);
+        invalidate(OnTotals | OnEpochTime);
         emit totalsChanged();
     });
     connect(&session, &Session::runLeaves, this, &ChartColumn::updateTried);
@@ -143,8 +119,36 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     setOpenCharts({});
 }
 
-void ChartColumn::addControl(QWidget* control) {
-    m_controls->insertWidget(0, control);
+void ChartColumn::setRequest(const ScenarioRequest& request) {
+    m_tried.curves().setRequest(request);
+    invalidate(OnEpochTime);
+}
+
+ChartChoice ChartColumn::choice() const {
+    ChartChoice chosen = m_choice;
+    chosen.curves = m_tried.curves().curves();
+    return chosen;
+}
+
+bool ChartColumn::showsRun() const {
+    return m_session.state() != SessionState::Idle || m_session.showsScenario();
+}
+
+Figure ChartColumn::waiting() const {
+    const RunStore& store = m_session.store();
+    return waitingFigure(store, showsRun() ? totals().get() : nullptr, store.phaseOf(m_step));
+}
+
+/// The newest run behind a dot of the curves.
+void ChartColumn::explainPoint(ArchitectureKind kind, int workers, int variant) {
+    QString file;
+    for (const WorkerCurve& curve : m_tried.curves().curves())
+        if (curve.kind() == kind && variant-- == 0)
+            for (const Measurement* run : m_measurements.runs(curve))
+                if (run->workers == workers && !run->path.empty())
+                    file = QString::fromStdString(run->path);
+    if (!file.isEmpty())
+        emit explainWanted(file);
 }
 
 void ChartColumn::setEpochTimeControl(QWidget* control, QMenu* options) {
@@ -165,6 +169,7 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
         connect(list, &TriedPanel::comparisonWanted, this, &ChartColumn::comparisonWanted);
     }
     panel->setTheme(m_theme);
+    panel->setLargeText(m_lecture);
     panel->installEventFilter(this);
     panel->addMenu(m_chooser);
     addOptionMenus(kind, panel);
@@ -179,8 +184,8 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
         [this, kind, panel] { emit exportWanted(kind, panel->whole()); });
     if (kind == ChartKind::EpochTime)
         connect(panel, &ChartPanel::dotActivated, this,
-            [this](ArchitectureKind architecture, double x) {
-                emit explainWanted(architecture, int(std::lround(x)));
+            [this](ArchitectureKind architecture, double x, int variant) {
+                explainPoint(architecture, int(std::lround(x)), variant);
             });
     connect(panel, &ChartPanel::tableShownChanged, this, &ChartColumn::openChartsChanged);
     return panel;
@@ -203,8 +208,8 @@ std::optional<ChartKind> ChartColumn::current() const {
     for (const auto& [kind, panel] : m_panels)
         if (focus && (panel == focus || panel->isAncestorOf(focus)))
             return kind;
-    if (m_single && panel(*m_single))
-        return m_single;
+    if (m_lecture && panel(lectureChart()))
+        return lectureChart();
     return m_panels.empty() ? std::nullopt : std::optional(m_panels.begin()->first);
 }
 
@@ -236,6 +241,8 @@ void ChartColumn::setStep(std::optional<Step> step) {
 }
 
 void ChartColumn::phaseChanged() {
+    m_tried.setDisplayedPhase(
+        showsRun() ? std::optional(m_session.store().phaseOf(m_step)) : std::nullopt);
     invalidate(OnPhase);
     emit totalsChanged();
 }
@@ -243,6 +250,8 @@ void ChartColumn::phaseChanged() {
 void ChartColumn::updateTried() {
     if (const RunTotalsPointer& totals = m_feed.totals())
         m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements);
+    m_tried.setDisplayedPhase(
+        showsRun() ? std::optional(m_session.store().phaseOf(m_step)) : std::nullopt);
     if (m_triedWasOpened || m_tried.rows().size() < 2
         || std::ranges::any_of(panels(), &ChartPanel::isEnlarged))
         return;
@@ -258,13 +267,13 @@ void ChartColumn::setTheme(const Theme& theme) {
 
 /// Charts of rows get the height to name them all, but not at the price of a scroll bar.
 void ChartColumn::fitHeights() {
-    const double scale = textScaleOf(font());
+    const double scale = m_lecture ? 1 : textScaleOf(font()); // its two panels never scroll
     const auto minimumOf = [scale](ChartKind kind) { return int(scale * minimumHeightOf(kind)); };
     int spare = m_scroll->viewport()->height() + chartGap;
     for (const auto& [kind, chart] : m_panels)
         spare -= isShown(kind) ? minimumOf(kind) + chartGap : 0;
-    if (m_epochTimeControl) // the larger font of a single chart leaves no space for it
-        m_epochTimeControl->setVisible(panel(ChartKind::EpochTime) && !m_single);
+    if (m_epochTimeControl) // large type leaves no space for it, but the chart's menu has it too
+        m_epochTimeControl->setVisible(panel(ChartKind::EpochTime) && !m_lecture);
     const ChartPanel* tabbed = panel(ChartKind::Tried); // its header is the widest
     setMinimumWidth(std::max(int(scale * minColumnWidth),
         tabbed && isAncestorOf(tabbed) ? tabbed->layout()->minimumSize().width() + 2 : 0));
@@ -273,11 +282,12 @@ void ChartColumn::fitHeights() {
         if (chart->isHidden() || !isAncestorOf(chart))
             continue;
         const int rows = kind == ChartKind::Waiting ? 9 // 8 workers and a server
-            : kind == ChartKind::Tried              ? 6
+            : kind == ChartKind::Tried              ? (m_lecture ? 4 : 6)
                                                     : mostNamedRows;
         const int missing = std::max(0, chart->heightForRows(rows) - minimumOf(kind));
         // Tried scrolls by itself, so it leaves the main chart a plot that can be read.
-        const int reserved = kind == ChartKind::Tried ? int(scale * mainChartReserve) : 0;
+        const int reserved
+            = kind == ChartKind::Tried ? int(textScaleOf(font()) * mainChartReserve) : 0;
         const int added
             = scrolls && reserved == 0 ? missing : std::min(missing, std::max(0, spare - reserved));
         spare -= added;
@@ -317,6 +327,7 @@ void ChartColumn::learningChanged() {
 void ChartColumn::setupChanged() {
     openAutomaticCharts(false);
     invalidate(~0);
+    phaseChanged();
 }
 
 bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
@@ -339,27 +350,42 @@ void ChartColumn::wanted(std::initializer_list<ChartKind> kinds) {
         m_timer.start(redrawIntervalMs);
 }
 
+/// Solid curves with their names, and of the legend only what is unusual.
+void ChartColumn::showOnScreen(Figure& epochTimes, const ShownPhase& phase) const {
+    epochTimes.title = chartTitle(ChartKind::EpochTime); // the header has no room for more
+    if (!epochTimes.labelsAtEnds)
+        return;
+    epochTimes.subtitle = curveNames(m_tried.curves().curves()).caption.join(QStringLiteral(", "));
+    for (FigureSeries& series : epochTimes.series)
+        if (series.line == Qt::DashLine)
+            series.line = Qt::SolidLine;
+    for (FigureLegend& entry : epochTimes.legend)
+        if (entry.line == Qt::DashLine)
+            entry = {tr("lines: %1").arg(entry.word)};
+        else if (entry.marker != Marker::None && entry.filling != MarkerFilling::None)
+            entry = {entry.filling == MarkerFilling::Half ? tr("half filled: %1").arg(entry.word)
+                                                          : tr("points: %1").arg(entry.word)};
+    const QString readout = epochReadout(phase, m_measurements);
+    if (m_lecture && m_session.scenario().cluster.emulate)
+        epochTimes.note = tr("Lines: model. Points: runs.");
+    else if (!readout.isEmpty())
+        epochTimes.note = readout;
+}
+
 void ChartColumn::draw(ChartKind kind) {
-    const bool ofThisSetup = m_session.state() != SessionState::Idle || m_session.showsScenario();
     static const RunStore noRun;
     ChartPanel* shown = m_panels[kind];
-    m_tried.setDisplayedPhase(
-        ofThisSetup ? std::optional(m_session.store().phaseOf(m_step)) : std::nullopt);
-    const ChartData input{m_session.scenario(), ofThisSetup ? m_session.store() : noRun,
-        m_measurements, ofThisSetup ? m_feed.totals().get() : nullptr,
-        m_choice.architectures.value_or(relevantArchitectures(m_session.scenario())), {}, m_step,
+    const ChartChoice chosen = choice();
+    std::vector<ArchitectureKind> learningCurves = relevantArchitectures(m_session.scenario());
+    std::ranges::transform(chosen.curves, std::back_inserter(learningCurves), &WorkerCurve::kind);
+    const ChartData input{m_session.scenario(), showsRun() ? m_session.store() : noRun,
+        m_measurements, showsRun() ? m_feed.totals().get() : nullptr, learningCurves, {}, m_step,
         true, &m_tried};
-    Figure figure = makeFigure(kind, input, m_choice);
+    Figure figure = makeFigure(kind, input, chosen);
     Figure whole = figure;
     if (kind == ChartKind::EpochTime) {
         endAtLastRun(whole);
-        figure.title = chartTitle(kind); // the header has no room for more
-        figure.subtitle.clear();
-        labelPoints(figure, m_session.scenario());
-        if (const QString readout = epochReadout(
-                {input.store, input.totals, input.store.phaseOf(m_step)}, m_measurements);
-            !readout.isEmpty())
-            figure.note = readout;
+        showOnScreen(figure, {input.store, input.totals, input.store.phaseOf(m_step)});
     }
     if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && shown->isAncestorOf(m_tabs))
         shortenEpochHistory(figure);

@@ -13,7 +13,6 @@
 #include <memory>
 #include <set>
 
-class QHBoxLayout;
 class QMenu;
 class QScrollArea;
 class QTabBar;
@@ -55,13 +54,16 @@ public:
     /// The step of the animation, for the charts of one step or phase; none = the newest.
     void setStep(std::optional<Step>);
     std::optional<Step> step() const { return m_step; }
-    /// Adds a control to the row below the charts.
-    void addControl(QWidget* control);
     /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
     void setEpochTimeControl(QWidget* control, QMenu* options);
-    /// Shows only the current chart, and *Tried*; the chooser then switches between charts.
-    void setSingleChart(bool single);
-    const ChartChoice& choice() const { return m_choice; }
+    /// Shows only the curves and *Tried*, in large type.
+    void setLecture(bool lecture);
+    /// What the setup bar shows, before the session gets its adaptation.
+    void setRequest(const ScenarioRequest&);
+    /// With the curves that are shown.
+    ChartChoice choice() const;
+    /// Of the displayed phase; see waitingFigure().
+    Figure waiting() const;
     /// The totals behind the charts; null until the first rows of a run have been added up.
     const RunTotalsPointer& totals() const { return m_feed.totals(); }
     const TriedLog& tried() const { return m_tried; }
@@ -73,7 +75,9 @@ signals:
     /// Somebody wants this chart as a file.
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);
     /// Somebody wants to know why a measured epoch took what it took.
-    void explainWanted(ringside::ArchitectureKind kind, int workers);
+    void explainWanted(const QString& runFile);
+    /// A chart was chosen that the lecture view does not show.
+    void detailsWanted();
     /// From the rows of *Tried*.
     void restoreWanted(const ringside::Scenario& settings);
     void comparisonWanted(const std::vector<ringside::Scenario>& settings);
@@ -91,6 +95,8 @@ private:
     std::vector<ChartKind> tabbedCharts() const;
     void selectTab(int index);
     void showTabs();
+    /// The curves, or what replaces them for this workload.
+    ChartKind lectureChart() const;
     bool isShown(ChartKind kind) const;
     void restoreEnlargedChart();
     void openAutomaticCharts(bool mayOpen);
@@ -104,7 +110,10 @@ private:
     /// The set-up or the measured points are others: everything is due.
     void setupChanged();
     void addOptionMenus(ChartKind kind, ChartPanel* chart);
-    void fillArchitectures(QMenu* menu);
+    void fillCurves(QMenu* menu);
+    void explainPoint(ArchitectureKind, int workers, int variant);
+    bool showsRun() const;
+    void showOnScreen(Figure& epochTimes, const ShownPhase&) const;
     void makeChooser();
     ChartPanel* makePanel(ChartKind kind);
     void fillColumn();
@@ -131,14 +140,13 @@ private:
     QTabBar* m_tabs;
     QScrollArea* m_scroll;
     QVBoxLayout* m_column;
-    QHBoxLayout* m_controls = nullptr;
     std::map<ChartKind, ChartPanel*> m_panels;
     std::set<ChartKind> m_due;
     std::optional<Step> m_step;
     /// Open because of the run on screen, each with the chart that it replaces.
     std::map<ChartKind, ChartKind> m_automatic;
     std::map<ChartKind, bool> m_replaced; ///< closed for an automatic chart; true = was a table
-    std::optional<ChartKind> m_single;
+    bool m_lecture = false;
     QWidget* m_epochTimeControl = nullptr;
     QMenu* m_epochTimeOptions = nullptr;
     ChartKind m_lastDrawn = ChartKind::StepTimes;

@@ -47,48 +47,45 @@ void ChartColumn::addOptionMenus(ChartKind kind, ChartPanel* chart) {
     if (m_epochTimeOptions)
         chart->addMenu(m_epochTimeOptions);
     auto* curves = new QMenu(tr("Curves"), chart);
-    connect(curves, &QMenu::aboutToShow, this, [this, curves] { fillArchitectures(curves); });
+    connect(curves, &QMenu::aboutToShow, this, [this, curves] { fillCurves(curves); });
     chart->addMenu(curves);
 }
 
-void ChartColumn::fillArchitectures(QMenu* menu) {
+void ChartColumn::fillCurves(QMenu* menu) {
     menu->clear();
-    const auto choose = [this](const std::optional<std::vector<ArchitectureKind>>& kinds) {
-        m_choice.architectures = kinds;
-        wanted({ChartKind::EpochTime, ChartKind::Accuracy, ChartKind::Loss});
+    qDeleteAll(menu->findChildren<QMenu*>(QString(), Qt::FindDirectChildrenOnly));
+    const auto add = [this](QMenu* parent, QString text, auto change) {
+        return parent->addAction(
+            text.replace(u'&', QStringLiteral("&&")), this, [this, change](bool on) {
+                change(on);
+                wanted({ChartKind::EpochTime, ChartKind::Accuracy, ChartKind::Loss});
+            });
     };
-    const auto add = [&](const QString& text, bool checked, auto then) {
-        QAction* action = menu->addAction(text, this, then);
-        action->setCheckable(true);
-        action->setChecked(checked);
-        return action;
-    };
-    std::vector<ArchitectureKind> every;
-    for (const ArchitectureGroup& family : architectureGroups())
-        every.insert(every.end(), family.kinds.begin(), family.kinds.end());
-    add(tr("&Published equation (arXiv 1909.02061)"), m_choice.equation, [this](bool on) {
-        m_choice.equation = on;
-        wanted({ChartKind::EpochTime});
-    });
-    menu->addSeparator();
-    const auto& now = m_choice.architectures;
-    auto* group = new QActionGroup(menu);
-    group->addAction(add(tr("Automatic &choice"), !now, [choose] { choose(std::nullopt); }));
-    group->addAction(add(tr("&All architectures"), now && now->empty(),
-        [choose] { choose(std::vector<ArchitectureKind>()); }));
-    menu->addSeparator();
-    const std::vector<ArchitectureKind> shown = !now ? relevantArchitectures(m_session.scenario())
-        : now->empty()                               ? every
-                                                     : *now;
-    for (const ArchitectureKind kind : every) {
-        const bool on = std::find(shown.begin(), shown.end(), kind) != shown.end();
-        QAction* action = add(architectureName(kind), on, [choose, shown, kind, on] {
-            std::vector<ArchitectureKind> kinds = shown;
-            on ? void(std::erase(kinds, kind)) : kinds.push_back(kind);
-            choose(kinds);
-        });
-        action->setEnabled(!on || shown.size() > 1); // one curve stays
+    TriedCurves* curves = &m_tried.curves();
+    const std::vector<TriedCurves::Entry> shown = curves->shown();
+    const QStringList names = curveNames(curves->curves()).names;
+    QMenu *pins = menu->addMenu(tr("P&in")), *removals = menu->addMenu(tr("&Remove"));
+    for (qsizetype index = 0; const TriedCurves::Entry& entry : shown) {
+        const int id = entry.id;
+        QAction* pin
+            = add(pins, names[index], [curves, id](bool on) { curves->setPinned(id, on); });
+        pin->setCheckable(true);
+        pin->setChecked(entry.isPinned);
+        add(removals, names[index++], [curves, id](bool) { curves->remove(id); });
     }
+    pins->setEnabled(!shown.empty());
+    removals->setEnabled(shown.size() > 1);
+    QMenu* additions = menu->addMenu(tr("&Add"));
+    additions->setEnabled(!shown.empty());
+    for (const ArchitectureGroup& family : architectureGroups())
+        for (const ArchitectureKind kind : family.kinds)
+            add(additions, architectureName(kind), [curves, kind](bool) {
+                curves->add(kind);
+            })->setEnabled(curves->canAdd(kind));
+    QAction* equation = add(menu, tr("Published equation (arXiv 1909.02061)"),
+        [this](bool on) { m_choice.equation = on; });
+    equation->setCheckable(true);
+    equation->setChecked(m_choice.equation);
 }
 
 } // namespace ringside

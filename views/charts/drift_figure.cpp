@@ -158,7 +158,7 @@ Figure driftFigure(const RunStore& store, const RunTotals* totals) {
     if (gap != DriftGap::None) {
         figure.note = gap == DriftGap::LostResults
             ? DriftFigureText::tr("no bound applies: allreduce results were lost")
-            : DriftFigureText::tr("no bound applies: some gradients were never applied");
+            : DriftFigureText::tr("no bound applies: some gradients were dropped");
         figure.legend.push_back({figure.note});
     }
     for (const Bound& bound : bounds) {

@@ -8,6 +8,7 @@
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_markers.h"
 #include "views/portable/moment/run_store.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
@@ -17,7 +18,6 @@
 #include <QLocale>
 
 #include <algorithm>
-#include <array>
 #include <bit>
 #include <cmath>
 #include <map>
@@ -29,42 +29,49 @@ namespace ringside {
 namespace {
 
 constexpr int fewestWorkersShown = 8;
-/// Each of these is shown with the other two.
-constexpr std::array usualKinds{
-    ArchitectureKind::Ring, ArchitectureKind::Ps, ArchitectureKind::P2p};
-constexpr std::array multiNodeKinds{
-    ArchitectureKind::Ring, ArchitectureKind::Hierarchical, ArchitectureKind::Sharded};
 
 struct EpochTimeFigureText {
     Q_DECLARE_TR_FUNCTIONS(EpochTimeFigure)
 };
 
-/// By worker count: every count up to 32, and about 32 more in a larger cluster.
-std::map<int, ComputeDraws> drawsUpTo(int workers, const Scenario& scenario, double computeS) {
+/// A curve as one figure shows it.
+struct DrawnCurve {
+    WorkerCurve curve;
+    QString name;
+    bool isChosen = false; ///< it has the band and the published equation
+    int variant = 0;
+    Marker marker = Marker::None;
+
+    FigureSeries points(const QString& word, MarkerFilling filling) const {
+        return {.name = QStringLiteral("%1, %2").arg(name, word),
+            .architecture = curve.kind(),
+            .line = Qt::NoPen, // the curve between dots is the model's
+            .marker = marker,
+            .filling = filling,
+            .variant = variant};
+    }
+};
+
+/// Every worker count up to 32, and about 32 more in a larger cluster.
+std::vector<ModelPoint> modelPoints(
+    const WorkerCurve& curve, const Measurements& measurements, int workers) {
     constexpr int dense = 32;
     const int stride = int(std::bit_ceil(unsigned(workers))) / dense;
-    std::map<int, ComputeDraws> draws;
-    for (int w = 1; w <= workers; ++w)
-        if (w <= dense || w % stride == 0 || w == workers)
-            draws[w] = computeDraws(scenario, w, computeS);
-    return draws;
-}
-
-/// Each point starts from what choosing its worker count gives.
-std::vector<ModelPoint> modelPoints(const Modelled& model, const Measurements& measurements,
-    ArchitectureKind kind, const std::map<int, ComputeDraws>& draws) {
+    const Modelled model = modelled(curve.base(), measurements);
     std::vector<ModelPoint> points;
-    for (const auto& [w, drawn] : draws) {
-        const Scenario* chosen = measurements.adjustedChoice(model.scenario, w);
-        if (const auto known = chosen ? forecast(modelled(*chosen, measurements), kind, w)
-                                      : forecast(model, kind, w, &drawn);
+    for (int w = 1; w <= workers; ++w) {
+        if ((w > dense && w % stride != 0 && w != workers) || !curve.at(w))
+            continue;
+        if (const auto known
+            = forecast(curve.isAdjustedAt(w) ? modelled(*curve.at(w), measurements) : model,
+                curve.kind(), w);
             known && std::isfinite(known->epochSeconds))
             points.push_back({w, QPointF(w, known->epochSeconds), *known});
     }
     return points;
 }
 
-FigureSeries printedSeries(ArchitectureKind kind, const std::vector<ModelPoint>& points) {
+FigureSeries printedSeries(const QString& name, const std::vector<ModelPoint>& points) {
     FigureSeries series{.line = Qt::DotLine, .width = 1.8};
     bool reported = false;
     for (const ModelPoint& point : points)
@@ -74,7 +81,7 @@ FigureSeries printedSeries(ArchitectureKind kind, const std::vector<ModelPoint>&
         }
     series.name = series.endLabel = (reported ? EpochTimeFigureText::tr("%1, published")
                                               : EpochTimeFigureText::tr("%1, adapted eq."))
-                                        .arg(architectureShortName(kind));
+                                        .arg(name);
     return series;
 }
 
@@ -88,23 +95,24 @@ QString modelLegend(const Modelled& model) {
         : EpochTimeFigureText::tr("predicted");
 }
 
-void addModelCurves(Figure& figure, const Modelled& model, const Measurements& measurements,
-    const std::vector<ArchitectureKind>& kinds, int workers, bool equation) {
-    const std::map<int, ComputeDraws> draws
-        = drawsUpTo(workers, model.scenario, *model.computeSeconds);
-    const auto samples = double(assumedSampleCount(model.scenario));
+void addModelCurves(Figure& figure, const std::vector<DrawnCurve>& curves,
+    const Measurements& measurements, int workers, bool equation) {
     bool fewerSamples = false;
-    figure.legend.push_back({modelLegend(model), Qt::DashLine});
-    for (const ArchitectureKind kind : kinds) {
-        const std::vector<ModelPoint> points = modelPoints(model, measurements, kind, draws);
-        const bool chosen = kind == model.scenario.architecture.kind; // other bands would hide it
-        for (FigureSeries& series : modelCurve(kind, points, chosen ? 2.4 : 1.8, chosen))
-            figure.series.push_back(std::move(series));
+    for (const DrawnCurve& drawn : curves) {
+        const WorkerCurve& curve = drawn.curve;
+        const std::vector<ModelPoint> points = modelPoints(curve, measurements, workers);
+        for (FigureSeries& series : modelCurve(
+                 curve.kind(), points, drawn.isChosen ? 2.4 : 1.8, drawn.isChosen, drawn.name)) {
+            series.variant = drawn.variant;
+            if (!series.points.isEmpty())
+                figure.series.push_back(std::move(series));
+        }
+        const auto samples = double(assumedSampleCount(curve.base()));
         for (const ModelPoint& point : points)
-            fewerSamples |= isEager(kind)
+            fewerSamples |= isEager(curve.kind())
                 && point.forecast.samplesPerSecond * point.forecast.epochSeconds < 0.98 * samples;
-        if (FigureSeries paper = printedSeries(kind, points); chosen && equation
-            && supports(model.scenario, Capability::Training) && !paper.points.isEmpty()) {
+        if (FigureSeries paper = printedSeries(drawn.name, points); drawn.isChosen && equation
+            && supports(curve.base(), Capability::Training) && !paper.points.isEmpty()) {
             figure.series.insert(figure.series.begin(), std::move(paper));
             figure.legend.push_back(
                 {EpochTimeFigureText::tr("dotted grey line: equation of arXiv 1909.02061")});
@@ -123,17 +131,13 @@ void addModelCurves(Figure& figure, const Modelled& model, const Measurements& m
 }
 
 /// Simulated runs of studies, as hollow markers.
-void addSimulatedPoints(Figure& figure, const Scenario& scenario, const Measurements& measurements,
-    const std::vector<ArchitectureKind>& kinds) {
+void addSimulatedPoints(
+    Figure& figure, const std::vector<DrawnCurve>& curves, const Measurements& measurements) {
     const QString word = EpochTimeFigureText::tr("simulated runs");
     const std::size_t before = figure.series.size();
-    for (const ArchitectureKind kind : kinds) {
-        FigureSeries series{.name = QStringLiteral("%1, %2").arg(architectureShortName(kind), word),
-            .architecture = kind,
-            .line = Qt::NoPen,
-            .marker = markerOf(kind),
-            .filling = MarkerFilling::None};
-        for (const MeasuredPoint& point : measurements.simulatedPoints(scenario, kind)) {
+    for (const DrawnCurve& drawn : curves) {
+        FigureSeries series = drawn.points(word, MarkerFilling::None);
+        for (const MeasuredPoint& point : measurements.simulatedPoints(drawn.curve)) {
             series.points << QPointF(point.workers, point.mean);
             series.halfIntervals << point.halfInterval;
         }
@@ -145,104 +149,109 @@ void addSimulatedPoints(Figure& figure, const Scenario& scenario, const Measurem
             {.word = word, .marker = figure.series.back().marker, .filling = MarkerFilling::None});
 }
 
-/// The phase on screen, unless its run has ended and it counts as a measurement.
-void addLivePoint(Figure& figure, const ShownPhase& phase) {
-    const RunStore& run = phase.store;
-    const std::optional<double> seconds = runningEpochSeconds(phase);
-    if (!seconds
-        || (run.end() && supports(run.scenario(), Capability::BuiltInMessages)
-            && !epochsOfPhase(run.epochs(), run.phases(), phase.index).empty()))
-        return;
-    const ArchitectureKind kind = run.scenario().architecture.kind;
-    const QString word
-        = run.end() ? EpochTimeFigureText::tr("this run") : EpochTimeFigureText::tr("live");
-    figure.series.push_back(
-        {.name = QStringLiteral("%1, %2").arg(architectureShortName(run.scenario()), word),
-            .architecture = kind,
-            .line = Qt::NoPen,
-            .marker = markerOf(kind),
-            .points = {QPointF(run.scenario().cluster.workers, *seconds)},
-            .pointLabels = {durationText(*seconds)},
-            .filling = MarkerFilling::Half});
-    figure.legend.push_back({.word = supports(run.scenario(), Capability::BuiltInMessages)
-            ? word
-            : architectureShortName(run.scenario()),
-        .marker = markerOf(kind),
-        .filling = MarkerFilling::Half});
+/// The runs of a curve. A result that is not saved as a measurement fills in where there is none.
+std::vector<MeasuredPoint> runPoints(const WorkerCurve& curve, const Measurements& measurements,
+    const std::vector<CurveResult>& results) {
+    std::vector<MeasuredPoint> points = measurements.points(curve);
+    for (const CurveResult& result : results | std::views::reverse)
+        if (const int workers = result.settings.cluster.workers; !result.isDisplayed
+            && supports(result.settings, Capability::BuiltInMessages)
+            && result.kind != RunKind::Simulated
+            && std::ranges::count(points, workers, &MeasuredPoint::workers) == 0
+            && curve.contains(result.settings))
+            points.push_back({.workers = workers, .runs = 1, .mean = result.seconds});
+    std::ranges::sort(points, {}, &MeasuredPoint::workers);
+    return points;
 }
 
-FigureSeries measuredSeries(
-    const Scenario& scenario, const Architecture& kind, const Measurements& measurements) {
-    FigureSeries series;
-    const QString word = runKindText(kindOfProcesses(scenario));
-    series.name = QStringLiteral("%1, %2").arg(architectureShortName(kind.kind), word);
-    series.architecture = kind.kind;
-    series.line = Qt::NoPen; // the curve between dots is the model's
-    series.marker = markerOf(kind.kind);
-    for (const MeasuredPoint& point : measurements.points(scenario, kind.kind)) {
-        series.points << QPointF(point.workers, point.mean);
-        series.halfIntervals << point.halfInterval;
-        QString note = EpochTimeFigureText::tr("%1, %2: %3 per epoch, %4, runs: %5")
-                           .arg(architectureName(kind.kind), workersText(point.workers),
-                               durationText(point.mean), word)
-                           .arg(point.runs);
-        if (point.halfInterval > 0)
-            note += EpochTimeFigureText::tr(", 95 % CI ± %1").arg(durationText(point.halfInterval));
-        series.notes << note;
+/// Also says what the dots are: "emulated", of how many runs each, and whether they have an
+/// interval.
+void addRunPoints(Figure& figure, const std::vector<DrawnCurve>& curves,
+    const Measurements& measurements, const std::vector<CurveResult>& results) {
+    FigureLegend entry;
+    int fewest = 0, most = 0;
+    for (const DrawnCurve& drawn : curves) {
+        const QString word = runKindText(kindOfProcesses(drawn.curve.base()));
+        FigureSeries series = drawn.points(word, MarkerFilling::Full);
+        for (const MeasuredPoint& point : runPoints(drawn.curve, measurements, results)) {
+            series.points << QPointF(point.workers, point.mean);
+            series.halfIntervals << point.halfInterval;
+            series.notes << EpochTimeFigureText::tr("%1, %2: %3 per epoch, %4, runs: %5")
+                                .arg(capital(drawn.name), workersText(point.workers),
+                                    durationText(point.mean), word, QString::number(point.runs));
+            if (point.halfInterval > 0)
+                series.notes.back() += EpochTimeFigureText::tr(", 95 % CI ± %1")
+                                           .arg(durationText(point.halfInterval));
+            fewest = fewest > 0 ? std::min(fewest, point.runs) : point.runs;
+            most = std::max(most, point.runs);
+            entry.whisker = entry.whisker || point.halfInterval > 0;
+        }
+        if (series.points.isEmpty())
+            continue;
+        if (std::ranges::count(figure.series, drawn.name, &FigureSeries::endLabel) == 0)
+            series.endLabel = drawn.name;
+        if (entry.word.isEmpty())
+            entry = {.word = word, .marker = drawn.marker, .whisker = entry.whisker};
+        figure.series.push_back(std::move(series));
+        for (const Measurement* kept : measurements.runs(drawn.curve))
+            figure.runs.push_back(figureRun(*kept));
     }
-    return series;
+    if (entry.whisker)
+        entry.word += EpochTimeFigureText::tr(", mean of %1 runs")
+                          .arg(fewest == most ? QString::number(most)
+                                              : QStringLiteral("%1 – %2").arg(fewest).arg(most))
+            + EpochTimeFigureText::tr(", 95 % CI");
+    if (!entry.word.isEmpty())
+        figure.legend.insert(figure.legend.begin(), entry);
 }
 
-/// How far the axis goes: no run of the set-up stands beyond it.
+/// The displayed result, unless a saved run's point stands for it.
+void addDisplayedPoint(Figure& figure, const DrawnCurve& drawn, const CurveResult& result) {
+    const Scenario& settings = result.settings;
+    const bool isBuiltIn = supports(settings, Capability::BuiltInMessages);
+    const QPointF point(settings.cluster.workers, result.seconds);
+    const auto isSame = [&point](const QPointF& other) {
+        return other.x() == point.x() && std::abs(other.y() / point.y() - 1) < 2e-3;
+    };
+    for (const FigureSeries& series : figure.series)
+        if (series.marker != Marker::None && series.architecture == drawn.curve.kind()
+            && series.variant == drawn.variant && isBuiltIn
+            && std::ranges::any_of(series.points, isSame))
+            return;
+    const QString word
+        = isBuiltIn ? EpochTimeFigureText::tr("this run") : architectureShortName(settings);
+    FigureSeries& series = figure.series.emplace_back(drawn.points(word, MarkerFilling::Half));
+    series.points = {point};
+    series.notes = {QStringLiteral("%1: %2").arg(series.name, durationText(result.seconds))};
+    if (!isBuiltIn)
+        series.pointLabels = {word};
+    figure.legend.push_back({.word = word, .marker = drawn.marker, .filling = MarkerFilling::Half});
+}
+
+/// How far the axis goes: no run of the curves stands beyond it.
 int mostWorkers(const Scenario& scenario, const Measurements& measurements,
-    const std::vector<ArchitectureKind>& kinds) {
+    const std::vector<DrawnCurve>& curves) {
     int most = std::max(fewestWorkersShown, scenario.cluster.workers);
-    for (const ArchitectureKind kind : kinds)
+    for (const DrawnCurve& drawn : curves)
         for (const auto& points :
-            {measurements.points(scenario, kind), measurements.simulatedPoints(scenario, kind)})
+            {measurements.points(drawn.curve), measurements.simulatedPoints(drawn.curve)})
             if (!points.empty())
                 most = std::max(most, points.back().workers);
     return most;
 }
 
-/// What the dots are: "emulated", of how many runs each, and whether they have an interval.
-FigureLegend dotsEntry(const Scenario& scenario, const std::vector<FigureSeries>& dots,
-    const Measurements& measurements) {
-    FigureLegend entry{runKindText(kindOfProcesses(scenario)), Qt::NoPen, dots.front().marker};
-    int fewest = 0, most = 0;
-    for (const FigureSeries& series : dots)
-        for (const MeasuredPoint& point : measurements.points(scenario, *series.architecture)) {
-            fewest = fewest ? std::min(fewest, point.runs) : point.runs;
-            most = std::max(most, point.runs);
-            entry.whisker = entry.whisker || point.halfInterval > 0;
-        }
-    if (entry.whisker)
-        entry.word += EpochTimeFigureText::tr(", mean of %1 runs")
-                          .arg(fewest == most ? QString::number(most)
-                                              : QStringLiteral("%1 – %2").arg(fewest).arg(most));
-    if (entry.whisker)
-        entry.word += EpochTimeFigureText::tr(", 95 % CI");
-    return entry;
-}
-
-/// An architecture's marker depends on the curves that are shown, and not on which of them have
-/// points, so it stays the same while runs are added.
-void assignMarkers(Figure& figure, const std::vector<ArchitectureKind>& kinds) {
+/// A marker depends on the curves that are shown, and not on which of them have points, so it
+/// stays the same while runs are added.
+void assignStyles(std::vector<DrawnCurve>& curves) {
     std::vector<FigureSeries> markers;
-    markers.reserve(kinds.size());
-    for (const ArchitectureKind kind : kinds)
-        markers.push_back({.architecture = kind, .marker = markerOf(kind)});
+    std::map<ArchitectureKind, int> variants;
+    for (DrawnCurve& drawn : curves) {
+        drawn.variant = variants[drawn.curve.kind()]++;
+        markers.push_back({.marker = markerOf(drawn.curve.kind())});
+    }
     separateMarkers(markers);
-    for (FigureSeries& series : figure.series)
-        if (const auto own
-            = std::ranges::find(markers, series.architecture, &FigureSeries::architecture);
-            series.marker != Marker::None && own != markers.end())
-            series.marker = own->marker;
-    for (FigureLegend& entry : figure.legend)
-        for (const FigureSeries& series : figure.series | std::views::reverse)
-            if (entry.marker != Marker::None && series.marker != Marker::None
-                && series.filling == entry.filling)
-                entry.marker = series.marker;
+    for (std::size_t index = 0; index < curves.size(); ++index)
+        curves[index].marker = markers[index].marker;
 }
 
 void fitAxes(Figure& figure, int workers) {
@@ -252,11 +261,8 @@ void fitAxes(Figure& figure, int workers) {
             for (qsizetype i = 0; i < series.points.size(); ++i)
                 highest
                     = std::max(highest, series.points[i].y() + series.halfIntervals.value(i, 0));
-    figure.x = {EpochTimeFigureText::tr("workers"), 1, double(workers), workers > 10 ? 3.0 : 1.0,
-        QStringLiteral("%.0f")};
-    if (workers > 10) // 1, 4, 7 ...: whole numbers at every tick
-        figure.x.high = 1 + std::ceil((workers - 1) / 3.0) * 3;
-    if (workers > 32) {
+    figure.x = {EpochTimeFigureText::tr("workers"), 1, double(workers), 1, QStringLiteral("%.0f")};
+    if (workers > 10) {
         figure.x = niceAxis(0, workers, 6);
         figure.x.high = workers;
         figure.x.title = EpochTimeFigureText::tr("workers");
@@ -265,6 +271,36 @@ void fitAxes(Figure& figure, int workers) {
     figure.y.title = EpochTimeFigureText::tr("s per epoch");
     figure.y.label = EpochTimeFigureText::tr("Epoch time (s)");
     figure.y.format += QStringLiteral(" s");
+}
+
+Figure drawnCurvesFigure(const Scenario& scenario, std::vector<DrawnCurve> curves,
+    const Measurements& measurements, bool equation, const std::vector<CurveResult>& results) {
+    assignStyles(curves);
+    Figure figure;
+    figure.title = EpochTimeFigureText::tr("Epoch time vs. workers");
+    figure.subtitle = EpochTimeFigureText::tr("s per epoch");
+    figure.marksApart = true;
+    const int workers = mostWorkers(scenario, measurements, curves);
+    const Modelled model = modelled(scenario, measurements);
+    if (model.computeSeconds)
+        figure.legend.push_back({modelLegend(model), Qt::DashLine});
+    addModelCurves(figure, curves, measurements, workers, equation);
+    const std::size_t lines = figure.series.size();
+    addSimulatedPoints(figure, curves, measurements);
+    addRunPoints(figure, curves, measurements, results);
+    const auto displayed = std::ranges::find(results, true, &CurveResult::isDisplayed);
+    if (const auto chosen = std::ranges::find(curves, true, &DrawnCurve::isChosen);
+        displayed != results.end() && chosen != curves.end())
+        addDisplayedPoint(figure, *chosen, *displayed);
+    if (!model.computeSeconds)
+        figure.emptyText = scenario.cluster.emulate
+            ? EpochTimeFigureText::tr("The curves appear after the first run, which measures how "
+                                      "long a batch takes on this computer.")
+            : EpochTimeFigureText::tr("The curves appear when this computer has been calibrated.");
+    else if (figure.series.size() == lines && supports(scenario, Capability::Training))
+        figure.emptyText = EpochTimeFigureText::tr("Each run adds a point.");
+    fitAxes(figure, workers);
+    return figure;
 }
 
 } // namespace
@@ -280,16 +316,22 @@ std::vector<ArchitectureKind> measuredArchitectures(
     return kinds;
 }
 
+std::vector<ArchitectureKind> standardArchitectures(const Scenario& scenario) {
+    using enum ArchitectureKind;
+    return scenario.cluster.gpusPerNode ? std::vector{Hierarchical, Sharded, Ring}
+                                        : std::vector{Ps, P2p, Ring};
+}
+
 std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario) {
     const ArchitectureKind own = scenario.architecture.kind;
-    const auto& peers = scenario.cluster.gpusPerNode ? multiNodeKinds : usualKinds;
+    const std::vector<ArchitectureKind> peers = standardArchitectures(scenario);
     std::vector<ArchitectureKind> kinds{own};
-    for (const ArchitectureKind kind : peers) {
-        const bool isBaseline = kind == ArchitectureKind::Ring
-            || (hasServers(own) && hasServers(kind)) || std::ranges::count(peers, own) > 0;
-        if (kind != own && isBaseline)
+    if (own != ArchitectureKind::Ring)
+        kinds.push_back(ArchitectureKind::Ring);
+    for (const ArchitectureKind kind : peers)
+        if (kind != own && kind != ArchitectureKind::Ring
+            && ((hasServers(own) && hasServers(kind)) || std::ranges::count(peers, own) > 0))
             kinds.push_back(kind);
-    }
     return kinds;
 }
 
@@ -304,46 +346,39 @@ void endAtLastRun(Figure& epochTimes) {
 
 Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurements,
     const std::vector<ArchitectureKind>& shown, bool equation, const ShownPhase* phase) {
-    std::vector<ArchitectureKind> kinds;
+    std::vector<DrawnCurve> curves;
     for (const Architecture& row : catalog())
-        if (shown.empty() || std::ranges::find(shown, row.kind) != shown.end())
-            kinds.push_back(row.kind);
-    Figure figure;
-    figure.title = EpochTimeFigureText::tr("Epoch time vs. workers");
-    figure.subtitle = EpochTimeFigureText::tr("s per epoch");
-    const int workers = mostWorkers(scenario, measurements, kinds);
-    const Modelled model = modelled(scenario, measurements);
-    if (model.computeSeconds)
-        addModelCurves(figure, model, measurements, kinds, workers, equation);
-    const std::size_t curves = figure.series.size();
-    addSimulatedPoints(figure, scenario, measurements, kinds);
-    std::vector<FigureSeries> dots;
-    for (const ArchitectureKind kind : kinds)
-        if (FigureSeries measured = measuredSeries(scenario, architecture(kind), measurements);
-            !measured.points.isEmpty()) {
-            if (std::ranges::none_of(figure.series, [kind](const FigureSeries& curve) {
-                    return curve.architecture == kind && !curve.endLabel.isEmpty();
-                }))
-                measured.endLabel = architectureShortName(kind);
-            dots.push_back(std::move(measured));
-            for (const Measurement* kept : measurements.runs(scenario, kind))
-                figure.runs.push_back(figureRun(*kept));
-        }
-    if (!dots.empty())
-        figure.legend.insert(figure.legend.begin(), dotsEntry(scenario, dots, measurements));
-    figure.marksApart = true;
-    std::ranges::move(dots, std::back_inserter(figure.series));
-    if (phase && std::ranges::count(kinds, scenario.architecture.kind) > 0)
-        addLivePoint(figure, *phase);
-    assignMarkers(figure, kinds);
-    if (!model.computeSeconds)
-        figure.emptyText = scenario.cluster.emulate
-            ? EpochTimeFigureText::tr("The curves appear after the first run, which measures how "
-                                      "long a batch takes on this computer.")
-            : EpochTimeFigureText::tr("The curves appear when this computer has been calibrated.");
-    else if (figure.series.size() == curves && supports(scenario, Capability::Training))
-        figure.emptyText = EpochTimeFigureText::tr("Each run adds a point.");
-    fitAxes(figure, workers);
+        if (shown.empty() || std::ranges::count(shown, row.kind) > 0)
+            curves.push_back({WorkerCurve(scenario, row.kind, measurements.scopeFor(scenario)),
+                architectureShortName(row.kind), row.kind == scenario.architecture.kind});
+    std::vector<CurveResult> results;
+    if (const std::optional<double> seconds = phase ? phase->epochSeconds() : std::nullopt)
+        results.push_back(
+            {.settings = phase->store.scenario(), .seconds = *seconds, .isDisplayed = true});
+    return drawnCurvesFigure(scenario, std::move(curves), measurements, equation, results);
+}
+
+ResultNames curveNames(const std::vector<WorkerCurve>& curves, const PathSet& stated) {
+    std::vector<Scenario> scenarios;
+    scenarios.reserve(curves.size());
+    for (const WorkerCurve& curve : curves)
+        scenarios.push_back(curve.base());
+    return nameResults(scenarios,
+        {.style = NameStyle::Brief,
+            .ignored = {"cluster.workers", "seed", "training.epochs", "training.steps",
+                "training.evaluate_every_epochs"},
+            .stated = stated});
+}
+
+Figure curvesFigure(const Scenario& displayed, const std::vector<WorkerCurve>& curves,
+    const Measurements& measurements, bool equation, const std::vector<CurveResult>& results) {
+    const QStringList names = curveNames(curves).names;
+    std::vector<DrawnCurve> drawn;
+    for (const WorkerCurve& curve : curves)
+        drawn.push_back({curve, names[std::ssize(drawn)],
+            curve.contains(displayed) && std::ranges::none_of(drawn, &DrawnCurve::isChosen)});
+    Figure figure = drawnCurvesFigure(displayed, std::move(drawn), measurements, equation, results);
+    figure.labelsAtEnds = true;
     return figure;
 }
 

@@ -12,18 +12,18 @@ namespace ringside {
 
 namespace {
 
-QString modelNote(ArchitectureKind kind, const ModelPoint& point) {
+QString modelNote(const QString& name, const ModelPoint& point) {
     return QCoreApplication::translate("ModelCurve", "%1, %2: %3 per epoch, %4. %5")
-        .arg(architectureName(kind), workersText(point.workers),
-            durationText(point.forecast.epochSeconds), sourceText(point.forecast.source),
-            theoryText(std::string(point.forecast.formulaLimit)))
+        .arg(capital(name), workersText(point.workers), durationText(point.forecast.epochSeconds),
+            sourceText(point.forecast.source), theoryText(std::string(point.forecast.formulaLimit)))
         .trimmed();
 }
 
 } // namespace
 
-std::vector<FigureSeries> modelCurve(
-    ArchitectureKind kind, const std::vector<ModelPoint>& points, double width, bool withBand) {
+std::vector<FigureSeries> modelCurve(ArchitectureKind kind, const std::vector<ModelPoint>& points,
+    double width, bool withBand, const QString& curveName) {
+    const QString name = curveName.isEmpty() ? architectureShortName(kind) : curveName;
     FigureSeries model{.architecture = kind, .line = Qt::DashLine, .width = width};
     FigureSeries rough{.architecture = kind, .line = Qt::DotLine, .width = width, .strength = 0.6};
     EstimateSource source = EstimateSource::Formula;
@@ -31,7 +31,7 @@ std::vector<FigureSeries> modelCurve(
         const Forecast& known = point.forecast;
         FigureSeries& series = known.source == EstimateSource::Approximation ? rough : model;
         series.points << point.position;
-        series.notes << (point.note.isEmpty() ? modelNote(kind, point) : point.note);
+        series.notes << (point.note.isEmpty() ? modelNote(name, point) : point.note);
         if (withBand && known.uncertainSeconds > 0) {
             series.bandLow << known.epochSeconds - known.uncertainSeconds;
             series.bandHigh << known.epochSeconds + known.uncertainSeconds;
@@ -39,7 +39,6 @@ std::vector<FigureSeries> modelCurve(
         if (known.source == EstimateSource::Simulation)
             source = known.source;
     }
-    const QString name = architectureShortName(kind);
     model.name = QStringLiteral("%1, %2").arg(name, sourceText(source));
     model.endLabel = name;
     rough.name = QStringLiteral("%1, %2").arg(name, sourceText(EstimateSource::Approximation));
@@ -81,7 +80,7 @@ void explainModelCurves(Figure& figure) {
     if (!simulated.isEmpty())
         figure.legend.push_back(
             {QCoreApplication::translate("ModelCurve", "simulated where no formula applies: %1")
-                    .arg(simulated.join(QStringLiteral(", ")))});
+                    .arg(simulated.join(QStringLiteral("; ")))});
     if (std::ranges::any_of(figure.series, [](const FigureSeries& series) {
             return series.architecture && series.line == Qt::DotLine;
         }))

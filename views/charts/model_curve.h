@@ -16,8 +16,9 @@ struct ModelPoint {
 
 /// The dashed model curve, named after the source of its values. Points that are only approximate
 /// form a second, dotted series, so that they cannot be mistaken for the model's.
-std::vector<FigureSeries> modelCurve(
-    ArchitectureKind, const std::vector<ModelPoint>&, double width, bool withBand);
+/// Without a name, it has that of the architecture.
+std::vector<FigureSeries> modelCurve(ArchitectureKind, const std::vector<ModelPoint>&, double width,
+    bool withBand, const QString& curveName = {});
 
 /// Adds legend entries for the simulated and approximate curves of a figure.
 void explainModelCurves(Figure&);

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/run_kind.h"
 #include "engine/trace/events.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
+#include "views/portable/scenario/result_names.h"
+#include "views/session/worker_curve.h"
 
 #include <optional>
 
@@ -42,6 +45,20 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     const std::vector<ArchitectureKind>& shown = {}, bool equation = true,
     const ShownPhase* phase = nullptr);
 
+/// The epoch time of a row of *Tried*.
+struct CurveResult {
+    Scenario settings;
+    double seconds = 0;
+    RunKind kind = RunKind::Emulated;
+    bool isDisplayed = false;
+};
+/// The same figure for curves with different settings, each named at its end. The curve of
+/// `displayed` is emphasized.
+Figure curvesFigure(const Scenario& displayed, const std::vector<WorkerCurve>&, const Measurements&,
+    bool equation, const std::vector<CurveResult>& = {});
+/// `stated`: see NamingOptions.
+ResultNames curveNames(const std::vector<WorkerCurve>&, const PathSet& stated = {});
+
 /// Ends the axis of that figure at its last run, if its runs cover at least three worker counts.
 void endAtLastRun(Figure& epochTimes);
 
@@ -50,6 +67,8 @@ void endAtLastRun(Figure& epochTimes);
 std::vector<ArchitectureKind> measuredArchitectures(
     const Scenario& scenario, const Measurements& measurements);
 
+/// The three that a chart starts with: those of arXiv 1909.02061, or those for GPU nodes.
+std::vector<ArchitectureKind> standardArchitectures(const Scenario& scenario);
 /// The scenario's architecture, the ring as its baseline, and its closest relatives.
 std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario);
 

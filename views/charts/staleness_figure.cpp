@@ -66,7 +66,7 @@ Figure stalenessFigure(const RunStore& store, const RunTotals* totals) {
     }
     if (produced > all) {
         part.values << unapplied;
-        bars.rows << StalenessText::tr("never applied");
+        bars.rows << StalenessText::tr("dropped");
         bars.endTexts << shareText(unapplied / produced);
     }
     const bool inRounds = isEager(store.scenario().architecture.kind);

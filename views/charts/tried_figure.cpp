@@ -3,11 +3,11 @@
 
 #include "engine/scenario/architectures.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/scenario/setup_summary.h"
 #include "views/portable/theme/theme.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/setting_differences.h"
 #include "views/theme/fill_painter.h"
 
 #include <QCoreApplication>
@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -24,26 +25,11 @@ namespace ringside {
 
 namespace {
 
-constexpr qsizetype triedLabelCharacters = 26, triedLineCharacters = 48, maxTriedDetailLines = 3;
-/// In multiples of the font's pixel size.
-constexpr double triedBarLine = 1.42, triedTextLine = 1.2;
+constexpr double triedTextLine = 1.25; ///< in multiples of the font's pixel size
 
 struct TriedText {
     Q_DECLARE_TR_FUNCTIONS(Tried)
 };
-
-/// Takes as many leading items as fit into one line, and at least one.
-QString takeLine(QStringList& items, qsizetype characters) {
-    QString line = items.takeFirst();
-    while (!items.isEmpty() && line.size() + items.front().size() + 2 <= characters)
-        line += QStringLiteral(", ") + items.takeFirst();
-    return line;
-}
-
-QString triedTimeText(const TriedRow& row, double seconds) {
-    return (row.perStep ? TriedText::tr("%1 per step") : TriedText::tr("%1 per epoch"))
-        .arg(durationText(seconds));
-}
 
 QString missingTimeText(const TriedRow& row) {
     return row.phase.isDisrupted() ? TriedText::tr("fault: no time given")
@@ -74,40 +60,43 @@ QVariant optionalCell(const std::optional<double>& value) {
     return value ? QVariant(*value) : QVariant();
 }
 
+/// In the middle, because the end of a name often sets it apart.
+/// A long text first shrinks by up to a fifth.
 void drawElided(
     QPainter& painter, const QRectF& box, const QString& text, Qt::Alignment side = Qt::AlignLeft) {
+    const QFont usual = painter.font();
+    const double needed = QFontMetricsF(usual).horizontalAdvance(text);
+    if (QFont smaller = usual; needed > box.width() && usual.pixelSize() > 0) {
+        smaller.setPixelSize(int(usual.pixelSize() * std::max(0.84, box.width() / needed)));
+        painter.setFont(smaller);
+    }
     painter.drawText(box, int(side | Qt::AlignVCenter) | Qt::TextDontClip,
-        QFontMetricsF(painter.font()).elidedText(text, Qt::ElideRight, box.width() + 1));
+        QFontMetricsF(painter.font()).elidedText(text, Qt::ElideMiddle, box.width() + 1));
+    painter.setFont(usual);
+}
+
+QStringList settingsOf(const TriedRow& row) {
+    return nameResults(std::vector{row.phase}, {.onlyCaption = true}).caption;
 }
 
 } // namespace
 
-TriedPicture::TriedPicture(std::vector<TriedRow> rows)
-    : m_rows(std::move(rows)) {
-    m_texts.reserve(m_rows.size());
-    for (std::size_t row = 0; row < m_rows.size(); ++row)
-        m_texts.push_back(textOf(row));
+TriedPicture::TriedPicture(std::vector<TriedRow> rows, std::optional<ResultNames> names)
+    : m_rows(std::move(rows))
+    , m_names(std::move(names)) { }
+
+const ResultNames& TriedPicture::names() const {
+    if (!m_names) {
+        std::vector<Phase> phases;
+        std::ranges::transform(m_rows, std::back_inserter(phases), &TriedRow::phase);
+        m_names = nameResults(phases, {.style = NameStyle::Brief});
+    }
+    return *m_names;
 }
 
-TriedPicture::RowText TriedPicture::textOf(std::size_t index) const {
-    const TriedRow& row = m_rows[index];
-    QStringList changes = row.changes.isEmpty() ? QStringList{QString()} : row.changes;
-    if (index > 0)
-        changes.front().prepend(QStringLiteral("→ "));
-    RowText text;
-    if (changes.front().size() <= triedLabelCharacters)
-        text.label = takeLine(changes, triedLabelCharacters);
-    else
-        text.above << takeLine(changes, triedLineCharacters);
-    while (!changes.isEmpty() && text.below.size() < maxTriedDetailLines)
-        text.below << takeLine(changes, triedLineCharacters);
-    if (!changes.isEmpty())
-        text.below << TriedText::tr("and %1 more").arg(changes.size());
-    text.below << eagerTexts(row);
-    if (row.seconds)
-        text.value
-            = unitText().isEmpty() ? triedTimeText(row, *row.seconds) : durationText(*row.seconds);
-    return text;
+bool TriedPicture::hasPredictions() const {
+    return std::ranges::any_of(
+        m_rows, [](const TriedRow& row) { return row.predictedSeconds.has_value(); });
 }
 
 QString TriedPicture::unitText() const {
@@ -115,12 +104,6 @@ QString TriedPicture::unitText() const {
     if (perStep == 0)
         return TriedText::tr("per epoch");
     return perStep == std::ssize(m_rows) ? TriedText::tr("per step") : QString();
-}
-
-double TriedPicture::rowHeight(std::size_t row) const {
-    const RowText& text = m_texts[row];
-    return triedBarLine
-        + triedTextLine * static_cast<double>(text.above.size() + text.below.size());
 }
 
 /// Epochs and steps each have their own scale.
@@ -134,7 +117,7 @@ void TriedPicture::paintBar(
     const auto parts = triedParts(row);
     if (!parts || !(longest > 0))
         return;
-    const double scale = area.width() / longest, inset = 0.18 * area.height();
+    const double scale = area.width() / longest, inset = 0.12 * area.height();
     const std::array colours{theme.computing, theme.sending, theme.waiting};
     double left = area.left();
     for (std::size_t part = 0; part < parts->size(); ++part) {
@@ -148,47 +131,31 @@ void TriedPicture::paintBar(
     if (!row.predictedSeconds)
         return;
     const double x = area.left() + *row.predictedSeconds * scale;
-    painter.setPen(QPen(theme.text, 0.085 * area.height(), Qt::SolidLine, Qt::FlatCap));
-    painter.drawLine(QPointF(x, area.top() + inset / 4), QPointF(x, area.bottom() - inset / 4));
+    painter.setPen(QPen(theme.text, 0.16 * area.height(), Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(QPointF(x, area.top() - inset), QPointF(x, area.bottom() + inset));
 }
 
 void TriedPicture::paintRow(QPainter& painter, const QRectF& area, std::size_t index,
     const Theme& theme, const QFont& font, bool marksDisplayed) const {
-    QFont bold = font;
-    bold.setWeight(QFont::DemiBold);
-    const QFontMetricsF metrics(marksDisplayed ? bold : font);
-    const double unit = area.height() / rowHeight(index);
-    double labelWidth = 0, valueWidth = 0;
-    for (const RowText& other : m_texts) {
-        labelWidth = std::max(labelWidth, metrics.horizontalAdvance(other.label));
-        valueWidth = std::max(valueWidth, metrics.horizontalAdvance(other.value));
-    }
-    labelWidth = std::min(labelWidth, 0.55 * area.width());
     const TriedRow& row = m_rows[index];
-    const RowText& text = m_texts[index];
+    QFont own = font;
+    if (marksDisplayed && row.isDisplayed)
+        own.setWeight(QFont::Bold);
+    const double unit = area.height() / rowHeight;
+    const QString value = !row.seconds ? missingTimeText(row)
+        : unitText().isEmpty()         ? triedTimeText(row, *row.seconds)
+                                       : durationText(*row.seconds);
+    const QRectF line(area.left(), area.top(), area.width(), triedTextLine * unit);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setFont(marksDisplayed && row.isDisplayed ? bold : font);
+    painter.setFont(own);
     painter.setPen(theme.text);
-    QRectF line(area.left(), area.top(), area.width(), triedTextLine * unit);
-    for (const QString& change : text.above) {
-        drawElided(painter, line, change);
-        line.translate(0, line.height());
-    }
-    const QRectF main(line.topLeft(), QSizeF(area.width(), triedBarLine * unit));
-    drawElided(painter, {main.topLeft(), QSizeF(labelWidth, main.height())}, text.label);
-    drawElided(painter, main, text.value, Qt::AlignRight);
-    paintBar(painter, main.adjusted(labelWidth + 0.6 * unit, 0, -valueWidth - 0.6 * unit, 0), row,
-        theme);
-    painter.setFont(font);
-    painter.setPen(theme.secondary);
-    if (!row.seconds)
-        drawElided(painter, main.adjusted(labelWidth + 0.6 * unit, 0, 0, 0), missingTimeText(row));
-    line.moveTop(main.bottom() - 0.12 * unit);
-    for (const QString& detail : text.below) {
-        drawElided(painter, line.adjusted(1.2 * unit, 0, 0, 0), detail);
-        line.translate(0, line.height());
-    }
+    drawElided(painter,
+        line.adjusted(0, 0, -QFontMetricsF(own).horizontalAdvance(value) - 0.6 * unit, 0),
+        names().names[static_cast<qsizetype>(index)]);
+    painter.setPen(row.seconds ? theme.text : theme.secondary);
+    drawElided(painter, line, value, Qt::AlignRight);
+    paintBar(painter, {line.bottomLeft(), QSizeF(area.width(), 0.66 * unit)}, row, theme);
     painter.restore();
 }
 
@@ -201,23 +168,20 @@ void TriedPicture::paint(
     drawElided(painter, heading, unitText(), Qt::AlignRight);
     double top = heading.bottom();
     for (std::size_t row = 0; row < m_rows.size(); ++row) {
-        const QRectF box(area.left(), top, area.width(), unit * rowHeight(row));
+        const QRectF box(area.left(), top, area.width(), unit * rowHeight);
         paintRow(painter, box, row, theme, font, false);
         top = box.bottom();
     }
 }
 
 double TriedPicture::preferredHeight() const {
-    double lines = triedTextLine; // the unit
-    for (std::size_t row = 0; row < m_rows.size(); ++row)
-        lines += rowHeight(row);
-    return 11 * lines;
+    return 11 * (triedTextLine + rowHeight * static_cast<double>(m_rows.size()));
 }
 
 QString TriedPicture::description(std::size_t index) const {
     const TriedRow& row = m_rows[index];
     const QString comma = QStringLiteral(", ");
-    QStringList settings = mainSettings(row.phase.scenario) + row.changes;
+    QStringList settings = settingsOf(row) + setupFacts(row.phase.scenario);
     settings.removeDuplicates();
     QStringList lines{settings.join(comma)};
     lines << (row.seconds ? triedTimeText(row, *row.seconds) + comma + runKindText(row.kind)
@@ -237,11 +201,10 @@ FigureTable TriedPicture::table() const {
         {}};
     const QString separator = QStringLiteral("; ");
     for (const TriedRow& row : m_rows) {
-        const Scenario& settings = row.phase.scenario;
-        QVariantList& cells = table.rows.emplace_back(QVariantList{row.changes.join(separator),
-            (mainSettings(settings) + disruptionTexts(row.phase)).join(separator),
-            runKindText(row.kind), QLatin1String(row.perStep ? "step" : "epoch"),
-            optionalCell(row.seconds)});
+        const QString& name = names().names[std::ssize(table.rows)];
+        QVariantList& cells = table.rows.emplace_back(
+            QVariantList{name, settingsOf(row).join(separator), runKindText(row.kind),
+                QLatin1String(row.perStep ? "step" : "epoch"), optionalCell(row.seconds)});
         const auto parts = triedParts(row);
         for (std::size_t part = 0; part < 3; ++part)
             cells << (parts ? QVariant((*parts)[part]) : QVariant());
@@ -257,9 +220,7 @@ QString TriedPicture::result() const {
     const std::size_t first = m_rows.size() - std::min(m_rows.size(), maxRows);
     for (std::size_t index = first; index < m_rows.size(); ++index) {
         const TriedRow& row = m_rows[index];
-        const QStringList settings
-            = index > first || index == 0 ? row.changes : mainSettings(row.phase.scenario);
-        items << QStringLiteral("%1: %2").arg(settings.join(QStringLiteral(", ")),
+        items << QStringLiteral("%1: %2").arg(names().names[static_cast<qsizetype>(index)],
             row.seconds ? triedTimeText(row, *row.seconds) : missingTimeText(row));
     }
     const QString list = items.join(TriedText::tr("; then "));
@@ -280,17 +241,26 @@ Figure triedFigure(const std::vector<TriedRow>& rows) {
     figure.legend = {{.word = activityWord(Activity::Computing), .fill = BarFill::Computing},
         {.word = activityWord(Activity::Sending), .fill = BarFill::Sending},
         {.word = activityWord(Activity::Waiting), .fill = BarFill::Waiting},
-        {.word = TriedText::tr("predicted"), .tick = true},
-        {.word = TriedText::tr("bars show the median worker")},
-        {.word = TriedText::tr("each row changes the settings of the row above")}};
-    const Scenario& first = rows.front().phase.scenario;
-    figure.stamps << TriedText::tr("first row: %1")
-                         .arg((mainSettings(first) + setupFacts(first)).join(QStringLiteral(", ")));
-    for (const TriedRow& row : rows)
-        figure.stamps << runKindText(row.kind);
-    figure.stamps.removeDuplicates();
+        {.word = TriedText::tr("bars show the median worker")}};
+    if (picture->hasPredictions())
+        figure.legend.push_back({.word = TriedText::tr("predicted"), .tick = true});
     figure.source[QStringLiteral("version")] = QCoreApplication::applicationVersion();
     return figure;
+}
+
+Figure withTriedStamps(Figure tried) {
+    const auto* picture = dynamic_cast<const TriedPicture*>(tried.picture.get());
+    if (!picture)
+        return tried;
+    std::vector<Scenario> scenarios;
+    QStringList kinds;
+    for (const TriedRow& row : picture->rows()) {
+        scenarios.push_back(row.phase.scenario);
+        kinds << runKindText(row.kind);
+    }
+    tried.stamps = picture->names().caption + sharedFacts(scenarios) + kinds;
+    tried.stamps.removeDuplicates();
+    return tried;
 }
 
 } // namespace ringside

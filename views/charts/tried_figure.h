@@ -4,25 +4,28 @@
 #include "views/charts/tried_log.h"
 #include "views/figure/figure.h"
 #include "views/figure/figure_picture.h"
-
-#include <QStringList>
+#include "views/portable/scenario/result_names.h"
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 class QRectF;
 
 namespace ringside {
 
-/// Draws the rows of *Tried*, for the list on screen and for files: what changed, a bar of
-/// computing, sending and waiting with the prediction as a mark, and the time.
+/// Draws rows of *Tried*, for the list on screen and for files: the name and the time, above a bar
+/// of computing, sending and waiting with the prediction as a mark. Names and the scale of the bars
+/// depend on these rows only.
 class TriedPicture : public FigurePicture {
 public:
-    explicit TriedPicture(std::vector<TriedRow> rows);
+    static constexpr double rowHeight = 2; ///< in multiples of the font's pixel size
+
+    /// `names`, if known, are those of the same rows.
+    explicit TriedPicture(std::vector<TriedRow> rows = {}, std::optional<ResultNames> names = {});
 
     const std::vector<TriedRow>& rows() const { return m_rows; }
-    /// In multiples of the font's pixel size. It does not depend on the width.
-    double rowHeight(std::size_t row) const;
+    const ResultNames& names() const;
     /// `marksDisplayed`: the displayed row is bold.
     void paintRow(QPainter&, const QRectF& area, std::size_t row, const Theme&, const QFont&,
         bool marksDisplayed) const;
@@ -30,6 +33,7 @@ public:
     QString description(std::size_t row) const;
     /// "per epoch" or "per step"; empty if the rows differ, which then name their own.
     QString unitText() const;
+    bool hasPredictions() const;
 
     void paint(QPainter&, const QRectF& area, const Theme&, const QFont&) const override;
     double preferredHeight() const override;
@@ -37,19 +41,15 @@ public:
     QString result() const override;
 
 private:
-    struct RowText {
-        QStringList above; ///< a change that is too long to stand beside the bar
-        QString label;
-        QStringList below; ///< further changes, and eager-SGD's shares
-        QString value;
-    };
-    RowText textOf(std::size_t row) const;
     void paintBar(QPainter&, const QRectF& area, const TriedRow&, const Theme&) const;
 
     std::vector<TriedRow> m_rows;
-    std::vector<RowText> m_texts;
+    mutable std::optional<ResultNames> m_names; ///< computed when they are first needed
 };
 
+/// Without stamps, which would need the names of all rows; see withTriedStamps().
 Figure triedFigure(const std::vector<TriedRow>& rows);
+/// For a file.
+Figure withTriedStamps(Figure tried);
 
 } // namespace ringside

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/tried_log.h"
 
-#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/workload.h"
+#include "engine/sweep/deterministic_timing.h"
 #include "engine/trace/median_worker.h"
 #include "views/charts/live_epoch.h"
 #include "views/portable/moment/run_store.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/words/number_text.h"
 #include "views/scenario/forecast.h"
-#include "views/scenario/setting_differences.h"
 #include "views/session/run_totals.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <utility>
 
@@ -20,37 +24,16 @@ namespace ringside {
 
 namespace {
 
-/// The architecture, the workers, and what else differs from the default scenario.
-QStringList firstRowSettings(const Scenario& settings) {
-    Scenario usual = scenarioFromJson(builtInScenarios().front().text);
-    usual.training.epochs = settings.training.epochs; // the row's time does not depend on it
-    const QStringList main = mainSettings(settings);
-    QStringList texts = main.first(2);
-    const QStringList differences = settingDifferences(usual, settings);
-    // Another example differs in too many fields to list, so the bar's lists stand for it.
-    texts << (differences.size() <= main.size() ? differences : main);
-    texts.removeDuplicates();
-    return texts;
-}
-
-QStringList changesSince(const TriedRow& before, const TriedRow& row) {
-    QStringList texts = before.run == row.run
-        ? phaseDifferences(before.phase, row.phase)
-        : settingDifferences(before.phase.scenario, row.phase.scenario)
-            + disruptionTexts(row.phase);
-    if (texts.isEmpty())
-        texts << (before.phase.isDisrupted()
-                ? QCoreApplication::translate("Tried", "new run")
-                : QCoreApplication::translate("Tried", "same settings"));
-    return texts;
-}
+struct TriedLogText {
+    Q_DECLARE_TR_FUNCTIONS(Tried)
+};
 
 void measureTriedRow(TriedRow& row, const RunStore& store, const RunTotals& totals) {
     if (row.phase.isDisrupted() || row.phaseIndex >= totals.phases.size())
         return;
     const PhaseSummary& summary = totals.phases[row.phaseIndex];
     if (!row.perStep)
-        row.seconds = runningEpochSeconds({store, &totals, row.phaseIndex});
+        row.seconds = summary.epochSeconds;
     else if (summary.stepSeconds > 0)
         row.seconds
             = summary.verdict.totalSeconds > 0 ? summary.verdict.totalSeconds : summary.stepSeconds;
@@ -74,7 +57,57 @@ bool hasResult(const TriedRow& row) {
     return row.seconds || row.phase.isDisrupted();
 }
 
+bool haveSameSettings(const TriedRow& a, const TriedRow& b) {
+    Scenario settings = a.phase.scenario;
+    settings.name = b.phase.scenario.name;
+    settings.notes = b.phase.scenario.notes;
+    return settings == b.phase.scenario;
+}
+
+/// Whether the time of `a` can only be that of `b`.
+bool repeats(const TriedRow& a, const TriedRow& b) {
+    const Scenario& settings = a.phase.scenario;
+    return a.kind == b.kind && a.phase.disruptions == b.phase.disruptions
+        && settings.cluster.workers == b.phase.scenario.cluster.workers && haveSameSettings(a, b)
+        && (a.phase.isDisrupted() || hasDeterministicTiming(settings));
+}
+
+/// Whether the times of both rows are for the same work.
+bool coverSameData(const TriedRow& a, const TriedRow& b) {
+    const Scenario &first = a.phase.scenario, &second = b.phase.scenario;
+    if (a.perStep != b.perStep || !haveSameData(first, second))
+        return false;
+    if (a.perStep)
+        return first.python == second.python && globalBatch(first) == globalBatch(second)
+            && sequenceText(first) == sequenceText(second);
+    const auto countsRounds = [](const Scenario& one) {
+        return isEager(one.architecture.kind) && !hasSampleEpochs(one);
+    };
+    return !countsRounds(first) && !countsRounds(second);
+}
+
+/// Small differences are percentages, because "1.0× as fast" says nothing.
+QString comparisonText(double seconds, double before) {
+    const double factor = std::max(before / seconds, seconds / before);
+    const bool isFaster = seconds < before;
+    if (factor >= 1.15)
+        return (isFaster ? TriedLogText::tr("%1× as fast as before")
+                         : TriedLogText::tr("%1× as long as before"))
+            .arg(QLocale().toString(factor, 'f', factor < 9.95 ? 1 : 0));
+    const int percent = qRound(100 * std::abs(seconds / before - 1));
+    if (percent == 0)
+        return TriedLogText::tr("about as before");
+    return (isFaster ? TriedLogText::tr("%1 % less than before")
+                     : TriedLogText::tr("%1 % more than before"))
+        .arg(percent);
+}
+
 } // namespace
+
+QString triedTimeText(const TriedRow& row, double seconds) {
+    return (row.perStep ? TriedLogText::tr("%1 per step") : TriedLogText::tr("%1 per epoch"))
+        .arg(durationText(seconds));
+}
 
 /// The listed row of this phase, or a new one without an id.
 TriedRow TriedLog::rowOf(const Phase& phase, std::size_t index, RunKind kind) const {
@@ -106,7 +139,10 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
             && phase.disruptions == store.phases()[index - 1].disruptions)
             continue;
         TriedRow row = rowOf(phase, index, run->kind);
+        const bool hadTime = row.seconds.has_value();
         measureTriedRow(row, store, totals);
+        if (row.seconds && !hadTime)
+            m_curves.use(phase.scenario);
         if (!hasResult(row) && (index + 1 < count || store.end()))
             continue;
         if (row.id == 0) {
@@ -124,7 +160,6 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
         m_rows, [&](const TriedRow& row) { return row.run == m_run && row.phaseIndex < count; });
     m_rows.insert(m_rows.begin() + position, std::make_move_iterator(rows.begin()),
         std::make_move_iterator(rows.end()));
-    describeChanges();
     if (m_lastId != knownIds)
         updatePredictions();
 }
@@ -132,12 +167,51 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
 void TriedLog::setDisplayedPhase(std::optional<std::size_t> phase) {
     for (TriedRow& row : m_rows)
         row.isDisplayed = row.run == m_run && row.phaseIndex == phase;
+    if (const TriedRow* row = displayed(); row && row->seconds && row->id != m_displayedId) {
+        m_previousId = std::exchange(m_displayedId, row->id);
+        m_curves.use(row->phase.scenario);
+    }
+}
+
+const TriedRow* TriedLog::displayed() const {
+    const auto row = std::ranges::find(m_rows, true, &TriedRow::isDisplayed);
+    return row == m_rows.end() ? nullptr : &*row;
+}
+
+const TriedRow* TriedLog::rowWithId(int id) const {
+    const auto row = std::ranges::find(m_rows, id, &TriedRow::id);
+    return row == m_rows.end() ? nullptr : &*row;
+}
+
+QString TriedLog::headline() const {
+    const TriedRow *row = displayed(), *before = rowWithId(m_previousId);
+    if (!row || !row->seconds)
+        return {};
+    QString time = triedTimeText(*row, *row->seconds);
+    if (!before || !before->seconds || haveSameSettings(*row, *before)
+        || !coverSameData(*row, *before))
+        return time;
+    return QStringLiteral("%1: %2 (%3)")
+        .arg(time, comparisonText(*row->seconds, *before->seconds), durationText(*before->seconds));
+}
+
+std::vector<TriedRow> TriedLog::listedRows() const {
+    std::vector<TriedRow> listed;
+    for (const TriedRow& row : m_rows) {
+        const auto earlier = std::ranges::find_if(
+            listed, [&row](const TriedRow& other) { return repeats(other, row); });
+        if (earlier != listed.end() && earlier->isDisplayed)
+            continue;
+        if (earlier != listed.end())
+            listed.erase(earlier);
+        listed.push_back(row);
+    }
+    return listed;
 }
 
 void TriedLog::endRun() {
     std::erase_if(m_rows, [](const TriedRow& row) { return !hasResult(row); });
     m_run.clear();
-    describeChanges();
 }
 
 void TriedLog::updatePredictions() {
@@ -150,24 +224,6 @@ void TriedLog::updatePredictions() {
             row->predictedSeconds = row->perStep ? known.stepSeconds : known.epochSeconds;
         return !known.simulating;
     });
-}
-
-/// Only for the rows that are new or have another one above them.
-void TriedLog::describeChanges() {
-    std::vector<int> ids;
-    for (std::size_t index = 0; index < m_rows.size(); ++index) {
-        TriedRow& row = m_rows[index];
-        const auto known = std::ranges::find(m_described, row.id);
-        const bool isCurrent = known != m_described.end()
-            && (known == m_described.begin() ? 0 : *std::prev(known))
-                == (ids.empty() ? 0 : ids.back());
-        if (!isCurrent)
-            row.changes = index > 0
-                ? changesSince(m_rows[index - 1], row)
-                : firstRowSettings(row.phase.scenario) + disruptionTexts(row.phase);
-        ids.push_back(row.id);
-    }
-    m_described = std::move(ids);
 }
 
 } // namespace ringside

@@ -4,9 +4,9 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/trace/phases.h"
+#include "views/charts/tried_curves.h"
 
 #include <QString>
-#include <QStringList>
 
 #include <cstddef>
 #include <optional>
@@ -26,7 +26,6 @@ struct TriedRow {
     std::size_t phaseIndex = 0;
     Phase phase;
     RunKind kind = RunKind::Emulated;
-    QStringList changes; ///< since the row above; the first row has its main settings
     bool perStep = false; ///< for scripts and transformers, as in their verdict
     /// Per epoch or step. None in a disrupted phase, and until the phase has two steps.
     std::optional<double> seconds;
@@ -39,7 +38,11 @@ struct TriedRow {
     bool isDisplayed = false;
 };
 
-/// The runs and phases that the Run tab has shown since the GUI was opened, oldest first.
+/// "721 ms per epoch" or "3.2 s per step".
+QString triedTimeText(const TriedRow&, double seconds);
+
+/// The runs and phases that the Run tab has shown since the GUI was opened, oldest first, and
+/// their curves.
 class TriedLog {
 public:
     /// Takes over the current state of the run in `file`. A phase that has ended without a result
@@ -53,16 +56,26 @@ public:
     void updatePredictions();
 
     const std::vector<TriedRow>& rows() const { return m_rows; }
+    /// Of rows that can only repeat each other, the displayed one or else the latest.
+    std::vector<TriedRow> listedRows() const;
+    /// "784 ms per epoch: 2.8× as fast as before (2.21 s)", for the displayed row and the one that
+    /// was displayed before it. Empty while there is no time.
+    QString headline() const;
+    const TriedRow* displayed() const;
+
+    TriedCurves& curves() { return m_curves; }
+    const TriedCurves& curves() const { return m_curves; }
 
 private:
     TriedRow rowOf(const Phase&, std::size_t index, RunKind) const;
-    void describeChanges();
+    const TriedRow* rowWithId(int id) const;
 
     std::vector<TriedRow> m_rows;
+    TriedCurves m_curves;
     std::vector<std::pair<int, ModelInput>> m_unpredicted; ///< by row id
-    std::vector<int> m_described; ///< the ids of the rows when their changes were last described
     QString m_run;
     int m_lastId = 0;
+    int m_displayedId = 0, m_previousId = 0; ///< of the last two displayed rows with a time
 };
 
 } // namespace ringside

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/tried_panel.h"
 
+#include "views/figure/figure_frame.h"
 #include "views/figure/figure_result.h"
-#include "views/portable/moment/stage_words.h"
-#include "views/theme/fill_painter.h"
 
 #include <QBoxLayout>
 #include <QKeyEvent>
@@ -13,6 +12,7 @@
 #include <QScrollBar>
 #include <QStandardItemModel>
 #include <QStyledItemDelegate>
+#include <QTimer>
 
 #include <algorithm>
 #include <array>
@@ -33,12 +33,13 @@ public:
         : QStyledItemDelegate(panel)
         , m_panel(*panel) { }
 
-    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
-        return {1, m_panel.rowHeight(index.row())};
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
+        return {1, m_panel.rowHeight()};
     }
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
         const QModelIndex& index) const override {
-        if (index.row() >= std::ssize(m_panel.rows()))
+        const int row = index.row() - m_panel.m_firstVisible;
+        if (row < 0 || row >= std::ssize(m_panel.m_visible.rows()))
             return;
         const Theme& theme = m_panel.m_colours;
         const bool selected = option.state.testFlag(QStyle::State_Selected);
@@ -52,16 +53,16 @@ public:
             painter->drawRoundedRect(QRectF(option.rect).adjusted(4.5, 0.5, -4.5, -0.5), 4, 4);
             painter->restore();
         }
-        m_panel.m_picture->paintRow(*painter,
+        m_panel.m_visible.paintRow(*painter,
             QRectF(option.rect).adjusted(triedMargin, 0, -triedMargin, 0),
-            static_cast<std::size_t>(index.row()), theme, m_panel.rowFont(), true);
+            static_cast<std::size_t>(row), theme, m_panel.rowFont(), true);
     }
 
 private:
     const TriedPanel& m_panel;
 };
 
-/// One line that names the unit, the mark and, if there is space, the colours.
+/// One line with what the visible rows share, and their unit. The animation explains the colours.
 class TriedPanel::Key : public QWidget {
 public:
     explicit Key(TriedPanel* panel)
@@ -82,36 +83,27 @@ protected:
             return painter.drawText(rect(), Qt::AlignCenter, m_panel.figure().emptyText);
         const QFontMetricsF metrics(painter.font());
         const QRectF line = QRectF(rect()).adjusted(triedMargin, 0, -triedMargin, 0);
-        const QString unit = m_panel.m_picture->unitText();
-        painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, unit);
-        const double side = 0.55 * line.height();
-        std::vector<std::pair<QString, QColor>> entries{
-            {activityWord(Activity::Computing), theme.computing},
-            {activityWord(Activity::Sending), theme.sending},
-            {activityWord(Activity::Waiting), theme.waiting}, {TriedPanel::tr("predicted"), {}}};
-        double needed = metrics.horizontalAdvance(unit);
-        for (const auto& [word, colour] : entries)
-            needed += metrics.horizontalAdvance(word) + (colour.isValid() ? 2.2 : 1.4) * side;
-        if (needed > line.width()) // the animation has the same colours, with their key
-            entries.erase(entries.begin(), entries.end() - 1);
-        double x = line.left();
-        for (const auto& [word, colour] : entries) {
-            const QRectF symbol = colour.isValid()
-                ? QRectF(x, line.center().y() - side / 2, side, side)
-                : QRectF(x, line.top() + 2, 0.2 * side, line.height() - 4);
-            FillPainter(colour.isValid() ? colour : theme.text, theme).paint(painter, symbol);
-            x = symbol.right() + 0.4 * side;
-            painter.drawText(line.adjusted(x - line.left(), 0, 0, 0), Qt::AlignVCenter, word);
-            x += metrics.horizontalAdvance(word) + 0.8 * side;
-        }
+        const TriedPicture& rows = m_panel.m_visible;
+        const double gap = 0.6 * line.height();
+        painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, rows.unitText());
+        const QRectF rest
+            = line.adjusted(0, 0, -metrics.horizontalAdvance(rows.unitText()) - gap, 0);
+        const QString caption = brokenLines(painter.font(),
+            rows.names().caption.join(QStringLiteral(", ")), rest.width(), QStringLiteral(", "))
+                                    .value(0); // whole settings only
+        painter.drawText(
+            rest, Qt::AlignVCenter, metrics.elidedText(caption, Qt::ElideRight, rest.width()));
+        const QString mark = TriedPanel::tr("predicted");
+        const double markLeft = rest.right() - metrics.horizontalAdvance(mark) - gap / 2;
+        if (!rows.hasPredictions()
+            || markLeft < rest.left() + metrics.horizontalAdvance(caption) + gap)
+            return;
+        painter.fillRect(QRectF(markLeft, line.top() + 2, gap / 6, line.height() - 4), theme.text);
+        painter.drawText(rest, Qt::AlignRight | Qt::AlignVCenter, mark);
     }
 
 private:
-    QFont keyFont() const {
-        QFont smaller = m_panel.rowFont();
-        smaller.setPixelSize(smaller.pixelSize() * 11 / 12);
-        return smaller;
-    }
+    QFont keyFont() const { return m_panel.rowFont(); }
 
     const TriedPanel& m_panel;
 };
@@ -127,12 +119,12 @@ TriedPanel::TriedPanel(QWidget* parent)
     m_list->setItemDelegate(new Delegate(this));
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setResizeMode(QListView::Adjust);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setObjectName(QStringLiteral("rows"));
-    m_list->setMinimumHeight(20);
+    m_list->setMinimumHeight(26);
+    m_list->setUniformItemSizes(true);
     m_list->setAccessibleName(tr("Runs and changes so far"));
 
     m_list->installEventFilter(this);
@@ -151,9 +143,10 @@ TriedPanel::TriedPanel(QWidget* parent)
         [this](const QModelIndex& index) { restore(index.row()); });
     connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this,
         &TriedPanel::showCompareButton);
-    // A new row or another height brings the latest rows into view.
-    connect(m_list->verticalScrollBar(), &QScrollBar::rangeChanged, m_list->verticalScrollBar(),
-        [bar = m_list->verticalScrollBar()](int, int end) { bar->setValue(end); });
+    connect(m_list->verticalScrollBar(), &QScrollBar::rangeChanged, this,
+        &TriedPanel::scrollToDisplayed);
+    connect(
+        m_list->verticalScrollBar(), &QScrollBar::valueChanged, this, &TriedPanel::showVisibleRows);
     connect(this, &ChartPanel::enlargedChanged, this, [this] {
         m_key->updateGeometry();
         m_list->doItemsLayout();
@@ -163,22 +156,40 @@ TriedPanel::TriedPanel(QWidget* parent)
 
 QFont TriedPanel::rowFont() const {
     QFont result = font();
-    result.setPixelSize(qRound(fontInfo().pixelSize() * 12.0 / 13 * (isEnlarged() ? 1.5 : 1)));
+    const double scale = (hasLargeText() ? 1 : 12.0 / 13) * (isEnlarged() ? 1.5 : 1);
+    result.setPixelSize(qRound(fontInfo().pixelSize() * scale));
     return result;
 }
 
-int TriedPanel::rowHeight(int row) const {
-    return row >= std::ssize(rows())
-        ? 0
-        : qRound(m_picture->rowHeight(static_cast<std::size_t>(row)) * rowFont().pixelSize());
+int TriedPanel::rowHeight() const {
+    return qRound(TriedPicture::rowHeight * rowFont().pixelSize());
 }
 
 int TriedPanel::heightForRows(qsizetype most) const {
-    int pixels = headerHeight() + m_key->sizeHint().height() + 1;
-    for (qsizetype row = std::max<qsizetype>(0, std::ssize(rows()) - most);
-         row < std::ssize(rows()); ++row)
-        pixels += rowHeight(static_cast<int>(row));
-    return pixels;
+    return headerHeight() + m_key->sizeHint().height() + 1
+        + rowHeight() * static_cast<int>(std::min<qsizetype>(most, std::ssize(rows())));
+}
+
+/// With as many of the latest rows as possible.
+void TriedPanel::scrollToDisplayed() {
+    QScrollBar* bar = m_list->verticalScrollBar();
+    const auto displayed = std::ranges::find(rows(), true, &TriedRow::isDisplayed) - rows().begin();
+    bar->setValue(std::min(static_cast<int>(displayed), bar->maximum()));
+    showVisibleRows();
+}
+
+void TriedPanel::showVisibleRows() {
+    const auto count = static_cast<int>(rows().size());
+    const int fitting = std::max(1, m_list->viewport()->height() / rowHeight());
+    m_firstVisible = std::min(m_list->verticalScrollBar()->value(), count);
+    std::vector<TriedRow> visible(rows().begin() + m_firstVisible,
+        rows().begin() + std::min(count, m_firstVisible + fitting));
+    const bool areSame
+        = std::ranges::equal(visible, m_visible.rows(), {}, &TriedRow::id, &TriedRow::id);
+    m_visible = TriedPicture(
+        std::move(visible), areSame ? std::optional(m_visible.names()) : std::nullopt);
+    m_key->update();
+    m_list->viewport()->update();
 }
 
 void TriedPanel::setTheme(const Theme& theme) {
@@ -209,14 +220,15 @@ void TriedPanel::showRows(const std::vector<TriedRow>& before) {
         if (known == before.end())
             m_model->insertRow(static_cast<int>(index), new QStandardItem);
         else if (known->seconds == row.seconds && known->computeShare == row.computeShare
-            && known->predictedSeconds == row.predictedSeconds && known->changes == row.changes)
+            && known->predictedSeconds == row.predictedSeconds)
             continue;
         QStandardItem* item = m_model->item(static_cast<int>(index));
         item->setText(m_picture->description(index));
         item->setToolTip(item->text() + u'\n' + tr("Double-click to restore these settings."));
     }
     m_list->doItemsLayout();
-    m_key->update();
+    const auto state = [](const TriedRow& row) { return std::pair(row.id, row.isDisplayed); };
+    std::ranges::equal(rows(), before, {}, state, state) ? showVisibleRows() : scrollToDisplayed();
     showCompareButton();
 }
 
@@ -267,6 +279,12 @@ void TriedPanel::restore(int row) {
 bool TriedPanel::eventFilter(QObject* watched, QEvent* event) {
     if (watched != m_list)
         return ChartPanel::eventFilter(watched, event);
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+        QTimer::singleShot(0, this, [this] { // after the list has its new layout
+            m_key->updateGeometry();
+            m_list->doItemsLayout();
+            scrollToDisplayed();
+        });
     if (event->type() == QEvent::FocusIn)
         m_list->setAccessibleDescription(rows().empty() ? figure().emptyText
                                                         : figureResult(figure()) + u' '

@@ -28,6 +28,8 @@ public:
     void setTheme(const Theme& theme) override;
     /// For the latest rows.
     int heightForRows(qsizetype most) const override;
+    /// The rows that are in view, with their names and caption.
+    const TriedPicture& visibleRows() const { return m_visible; }
 
 signals:
     void restoreWanted(const ringside::Scenario& settings);
@@ -42,7 +44,9 @@ private:
 
     const std::vector<TriedRow>& rows() const { return m_picture->rows(); }
     QFont rowFont() const;
-    int rowHeight(int row) const;
+    int rowHeight() const;
+    void showVisibleRows();
+    void scrollToDisplayed();
     void showRows(const std::vector<TriedRow>& before);
     std::vector<int> selectedRows() const;
     std::optional<std::pair<int, int>> comparedRows() const;
@@ -51,6 +55,8 @@ private:
     void restore(int row);
 
     std::shared_ptr<const TriedPicture> m_picture;
+    TriedPicture m_visible;
+    int m_firstVisible = 0;
     Theme m_colours = Theme::light();
     QStandardItemModel* m_model;
     QListView* m_list;

@@ -66,6 +66,26 @@ std::optional<std::vector<ArchitectureKind>> architecturesFromJson(const QJsonVa
     return kinds;
 }
 
+QJsonArray curvesToJson(const std::vector<WorkerCurve>& curves) {
+    QJsonArray list;
+    for (const WorkerCurve& curve : curves)
+        if (const std::optional<ScenarioRequest>& request = curve.request())
+            list << QString::fromStdString(request->toText());
+    return list;
+}
+
+/// Throws ScenarioError.
+std::vector<WorkerCurve> curvesFromJson(const QJsonArray& list) {
+    std::vector<WorkerCurve> curves;
+    for (const QJsonValue& text : list) {
+        const ScenarioRequest request = ScenarioRequest::fromText(text.toString().toStdString());
+        if (const std::vector<Fault> errors = request.adapted().errors; !errors.empty())
+            throw ScenarioError(errors);
+        curves.emplace_back(request);
+    }
+    return curves;
+}
+
 } // namespace
 
 QJsonObject recipeToJson(const FigureRecipe& recipe) {
@@ -80,6 +100,7 @@ QJsonObject recipeToJson(const FigureRecipe& recipe) {
                                                          : QStringLiteral("rounds")},
         {QStringLiteral("compared"), comparedToJson(choice.compared)},
         {QStringLiteral("architectures"), architecturesToJson(choice.architectures)},
+        {QStringLiteral("curves"), curvesToJson(choice.curves)},
         {QStringLiteral("equation"), choice.equation},
         {QStringLiteral("style"), styleToJson(recipe.style)}};
 }
@@ -104,6 +125,12 @@ FigureRecipe recipeFromJson(const QJsonObject& json, QString* fault) {
     recipe.choice.compared = comparedFromJson(json[QStringLiteral("compared")].toArray());
     recipe.choice.architectures = architecturesFromJson(json[QStringLiteral("architectures")]);
     recipe.choice.equation = json[QStringLiteral("equation")].toBool(true);
+    try {
+        recipe.choice.curves = curvesFromJson(json[QStringLiteral("curves")].toArray());
+    } catch (const ScenarioError& error) {
+        if (fault->isEmpty())
+            *fault = QStringLiteral("curves: ") + QString::fromUtf8(error.what());
+    }
     QString styleFault;
     recipe.style = styleFromJson(json[QStringLiteral("style")].toObject(), &styleFault);
     if (fault->isEmpty() && !styleFault.isEmpty())

@@ -17,7 +17,7 @@ struct FigureRecipe {
 };
 
 /// JSON: ringside_figure 1, name, chart, clock, throughput, compared, architectures ("relevant",
-/// or a list of ids; [] = all), style.
+/// or a list of ids; [] = all), curves (the text of each ScenarioRequest), style.
 QJsonObject recipeToJson(const FigureRecipe& recipe);
 /// `fault` names the field that is wrong; empty when all is well.
 FigureRecipe recipeFromJson(const QJsonObject& json, QString* fault);

@@ -6,9 +6,9 @@
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/setting_differences.h"
 #include "views/stage/stage_painter.h"
 #include "views/timeline/timeline_picture.h"
 
@@ -141,8 +141,6 @@ QString StageAnimation::title(qsizetype frame) const {
     QStringList values = mainSettings(settings);
     if (m_name.contains(architectureShortName(settings), Qt::CaseInsensitive))
         values.removeFirst();
-    values << settingDifferences(m_phases[index == 0 ? m_phases.size() - 1 : 0].scenario, settings);
-    values.removeDuplicates();
     values.removeIf(
         [&](const QString& value) { return m_name.contains(value, Qt::CaseInsensitive); });
     return (QStringList{m_name} + values).join(QStringLiteral(" · "));

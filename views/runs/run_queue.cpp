@@ -49,6 +49,14 @@ QStringList runArguments(const RunSetRow& row, const QString& scenarioFile) {
     return arguments;
 }
 
+bool removeIfWithoutSteps(const QString& file) {
+    const LibraryEntry entry = readLibraryEntry(file.toStdString());
+    const bool isEmpty = entry.standing == RunStanding::Stopped && entry.rounds == 0;
+    if (isEmpty)
+        removeRunFile(file);
+    return isEmpty;
+}
+
 } // namespace
 
 bool canRunConcurrently(const Scenario& scenario, std::size_t count) {
@@ -159,15 +167,22 @@ void RunQueue::launch(RunSetRow& row) {
     wall.start();
     connect(
         process, &RunProcess::said, this, std::bind_front(&RunQueue::readProgress, this, row.id));
-    connect(process, &RunProcess::ended, this, [=, this, id = row.id](const QString& error) {
-        process->deleteLater();
-        if (RunSetRow* ended = rowWithId(id); ended && ended->isPending()) {
-            ended->wallSeconds = double(wall.elapsed()) / 1000;
-            read(id, error);
-        }
-        if (kept)
-            emit runSaved();
-    });
+    connect(process, &RunProcess::ended, this,
+        [=, this, id = row.id, file = row.file](const QString& error) {
+            process->deleteLater();
+            RunSetRow* ended = rowWithId(id);
+            const bool wasStopped = !ended || !ended->isPending();
+            if (!wasStopped) {
+                ended->wallSeconds = double(wall.elapsed()) / 1000;
+                read(id, error);
+            }
+            if (kept && wasStopped)
+                inBackground(
+                    this, [file] { return removeIfWithoutSteps(file); },
+                    [this](bool) { emit runSaved(); });
+            else if (kept)
+                emit runSaved();
+        });
     QStringList arguments = runArguments(row, scenarioFile);
     if (row.scenario.python && executesCode(row.scenario) && allows(row.scenario))
         arguments << "--trust" << QString::fromStdString(codeHash(*row.scenario.python));

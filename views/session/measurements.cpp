@@ -4,10 +4,8 @@
 #include "engine/data/dataset.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
-#include "engine/record/throughput.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/sweep/deterministic_timing.h"
-#include "views/portable/scenario/setup_summary.h"
 #include "views/session/session.h"
 #include "views/widgets/background.h"
 
@@ -50,6 +48,15 @@ std::vector<MeasuredPoint> pointsOfRuns(
         points.back().samplesPerSecond = throughputSums[workers] / points.back().runs;
     }
     return points;
+}
+
+std::vector<const Measurement*> runsOnCurve(
+    const std::vector<Measurement>& runs, const WorkerCurve& curve) {
+    std::vector<const Measurement*> found;
+    for (const Measurement& run : runs)
+        if (run.epochSeconds > 0 && curve.contains(run.architecture, run.workers, run.setupKey))
+            found.push_back(&run);
+    return found;
 }
 
 std::string variantKey(const Scenario& scenario, const Measurement& run, AdaptationScope scope) {
@@ -101,15 +108,14 @@ void Measurements::follow(const Session& session) {
         const RunStore& store = session.store();
         if (!batch.epochs.empty() || batch.end) {
             m_phasesInProgress
-                = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.phases());
+                = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.times());
             for (Measurement& phase : m_phasesInProgress)
                 phase.path = session.recordPath().toStdString();
         }
         if (!store.end() || batch.more)
             return;
         auto measurement = measurementOf(store.scenario(), store.run(), store.end(), store.epochs(),
-            store.evaluations(), store.changes(),
-            finishedGradients(store.gradients(), store.accounts(), store.changes(), store.end()));
+            store.evaluations(), store.changes(), store.times());
         if (measurement) {
             measurement->path = session.recordPath().toStdString();
             add(*measurement);
@@ -193,7 +199,7 @@ void Measurements::reloadHostProfiles() {
 AdaptationScope Measurements::scopeFor(const Scenario& scenario) const {
     if (scenario == m_keyed && (!m_isSelection || m_keyedRuns == m_all.size()))
         return m_scope;
-    m_keys.clear();
+    m_curves.clear();
     m_keyed = scenario;
     m_keyedRuns = m_all.size();
     const auto matches = [&](AdaptationScope scope) {
@@ -208,66 +214,43 @@ AdaptationScope Measurements::scopeFor(const Scenario& scenario) const {
     return m_scope;
 }
 
-void Measurements::setRequest(const ScenarioRequest& request) {
-    m_request = request;
-    m_requested = request.adapted().scenario;
-    m_choices.clear();
-    m_keys.clear();
-}
-
-const Scenario* Measurements::adjustedChoice(const Scenario& scenario, int workers) const {
-    if (!m_request || workers == scenario.cluster.workers
-        || scenario.architecture != m_requested.architecture
-        || scenario.cluster != m_requested.cluster || scenario.model != m_requested.model
-        || scenario.training != m_requested.training)
-        return nullptr;
-    const auto [choice, isNew] = m_choices.try_emplace(workers);
-    if (isNew) {
-        Scenario edited = m_requested;
-        edited.cluster.workers = workers;
-        Adaptation chosen = m_request->withEdit(m_requested, edited).adapted();
-        const std::optional<Scenario> plain = scalingVariant(
-            m_requested, scenario.architecture.kind, workers, AdaptationScope::Comparison);
-        if (chosen.errors.empty() && !defeatingNote(chosen) && chosen.scenario != plain)
-            choice->second = std::move(chosen.scenario);
-    }
-    return choice->second ? &*choice->second : nullptr;
+const WorkerCurve& Measurements::curveOf(const Scenario& scenario, ArchitectureKind kind) const {
+    const AdaptationScope scope = scopeFor(scenario);
+    return m_curves.try_emplace(kind, scenario, kind, scope).first->second;
 }
 
 bool Measurements::belongsTo(const Scenario& scenario, const Measurement& run) const {
-    const AdaptationScope scope = scopeFor(scenario);
-    const auto [key, isNew] = m_keys.try_emplace({run.architecture, run.workers});
-    if (isNew) {
-        const Scenario* chosen = adjustedChoice(scenario, run.workers);
-        key->second = variantKey(chosen ? *chosen : scenario, run, scope);
-    }
-    return run.setupKey == key->second;
+    return curveOf(scenario, run.architecture)
+        .contains(run.architecture, run.workers, run.setupKey);
 }
 
-std::vector<const Measurement*> Measurements::matching(
-    const std::vector<Measurement>& runs, const Scenario& scenario, ArchitectureKind kind) const {
-    std::vector<const Measurement*> found;
-    for (const Measurement& run : runs)
-        if (run.architecture == kind && run.epochSeconds > 0 && belongsTo(scenario, run))
-            found.push_back(&run);
+std::vector<const Measurement*> Measurements::runs(const WorkerCurve& curve) const {
+    std::vector<const Measurement*> found = runsOnCurve(m_all, curve);
+    std::ranges::copy(runsOnCurve(m_phases, curve), std::back_inserter(found));
     return found;
+}
+
+std::vector<MeasuredPoint> Measurements::points(const WorkerCurve& curve) const {
+    return pointsOfRuns(runs(curve), curve.base(), curve.kind());
+}
+
+std::vector<MeasuredPoint> Measurements::simulatedPoints(const WorkerCurve& curve) const {
+    return pointsOfRuns(runsOnCurve(m_simulated, curve), curve.base(), curve.kind());
 }
 
 std::vector<const Measurement*> Measurements::runs(
     const Scenario& scenario, ArchitectureKind kind) const {
-    std::vector<const Measurement*> found = matching(m_all, scenario, kind);
-    std::ranges::copy(matching(m_phases, scenario, kind), std::back_inserter(found));
-    return found;
+    return runs(curveOf(scenario, kind));
 }
 
 std::vector<MeasuredPoint> Measurements::points(
     const Scenario& scenario, ArchitectureKind kind) const {
-    return pointsOfRuns(runs(scenario, kind), scenario, kind);
+    return points(curveOf(scenario, kind));
 }
 
 std::vector<MeasuredPoint> Measurements::simulatedPoints(
     const Scenario& scenario, ArchitectureKind kind) const {
-    return pointsOfRuns(matching(m_simulated, scenario, kind), scenario, kind);
+    return simulatedPoints(curveOf(scenario, kind));
 }
 
 const Measurement* Measurements::newest(const Scenario& scenario, ArchitectureKind kind) const {

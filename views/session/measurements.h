@@ -5,7 +5,7 @@
 #include "engine/library/library_entry.h"
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/adaptation/adaptation.h"
-#include "engine/scenario/adaptation/scenario_request.h"
+#include "views/session/worker_curve.h"
 
 #include <QObject>
 
@@ -55,16 +55,13 @@ public:
     /// runs of a selection share the scenario's own batch size and definition of an epoch.
     AdaptationScope scopeFor(const Scenario& scenario) const;
 
-    /// The request behind the setup bar, which decides what a worker count stands for.
-    void setRequest(const ScenarioRequest& request);
-    /// What choosing this worker count gives, if `scenario` is the bar's and the choice adjusts
-    /// more than scalingVariant() does, such as the quorum or the model. Else null.
-    const Scenario* adjustedChoice(const Scenario& scenario, int workers) const;
-
     /// The runs of one architecture in the set-up of `scenario` that have a complete epoch.
     std::vector<const Measurement*> runs(const Scenario& scenario, ArchitectureKind kind) const;
     /// Their dots, by workers.
     std::vector<MeasuredPoint> points(const Scenario& scenario, ArchitectureKind kind) const;
+    std::vector<const Measurement*> runs(const WorkerCurve&) const;
+    std::vector<MeasuredPoint> points(const WorkerCurve&) const;
+    std::vector<MeasuredPoint> simulatedPoints(const WorkerCurve&) const;
     /// Newest run of that architecture in this set-up and with this number of workers.
     const Measurement* newest(const Scenario& scenario, ArchitectureKind kind) const;
     /// The newest run of this scenario, if it ran without emulation on several machines.
@@ -94,11 +91,10 @@ private:
     bool take(const Measurement& measurement);
     bool takePhase(const Measurement& phase);
     void tellChange();
-    /// Whether `run` is `scenario` with another architecture or worker count. Caches the keys of
-    /// the latest scenario: charts ask about it many times in a row.
+    /// Caches those of the latest scenario: charts ask about it many times in a row.
+    const WorkerCurve& curveOf(const Scenario& scenario, ArchitectureKind kind) const;
+    /// Whether `run` is `scenario` with another architecture or worker count.
     bool belongsTo(const Scenario& scenario, const Measurement& run) const;
-    std::vector<const Measurement*> matching(const std::vector<Measurement>& runs,
-        const Scenario& scenario, ArchitectureKind kind) const;
     const Measurement* calibrationRun(const Scenario& scenario) const;
 
     std::vector<Measurement> m_all; ///< by startedAt
@@ -106,14 +102,11 @@ private:
     std::vector<Measurement> m_phasesInProgress; ///< of the session's run
     std::unordered_set<std::string> m_known; ///< what tells runs apart
     bool m_isSelection = false;
-    mutable AdaptationScope m_scope = AdaptationScope::Comparison; ///< of m_keys
+    mutable AdaptationScope m_scope = AdaptationScope::Comparison; ///< of m_curves
     mutable std::size_t m_keyedRuns = 0; ///< the number of runs when m_scope was chosen
-    mutable Scenario m_keyed; ///< what m_keys were made of
-    mutable std::map<std::pair<ArchitectureKind, int>, std::string> m_keys;
+    mutable Scenario m_keyed; ///< what m_curves were made of
+    mutable std::map<ArchitectureKind, WorkerCurve> m_curves;
     std::vector<Measurement> m_simulated;
-    std::optional<ScenarioRequest> m_request;
-    Scenario m_requested; ///< its adaptation
-    mutable std::map<int, std::optional<Scenario>> m_choices; ///< by workers
     mutable std::map<std::string, std::optional<HostProfile>> m_hostProfiles; ///< by computeKey()
 };
 

@@ -256,6 +256,9 @@ void Session::endRun(const QString& reason, bool failed) {
     m_failed = failed;
     m_finishing = false;
     m_lostRecord = m_watch.lostRecord();
+    // The file of a failed run stays, because it says why the run failed.
+    if (m_stopAsked && !failed && m_store.end() && m_store.rounds().empty())
+        backgroundPool().start([file = std::exchange(m_recordPath, {})] { removeRunFile(file); });
     setState(SessionState::Idle);
     if (!m_lostRecord.isEmpty())
         emit recordLost(m_lostRecord);

@@ -50,6 +50,11 @@ QString scenarioFileName(int generation) {
         .arg(generation);
 }
 
+void removeRunFile(const QString& path) {
+    for (const char* suffix : {"", "-wal", "-shm"})
+        QFile::remove(path + QLatin1String(suffix));
+}
+
 void removeLeftScenarioFiles() {
     removeLeftScenarioFiles(scenarioFolder());
 }

@@ -17,6 +17,8 @@ QString scenarioFileName(int generation);
 /// Removes such files of processes that are no more (killed before they could tidy up). Only
 /// regular files of this user; a file that cannot be removed stays.
 void removeLeftScenarioFiles();
+/// With its write-ahead log.
+void removeRunFile(const QString& path);
 /// As above, in `folder`.
 void removeLeftScenarioFiles(const QString& folder);
 

@@ -21,6 +21,16 @@ QString StatusSentence::beforeRun(const Scenario& scenario) {
 
 QString StatusSentence::ofRun(
     const RunStore& store, const RunTotals* totals, std::optional<Step> step) {
+    return compose(store, totals, step, true);
+}
+
+QString StatusSentence::onScreen(
+    const RunStore& store, const RunTotals* totals, std::optional<Step> step) {
+    return compose(store, totals, step, false);
+}
+
+QString StatusSentence::compose(
+    const RunStore& store, const RunTotals* totals, std::optional<Step> step, bool withHistory) {
     // An earlier step of a run that has ended keeps its verdict.
     const bool isEarlier
         = store.end() && step && !store.rounds().empty() && *step < store.rounds().back().step;
@@ -34,8 +44,14 @@ QString StatusSentence::ofRun(
         sentences << tr("Waiting for the first step.");
     else if (!totals || phase >= totals->phases.size() || totals->elapsed <= Time{})
         sentences << tr("Adding up the wait times.");
-    else
-        sentences << verdictWords(totals->phases[phase].verdict);
+    else {
+        RunVerdict verdict = totals->phases[phase].verdict;
+        if (!withHistory) {
+            verdict.since.reset();
+            verdict.earlier.reset();
+        }
+        sentences << verdictWords(verdict);
+    }
     return sentences.join(u' ');
 }
 

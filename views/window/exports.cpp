@@ -3,6 +3,7 @@
 
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/tried_figure.h"
 #include "views/compare/compare_page.h"
 #include "views/contributions/contribution_view.h"
 #include "views/export/data_export_form.h"
@@ -73,13 +74,12 @@ void Exports::exportChart(const ExportableChart& chart) {
 
 ExportableChart Exports::runChart(ChartKind kind, const Figure& figure) const {
     if (chartInfo(kind).scope == ChartScope::Sitting) // no run file could repeat it
-        return {figure};
-    const Session& session = m_bench.session;
+        return {withTriedStamps(figure)};
     FigureRecipe recipe;
     recipe.chart = kind;
     recipe.choice = m_charts->choice();
-    if (!recipe.choice.architectures) // those on screen, whatever is run later
-        recipe.choice.architectures = relevantArchitectures(session.scenario());
+    if (kind != ChartKind::EpochTime)
+        recipe.choice.curves.clear();
     return {figure, recipe, m_bench.shownRun().recordPath};
 }
 

@@ -47,6 +47,10 @@ void RunExplanation::explainRun() {
     followRun();
 }
 
+void RunExplanation::explainFile(const QString& path) {
+    open().explain(path);
+}
+
 void RunExplanation::explainPoint(ArchitectureKind kind, int workers) {
     open().explain(kind, workers);
 }

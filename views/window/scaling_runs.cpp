@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/scaling_runs.h"
 
-#include "engine/catalog/catalog.h"
 #include "engine/library/run_series.h"
-#include "engine/prediction/epoch_estimate.h"
-#include "engine/scenario/code/python_code.h"
 #include "engine/scenario/sample_count.h"
 #include "views/advice/remedy_row.h"
 #include "views/charts/chart_column.h"
+#include "views/figure/chart_panel.h"
 #include "views/figure/figure_export.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -39,16 +37,19 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     , m_queue(bench.paths.coordinator, bench.paths.runs) {
     m_action->setObjectName(QStringLiteral("scalingRuns"));
     m_action->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_F5));
-    m_action->setToolTip(tr(
-        "Runs each architecture in the chart at each worker count. A run lasts at most %1 epochs")
-                             .arg(scalingEpochs));
+    m_action->setToolTip(
+        tr("Runs each curve in the chart at each worker count. A run lasts at most %1 epochs")
+            .arg(scalingEpochs));
     auto* button = new QPushButton;
     button->setObjectName(QStringLiteral("header"));
     button->setToolTip(m_action->toolTip());
     connect(button, &QPushButton::clicked, m_action, &QAction::trigger);
     connect(m_action, &QAction::changed, button,
         [this, button] { button->setText(m_action->iconText()); });
-    charts->setEpochTimeControl(button, m_range);
+    auto* options = new QMenu(tr("Runs"), charts);
+    options->addAction(m_action);
+    options->addMenu(m_range);
+    charts->setEpochTimeControl(button, options);
     m_queue.setGate([&bench, calibration](const Scenario& next) {
         return kindOfProcesses(next) != RunKind::Measured // which needs the cores for itself
             || (bench.session.state() == SessionState::Idle && !calibration->ensure());
@@ -81,21 +82,16 @@ void ScalingRuns::start() {
     if (needsSimulation(m_bench.session.scenario()))
         return m_bench.say({tr("A timing study cannot be trained. What if > Scaling shows it with "
                                "up to 1,024 workers.")});
-    m_base = withoutPython(m_bench.session.scenario());
-    m_kinds = m_charts->choice().architectures.value_or(relevantArchitectures(m_base));
-    if (m_kinds.empty())
-        for (const Architecture& row : catalog())
-            m_kinds.push_back(row.kind);
+    const std::vector<WorkerCurve> curves = m_charts->choice().curves;
     std::vector<RunSetRow> rows;
     for (int workers = 1; workers <= m_maxWorkers; ++workers)
-        for (const ArchitectureKind kind : m_kinds) {
-            const Scenario* chosen = m_bench.measurements.adjustedChoice(m_base, workers);
-            Scenario brief = trialScenario(chosen ? withoutPython(*chosen) : m_base);
-            brief.training.epochs = std::min(brief.training.epochs, scalingEpochs);
-            if (const auto run = scalingVariant(brief, kind, workers, AdaptationScope::Comparison);
-                run && validate(*run).empty() && stepsPerEpoch(*run, assumedSampleCount(*run)) > 0)
-                rows.push_back({namedAsVariant(m_base, *run)});
-        }
+        for (const WorkerCurve& curve : curves)
+            if (const std::optional<Scenario>& point = curve.at(workers)) {
+                Scenario run = trialScenario(*point);
+                run.training.epochs = std::min(run.training.epochs, scalingEpochs);
+                if (validate(run).empty() && stepsPerEpoch(run, assumedSampleCount(run)) > 0)
+                    rows.push_back({namedAsVariant(curve.base(), run)});
+            }
     if (rows.empty())
         m_bench.say({tr("The scenario is not valid with any of these worker counts.")});
     m_charts->setOpen(ChartKind::EpochTime, true);
@@ -138,9 +134,8 @@ void ScalingRuns::showState() {
 void ScalingRuns::savePdf() {
     askWhereToSave(m_bench.window, tr("Save figure"), {figureFilters().front()},
         QStringLiteral("epoch-time.pdf"), [this](const QString& path) {
-            const Figure figure
-                = makeFigure(ChartKind::EpochTime, {m_base, RunStore(), m_bench.measurements},
-                    {.architectures = m_kinds, .equation = false});
+            m_charts->setOpen(ChartKind::EpochTime, true);
+            const Figure figure = m_charts->upToDate(ChartKind::EpochTime).whole();
             const QString error = saveFigure(
                 figure, withFittedHeight(figure, withPreset(QStringLiteral("85mm"))), path);
             m_bench.say({error.isEmpty() ? tr("Saved %1.").arg(path) : error, !error.isEmpty()});

@@ -12,7 +12,7 @@ namespace ringside {
 class AutoCalibration;
 class ChartColumn;
 
-/// The button that runs 1 to N workers for each architecture in the epoch-time chart. The runs use
+/// The button that runs 1 to N workers for each curve in the epoch-time chart. The runs use
 /// real processes, one run at a time, and are kept in the library.
 class ScalingRuns : public QObject {
     Q_OBJECT
@@ -37,8 +37,6 @@ private:
     int m_maxWorkers = 8;
     QMenu* m_range;
     RunQueue m_queue;
-    Scenario m_base;
-    std::vector<ArchitectureKind> m_kinds;
 };
 
 } // namespace ringside

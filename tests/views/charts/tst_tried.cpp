@@ -8,8 +8,8 @@
 #include "views/charts/settings_caption.h"
 #include "views/charts/tried_panel.h"
 #include "views/library/library_words.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/scenario/background_estimates.h"
-#include "views/scenario/setting_differences.h"
 #include "views/session/measurements.h"
 
 #include <QListView>
@@ -66,10 +66,17 @@ class TriedTest : public QObject {
         return file;
     }
     QStringList labels() const {
+        const FigureTable table = figureTable(triedFigure(m_log.listedRows()));
         QStringList texts;
-        for (const TriedRow& row : m_log.rows())
-            texts << row.changes.join(", ");
+        for (const QVariantList& row : table.rows)
+            texts << row[0].toString();
         return texts;
+    }
+    /// Runs it, and displays its last phase.
+    QString headlineOf(const Scenario& scenario) {
+        addRun(scenario);
+        m_log.setDisplayedPhase(m_store.phases().size() - 1);
+        return m_log.headline();
     }
 
 private slots:
@@ -83,8 +90,8 @@ private slots:
         Scenario eager = eightWorkers(ArchitectureKind::EagerSolo, 6);
         eager.cluster.stragglers = {{.worker = 3, .factor = 4}};
         const QString file = addRun(eager);
-        QCOMPARE(labels(),
-            QStringList({"Ring allreduce, 8 workers", "one straggler × 4", "Eager, solo"}));
+        QCOMPARE(
+            labels(), QStringList({"Ring", "Ring, straggler × 4", "Eager solo, straggler × 4"}));
         const std::vector<TriedRow>& rows = m_log.rows();
         const double hops = 14 * (1e-4 + 53032.0 / 8 / 12.5e6);
         QVERIFY(isWithin(rows[0].seconds, 25 * (0.02 + hops)));
@@ -119,25 +126,40 @@ private slots:
         Scenario scenario = eightWorkers(ArchitectureKind::Ring, 4);
         scenario.faults = {{.clusterS = 1, .node = "worker-2", .action = FaultAction::Freeze},
             {.clusterS = 2, .node = "worker-2", .action = FaultAction::Resume}};
-        // A phase of a millisecond has no result, so the next row names both changes.
+        // A phase of a millisecond has no result, and so no row.
         scenario.changes = {{1.5, "cluster.latency_s", "0.0005"}, {3, "cluster.latency_s", "0.001"},
             {3.001, "cluster.jitter_s", "0.0001"}};
         addRun(scenario);
-        QCOMPARE(labels().mid(1),
-            QStringList({"W2 frozen", "W2 resumed, 100 Mbit/s, 500 µs",
-                "100 Mbit/s, 1 ms, Jitter: 100 µs"}));
+        QCOMPARE(labels(),
+            QStringList({"Latency 100 µs", "Latency 100 µs, W2 frozen", "Latency 500 µs",
+                "Latency 1 ms, Jitter: 100 µs"}));
         QVERIFY(!m_log.rows()[1].seconds && !m_log.rows()[1].predictedSeconds);
     }
 
+    void theHeadlineComparesWithTheRowDisplayedBefore() {
+        Scenario ring = eightWorkers(ArchitectureKind::Ring, 2);
+        QCOMPARE(headlineOf(ring), "721 ms per epoch");
+        QCOMPARE(headlineOf(eightWorkers(ArchitectureKind::Ps, 2)),
+            "2.15 s per epoch: 3.0× as long as before (721 ms)");
+        QCOMPARE(headlineOf(ring), "721 ms per epoch: 3.0× as fast as before (2.15 s)");
+        QCOMPARE(labels(), QStringList({"1 server(s)", "Ring"})); // no row is repeated
+        ring.data.source = DataSource::Spiral;
+        ring.model.layers = {2, 16, 3};
+        QVERIFY(headlineOf(ring).endsWith("per epoch"));
+    }
+
     void anArchitectureIsOneChange() {
+        const auto differences = [](const Scenario& before, const Scenario& after) {
+            return phaseDifferences({.scenario = before}, {.scenario = after});
+        };
         const Scenario ring = eightWorkers(ArchitectureKind::Ring, 2);
         for (const ArchitectureKind kind : {ArchitectureKind::PsAsync, ArchitectureKind::EagerSolo,
                  ArchitectureKind::Gossip, ArchitectureKind::Pipeline}) {
             const Scenario other = adapt(ring, kind).scenario;
             const qsizetype expected = other.model == ring.model ? 1 : 2;
-            QCOMPARE(settingDifferences(ring, other).size(), expected);
-            QCOMPARE(settingDifferences(other, ring).size(), expected);
-            QVERIFY(settingDifferences(ring, withSetting(other, "seed=9")).back().endsWith(": 9"));
+            QCOMPARE(differences(ring, other).size(), expected);
+            QCOMPARE(differences(other, ring).size(), 1);
+            QVERIFY(differences(ring, withSetting(other, "seed=9")).contains("Seed: 9"));
         }
     }
 

@@ -3,6 +3,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/tried_curves.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
@@ -29,15 +30,29 @@ ScenarioRequest requestWith(ArchitectureKind kind, const std::vector<Straggler>&
 }
 
 std::map<int, double> ownCurve(const ScenarioRequest& request) {
-    Measurements measurements;
-    measurements.setRequest(request);
     std::map<int, double> seconds;
-    const Figure figure = epochTimeFigure(
-        request.adapted().scenario, measurements, {request.architecture()}, false);
+    const Figure figure = curvesFigure(
+        request.adapted().scenario, {WorkerCurve(request)}, Measurements(), false, {});
     for (const FigureSeries& series : figure.series)
         for (const QPointF& point : series.points)
             seconds[static_cast<int>(point.x())] = point.y();
     return seconds;
+}
+
+ScenarioRequest editedRequest(const ScenarioRequest& request, const char* setting) {
+    const Scenario shown = request.adapted().scenario;
+    return request.withEdit(shown, withSetting(shown, setting));
+}
+
+void tryOut(TriedCurves& curves, const ScenarioRequest& request) {
+    curves.setRequest(request);
+    curves.use(request.adapted().scenario);
+}
+
+QStringList sortedNames(const TriedCurves& curves) {
+    QStringList names = curveNames(curves.curves()).names;
+    names.sort();
+    return names;
 }
 
 /// By the counts up to 8 that the bar's list offers.
@@ -89,7 +104,10 @@ private slots:
             const std::map<int, double> curve = ownCurve(request);
             const std::map<int, Scenario> choices = choicesOf(request);
             QVERIFY(!choices.empty());
+            QVERIFY(!curve.contains(1)); // a single worker has nobody to be slower than
             for (const auto& [workers, chosen] : choices) {
+                if (workers == 1)
+                    continue;
                 const auto own
                     = forecast(modelled(chosen, Measurements()), chosen.architecture.kind, workers);
                 const double expected = own ? own->epochSeconds : 0;
@@ -106,16 +124,44 @@ private slots:
     void theRingBesideAPipelineDoesNotDependOnTheChosenCount() {
         const ScenarioRequest four = requestWith(ArchitectureKind::Pipeline, {});
         const auto ringAtFour = [](const ScenarioRequest& request) {
-            Measurements measurements;
-            measurements.setRequest(request);
-            return epochTimeFigure(
-                request.adapted().scenario, measurements, {ArchitectureKind::Ring})
-                .series.at(0)
-                .points.at(3);
+            return ownCurve(request.withArchitecture(ArchitectureKind::Ring)).at(4);
         };
-        Scenario edited = four.adapted().scenario;
-        edited.cluster.workers = 8;
-        QCOMPARE(ringAtFour(four.withEdit(four.adapted().scenario, edited)), ringAtFour(four));
+        QCOMPARE(ringAtFour(editedRequest(four, "workers=8")), ringAtFour(four));
+    }
+
+    void theChartStartsWithTheFirstPapersArchitectures() {
+        TriedCurves curves;
+        const ScenarioRequest servers
+            = editedRequest(requestWith(ArchitectureKind::Ps, {}), "servers=4");
+        curves.setRequest(servers.withArchitecture(ArchitectureKind::Ring));
+        QCOMPARE(sortedNames(curves), QStringList({"1 server(s)", "Peer to peer", "Ring"}));
+        tryOut(curves, servers);
+        tryOut(curves, editedRequest(servers, "workers=8"));
+        tryOut(curves, servers.withArchitecture(ArchitectureKind::Ring));
+        QCOMPARE(sortedNames(curves),
+            QStringList({"1 server(s)", "4 server(s)", "Peer to peer", "Ring"}));
+    }
+
+    void theLeastRecentlyUsedCurveGoesUnlessItIsPinned() {
+        TriedCurves curves;
+        const ScenarioRequest ring = requestWith(ArchitectureKind::Ring, {});
+        const auto idOf = [&curves](ArchitectureKind kind) {
+            for (const TriedCurves::Entry& entry : curves.shown())
+                if (entry.curve.kind() == kind)
+                    return entry.id;
+            return 0;
+        };
+        tryOut(curves, ring);
+        curves.setPinned(idOf(ArchitectureKind::P2p), true);
+        for (const ArchitectureKind kind :
+            {ArchitectureKind::Ps, ArchitectureKind::EagerSolo, ArchitectureKind::EagerMajority,
+                ArchitectureKind::Gossip, ArchitectureKind::PsAsync})
+            tryOut(curves, ring.withArchitecture(kind));
+        QCOMPARE(curves.shown().size(), TriedCurves::maxShown);
+        QVERIFY(idOf(ArchitectureKind::P2p) && idOf(ArchitectureKind::EagerSolo));
+        QVERIFY(!idOf(ArchitectureKind::Ring) && !idOf(ArchitectureKind::Ps));
+        curves.remove(idOf(ArchitectureKind::P2p));
+        QCOMPARE(curves.shown().size(), TriedCurves::maxShown - 1);
     }
 
     void aPointNeedsItsCurve() {

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/figure/figure.h"
+#include "views/portable/theme/theme.h"
+
+#include <QFrame>
+
+#include <array>
+#include <vector>
+
+namespace ringside {
+
+/// Each worker's share of waiting, side by side in large type. Where there are too many workers,
+/// it shows the longest waits, the median and the stragglers.
+class WaitingStrip : public QFrame {
+    Q_OBJECT
+public:
+    struct Cell {
+        QString name;
+        std::array<double, 3> shares{}; ///< computing, sending, waiting
+        bool isStraggler = false;
+    };
+
+    explicit WaitingStrip(QWidget* parent = nullptr);
+
+    /// Takes a figure of waitingFigure().
+    void setFigure(const Figure& waiting, int workers);
+    void setTheme(const Theme& theme);
+    /// Those that fit the current width.
+    std::vector<Cell> cells() const;
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent*) override;
+
+private:
+    QString title(bool showsAll) const;
+    double titleWidth(bool showsAll) const;
+    QString description() const;
+    void paintCell(QPainter&, const QRectF& area, const Cell&) const;
+
+    std::vector<Cell> m_workers;
+    QString m_emptyText;
+    Theme m_theme = Theme::light();
+};
+
+} // namespace ringside
