@@ -11,6 +11,7 @@
 #include <array>
 #include <functional>
 
+class QBoxLayout;
 class QLabel;
 class QToolButton;
 
@@ -18,8 +19,8 @@ namespace ringside {
 
 class StageView;
 
-/// The common commands for the node or link that the user points at or has moved the keyboard focus
-/// to: its speed, and Freeze or Cut. It floats over the stage, and is hidden otherwise.
+/// The popover of the node or link that the user points at or has moved the keyboard focus to: its
+/// speed, Freeze or Cut, and its facts. It replaces the stage's tooltips for them.
 class ClusterControls : public QFrame {
     Q_OBJECT
 public:
@@ -41,12 +42,14 @@ private:
     void onPointerMoved(const QPointF& point);
     void onFocusChanged(QWidget* before, QWidget* now);
     void showPointed();
-    bool updateButtons(const OrderMenuState& state);
+    QString updateButtons(const OrderMenuState& state);
     void place();
+    void fit();
 
     StageView* m_stage;
     std::function<OrderMenuState()> m_state;
-    QLabel* m_name;
+    QLabel *m_name, *m_facts;
+    QBoxLayout *m_column, *m_row;
     std::array<QToolButton*, slowdowns.size()> m_speeds{};
     QToolButton* m_toggle;
     QJsonObject m_toggleCommand;
@@ -55,6 +58,8 @@ private:
     Selected m_focused; ///< with the keyboard
     Selected m_pointed;
     QPointF m_pointer;
+    bool m_isPlaced = false; ///< for this target; the buttons then stay where they are
+    QTimer m_factsTimer;
     QTimer m_delay; ///< lets the pointer cross other things on its way to the buttons
 };
 

@@ -33,6 +33,10 @@ public:
 
     /// The data-rate view has no chunks or messages, so its key has only the states.
     void showStatesOnly() { m_key.resize(3); }
+    void omitFromKey(const QStringList& texts) {
+        std::erase_if(
+            m_key, [&texts](const KeyEntry& entry) { return texts.contains(entry.text); });
+    }
     /// Leaves the right end of the header free for a button.
     void reserveCorner(double width) { m_cornerWidth = width; }
     void paintGround(QPainter&) const;

@@ -14,9 +14,9 @@
 #include "views/widgets/panel_scale.h"
 #include "views/words/glossary.h"
 
+#include <QCoreApplication>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 
 #include <utility>
 
@@ -191,12 +191,18 @@ void StageView::setPaused(bool paused) {
     update();
 }
 
+void StageView::omitFromKey(const QStringList& texts) {
+    if (std::exchange(m_omittedKey, texts) != texts)
+        rebuild();
+}
+
 void StageView::rebuild() {
     m_painter = std::make_unique<StagePainter>(m_scenario, m_theme, font(), QRectF(rect()));
     m_painterFont = font();
     m_keyIsLive = m_plane == Plane::Live;
     if (m_keyIsLive)
         m_painter->showStatesOnly();
+    m_painter->omitFromKey(m_omittedKey);
     m_painter->reserveCorner(enlargeButtonWidth(*this));
     m_cards.clear();
     m_ground = {};
@@ -309,14 +315,15 @@ QString StageView::wordsAt(const QPointF& point) const {
 QString StageView::factsAt(const QPointF& point) const {
     if (!m_painter)
         return {};
-    const int workers = m_scenario.cluster.workers;
     if (const Rank rank = m_painter->nodeAt(point); rank != noRank)
         return factsOf(rank);
     const Link link = m_painter->linkAt(point, m_frame);
-    if (link.from == noRank)
-        return explained(writtenAt(point));
+    return link.from == noRank ? explained(writtenAt(point)) : factsOf(link);
+}
+
+QString StageView::factsOf(Link link) const {
     return m_plane == Plane::Lens && !m_unfinished ? linkFacts(link, m_frame, *m_slice, m_index)
-                                                   : linkFacts(link, m_frame, workers);
+                                                   : linkFacts(link, m_frame, workers());
 }
 
 void StageView::mousePressEvent(QMouseEvent* event) {
@@ -324,8 +331,8 @@ void StageView::mousePressEvent(QMouseEvent* event) {
         return QWidget::mousePressEvent(event);
     const QPointF point = event->position();
     setFocus(Qt::MouseFocusReason); // the menu key means the card that was clicked
-    if (const QString facts = factsAt(point); !facts.isEmpty())
-        QToolTip::showText(event->globalPosition().toPoint(), facts, this);
+    QHelpEvent facts(QEvent::ToolTip, point.toPoint(), event->globalPosition().toPoint());
+    QCoreApplication::sendEvent(this, &facts); // a touch screen has no hover
     if (m_selection && m_plane != Plane::Idle)
         m_selection->select(thingAt(point));
     if (const Rank rank = m_painter->nodeAt(point); rank != noRank)

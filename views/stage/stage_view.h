@@ -49,6 +49,8 @@ public:
     void setUnfinished(std::optional<StageFrame> frame);
     /// Whether the corner states the slow-motion scale. Off where a playback bar states it.
     void setShowsScale(bool shows) { m_showsScale = shows; }
+    /// Leaves out the entries with these texts.
+    void omitFromKey(const QStringList& texts);
     /// Where Python code stood when it failed or deadlocked; stays until the lens moves.
     void showStopped(const LatestCalls&);
     /// The round for the lens; shows its beginning until setMoment().
@@ -68,6 +70,7 @@ public:
     Rank pointedAt() const { return m_caption.pointedAt; }
     /// Plain facts of a node at the moment that is shown, one a line.
     QString factsOf(Rank node) const;
+    QString factsOf(Link) const;
     /// The whole picture in sentences.
     QString description() const;
     /// Marks of a lens that stands still grow arrow heads.
@@ -142,6 +145,7 @@ private:
     std::unique_ptr<StagePainter> m_painter;
     QFont m_painterFont;
     bool m_keyIsLive = false;
+    QStringList m_omittedKey;
     QPixmap m_ground;
     CardPictures m_cards;
     Selection* m_selection = nullptr;
