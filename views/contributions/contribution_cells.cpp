@@ -12,11 +12,7 @@
 
 namespace ringside {
 
-namespace {
-
-constexpr double barWidth = 28;
-
-} // namespace
+namespace { } // namespace
 
 void ContributionPainter::paintCircles(QPainter& painter) const {
     const auto [first, last] = roundsOnScreen();
@@ -103,56 +99,13 @@ void ContributionPainter::paintShare(
         painter.fillRect(QRectF(column.left(), column.top(), column.width(), 1.5), m_theme.culprit);
 }
 
-/// A bar as long as the longest late streak, its number, and the streak that goes on.
-void ContributionPainter::paintStreaks(QPainter& painter) const {
-    const double fontSize = std::clamp(m_layout.pitch * m_layout.labelEvery, 9.0, 12.0);
-    std::int64_t longest = 1;
-    for (Rank worker = 0; worker < m_rows.workers(); ++worker)
-        longest = std::max(longest, m_rows.streak(worker).longest);
-    const QRectF& room = m_layout.streaks;
-    painter.setFont(sized(11));
-    painter.setPen(m_theme.secondary);
-    painter.drawText(
-        QRectF(room.left(), m_layout.quorum.top(), room.width(), m_layout.quorum.height() + 2),
-        Qt::AlignLeft | Qt::AlignBottom | Qt::TextDontClip,
-        ContributionText::tr("longest late streak"));
-    for (Rank worker = 0; worker < m_rows.workers(); ++worker) {
-        if (!isLabelled(worker, m_layout.labelEvery))
-            continue;
-        const double slowdown = slowdownOf(worker);
-        const ContributionRows::Streak streak = m_rows.streak(worker);
-        const QRectF row = m_layout.row(worker);
-        const double height = std::min(row.height() - 2, 12.0);
-        const double width
-            = (m_layout.narrow ? 8 : barWidth) * double(streak.longest) / double(longest);
-        painter.fillRect(
-            QRectF(room.left(), row.center().y() - height / 2, std::max(width, 2.0), height),
-            slowdown > 0 ? m_theme.culprit : m_theme.track);
-        painter.setFont(sized(fontSize, true));
-        painter.setPen(m_theme.text);
-        const QString number = QStringLiteral("%L1").arg(streak.longest);
-        const double left = room.left() + std::max(width, 2.0) + 5;
-        painter.drawText(
-            QRectF(left, row.center().y() - 9, 60, 18), Qt::AlignLeft | Qt::AlignVCenter, number);
-        if (m_layout.narrow && slowdown == 0)
-            continue;
-        const double after = left + QFontMetricsF(painter.font()).horizontalAdvance(number) + 7;
-        painter.setFont(sized(std::min(fontSize, 11.0), slowdown > 0));
-        painter.setPen(
-            slowdown > 0 ? m_theme.legible(m_theme.culprit, 4.5) : QColor(m_theme.secondary));
-        const QString word = slowdown > 0 ? slowdownText(slowdown) : streakWord(streak);
-        const QRectF place(after, row.center().y() - 9, room.right() + 10 - after, 18);
-        if (QFontMetricsF(painter.font()).horizontalAdvance(word) <= place.width())
-            painter.drawText(place, Qt::AlignLeft | Qt::AlignVCenter, word);
-    }
-}
-
 void ContributionPainter::paintLedger(QPainter& painter) const {
     const bool wrong = m_rows.isSettled() && !m_rows.ledger().balanced();
     const QRectF& box = m_layout.ledger;
     if ((m_layout.narrow || m_layout.compact) && !wrong)
         return;
     if (m_layout.compact) {
+        painter.fillRect(box, m_theme.panel); // in place of the rounds' numbers
         painter.setFont(sized(11, true));
         painter.setPen(m_theme.legible(m_theme.culprit, 4.5));
         painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter,

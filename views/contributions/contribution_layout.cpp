@@ -40,7 +40,7 @@ ContributionLayout layoutContributionFigure(const QRectF& area, int workers, int
     return layout;
 }
 
-ContributionLayout layoutContributions(const QRectF& area, int workers, bool limited) {
+ContributionLayout layoutContributions(const QRectF& area, int workers, bool limited, bool adapts) {
     ContributionLayout layout;
     layout.area = area;
     layout.narrow = area.width() < narrowWidth;
@@ -60,27 +60,26 @@ ContributionLayout layoutContributions(const QRectF& area, int workers, bool lim
     const double limits
         = limited && room >= lowRow * workers + 20 + limitsHeight ? limitsHeight : 0;
     room -= limits;
-    const double bars = layout.compact ? 11 : std::clamp(room * 0.2, 14.0, 44.0);
+    const double bars = !limited && !adapts ? 0
+        : layout.compact                    ? 11
+                                            : std::clamp(room * 0.2, 14.0, 44.0);
     const double belowBars = layout.compact ? 2 : 6;
     layout.pitch = std::clamp((room - bars - belowBars) / std::max(workers, 1), 1.0, highestRow);
     layout.labelEvery = std::max(1, int(std::ceil(labelHeight / layout.pitch)));
     const int columns = int(std::ceil(smallLabelHeight / layout.pitch));
     layout.nameColumns = layout.pitch < labelHeight && columns <= mostNameColumns ? columns : 1;
     const double left = inside.left() + namesWidth;
-    const double streaksWidth = layout.narrow ? 114 : 152;
+    const double labelWidth = limited ? 70 : 0;
     constexpr double column = ContributionLayout::defaultColumnWidth;
     const double width
-        = column * std::max(std::floor((inside.width() - namesWidth - streaksWidth) / column), 2.0);
+        = column * std::max(std::floor((inside.width() - namesWidth - labelWidth) / column), 2.0);
     layout.quorum = QRectF(left, top, width, bars);
     layout.plot = QRectF(left, top + bars + belowBars, width, layout.pitch * workers);
     if (limits > 0)
         layout.limits = QRectF(left, layout.plot.bottom() + 6, width, limits - 6);
     layout.axis = QRectF(left, layout.plot.bottom() + limits, width, axisHeight);
-    layout.streaks
-        = QRectF(left + width + 12, layout.plot.top(), streaksWidth - 12, layout.plot.height());
     if (layout.compact)
-        layout.ledger = QRectF(layout.streaks.left(), layout.axis.top() + 1,
-            inside.right() - layout.streaks.left(), axisHeight - 1);
+        layout.ledger = layout.axis;
     return layout;
 }
 

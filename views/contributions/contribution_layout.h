@@ -16,17 +16,16 @@ struct ContributionLayout {
     QRectF area;
     QRectF header; ///< title and facts
     QRectF key;
-    QRectF quorum; ///< a bar a round
+    QRectF quorum; ///< a bar a round; without height where it is not shown
     QRectF plot; ///< the cells; columns are cut at its sides
     QRectF limits; ///< a bar a round: the longest late streak; empty without a limit
     QRectF axis; ///< numbers of rounds
-    QRectF streaks; ///< right of the plot
     QRectF ledger;
     /// So low that of the ledger only its verdict stands, beside the rounds' numbers.
     bool compact = false;
-    bool narrow = false; ///< omits current streaks, and gradient counts that are consistent
+    bool narrow = false; ///< omits gradient counts that are consistent
     double pitch = 20; ///< height of a row
-    int labelEvery = 1; ///< rows from one number of a streak to the next
+    int labelEvery = 1; ///< rows from one name to the next
     /// On low rows names stand in turn in so many columns, as numbers alone; 1 = a name every
     /// labelEvery rows.
     int nameColumns = 1;
@@ -38,9 +37,10 @@ struct ContributionLayout {
     std::optional<Rank> rowAt(double y) const;
 };
 
-/// `limited`: late streaks have a limit, which is shown.
-ContributionLayout layoutContributions(const QRectF& area, int workers, bool limited);
-/// The same for a figure: the matrix and its key, without title, streaks and counts.
+/// `limited`: late streaks have a limit, which is shown. `adapts`: the quorum may move.
+ContributionLayout layoutContributions(
+    const QRectF& area, int workers, bool limited, bool adapts = false);
+/// The same for a figure: the matrix and its key, without title and counts.
 ContributionLayout layoutContributionFigure(const QRectF& area, int workers, int keyLines);
 
 /// Which rounds are on screen: a column is `width` pixels wide, the plot begins with `first`.

@@ -97,11 +97,25 @@ void ContributionPainter::paintHeader(QPainter& painter, const QString& facts, d
 }
 
 void ContributionPainter::paintKey(QPainter& painter) const {
-    if (!m_layout.key.isEmpty())
-        paintLegend(&painter, !paintLegend(nullptr, false));
+    if (m_layout.key.isEmpty())
+        return;
+    Occurring has{.stale = m_rows.rounds() == 0, .skipped = m_rows.rounds() == 0};
+    for (auto [round, end] = roundsOnScreen(); round < end; ++round) {
+        has.full = has.full || m_rows.isFull(round);
+        for (Rank worker = 0; worker < m_rows.workers(); ++worker) {
+            const ContributionCell& cell = m_rows.cell(worker, round);
+            const bool isDead = !m_rows.absences().empty() && m_rows.isDead(worker, round);
+            has.stale = has.stale || cell.what == ContributionCell::What::Late;
+            has.skipped = has.skipped || (!isDead && cell.what == ContributionCell::What::Nothing);
+            has.dropped = has.dropped || cell.overwritten > 0;
+            has.lost = has.lost || cell.lost;
+            has.dead = has.dead || isDead;
+        }
+    }
+    paintLegend(&painter, has, !paintLegend(nullptr, has, false));
 }
 
-bool ContributionPainter::paintLegend(QPainter* painter, bool brief) const {
+bool ContributionPainter::paintLegend(QPainter* painter, const Occurring& has, bool brief) const {
     using What = ContributionCell::What;
     constexpr double line = ContributionLayout::keyLineHeight;
     const QRectF& key = m_layout.key;
@@ -134,24 +148,25 @@ bool ContributionPainter::paintLegend(QPainter* painter, bool brief) const {
                 painter->fillRect(rect.adjusted(0, (1 - height) * rect.height(), 0, 0), colour);
             });
     };
-    if (showsCircles() || m_rows.rounds() == 0) {
-        addCell({.what = What::OnTime}, contributionWord(Contribution::Fresh));
-        addCell({.what = What::Late, .age = 1}, contributionWord(Contribution::Stale));
-        addCell({.what = What::Nothing}, contributionWord(Contribution::Skipped));
-    } else {
-        addShare(m_theme.text, 1, Contribution::Fresh);
-        addShare(m_late, 0.5, Contribution::Stale);
-        addShare(m_late, 0, Contribution::Skipped);
-    }
-    if (m_rows.hasOverwritten())
-        addCell({.overwritten = 1}, ContributionText::tr("overwritten"));
-    if (m_rows.hasLost())
-        addCell({.lost = true}, ContributionText::tr("result never applied"));
-    if (m_rows.hasFull())
+    const auto addContribution = [&](const ContributionCell& cell, const QColor& colour,
+                                     double height) {
+        showsCircles() || m_rows.rounds() == 0 ? addCell(cell, contributionWord(cell.symbol()))
+                                               : addShare(colour, height, cell.symbol());
+    };
+    addContribution({.what = What::OnTime}, m_theme.text, 1);
+    if (has.stale)
+        addContribution({.what = What::Late, .age = 1}, m_late, 0.5);
+    if (has.skipped)
+        addContribution({.what = What::Nothing}, m_late, 0);
+    if (has.dropped)
+        addCell({.overwritten = 1}, ContributionText::tr("dropped"));
+    if (has.lost)
+        addCell({.lost = true}, ContributionText::tr("result dropped"));
+    if (has.full)
         add(brief ? ContributionText::tr("full round")
                   : ContributionText::tr("full round: waits for all"),
             14, [&](const QRectF& rect) { painter->fillRect(rect, m_theme.track); });
-    if (!m_rows.absences().empty())
+    if (has.dead)
         add(brief ? ContributionText::tr("dead") : ContributionText::tr("dead until restarted"), 30,
             [&](const QRectF& rect) { paintAbsence(*painter, rect, true, m_theme); });
     return complete;
@@ -169,8 +184,10 @@ void ContributionPainter::paintMatrix(QPainter& painter, std::optional<Step> cur
     painter.save();
     painter.setClipRect(m_layout.quorum.united(m_layout.axis).adjusted(-1, -1, 1, 1));
     paintFullRounds(painter);
-    paintQuorums(painter);
-    paintNeeded(painter);
+    if (m_layout.quorum.height() > 0) {
+        paintQuorums(painter);
+        paintNeeded(painter);
+    }
     painter.setRenderHint(QPainter::Antialiasing);
     if (showsCircles())
         paintCircles(painter);
@@ -188,8 +205,9 @@ void ContributionPainter::paintNames(QPainter& painter) const {
     const double left = m_layout.header.left(), width = m_layout.plot.left() - left - 4;
     painter.setFont(sized(11));
     painter.setPen(m_theme.secondary);
-    painter.drawText(QRectF(left, m_layout.quorum.bottom() - 15, width + 2, 15),
-        Qt::AlignLeft | Qt::AlignBottom, ContributionText::tr("ready", "workers of a quorum"));
+    if (m_layout.quorum.height() > 0)
+        painter.drawText(QRectF(left, m_layout.quorum.bottom() - 15, width + 2, 15),
+            Qt::AlignLeft | Qt::AlignBottom, ContributionText::tr("ready", "workers of a quorum"));
     const int needed = m_rows.needed(m_rows.rounds() - 1);
     if (needed > 0 && m_layout.quorum.height() >= 28) {
         painter.setFont(sized(12, true));

@@ -36,7 +36,6 @@ public:
     void paintEmpty(QPainter& painter, const QString& sentence) const;
     /// `current` is the animation's round, whose number is highlighted.
     void paintMatrix(QPainter& painter, std::optional<Step> current) const;
-    void paintStreaks(QPainter& painter) const;
     void paintLedger(QPainter& painter) const;
     /// The band of the round in which the lens is.
     void paintPlayhead(QPainter& painter, Step round) const;
@@ -52,7 +51,11 @@ private:
     QRectF circle(Rank worker, Step round) const;
     /// Draws the entries of the key that fit, or only measures them if `painter` is null. Returns
     /// whether all fit.
-    bool paintLegend(QPainter* painter, bool brief) const;
+    struct Occurring {
+        bool stale = false, skipped = false, dropped = false, lost = false, full = false,
+             dead = false;
+    };
+    bool paintLegend(QPainter* painter, const Occurring&, bool brief) const;
     /// The factor by which the worker is slow in the rounds on screen; 0 if it is no straggler.
     double slowdownOf(Rank worker) const;
     /// Whether the row gets text where only every `every`-th row can. Stragglers always do.

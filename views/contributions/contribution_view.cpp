@@ -79,8 +79,8 @@ void ContributionView::beginRun() {
 
 void ContributionView::updateLayout() {
     m_scale = panelScale(*this, m_rows.workers());
-    m_layout = layoutContributions(
-        QRectF(QPointF(), QSizeF(size()) / m_scale), m_rows.workers(), m_rows.streakLimit() > 0);
+    m_layout = layoutContributions(QRectF(QPointF(), QSizeF(size()) / m_scale), m_rows.workers(),
+        m_rows.streakLimit() > 0, m_rows.adaptsQuorum());
     if (m_wholeRun)
         fitWholeRun();
     takeLens();
@@ -246,7 +246,7 @@ QString ContributionView::factsAt(const QPointF& pixel) const {
     if (m_layout.key.contains(point))
         return tr(
             "Filled: on time. Half filled: late. Number: staleness. Hollow: no gradient.\nCross: "
-            "overwritten. Underlined: result never applied. Tinted column: full round.");
+            "dropped. Underlined: result dropped. Tinted column: full round.");
     if (shows() && m_layout.ledger.contains(point))
         return wordsAt(pixel);
     // A narrow panel may elide the facts.
@@ -283,8 +283,8 @@ QString ContributionView::description() const {
 }
 
 void ContributionView::paint(QPainter& painter, const QRectF& area) const {
-    const ContributionLayout layout
-        = layoutContributions(area, m_rows.workers(), m_rows.streakLimit() > 0);
+    const ContributionLayout layout = layoutContributions(
+        area, m_rows.workers(), m_rows.streakLimit() > 0, m_rows.adaptsQuorum());
     ContributionWindow window = m_window;
     if (const auto round = lensRound(); round && m_follows && area != m_layout.area)
         window.first = std::max(0.0, std::ceil(double(*round + 1) - window.visible(layout)));
@@ -298,7 +298,6 @@ void ContributionView::paint(QPainter& painter, const QRectF& area) const {
     if (const auto round = lensRound())
         paints.paintPlayhead(painter, *round);
     paints.paintMatrix(painter, lensRound());
-    paints.paintStreaks(painter);
     if (area == m_layout.area) // on screen, not on a slide
         paints.paintLedger(painter);
     if (m_place && m_place != m_hover)

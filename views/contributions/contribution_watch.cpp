@@ -64,7 +64,7 @@ void ContributionPainter::paintLimits(QPainter& painter) const {
     painter.drawLine(QPointF(box.left(), top), QPointF(box.right(), top));
     painter.setFont(sized(11, true));
     painter.setPen(m_theme.legible(m_theme.culprit, 4.5));
-    painter.drawText(QRectF(m_layout.streaks.left(), top - 8, m_layout.streaks.width(), 16),
+    painter.drawText(QRectF(box.right() + 8, top - 8, m_layout.area.right() - box.right() - 8, 16),
         Qt::AlignLeft | Qt::AlignVCenter, ContributionText::tr("limit %1").arg(limit));
     painter.setFont(sized(10));
     painter.setPen(m_theme.secondary);

@@ -13,8 +13,6 @@ namespace ringside {
 
 namespace {
 
-constexpr std::array<std::int64_t, 3> badges{20, 10, 5}; ///< rounds in a row
-
 QString joined(QStringList parts) {
     parts.removeAll(QString());
     return parts.join(QStringLiteral(", "));
@@ -23,9 +21,9 @@ QString joined(QStringList parts) {
 /// What was lost in this place, beside what was handed in.
 QString lossWords(const ContributionCell& cell) {
     return joined({cell.overwritten > 0
-            ? ContributionText::tr("%n gradient(s) overwritten", nullptr, cell.overwritten)
+            ? ContributionText::tr("%n gradient(s) dropped", nullptr, cell.overwritten)
             : QString(),
-        cell.lost ? ContributionText::tr("result never applied") : QString()});
+        cell.lost ? ContributionText::tr("result dropped") : QString()});
 }
 
 QString handedIn(const ContributionCell& cell, Step round) {
@@ -105,7 +103,7 @@ QString quorumSentence(const ContributionRows& rows, Step round) {
 
 QString ledgerSentence(const GradientLedger& ledger) {
     return ContributionText::tr(
-        "%L1 gradients = %L2 on time + %L3 late + %L4 pending + %L5 never applied")
+        "%L1 gradients = %L2 on time + %L3 late + %L4 pending + %L5 dropped")
         .arg(ledger.produced)
         .arg(ledger.onTime)
         .arg(ledger.late)
@@ -176,13 +174,6 @@ QString theoremSentence(const ContributionRows& rows) {
         .arg(bounds->workers)
         .arg(bounds->delay)
         .arg(twoDigits(bounds->squaredNorm), twoDigits(floor.noise), twoDigits(floor.delay));
-}
-
-QString streakWord(const ContributionRows::Streak& streak) {
-    for (const std::int64_t badge : badges)
-        if (streak.now >= badge)
-            return ContributionText::tr("now %1 (%2+)").arg(streak.now).arg(badge);
-    return ContributionText::tr("now %1").arg(streak.now);
 }
 
 QString nothingToShow(const ContributionRows& rows, bool showsRun) {

@@ -19,7 +19,7 @@ QString cellWord(const ContributionRows& rows, Rank worker, Step round);
 QString cellSentence(const ContributionRows& rows, Rank worker, Step round);
 /// "round 785: 5 of 8 workers ready".
 QString quorumSentence(const ContributionRows& rows, Step round);
-/// "6,552 produced = 4,020 in their own round + 2,519 late + 13 pending + 0 never applied".
+/// "6,552 produced = 4,020 in their own round + 2,519 late + 13 pending + 0 dropped".
 QString ledgerSentence(const GradientLedger& ledger);
 /// The shares of fresh, stale and skipped contributions to these rounds, in one sentence.
 QString contributionResult(const ContributionRows& rows, Step first, Step last);
@@ -29,8 +29,6 @@ QString ledgerWord(const ContributionRows& rows);
 /// it says nothing.
 QString theoremWords(const ContributionRows& rows);
 QString theoremSentence(const ContributionRows& rows);
-/// "now 3", "now 12 (10+)": the streak that goes on, with the largest of 5, 10, 20 that it reached.
-QString streakWord(const ContributionRows::Streak& streak);
 /// Why there is no matrix; empty when there is one.
 QString nothingToShow(const ContributionRows& rows, bool showsRun);
 

@@ -175,8 +175,8 @@ private slots:
             batch.contributions.push_back(handedIn(0, round, {0}));
         rows.add(batch);
         QVERIFY(rows.rounds() > 4);
-        QCOMPARE(cellSentence(rows, 1, 3),
-            QString("W1, round 4: no gradient, 1 gradient(s) overwritten"));
+        QCOMPARE(
+            cellSentence(rows, 1, 3), QString("W1, round 4: no gradient, 1 gradient(s) dropped"));
         QCOMPARE(cellSentence(rows, 1, 4), QString("W1, round 5: dead"));
         QCOMPARE(cellWord(rows, 1, 4), QString("dead"));
         QCOMPARE(cellSentence(rows, 0, 4), QString("W0, round 5: on time"));

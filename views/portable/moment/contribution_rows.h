@@ -74,6 +74,7 @@ public:
     std::int64_t latest(Step round) const { return m_begun[std::size_t(round)].latest; }
     /// Late streaks may not get longer than this; 0: they may.
     int streakLimit() const { return isEager() ? m_scenario.architecture.streakLimit : 0; }
+    bool adaptsQuorum() const { return isEager() && m_scenario.architecture.adaptEvery > 0; }
 
     struct Streak {
         std::int64_t now = 0, longest = 0; ///< rounds in a row without a fresh contribution
