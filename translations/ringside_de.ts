@@ -1892,6 +1892,21 @@
         <source>timing only</source>
         <translation>nur Zeiten</translation>
     </message>
+    <message>
+        <source>compute times that vary like video lengths</source>
+        <translation>Rechenzeiten, die wie Videolängen streuen</translation>
+    </message>
+    <message>
+        <source>random slowdowns by a factor of %L1</source>
+        <translation>zufällige Verlangsamungen um den Faktor %L1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n random worker(s) delayed by %1</source>
+        <translation>
+            <numerusform>%n zufälliger Worker um %1 verzögert</numerusform>
+            <numerusform>%n zufällige Worker um %1 verzögert</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>
@@ -2426,20 +2441,8 @@
 <context>
     <name>ContributionText</name>
     <message>
-        <source>longest late streak</source>
-        <translation>längste späte Serie</translation>
-    </message>
-    <message>
         <source>Contributions</source>
         <translation>Beiträge</translation>
-    </message>
-    <message>
-        <source>overwritten</source>
-        <translation>überschrieben</translation>
-    </message>
-    <message>
-        <source>result never applied</source>
-        <translation>Ergebnis nie angewandt</translation>
     </message>
     <message>
         <source>ready</source>
@@ -2451,13 +2454,6 @@
         <translation>Runde</translation>
     </message>
     <message numerus="yes">
-        <source>%n gradient(s) overwritten</source>
-        <translation>
-            <numerusform>%n Gradient überschrieben</numerusform>
-            <numerusform>%n Gradienten überschrieben</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1: %2 of %n worker(s) ready</source>
         <translation>
             <numerusform>%1: %2 von %n Worker fertig</numerusform>
@@ -2467,14 +2463,6 @@
     <message>
         <source>still counting</source>
         <translation>wird noch gezählt</translation>
-    </message>
-    <message>
-        <source>now %1 (%2+)</source>
-        <translation>jetzt %1 (%2+)</translation>
-    </message>
-    <message>
-        <source>now %1</source>
-        <translation>jetzt %1</translation>
     </message>
     <message>
         <source>dead</source>
@@ -2533,10 +2521,6 @@
         <translation>volle Runde (wartet auf alle Worker)</translation>
     </message>
     <message>
-        <source>%L1 gradients = %L2 on time + %L3 late + %L4 pending + %L5 never applied</source>
-        <translation>%L1 Gradienten = %L2 rechtzeitig + %L3 spät + %L4 ausstehend + %L5 nie angewandt</translation>
-    </message>
-    <message>
         <source>consistent</source>
         <translation>stimmt</translation>
     </message>
@@ -2590,6 +2574,25 @@
     <message>
         <source>%1; %2 is late most often, in %3 of %4 rounds.</source>
         <translation>%1; %2 kommt am häufigsten zu spät, in %3 von %4 Runden.</translation>
+    </message>
+    <message>
+        <source>dropped</source>
+        <translation>verworfen</translation>
+    </message>
+    <message>
+        <source>result dropped</source>
+        <translation>Ergebnis verworfen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n gradient(s) dropped</source>
+        <translation>
+            <numerusform>%n Gradient verworfen</numerusform>
+            <numerusform>%n Gradienten verworfen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%L1 gradients = %L2 on time + %L3 late + %L4 pending + %L5 dropped</source>
+        <translation>%L1 Gradienten = %L2 rechtzeitig + %L3 spät + %L4 ausstehend + %L5 verworfen</translation>
     </message>
 </context>
 <context>
@@ -2683,8 +2686,8 @@
         <translation>keine Schranke gilt: Allreduce-Ergebnisse gingen verloren</translation>
     </message>
     <message>
-        <source>no bound applies: some gradients were never applied</source>
-        <translation>keine Schranke gilt: Manche Gradienten wurden nie angewendet</translation>
+        <source>no bound applies: some gradients were dropped</source>
+        <translation>keine Schranke gilt: Manche Gradienten wurden verworfen</translation>
     </message>
 </context>
 <context>
@@ -2835,10 +2838,6 @@
     <message>
         <source>this run</source>
         <translation>dieser Lauf</translation>
-    </message>
-    <message>
-        <source>live</source>
-        <translation>live</translation>
     </message>
     <message>
         <source>The curves appear when this computer has been calibrated.</source>
@@ -5345,14 +5344,6 @@
         <translation>Epoche %1</translation>
     </message>
     <message>
-        <source>Estimate</source>
-        <translation>Schätzung</translation>
-    </message>
-    <message>
-        <source>Mean</source>
-        <translation>Mittel</translation>
-    </message>
-    <message>
         <source>Time per epoch</source>
         <translation>Zeit pro Epoche</translation>
     </message>
@@ -5383,10 +5374,6 @@
     <message>
         <source>No prediction: a node or link has failed.</source>
         <translation>Keine Vorhersage: Ein Knoten oder Link ist ausgefallen.</translation>
-    </message>
-    <message>
-        <source>Epochs %1–%2</source>
-        <translation>Epochen %1–%2</translation>
     </message>
     <message>
         <source>No epoch is complete yet.</source>
@@ -7026,10 +7013,6 @@
         <translation>Die langsamen Links kosten %1 von %2.</translation>
     </message>
     <message>
-        <source>%1 of the gradients are never applied.</source>
-        <translation>%1 der Gradienten werden nie angewendet.</translation>
-    </message>
-    <message>
         <source>Communication costs %1 of %2, mostly through bandwidth.</source>
         <translation>Die Kommunikation kostet %1 von %2, vor allem durch die Bandbreite.</translation>
     </message>
@@ -7060,6 +7043,10 @@
     <message>
         <source>Unequal work costs %1 of %2.</source>
         <translation>Ungleich verteilte Arbeit kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>%1 of the gradients are dropped.</source>
+        <translation>%1 der Gradienten werden verworfen.</translation>
     </message>
 </context>
 <context>
@@ -7597,14 +7584,6 @@
     <message>
         <source>accumulate</source>
         <translation>akkumulieren</translation>
-    </message>
-    <message>
-        <source>overwrite</source>
-        <translation>ersetzen</translation>
-    </message>
-    <message>
-        <source>discard</source>
-        <translation>verwerfen</translation>
     </message>
     <message>
         <source>latest only</source>
@@ -8201,10 +8180,6 @@
     <message>
         <source>The quorum is lowered when workers spend more than this fraction (0 to 1) of their time waiting.</source>
         <translation>Das Quorum wird gesenkt, wenn die Worker mehr als diesen Anteil (0 bis 1) ihrer Zeit warten.</translation>
-    </message>
-    <message>
-        <source>Selects how eager-SGD handles late workers and their gradients. The backup workers preset waits for a set number of gradients (the quorum) and discards those that arrive later.</source>
-        <translation>Voreinstellung dafür, wie Eager-SGD verspätete Worker und ihre Gradienten behandelt. Mit Backup-Workern nutzt jeder Schritt die zuerst eintreffenden Gradienten bis zum Quorum und verwirft die übrigen.</translation>
     </message>
     <message>
         <source>A slow worker can miss several allreduce results. It then applies either all of them in order or only the newest.</source>
@@ -9078,24 +9053,87 @@
         <source>New scenarios for a table use version 4. Version 3 may take a pandas index or the words of a single column as inputs. Version 2 also reads numbers with units as text, does not read ARFF, and takes the first column as the label less often. Version 1 has numeric inputs, the label last, and every fifth row for testing.</source>
         <translation>Neue Szenarien für eine Tabelle verwenden Version 4. Version 3 nimmt mitunter einen pandas-Index oder die Wörter einer einzelnen Spalte als Eingaben. Version 2 liest zudem Zahlen mit Einheiten als Text, liest kein ARFF und wählt seltener die erste Spalte als Label. Version 1 hat numerische Eingaben, das Label zuletzt und jede fünfte Zeile zum Testen.</translation>
     </message>
+    <message>
+        <source>keep the newest</source>
+        <translation>nur den neuesten behalten</translation>
+    </message>
+    <message>
+        <source>drop</source>
+        <translation>verwerfen</translation>
+    </message>
+    <message>
+        <source>Selects how eager-SGD handles late workers and their gradients. The backup workers preset waits for a set number of gradients (the quorum) and drops those that arrive later.</source>
+        <translation>Voreinstellung dafür, wie Eager-SGD verspätete Worker und ihre Gradienten behandelt. Mit Backup-Workern nutzt jeder Schritt die zuerst eintreffenden Gradienten bis zum Quorum und verwirft die übrigen.</translation>
+    </message>
 </context>
 <context>
-    <name>SettingDifferences</name>
+    <name>SettingText</name>
+    <message>
+        <source>eager %1</source>
+        <translation>Eager %1</translation>
+    </message>
+    <message>
+        <source>straggler × %L1</source>
+        <translation>Straggler × %L1</translation>
+    </message>
+    <message>
+        <source>%1 layers</source>
+        <translation>%1 Schichten</translation>
+    </message>
+    <message>
+        <source>model %1</source>
+        <translation>Modell %1</translation>
+    </message>
     <message>
         <source>%1 per batch</source>
         <translation>%1 pro Batch</translation>
     </message>
     <message>
-        <source>other compute times</source>
-        <translation>andere Rechenzeiten</translation>
+        <source>%1 per sample</source>
+        <translation>%1 pro Sample</translation>
     </message>
     <message>
-        <source>edited code</source>
-        <translation>geänderter Code</translation>
+        <source>measured compute times</source>
+        <translation>gemessene Rechenzeiten</translation>
     </message>
     <message>
-        <source>%1 changed</source>
-        <translation>%1 geändert</translation>
+        <source>varying compute times</source>
+        <translation>schwankende Rechenzeiten</translation>
+    </message>
+    <message>
+        <source>global batch %1</source>
+        <translation>globaler Batch %1</translation>
+    </message>
+    <message>
+        <source>batch %1</source>
+        <translation>Batch %1</translation>
+    </message>
+    <message>
+        <source>%1 steps</source>
+        <translation>%1 Schritte</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n epoch(s)</source>
+        <translation>
+            <numerusform>%n Epoche</numerusform>
+            <numerusform>%n Epochen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>compute time %1</source>
+        <translation>Rechenzeit %1</translation>
+    </message>
+    <message>
+        <source>%1: custom</source>
+        <translation>%1: eigene Werte</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>latency %1</source>
+        <translation>Latenz %1</translation>
     </message>
     <message>
         <source>unrecorded change</source>
@@ -10685,12 +10723,12 @@
         <translation>in Updates; Mittel %1</translation>
     </message>
     <message>
-        <source>never applied</source>
-        <translation>nie angewendet</translation>
-    </message>
-    <message>
         <source>in rounds; mean of the applied gradients %1</source>
         <translation>in Runden; Mittel der angewendeten Gradienten %1</translation>
+    </message>
+    <message>
+        <source>dropped</source>
+        <translation>verworfen</translation>
     </message>
 </context>
 <context>
@@ -11168,10 +11206,6 @@
         <translation>Passt nicht in den GPU-Speicher: %1.</translation>
     </message>
     <message>
-        <source>Up to %1 of the gradients were never applied (%2).</source>
-        <translation>Bis zu %1 der Gradienten wurden nie angewendet (%2).</translation>
-    </message>
-    <message>
         <source>Target: a test accuracy of %1.</source>
         <translation>Ziel: eine Testgenauigkeit von %1.</translation>
     </message>
@@ -11182,6 +11216,10 @@
     <message>
         <source>Not reached with every seed: %1.</source>
         <translation>Nicht mit jedem Seed erreicht: %1.</translation>
+    </message>
+    <message>
+        <source>Up to %1 of the gradients were dropped (%2).</source>
+        <translation>Bis zu %1 der Gradienten wurden verworfen (%2).</translation>
     </message>
 </context>
 <context>
@@ -11481,13 +11519,6 @@
         <source>real processes</source>
         <translation>echte Prozesse</translation>
     </message>
-    <message numerus="yes">
-        <source>%n epoch(s)</source>
-        <translation>
-            <numerusform>%n Epoche</numerusform>
-            <numerusform>%n Epochen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>SD / mean</source>
         <translation>SD / Mittel</translation>
@@ -11529,18 +11560,6 @@
             <numerusform>je %n Seed</numerusform>
             <numerusform>je %n Seeds</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>batch size %1</source>
-        <translation>Batchgröße %1</translation>
-    </message>
-    <message>
-        <source>%1 steps</source>
-        <translation>%1 Schritte</translation>
-    </message>
-    <message>
-        <source>layer sizes %1</source>
-        <translation>Schichtgrößen %1</translation>
     </message>
     <message>
         <source>Speed-up</source>
@@ -11606,14 +11625,6 @@
         <translation>Wie lange kann Eager-SGD einen Worker auslassen? (arXiv 1908.04207)</translation>
     </message>
     <message>
-        <source>compute times that vary like video lengths</source>
-        <translation>Rechenzeiten, die wie Videolängen streuen</translation>
-    </message>
-    <message>
-        <source>random slowdowns by a factor of %L1</source>
-        <translation>zufällige Verlangsamungen um den Faktor %L1</translation>
-    </message>
-    <message>
         <source>equal samples</source>
         <translation>gleich viele Samples</translation>
     </message>
@@ -11634,32 +11645,12 @@
         <translation>Überlappung %1</translation>
     </message>
     <message>
-        <source>compute time %1 per sample</source>
-        <translation>Rechenzeit %1 pro Sample</translation>
-    </message>
-    <message>
         <source>Token throughput</source>
         <translation>Token-Durchsatz</translation>
     </message>
     <message>
         <source>tokens/s</source>
         <translation>Token/s</translation>
-    </message>
-    <message>
-        <source>global batch %1</source>
-        <translation>globaler Batch %1</translation>
-    </message>
-    <message>
-        <source>recomputation of %1 of the layers</source>
-        <translation>Neuberechnung von %1 der Schichten</translation>
-    </message>
-    <message>
-        <source>selective recomputation</source>
-        <translation>selektive Neuberechnung</translation>
-    </message>
-    <message>
-        <source>Gradients never applied</source>
-        <translation>Nie angewendete Gradienten</translation>
     </message>
     <message>
         <source>Largest drift / published bound</source>
@@ -11713,19 +11704,9 @@
         <source>How many more rounds does a small quorum need? (arXiv 1908.04207)</source>
         <translation>Wie viele Runden mehr braucht ein kleines Quorum? (arXiv 1908.04207)</translation>
     </message>
-    <message numerus="yes">
-        <source>%n random worker(s) delayed by %1</source>
-        <translation>
-            <numerusform>%n zufälliger Worker um %1 verzögert</numerusform>
-            <numerusform>%n zufällige Worker um %1 verzögert</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n local step(s) per round</source>
-        <translation>
-            <numerusform>%n lokaler Schritt pro Runde</numerusform>
-            <numerusform>%n lokale Schritte pro Runde</numerusform>
-        </translation>
+    <message>
+        <source>Gradients dropped</source>
+        <translation>Verworfene Gradienten</translation>
     </message>
 </context>
 <context>
@@ -13124,10 +13105,6 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>Epochen zählen Runden statt Samples</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
         <source>per epoch</source>
         <translation>pro Epoche</translation>
     </message>
@@ -13164,28 +13141,32 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>die Balken zeigen den Median-Worker</translation>
     </message>
     <message>
-        <source>each row changes the settings of the row above</source>
-        <translation>jede Zeile ändert die Einstellungen der Zeile darüber</translation>
-    </message>
-    <message>
-        <source>first row: %1</source>
-        <translation>erste Zeile: %1</translation>
-    </message>
-    <message>
-        <source>new run</source>
-        <translation>neuer Lauf</translation>
-    </message>
-    <message>
-        <source>same settings</source>
-        <translation>gleiche Einstellungen</translation>
-    </message>
-    <message>
         <source>; then </source>
         <translation>; dann </translation>
     </message>
     <message>
         <source>The last %1 of %2 rows – %3.</source>
         <translation>Die letzten %1 von %2 Zeilen – %3.</translation>
+    </message>
+    <message>
+        <source>%1× as fast as before</source>
+        <translation>%1× so schnell wie zuvor</translation>
+    </message>
+    <message>
+        <source>%1× as long as before</source>
+        <translation>%1× so lang wie zuvor</translation>
+    </message>
+    <message>
+        <source>about as before</source>
+        <translation>etwa wie zuvor</translation>
+    </message>
+    <message>
+        <source>%1 % less than before</source>
+        <translation>%1 % weniger als zuvor</translation>
+    </message>
+    <message>
+        <source>%1 % more than before</source>
+        <translation>%1 % mehr als zuvor</translation>
     </message>
 </context>
 <context>
@@ -13682,20 +13663,8 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Samples/s</translation>
     </message>
     <message>
-        <source>&amp;All architectures</source>
-        <translation>&amp;Alle Architekturen</translation>
-    </message>
-    <message>
         <source>steps/s</source>
         <translation>Schritte/s</translation>
-    </message>
-    <message>
-        <source>Automatic &amp;choice</source>
-        <translation>Automatisch &amp;gewählt</translation>
-    </message>
-    <message>
-        <source>&amp;Published equation (arXiv 1909.02061)</source>
-        <translation>&amp;Publizierte Gleichung (arXiv 1909.02061)</translation>
     </message>
     <message>
         <source>seconds; dashed: %1</source>
@@ -13732,6 +13701,38 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Memory</source>
         <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>lines: %1</source>
+        <translation>Linien: %1</translation>
+    </message>
+    <message>
+        <source>half filled: %1</source>
+        <translation>halb gefüllt: %1</translation>
+    </message>
+    <message>
+        <source>points: %1</source>
+        <translation>Punkte: %1</translation>
+    </message>
+    <message>
+        <source>Lines: model. Points: runs.</source>
+        <translation>Linien: Modell. Punkte: Läufe.</translation>
+    </message>
+    <message>
+        <source>P&amp;in</source>
+        <translation>An&amp;heften</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>Hin&amp;zufügen</translation>
+    </message>
+    <message>
+        <source>Published equation (arXiv 1909.02061)</source>
+        <translation>Publizierte Gleichung (arXiv 1909.02061)</translation>
     </message>
 </context>
 <context>
@@ -13939,12 +13940,16 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Link zwischen %1 und %2</translation>
     </message>
     <message>
-        <source>Sets this worker&apos;s compute time</source>
-        <translation>Legt die Rechenzeit dieses Workers fest</translation>
+        <source>%1 starts a new run.</source>
+        <translation>„%1“ startet einen neuen Lauf.</translation>
     </message>
     <message>
-        <source>Starts a new run with this fault</source>
-        <translation>Startet einen neuen Lauf mit dieser Störung</translation>
+        <source>Another speed</source>
+        <translation>Anderes Tempo</translation>
+    </message>
+    <message>
+        <source>Another speed restarts the run.</source>
+        <translation>Ein anderes Tempo startet den Lauf neu.</translation>
     </message>
 </context>
 <context>
@@ -14385,9 +14390,9 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
     <message>
         <source>Filled: on time. Half filled: late. Number: staleness. Hollow: no gradient.
-Cross: overwritten. Underlined: result never applied. Tinted column: full round.</source>
+Cross: dropped. Underlined: result dropped. Tinted column: full round.</source>
         <translation>Gefüllt: rechtzeitig. Halb gefüllt: zu spät. Zahl: Staleness. Leer: kein Beitrag.
-Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: volle Runde.</translation>
+Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Runde.</translation>
     </message>
 </context>
 <context>
@@ -15747,6 +15752,41 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
     </message>
 </context>
 <context>
+    <name>ringside::LectureView</name>
+    <message>
+        <source>Lecture view</source>
+        <translation>Vorlesungsansicht</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>Menü</translation>
+    </message>
+    <message>
+        <source>All settings</source>
+        <translation>Alle Einstellungen</translation>
+    </message>
+    <message>
+        <source>Back row</source>
+        <translation>Letzte Reihe</translation>
+    </message>
+    <message>
+        <source>%1 × screen height</source>
+        <translation>%1 × Bildhöhe</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Show the timeline and all other panels (F9)</source>
+        <translation>Zeitleiste und alle anderen Bereiche zeigen (F9)</translation>
+    </message>
+    <message>
+        <source>Show only the main results, in large type (F9)</source>
+        <translation>Nur die Hauptergebnisse zeigen, in großer Schrift (F9)</translation>
+    </message>
+</context>
+<context>
     <name>ringside::LensPlayer</name>
     <message>
         <source>update complete</source>
@@ -17069,8 +17109,8 @@ Kreuz: überschrieben. Unterstrichen: Ergebnis nie angewendet. Getönte Spalte: 
         <translation>Epochenzeit</translation>
     </message>
     <message>
-        <source>Show tabs and setup</source>
-        <translation>Tabs und Einstellungen zeigen</translation>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
     </message>
 </context>
 <context>
@@ -17706,16 +17746,20 @@ bei %2</translation>
         <translation>%1 gespeichert.</translation>
     </message>
     <message>
-        <source>Runs each architecture in the chart at each worker count. A run lasts at most %1 epochs</source>
-        <translation>Trainiert jede gezeigte Architektur mit jeder Worker-Anzahl für jeweils bis zu %1 Epochen</translation>
-    </message>
-    <message>
         <source>A timing study cannot be trained. What if &gt; Scaling shows it with up to 1,024 workers.</source>
         <translation>Eine Zeitstudie lässt sich nicht trainieren. „Was wäre, wenn“ &gt; „Skalierung“ zeigt sie mit bis zu 1.024 Workern.</translation>
     </message>
     <message>
         <source>Run up to</source>
         <translation>Läufe bis</translation>
+    </message>
+    <message>
+        <source>Runs each curve in the chart at each worker count. A run lasts at most %1 epochs</source>
+        <translation>Trainiert jede gezeigte Kurve mit jeder Worker-Anzahl für jeweils bis zu %1 Epochen</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
     </message>
 </context>
 <context>
@@ -18326,10 +18370,6 @@ bei %2</translation>
         <source>%1 The partial run is saved.</source>
         <translation>%1 Die bisherigen Daten sind gespeichert.</translation>
     </message>
-    <message>
-        <source>Paused. Press F6 to resume.</source>
-        <translation>Angehalten. Zum Fortsetzen F6 drücken.</translation>
-    </message>
     <message numerus="yes">
         <source>on %n machine(s)</source>
         <translation>
@@ -18368,6 +18408,10 @@ bei %2</translation>
     <message>
         <source>Simulating …</source>
         <translation>Simulation läuft …</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
     </message>
 </context>
 <context>
@@ -19092,6 +19136,35 @@ bei %2</translation>
     <message>
         <source>Save slides</source>
         <translation>Folien speichern</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::WaitingStrip</name>
+    <message>
+        <source>Share of the time spent waiting</source>
+        <translation>Anteil der Wartezeit</translation>
+    </message>
+    <message>
+        <source>Time
+spent
+waiting</source>
+        <translation>Anteil
+Warte-
+zeit</translation>
+    </message>
+    <message>
+        <source>Longest
+waits</source>
+        <translation>Längstes
+Warten</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>Median</translation>
+    </message>
+    <message>
+        <source>%1 (straggler)</source>
+        <translation>%1 (Straggler)</translation>
     </message>
 </context>
 <context>

@@ -40,14 +40,17 @@
     </message>
 </context>
 <context>
-    <name>ContributionText</name>
+    <name>Choices</name>
     <message numerus="yes">
-        <source>%n gradient(s) overwritten</source>
+        <source>%n random worker(s) delayed by %1</source>
         <translation>
-            <numerusform>%n gradient overwritten</numerusform>
-            <numerusform>%n gradients overwritten</numerusform>
+            <numerusform>%n random worker delayed by %1</numerusform>
+            <numerusform>%n random workers delayed by %1</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>ContributionText</name>
     <message numerus="yes">
         <source>%1: %2 of %n worker(s) ready</source>
         <translation>
@@ -60,6 +63,13 @@
         <translation>
             <numerusform>late: the gradient for %1 was applied %n round later</numerusform>
             <numerusform>late: the gradient for %1 was applied %n rounds later</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n gradient(s) dropped</source>
+        <translation>
+            <numerusform>%n gradient dropped</numerusform>
+            <numerusform>%n gradients dropped</numerusform>
         </translation>
     </message>
 </context>
@@ -138,6 +148,16 @@
         <translation>
             <numerusform>%1 and %n more setting</numerusform>
             <numerusform>%1 and %n more settings</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>SettingText</name>
+    <message numerus="yes">
+        <source>%n epoch(s)</source>
+        <translation>
+            <numerusform>%n epoch</numerusform>
+            <numerusform>%n epochs</numerusform>
         </translation>
     </message>
 </context>
@@ -243,13 +263,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n epoch(s)</source>
-        <translation>
-            <numerusform>%n epoch</numerusform>
-            <numerusform>%n epochs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n worker count(s)</source>
         <translation>
             <numerusform>%n worker count</numerusform>
@@ -268,20 +281,6 @@
         <translation>
             <numerusform>%n variant</numerusform>
             <numerusform>%n variants</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n random worker(s) delayed by %1</source>
-        <translation>
-            <numerusform>%n random worker delayed by %1</numerusform>
-            <numerusform>%n random workers delayed by %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n local step(s) per round</source>
-        <translation>
-            <numerusform>%n local step per round</numerusform>
-            <numerusform>%n local steps per round</numerusform>
         </translation>
     </message>
 </context>

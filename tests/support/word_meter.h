@@ -17,6 +17,7 @@ struct MeasuredWords {
     /// there are no others.
     double body = 0;
     QRectF box; ///< around the bodies, where they were painted
+    double pixels = 0; ///< the size of its font
 };
 
 /// Paints nothing and measures every text that is painted on it.
@@ -73,7 +74,8 @@ private:
             const double body = small ? metrics.xHeight() : metrics.capHeight();
             const QRectF box
                 = m_transform.mapRect(QRectF(at.x(), at.y() - body, item.width(), body));
-            found.push_back({text, body * m_transform.m22(), box});
+            found.push_back(
+                {text, body * m_transform.m22(), box, item.font().pixelSize() * m_transform.m22()});
         }
         std::vector<MeasuredWords> found;
 

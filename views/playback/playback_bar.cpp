@@ -154,6 +154,15 @@ void PlaybackBar::setTheme(const Theme& theme) {
     refresh();
 }
 
+void PlaybackBar::setBrief(bool brief) {
+    m_brief = brief;
+    setAttribute(Qt::WA_StyledBackground, !brief);
+    layout()->setContentsMargins(brief ? QMargins() : QMargins(8, 2, 8, 0));
+    for (QWidget* part : QWidgetList{m_scrubber, m_place, m_speed})
+        part->setVisible(!brief);
+    showLive();
+}
+
 void PlaybackBar::refresh() {
     const bool rates = m_player->mode() == LensMode::Live, playing = m_player->isPlaying();
     showLive();
@@ -176,7 +185,7 @@ void PlaybackBar::showLive() {
     const LensMode mode = m_player->mode();
     m_pause->setEnabled(m_navigator->canPause());
     m_live->setEnabled(live);
-    m_live->setVisible(live);
+    m_live->setVisible(live && !m_brief);
     m_live->setChecked(
         live && m_player->isPlaying() && (mode == LensMode::Live || mode == LensMode::Follow));
 }

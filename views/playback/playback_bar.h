@@ -22,6 +22,8 @@ class PlaybackBar : public QWidget {
 public:
     explicit PlaybackBar(RunNavigator* navigator, QWidget* parent = nullptr);
     void setTheme(const Theme& theme);
+    /// Only the three transport buttons. All keys still work.
+    void setBrief(bool brief);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -40,6 +42,7 @@ private:
     Theme m_theme = Theme::light();
     Stride m_stride = Stride::Stop;
     double m_scale = 0; ///< the player's latest, while its clock moved
+    bool m_brief = false;
     QToolButton* m_back;
     QToolButton* m_pause;
     QToolButton* m_forward;

@@ -48,11 +48,8 @@ RunNavigator::RunNavigator(const RunStore& store, LensPlayer* player, QObject* p
             return;
         if (m_player->isHeld() && m_store.end()) // replays the last step of a run that stalled
             m_player->startAt(RoundSlice(m_player->slice()), m_player->slice().round.begin);
-        if (std::exchange(m_followsOnResume, false))
-            resumeFollowing();
     });
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(refreshMs);
 }
 
 void RunNavigator::follow(Session& session) {
@@ -75,8 +72,8 @@ void RunNavigator::follow(Session& session) {
     connect(&session, &Session::rowsArrived, this, &RunNavigator::rowsArrived);
     connect(&session, &Session::rowsAhead, this, &RunNavigator::rowsAhead);
     const auto gather = [this] {
-        if (!m_refresh.isActive())
-            m_refresh.start();
+        if (!m_refresh.isActive()) // the user waits for the first step, and for a change to show
+            m_refresh.start(m_player->hasSlice() && !m_change ? refreshMs : 0);
     };
     connect(&session, &Session::rowsArrived, this, gather);
     connect(&session, &Session::rowsArrived, this, [this, &session](const RunBatch& batch) {
@@ -102,7 +99,6 @@ void RunNavigator::replace(const Session& session) {
     m_newsKind = News::Other;
     m_change.reset();
     m_stall.reset();
-    m_followsOnResume = false;
     setShown(shown);
     emit replaced(scenario);
     refresh(session);
@@ -312,7 +308,6 @@ void RunNavigator::goToEnd() {
 void RunNavigator::followLatest() {
     m_wanted.reset();
     m_player->setMode(LensMode::Follow);
-    m_followsOnResume = false;
     m_player->setPlaying(true);
     if (m_stall && isLive()) {
         showStall(true);
@@ -325,9 +320,9 @@ void RunNavigator::followLatest() {
 
 void RunNavigator::resumeFollowing() {
     const LensMode mode = m_player->mode();
-    if (!m_player->isPlaying() && isLive() && m_store.scenario().cluster.emulate)
-        m_followsOnResume = true;
-    else if (mode != LensMode::Live && (mode != LensMode::Follow || !m_player->isPlaying()))
+    if (mode == LensMode::Live)
+        m_player->setPlaying(true);
+    else if (mode != LensMode::Follow || !m_player->isPlaying())
         followLatest();
 }
 

@@ -75,8 +75,7 @@ public:
     void goToEnd();
     /// Plays the latest complete step and follows the run from there.
     void followLatest();
-    /// The same if the replay is elsewhere, so that the user's change will be seen. A paused
-    /// emulated run stays paused, and this takes effect when it resumes.
+    /// The same if the replay is elsewhere, so that the user's change will be seen.
     void resumeFollowing();
     /// Whose mini-batches count; worker 0 unless told.
     void setWorker(Rank worker);
@@ -154,7 +153,6 @@ private:
     enum class News : std::uint8_t { Other, Death, Recovery };
     News m_newsKind = News::Other;
     std::optional<Stall> m_stall;
-    bool m_followsOnResume = false;
     std::optional<ChangeEvent> m_change; ///< the latest setting or slowdown, until it is shown
     QTimer m_refresh; ///< gathers what many batches ask for
 };

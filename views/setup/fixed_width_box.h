@@ -3,10 +3,14 @@
 
 #include <QAbstractItemView>
 #include <QComboBox>
+#include <QKeyEvent>
+#include <QScopedValueRollback>
 #include <QStyleOptionComboBox>
 #include <QStylePainter>
 
 #include <algorithm>
+#include <functional>
+#include <utility>
 
 namespace ringside {
 
@@ -36,7 +40,31 @@ public:
         Box::showPopup();
     }
 
+    /// After an entry was picked from the open list, and on Enter. Stepping through the closed list
+    /// with keys or the wheel does not count.
+    void whenCommitted(std::function<void()> then) {
+        m_committed = std::move(then);
+        QObject::connect(this, &QComboBox::activated, this, [this] {
+            if (!m_isStepping)
+                m_committed();
+        });
+    }
+
 protected:
+    bool event(QEvent* event) override {
+        const QEvent::Type type = event->type();
+        // A tooltip that only repeats the entry would cover what is below the list for nothing.
+        if (type == QEvent::ToolTip && !m_isElided && this->toolTip().endsWith(this->currentText()))
+            return true;
+        const int key = type == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+        if ((key == Qt::Key_Return || key == Qt::Key_Enter) && m_committed) {
+            m_committed();
+            return true;
+        }
+        const QScopedValueRollback stepping(
+            m_isStepping, m_isStepping || type == QEvent::KeyPress || type == QEvent::Wheel);
+        return Box::event(event);
+    }
     void paintEvent(QPaintEvent* /*event*/) override {
         QStylePainter painter(this);
         QStyleOptionComboBox option;
@@ -48,11 +76,14 @@ protected:
         option.currentText = option.fontMetrics.elidedText(
             this->currentIndex() < 0 ? this->placeholderText() : option.currentText, Qt::ElideRight,
             field.width() - icon);
+        m_isElided = option.currentText != this->currentText();
         painter.drawControl(QStyle::CE_ComboBoxLabel, option);
     }
 
 private:
     int m_digits;
+    std::function<void()> m_committed;
+    bool m_isStepping = false, m_isElided = false;
 };
 
 } // namespace ringside

@@ -8,6 +8,7 @@
 #include "engine/scenario/workload.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/layout_table.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/scenario/setup_summary.h"
 #include "views/portable/words/catalog_words.h"
@@ -118,6 +119,16 @@ void SetupBar::addToFirstRow(QWidget* widget) {
     m_firstRow->insertWidget(m_firstRow->count() - 1, m_added = widget, 1);
 }
 
+void SetupBar::addToSecondRow(QWidget* widget) {
+    m_secondRow->addWidget(widget);
+}
+
+void SetupBar::setBrief(bool brief) {
+    m_brief = brief;
+    for (QPushButton* button : {m_more, m_reset})
+        button->setVisible(m_variantsFollow && !m_brief);
+}
+
 bool SetupBar::event(QEvent* event) {
     if (m_added && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest))
         placeAdded();
@@ -129,15 +140,15 @@ void SetupBar::placeAdded() {
     for (const QWidget* list : QWidgetList{m_architecture, m_workers, m_network, m_stragglers})
         lists += list->sizeHint().width();
     constexpr double readableShare = 0.88; // of a list's width
-    const bool fits
-        = width() >= readableShare * lists + m_more->sizeHint().width() + m_added->minimumWidth();
+    const int more = m_brief ? 0 : m_more->sizeHint().width();
+    const bool fits = width() >= readableShare * lists + more + m_added->minimumWidth();
     if (fits == (m_firstRow->indexOf(m_added) >= 0))
         return;
     (fits ? m_secondRow : m_firstRow)->removeWidget(m_added);
     if (fits)
         addToFirstRow(m_added);
     else
-        m_secondRow->addWidget(m_added, 3);
+        m_secondRow->insertWidget(m_secondRow->indexOf(m_reset) + 1, m_added, m_brief ? 0 : 3);
 }
 
 void SetupBar::setVariants(std::vector<Scenario> variants, bool follow) {
@@ -150,8 +161,7 @@ void SetupBar::setVariants(std::vector<Scenario> variants, bool follow) {
         policy.setRetainSizeWhenHidden(follow);
         m_added->setSizePolicy(policy);
     }
-    m_more->setVisible(follow);
-    m_reset->setVisible(follow);
+    setBrief(m_brief);
     m_variants = std::move(variants);
     showOptions();
     showSummary();
@@ -169,11 +179,11 @@ void SetupBar::showShared() {
         return std::ranges::all_of(
             m_variants, [&](const Scenario& one) { return text(one) == text(other); });
     };
-    QStringList facts;
+    QStringList listed;
     for (const auto& [list, text] : lists) {
         list->setVisible(m_variantsFollow && allHave(text, m_scenario));
-        if (list->isHidden() && allHave(text, m_variants.front()))
-            facts << text(m_variants.front());
+        if (!list->isHidden())
+            listed << text(m_scenario);
     }
     if (m_variants.empty())
         return;
@@ -184,10 +194,13 @@ void SetupBar::showShared() {
                    return matching(options[i].choices, one)
                        == matching(options[i].choices, m_scenario);
                }));
-    for (const QString& fact : setupFacts(m_variants.front()))
-        if (std::ranges::all_of(
-                m_variants, [&](const Scenario& one) { return setupFacts(one).contains(fact); }))
-            facts << fact;
+    for (const QComboBox* option : m_options)
+        if (!option->isHidden())
+            listed << option->currentText();
+    QStringList facts
+        = nameResults(m_variants, {.onlyCaption = true}).caption + sharedFacts(m_variants);
+    facts.removeDuplicates();
+    facts.removeIf([&listed](const QString& fact) { return listed.contains(fact); });
     m_summary->setText(facts.join(QStringLiteral(" · ")));
     m_summary->setToolTip(tr("All variants: %1").arg(m_summary->text()));
 }
@@ -215,6 +228,11 @@ void SetupBar::connectLists() {
             if (const auto options = mainOptions(m_scenario); i < options.size())
                 submit(withChoice(m_scenario, options[i].choices, index));
         });
+    static_cast<FixedWidthBox<ArchitectureBox>*>(m_architecture)->whenCommitted([this] {
+        emit choiceCommitted();
+    });
+    for (QComboBox* list : {m_workers, m_network, m_stragglers, m_options[0], m_options[1]})
+        static_cast<FixedWidthBox<>*>(list)->whenCommitted([this] { emit choiceCommitted(); });
 }
 
 void SetupBar::submit(const Scenario& scenario) {

@@ -32,12 +32,17 @@ public:
     void setVariants(std::vector<Scenario> variants, bool follow);
     /// Puts a widget into the rest of the first row, or of the second where that is too narrow.
     void addToFirstRow(QWidget* widget);
+    void addToSecondRow(QWidget* widget);
+    /// Without More and Reset.
+    void setBrief(bool brief);
     void setTheme(const Theme& theme);
 
 signals:
     void edited(const ringside::Scenario& scenario);
     /// Applies to the user's own scenario, whose links an architecture may have replaced.
     void networkChosen(const ringside::Choice& network);
+    /// An entry was picked from an open list, or confirmed with Enter. Arrow keys do neither.
+    void choiceCommitted();
     void resetWanted();
     void moreWanted();
 
@@ -66,6 +71,7 @@ private:
     QWidget* m_added = nullptr;
     std::vector<Scenario> m_variants;
     bool m_variantsFollow = true;
+    bool m_brief = false;
 };
 
 /// Lists `choices` and selects the one that `scenario` matches, or else an extra entry

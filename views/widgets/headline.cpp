@@ -14,8 +14,11 @@ namespace ringside {
 
 namespace {
 
-/// Pixels, where ordinary text has 13. Two lines of the second size make the usual height.
-constexpr std::array headlineSizes{21, 17, 15};
+/// Pixels, where ordinary text has 13. A line of the first size and one of a sentence make the
+/// usual height.
+constexpr std::array headlineSizes{21, 17, 15}, largeHeadlineSizes{26, 22, 18};
+constexpr int sentenceSize = 14;
+constexpr double resultLineHeight = 1.25;
 constexpr int headlineFlags = int(Qt::AlignLeft | Qt::AlignVCenter) | Qt::TextWordWrap;
 constexpr int settlingMilliseconds = 1500;
 
@@ -23,6 +26,17 @@ constexpr int settlingMilliseconds = 1500;
 QString wordingOf(QString text) {
     static const QRegularExpression quantity(QStringLiteral("\\d[\\d.,]*(\\s([mµ]?s|min)\\b)?"));
     return text.remove(quantity);
+}
+
+QString withoutBreaksBeforeUnits(QString text) {
+    static const QRegularExpression spaceBeforeUnit(QStringLiteral("(?<=\\d) (?=%|[mµ]?s\\b)"));
+    return text.replace(spaceBeforeUnit, QString(QChar::Nbsp));
+}
+
+int wrappedHeight(const QString& text, const QFont& font, int width) {
+    return text.isEmpty()
+        ? 0
+        : QFontMetrics(font).boundingRect({0, 0, width, 0}, headlineFlags, text).height();
 }
 
 } // namespace
@@ -58,7 +72,18 @@ void Headline::focusInEvent(QFocusEvent* event) {
     QWidget::focusInEvent(event);
 }
 
-void Headline::setText(const QString& text) {
+void Headline::setLarge(bool large, int cornerWidth) {
+    if (large == m_large && cornerWidth == m_cornerWidth)
+        return;
+    m_large = large;
+    m_cornerWidth = cornerWidth;
+    updateGeometry();
+    update();
+}
+
+void Headline::setResult(const QString& result, const QString& sentence) {
+    const QString text
+        = result.isEmpty() ? sentence : QStringLiteral("%1. %2").arg(result, sentence).trimmed();
     if (text == m_text)
         return;
     const int before = sizeHint().height();
@@ -66,9 +91,8 @@ void Headline::setText(const QString& text) {
         m_settling.start();
 
     m_text = text;
-    static const QRegularExpression spaceBeforeUnit(QStringLiteral("(?<=\\d) (?=%|[mµ]?s\\b)"));
-    m_drawn = QString(text).replace(spaceBeforeUnit, QString(QChar::Nbsp));
-
+    m_lead = withoutBreaksBeforeUnits(result.isEmpty() ? sentence : result);
+    m_below = result.isEmpty() ? QString() : withoutBreaksBeforeUnits(sentence);
     if (sizeHint().height() != before)
         updateGeometry();
     update();
@@ -86,33 +110,51 @@ QFont Headline::scaledFont(int pixels) const {
     return result;
 }
 
-int Headline::textHeight(const QFont& font, int width) const {
-    return QFontMetrics(font).boundingRect({0, 0, width, 0}, headlineFlags, m_drawn).height();
+QFont Headline::sentenceFont() const {
+    QFont result = scaledFont(sentenceSize);
+    result.setWeight(QFont::Normal);
+    return result;
 }
 
 int Headline::usualHeight() const {
-    return 2 * QFontMetrics(scaledFont(headlineSizes[1])).height();
+    const QFont largest = scaledFont((m_large ? largeHeadlineSizes : headlineSizes)[0]);
+    return qRound(resultLineHeight * largest.pixelSize())
+        + QFontMetrics(sentenceFont()).lineSpacing() + 1;
+}
+
+/// The line of a result is set more tightly than its font suggests.
+int Headline::leadHeight(const QFont& font, int width) const {
+    const int room = width - m_cornerWidth;
+    return !m_below.isEmpty() && QFontMetrics(font).horizontalAdvance(m_lead) <= room
+        ? qRound(resultLineHeight * font.pixelSize())
+        : wrappedHeight(m_lead, font, room);
 }
 
 QFont Headline::fontAt(int width) const {
-    for (const int pixels : headlineSizes)
-        if (const QFont candidate = scaledFont(pixels);
-            textHeight(candidate, width) <= usualHeight())
+    const auto& sizes = m_large ? largeHeadlineSizes : headlineSizes;
+    const int available
+        = usualHeight() - (m_below.isEmpty() ? 0 : QFontMetrics(sentenceFont()).lineSpacing());
+    for (const int pixels : sizes)
+        if (const QFont candidate = scaledFont(pixels); leadHeight(candidate, width) <= available)
             return candidate;
-    return scaledFont(headlineSizes.back());
+    return scaledFont(sizes.back());
+}
+
+int Headline::neededHeight(int width) const {
+    return leadHeight(fontAt(width), width) + wrappedHeight(m_below, sentenceFont(), width);
 }
 
 bool Headline::fitsWell(int width) const {
-    return textHeight(scaledFont(headlineSizes[1]), width) <= usualHeight();
+    return fontAt(width).pixelSize() > scaledFont(headlineSizes.back()).pixelSize()
+        && neededHeight(width) <= usualHeight();
 }
 
 QSize Headline::sizeHint() const {
     constexpr int narrowest = 240; // the width before the first layout says nothing
     const int available = std::max(width(), narrowest);
     return {narrowest,
-        isVisible()
-            ? std::clamp(textHeight(fontAt(available), available), usualHeight(), 3 * usualHeight())
-            : usualHeight()};
+        isVisible() ? std::clamp(neededHeight(available), usualHeight(), 3 * usualHeight())
+                    : usualHeight()};
 }
 
 void Headline::resizeEvent(QResizeEvent*) {
@@ -124,7 +166,11 @@ void Headline::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setFont(fontAt(width()));
     painter.setPen(m_colour.isValid() ? m_colour : palette().color(QPalette::WindowText));
-    painter.drawText(rect(), headlineFlags, m_drawn);
+    const int below = wrappedHeight(m_below, sentenceFont(), width());
+    painter.drawText(
+        rect().adjusted(0, 0, -m_cornerWidth, -below), headlineFlags | Qt::TextDontClip, m_lead);
+    painter.setFont(sentenceFont());
+    painter.drawText(rect().adjusted(0, height() - below, 0, 0), headlineFlags, m_below);
 }
 
 } // namespace ringside

@@ -10,23 +10,27 @@
 
 namespace ringside {
 
-/// A sentence in large type. It has the height of two lines, and uses the largest font at which the
-/// text fits into them. It grows rather than cut a text that is longer still.
+/// A result in large type with a sentence below it, or else only a sentence, in the largest font at
+/// which it fits. It has the height of two lines, and grows rather than cut a longer text.
 class Headline : public QWidget {
     Q_OBJECT
     Q_PROPERTY(QString text READ text WRITE setText)
 public:
     explicit Headline(QWidget* parent = nullptr);
 
+    /// The result and the sentence.
     QString text() const { return m_text; }
-    void setText(const QString& text);
+    void setText(const QString& text) { setResult({}, text); }
+    void setResult(const QString& result, const QString& sentence);
+    /// The result has twice the size of the widget's font, and keeps clear of the top right corner.
+    void setLarge(bool large, int cornerWidth = 0);
     /// While its numbers keep changing, only a new wording is spoken.
     void setLive(bool live);
     /// What a screen reader says after the text; it is computed when it is needed.
     void setDetails(std::function<QString()> details) { m_details = std::move(details); }
     /// Invalid for the palette's.
     void setColour(const QColor& colour);
-    /// The font in which the text is drawn at this width.
+    /// The font of the result, or of a sentence alone, at this width.
     QFont fontAt(int width) const;
     /// Whether the text fits into two lines at this width without the smallest font.
     bool fitsWell(int width) const;
@@ -41,13 +45,18 @@ protected:
 
 private:
     QFont scaledFont(int pixels) const;
-    int textHeight(const QFont& font, int width) const;
+    QFont sentenceFont() const;
+    int leadHeight(const QFont&, int width) const;
+    int neededHeight(int width) const;
     int usualHeight() const;
     QString spokenText() const;
     void speakSettled();
 
     QString m_text;
-    QString m_drawn; ///< with no line break between a number and its unit
+    /// With no line break between a number and its unit. Without a result, the sentence leads.
+    QString m_lead, m_below;
+    bool m_large = false;
+    int m_cornerWidth = 0;
     QColor m_colour;
     std::function<QString()> m_details;
     QString m_spoken;

@@ -75,7 +75,7 @@ QString CalculationLine::text() const {
 
 QFont CalculationLine::fontOf(const Piece& piece) const {
     QFont result = font();
-    result.setPixelSize(fontInfo().pixelSize() * (piece.isRemark ? 12 : 16) / 13);
+    result.setPixelSize(fontInfo().pixelSize() * (piece.isRemark ? 13 : 16) / 13);
     return result;
 }
 

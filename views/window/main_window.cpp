@@ -19,6 +19,7 @@
 #include "views/window/focus_order.h"
 #include "views/window/forks.h"
 #include "views/window/kept_runs.h"
+#include "views/window/lecture_view.h"
 #include "views/window/lessons.h"
 #include "views/window/live_changes.h"
 #include "views/window/menus.h"
@@ -157,7 +158,7 @@ void MainWindow::makeParts() {
     new OrderMenus(m_bench, m_runPage->animation(), m_inspector, forks);
     m_bench.menus.view->addSeparator();
     m_bench.appearance.addMenu(m_bench.menus.view);
-    new Presentation(m_bench, m_runPage);
+    new Presentation(m_bench, m_runPage, new LectureView(m_bench, m_runPage, m_setupBar, m_runBar));
     new PresenterRemote(m_bench, compare);
     new RunPlace(m_bench, m_runPage->timeline());
     new Lessons(m_bench);
@@ -180,7 +181,7 @@ void MainWindow::makeParts() {
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);
     connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addScenarios);
     connect(whatIf, &WhatIfTab::explainWanted, explanation, &RunExplanation::explainPoint);
-    connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainPoint);
+    connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainFile);
     connect(charts, &ChartColumn::restoreWanted, &m_bench.setup, &SetupEdits::returnTo);
     connect(charts, &ChartColumn::comparisonWanted, compare, &CompareTab::compareScenarios);
     connect(status, &StatusStrip::explainWanted, explanation, &RunExplanation::explainRun);
@@ -205,6 +206,10 @@ void MainWindow::connectViews() {
     });
     connect(&m_bench.setup.undoStack(), &QUndoStack::cleanChanged, this,
         [this](bool clean) { setWindowModified(!clean); });
+    connect(m_setupBar, &SetupBar::choiceCommitted, this, [this] {
+        if (tabs().current() == Tab::Run)
+            m_runPage->setFocus();
+    });
     connect(m_bench.navigator, &RunNavigator::replaced, this, &MainWindow::showScenario);
     m_bench.navigator->follow(m_bench.session); // last: who hears of it finds the others up to date
 }
@@ -255,8 +260,12 @@ void MainWindow::closeEvent(QCloseEvent* event) {
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Escape)
         return QMainWindow::keyPressEvent(event);
-    if (!m_bench.notice->dismiss() && !tabs().drawer().dismiss() && !tabs().restorePanel())
+    if (m_bench.notice->dismiss() || tabs().drawer().dismiss() || tabs().restorePanel())
+        return;
+    if (part<Presentation>().isOn())
         part<Presentation>().set(false);
+    else if (part<LectureView>().isOn() && tabs().current() == Tab::Run)
+        part<LectureView>().set(false);
 }
 
 bool MainWindow::focusNextPrevChild(bool next) {

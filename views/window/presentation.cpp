@@ -3,20 +3,18 @@
 
 #include "views/charts/chart_column.h"
 #include "views/hall/hall_view.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/setting_differences.h"
 #include "views/stage/stage_view.h"
 #include "views/widgets/enlarged.h"
 #include "views/widgets/screen_room.h"
+#include "views/window/lecture_view.h"
 #include "views/window/run_page.h"
-#include "views/window/tab_rail.h"
 
 #include <QApplication>
 #include <QMainWindow>
 #include <QMenu>
-#include <QMenuBar>
 #include <QScreen>
-#include <QToolButton>
 
 namespace ringside {
 
@@ -29,48 +27,18 @@ double presentationScale(const QSize& screen) {
 
 } // namespace
 
-Presentation::Presentation(Workbench& bench, RunPage* page)
+Presentation::Presentation(Workbench& bench, RunPage* page, LectureView* lecture)
     : QObject(bench.window)
     , m_bench(bench)
 
     , m_page(page)
-    , m_showBars(new QToolButton)
+    , m_lecture(lecture)
     , m_action(bench.menus.view->addAction(tr("Prese&nt"), this, &Presentation::toggle)) {
     m_action->setShortcut(QKeySequence(Qt::Key_F11));
     m_action->setCheckable(true);
-
-    connect(bench.navigator, &RunNavigator::grown, this, &Presentation::showSettings);
-    connect(page->charts(), &ChartColumn::totalsChanged, this, &Presentation::showSettings);
-    m_showBars->setObjectName(QStringLiteral("choice"));
-    m_showBars->setText(tr("Show tabs and setup"));
-    m_showBars->setCheckable(true);
-    page->charts()->addControl(m_showBars);
-    m_showBars->hide();
-    connect(m_showBars, &QToolButton::toggled, this, &Presentation::showBars);
-    connect(bench.tabs, &MainTabs::currentChanged, this, &Presentation::showBars);
-    connect(&bench.session, &Session::runReplaced, this, &Presentation::showBars);
-    connect(&bench.session, &Session::scenarioChanged, this, &Presentation::showBars);
-}
-
-/// Until there is a run, the setup bar stays: it starts one.
-void Presentation::showBars() {
-    const bool isRunTab = m_bench.tabs->current() == Tab::Run;
-    const bool hasRun = !m_bench.session.store().empty();
-    const bool shown = !m_on || !isRunTab || !hasRun || m_showBars->isChecked();
-    m_showBars->setVisible(m_on && hasRun);
-    m_bench.tabs->rail()->parentWidget()->setVisible(shown);
-    if (auto* bar = m_bench.tabs->findChild<QWidget*>(QStringLiteral("topBar")); bar && isRunTab)
-        bar->setVisible(shown);
-    m_hidesBars = !shown;
-    showSettings();
-}
-
-/// Those of the step on screen, which may be older than the setup bar's.
-void Presentation::showSettings() {
-    m_page->setHeadline(m_hidesBars
-            ? mainSettings(m_bench.shownRun().settings()).join(QStringLiteral(" · "))
-            : QString());
-    refreshAudience();
+    lecture->menu()->addAction(m_action);
+    connect(bench.navigator, &RunNavigator::grown, this, &Presentation::refreshAudience);
+    connect(page->charts(), &ChartColumn::totalsChanged, this, &Presentation::refreshAudience);
 }
 
 void Presentation::toggle(bool on) {
@@ -87,10 +55,7 @@ void Presentation::set(bool on) {
     m_on = on;
     m_action->setChecked(on);
     QMainWindow& window = *m_bench.window;
-    // The menus' keys go on working: the window has their actions too.
-    window.menuBar()->setVisible(!on);
-    m_page->charts()->setSingleChart(on);
-    showBars();
+    m_lecture->setFullScreen(on);
     m_bench.appearance.setMinTextScale(on ? presentationScale(window.screen()->size()) : 1);
     // Hidden pages count for the window's minimum size, so leaving waits for their smaller fonts.
     if (on)
@@ -144,11 +109,9 @@ void Presentation::refreshAudience() {
             m_page->animation()->paint(inner, room, true);
         });
     };
-    if (const std::optional<double> seconds = run.store && supports(scenario, Capability::Epochs)
-            ? runningEpochSeconds({*run.store, m_page->charts()->totals().get(), run.phase()})
-            : std::nullopt) {
-        page.numberTitle = tr("Epoch time");
-        page.number = durationText(*seconds);
+    if (const TriedRow* row = m_page->charts()->tried().displayed(); row && row->seconds) {
+        page.numberTitle = row->perStep ? tr("Step time") : tr("Epoch time");
+        page.number = durationText(*row->seconds);
     }
     m_audience->setPage(page);
 }

@@ -4,29 +4,26 @@
 #include "views/window/workbench.h"
 
 class QScreen;
-class QToolButton;
 
 namespace ringside {
 
 class HallView;
-
+class LectureView;
 class RunPage;
 
-/// Presentation mode: full screen with a larger font. The Run tab then has one chart and hides the
-/// tabs and the setup bar. With a second screen, it shows its animation there instead.
+/// Presentation mode: the lecture view in full screen, and a larger font on the other tabs. With a
+/// second screen, that one shows the animation and the epoch time instead.
 class Presentation : public QObject {
     Q_OBJECT
 public:
-    Presentation(Workbench& bench, RunPage* page);
+    Presentation(Workbench& bench, RunPage* page, LectureView* lecture);
 
     void set(bool on);
     bool isOn() const { return m_on; }
 
 private:
     void toggle(bool on);
-    void showBars();
     void applyWindowState();
-    void showSettings();
     bool hasAudience() const;
     void showAudience(QScreen* screen);
     void refreshAudience();
@@ -34,11 +31,10 @@ private:
     Workbench& m_bench;
 
     RunPage* m_page;
-    QToolButton* m_showBars;
+    LectureView* m_lecture;
     QAction* m_action;
 
     HallView* m_audience = nullptr; ///< of the run on screen
-    bool m_hidesBars = false;
     bool m_on = false;
 };
 

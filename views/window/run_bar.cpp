@@ -35,12 +35,6 @@ constexpr double guessShare = 0.01;
 
 } // namespace
 
-/// Enough for the longest translation, so that the texts move no other control.
-static int widthFor(const QFontMetrics& metrics) {
-    constexpr int digits = 48;
-    return digits * metrics.horizontalAdvance(QLatin1Char('0'));
-}
-
 RunBar::RunBar(QWidget* parent)
     : QWidget(parent)
     , m_run(new QPushButton(tr("Run"), this))
@@ -48,7 +42,8 @@ RunBar::RunBar(QWidget* parent)
     , m_finish(new QPushButton(tr("Finish"), this))
     , m_epoch(plainLabel({}, "valueSmall", this))
     , m_left(new ElidedLabel("small", this))
-    , m_bar(new QProgressBar(this)) {
+    , m_bar(new QProgressBar(this))
+    , m_details(new QWidget(this)) {
     m_run->setObjectName(QStringLiteral("run"));
     m_run->setToolTip(tr("Run this scenario (F5)"));
     m_stop->setToolTip(tr("Stop the run (Shift+F5)"));
@@ -73,19 +68,37 @@ RunBar::RunBar(QWidget* parent)
     for (QPushButton* button : {m_run, m_stop, m_finish}) {
         button->setAccessibleName(button->text());
         button->setFocusPolicy(Qt::TabFocus); // once pressed it is disabled, and would pass it on
-        row->addWidget(button);
     }
-    row->addSpacing(6);
-    row->addLayout(progress, 1);
+    auto* details = new QHBoxLayout(m_details);
+    details->setContentsMargins({});
+    details->setSpacing(11);
+    details->addWidget(m_finish);
+    details->addLayout(progress, 1);
+    row->addWidget(m_run);
+    row->addWidget(m_stop);
+    row->addWidget(m_details, 1);
+    row->addStretch();
+    m_details->show();
     connect(m_run, &QPushButton::clicked, this, &RunBar::runPressed);
     connect(m_stop, &QPushButton::clicked, this, &RunBar::stopPressed);
     connect(m_finish, &QPushButton::clicked, this, &RunBar::finishPressed);
-    setMinimumWidth(widthFor(fontMetrics()));
+    fitWidth();
+}
+
+/// Enough for the longest translation, so that the texts move no other control.
+void RunBar::fitWidth() {
+    const int digits = m_details->isHidden() ? 21 : 48;
+    setMinimumWidth(digits * fontMetrics().horizontalAdvance(QLatin1Char('0')));
+}
+
+void RunBar::setBrief(bool brief) {
+    m_details->setVisible(!brief);
+    fitWidth();
 }
 
 void RunBar::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange)
-        setMinimumWidth(widthFor(fontMetrics()));
+        fitWidth();
     QWidget::changeEvent(event);
 }
 

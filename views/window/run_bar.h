@@ -22,6 +22,8 @@ public:
     /// Shown while there is no run.
     void setPrediction(const QString& epochTime, const QString& source);
     void setAccent(const QColor& accent);
+    /// Only Run and Stop.
+    void setBrief(bool brief);
 
 signals:
     void runPressed();
@@ -32,6 +34,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    void fitWidth();
     void showProgress(const Session& session);
     static QString timeLeft(const Session& session, double share);
 
@@ -41,6 +44,7 @@ private:
     QLabel* m_epoch;
     QLabel* m_left;
     QProgressBar* m_bar;
+    QWidget* m_details; ///< Finish and the progress
     QString m_predictedTime, m_predictionSource;
 };
 

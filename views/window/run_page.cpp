@@ -2,15 +2,16 @@
 #include "views/window/run_page.h"
 
 #include "views/charts/chart_column.h"
+#include "views/charts/waiting_strip.h"
 #include "views/code/source_panel.h"
 #include "views/contributions/contribution_panel.h"
 #include "views/contributions/contribution_view.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
-#include "views/widgets/plain_label.h"
 #include "views/window/calculation_line.h"
 #include "views/window/status_strip.h"
 
@@ -21,6 +22,7 @@
 #include <QSplitter>
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -32,12 +34,12 @@ constexpr int runPageGap = 6;
 
 RunPage::RunPage(Workbench& bench)
     : m_bench(bench)
-    , m_headline(new ElidedLabel("panelTitle", this))
     , m_animation(new StageView)
     , m_timeline(new TimelineView(bench.navigator))
     , m_contributions(new ContributionPanel(bench.navigator))
     , m_charts(new ChartColumn(bench.session, bench.measurements))
     , m_source(new SourcePanel)
+    , m_waiting(new WaitingStrip)
     , m_playback(new PlaybackBar(bench.navigator))
     , m_status(new StatusStrip(bench.session, bench.measurements, bench.navigator, m_charts))
     , m_columns(new QSplitter)
@@ -56,15 +58,56 @@ const ContributionRows& RunPage::contributionRows() const {
     return m_contributions->view()->rows();
 }
 
-void RunPage::setHeadline(const QString& text) {
-    m_headline->setText(text);
-    m_headline->setHidden(text.isEmpty());
+void RunPage::setLecture(QBoxLayout* controls) {
+    m_lecture = controls != nullptr;
+    m_area->restore();
+    (m_lecture ? controls : m_footerColumn)->insertWidget(0, m_playback);
+    m_lecture ? m_column->insertWidget(0, m_status) : m_footerColumn->addWidget(m_status);
+    m_playback->setBrief(m_lecture);
+    m_status->setLecture(m_lecture);
+    m_charts->setLecture(m_lecture);
+    m_waiting->setVisible(m_lecture);
+    m_bench.notice->setAbove(m_lecture ? static_cast<QWidget*>(m_waiting) : m_playback);
+    showPanels();
+    applySplits();
+    showPhase();
+}
+
+/// The animation's key leaves out what the displayed phase does not have.
+void RunPage::showPhase() {
+    const RunStore& store = m_bench.session.store();
+    if (m_lecture)
+        m_waiting->setFigure(m_charts->waiting(), store.scenario().cluster.workers);
+    const RunTotalsPointer& totals = m_charts->totals();
+    const std::size_t index = store.phaseOf(m_charts->step());
+    QStringList absent;
+    if (totals && m_charts->tried().displayed() && index < totals->phases.size()) {
+        const PhaseSummary& phase = totals->phases[index];
+        const auto lacks = [&phase](Time NodeAccount::*state) {
+            return std::ranges::count(phase.accounts, Time{}, state) == std::ssize(phase.accounts);
+        };
+        for (const auto& [word, isAbsent] :
+            {std::pair{contributionWord(Contribution::Stale), phase.stale == 0},
+                {contributionWord(Contribution::Skipped), phase.skipped == 0},
+                {activityWord(Activity::Waiting), lacks(&NodeAccount::wait)},
+                {activityWord(Activity::Sending), store.nodes().size() == 1}})
+            if (isAbsent)
+                absent << word;
+    }
+    m_animation->omitFromKey(absent);
 }
 
 void RunPage::arrange() {
     m_details->addWidget(enlargeablePanel(m_timeline));
     m_details->addWidget(enlargeablePanel(m_contributions));
-    m_rows->addWidget(enlargeablePanel(m_animation));
+    auto* picture = new QWidget;
+    auto* pictureColumn = new QVBoxLayout(picture);
+    pictureColumn->setContentsMargins({});
+    pictureColumn->setSpacing(runPageGap);
+    pictureColumn->addWidget(enlargeablePanel(m_animation), 1);
+    pictureColumn->addWidget(m_waiting);
+    m_waiting->hide();
+    m_rows->addWidget(picture);
     m_rows->addWidget(m_details);
     m_rowsScroll->setWidget(m_rows);
     m_rowsScroll->setWidgetResizable(true);
@@ -81,18 +124,15 @@ void RunPage::arrange() {
         connect(splitter, &QSplitter::splitterMoved, this, &RunPage::saveSplits);
     }
     m_area->setContentsMargins(runPageGap, runPageGap, runPageGap, runPageGap);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(m_headline);
-    column->addWidget(m_area, 1);
-    m_headline->setContentsMargins(3 * runPageGap, runPageGap, runPageGap, 0);
-    m_headline->hide();
-    auto* bars = new QVBoxLayout(m_footer);
-    bars->setContentsMargins({});
-    bars->setSpacing(0);
-    bars->addWidget(m_playback);
-    bars->addWidget(m_status);
+    m_column = new QVBoxLayout(this);
+    m_footerColumn = new QVBoxLayout(m_footer);
+    for (QBoxLayout* column : {m_column, m_footerColumn}) {
+        column->setContentsMargins({});
+        column->setSpacing(0);
+    }
+    m_column->addWidget(m_area, 1);
+    m_footerColumn->addWidget(m_playback);
+    m_footerColumn->addWidget(m_status);
     applySplits();
 }
 
@@ -105,6 +145,8 @@ void RunPage::connectViews() {
     m_charts->setOpenCharts(m_bench.settings.openCharts());
     connect(m_charts, &ChartColumn::openChartsChanged, this,
         [this] { m_bench.settings.openCharts = m_charts->openCharts(); });
+    connect(&m_bench.setup, &SetupEdits::requestChanged, m_charts, &ChartColumn::setRequest);
+    connect(m_charts, &ChartColumn::totalsChanged, this, &RunPage::showPhase);
     const LensPlayer* player = m_bench.navigator->player();
     const auto showStep = [this] { m_charts->setStep(m_bench.shownRun().step); };
     connect(player, &LensPlayer::sliceChanged, this, showStep);
@@ -118,6 +160,7 @@ void RunPage::connectViews() {
     appearance.dress(m_timeline);
     appearance.dress(m_contributions->view());
     appearance.dress(m_charts);
+    appearance.dress(m_waiting);
     appearance.dress(m_source);
     appearance.dress(m_playback);
     appearance.dress(m_status->calculation());
@@ -151,7 +194,8 @@ void RunPage::addCommands(QMenu* menu) {
 }
 
 void RunPage::showPanels() {
-    const QStringList hidden = m_bench.settings.hiddenPanels();
+    const QStringList hidden
+        = m_lecture ? QStringList{"timeline", "contributions"} : m_bench.settings.hiddenPanels();
     const bool isEagerRun = isEager(m_bench.session.scenario().architecture.kind);
     const bool contributionsShown = !hidden.contains("contributions") && isEagerRun;
     const bool timelineShown = !hidden.contains("timeline");
@@ -160,7 +204,7 @@ void RunPage::showPanels() {
     m_details->widget(0)->setVisible(timelineShown);
     m_details->widget(1)->setVisible(contributionsShown);
     m_details->setVisible(timelineShown || contributionsShown);
-    const bool sourceShown = m_bench.session.scenario().python.has_value();
+    const bool sourceShown = m_bench.session.scenario().python && !m_lecture;
     if (!sourceShown && m_area->currentWidget() == m_source->parentWidget())
         m_area->restore();
     const bool sourceWasShown = !m_side->widget(0)->isHidden();
@@ -192,7 +236,7 @@ void RunPage::fitRows() {
 
 /// Splits are stored as fractions, so they suit any window size.
 void RunPage::applySplits() {
-    const QVariantList saved = m_bench.settings.splits();
+    const QVariantList saved = m_lecture ? QVariantList{0.61} : m_bench.settings.splits();
     const std::pair<QSplitter*, double> defaults[]{
         {m_columns, m_side->widget(0)->isHidden() ? 0.63 : 0.54}, {m_rows, 0.63}, {m_details, 0.48},
         {m_side, 0.63}};
@@ -205,6 +249,8 @@ void RunPage::applySplits() {
 }
 
 void RunPage::saveSplits() {
+    if (m_lecture)
+        return;
     QVariantList fractions;
     for (const QSplitter* splitter : {m_columns, m_rows, m_details, m_side}) {
         const QList<int> sizes = splitter->sizes();

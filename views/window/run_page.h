@@ -3,7 +3,7 @@
 
 #include "views/window/workbench.h"
 
-class QLabel;
+class QBoxLayout;
 class QScrollArea;
 class QSplitter;
 
@@ -18,6 +18,7 @@ class SourcePanel;
 class StageView;
 class StatusStrip;
 class TimelineView;
+class WaitingStrip;
 
 /// The Run tab: animation, timeline, contributions, Python source and charts above the transport
 /// bar.
@@ -30,8 +31,9 @@ public:
     TimelineView* timeline() const { return m_timeline; }
     /// A small page scrolls instead of enlarging the window.
     QSize minimumSizeHint() const override { return {660, 300}; }
-    /// A line above the panels, while the setup bar is hidden; empty for none.
-    void setHeadline(const QString& text);
+    /// The lecture view: the headline above the animation, each worker's waiting, the curves and
+    /// *Tried*. The transport buttons move to the start of `controls`; null ends the view.
+    void setLecture(QBoxLayout* controls);
     const ContributionRows& contributionRows() const;
     ChartColumn* charts() const { return m_charts; }
     SourcePanel* source() const { return m_source; }
@@ -51,23 +53,26 @@ private:
     void arrange();
     void connectViews();
     void showPanels();
+    void showPhase();
     void fitRows();
     void applySplits();
     void saveSplits();
 
     Workbench& m_bench;
-    QLabel* m_headline;
     StageView* m_animation;
     TimelineView* m_timeline;
     ContributionPanel* m_contributions;
     ChartColumn* m_charts;
     SourcePanel* m_source;
+    WaitingStrip* m_waiting;
     PlaybackBar* m_playback;
     StatusStrip* m_status;
     QSplitter *m_columns, *m_rows, *m_details, *m_side;
     QScrollArea* m_rowsScroll;
     EnlargeArea* m_area;
     QWidget* m_footer = new QWidget(this);
+    QBoxLayout *m_column = nullptr, *m_footerColumn = nullptr;
+    bool m_lecture = false;
 };
 
 } // namespace ringside

@@ -41,6 +41,7 @@ StatusStrip::StatusStrip(const Session& session, const Measurements& measurement
     : QWidget(parent)
     , m_session(session)
     , m_measurements(measurements)
+    , m_charts(*charts)
     , m_badge(plainLabel({}, "badge", this))
     , m_line(new QFrame(this))
     , m_sign(plainLabel({}, "sign", m_line))
@@ -48,7 +49,10 @@ StatusStrip::StatusStrip(const Session& session, const Measurements& measurement
     , m_facts(plainLabel({}, "secondary", this))
     , m_explain(new QPushButton(tr("Explain")))
     , m_why(new QPushButton(tr("Why?")))
-    , m_calculation(new CalculationLine(this)) {
+    , m_calculation(new CalculationLine(this))
+    , m_grid(new QGridLayout(this))
+    , m_side(new QVBoxLayout)
+    , m_kindRow(new QHBoxLayout) {
     setObjectName(QStringLiteral("bottomBar"));
     setAttribute(Qt::WA_StyledBackground);
     m_sign->setPixmap(
@@ -59,37 +63,35 @@ StatusStrip::StatusStrip(const Session& session, const Measurements& measurement
     line->setSpacing(8);
     line->addWidget(m_sign);
     line->addWidget(m_sentence, 1);
-    auto* kind = new QHBoxLayout;
-    kind->addStretch(1);
-    kind->addWidget(m_explain);
-    kind->addWidget(m_why);
-    kind->addWidget(m_badge);
-    auto* side = new QVBoxLayout;
-    side->setSpacing(2);
-    side->addStretch(1);
-    side->addLayout(kind);
-    side->addWidget(m_facts, 0, Qt::AlignRight);
-    side->addStretch(1);
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(14, 2, 10, 1);
-    grid->setHorizontalSpacing(statusGap);
-    grid->setVerticalSpacing(0);
-    grid->setColumnStretch(0, 1);
-    grid->addWidget(m_line, 0, 0);
-    grid->addLayout(side, 0, 1);
-    grid->addWidget(m_calculation, 1, 0, 1, 2);
+    m_kindRow->addStretch(1);
+    m_kindRow->addWidget(m_explain);
+    m_kindRow->addWidget(m_why);
+    m_kindRow->addWidget(m_badge);
+    m_side->setSpacing(2);
+    m_side->addLayout(m_kindRow);
+    m_grid->setContentsMargins(14, 2, 10, 1);
+    m_grid->setHorizontalSpacing(statusGap);
+    m_grid->setVerticalSpacing(0);
+    m_grid->setColumnStretch(0, 1);
+    m_grid->addLayout(m_side, 0, 1);
+    m_grid->addWidget(m_calculation, 1, 0, 1, 2);
+    arrange();
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_sentence->setDetails([this] { return spokenCalculation(); });
     setUpButtons();
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
-    connect(charts, &ChartColumn::totalsChanged, this, [this, charts] {
-        m_totals = charts->totals();
-        m_step = charts->step();
-        if (m_totals)
-            refresh();
-    });
+    connect(charts, &ChartColumn::totalsChanged, this, &StatusStrip::refresh);
     connect(&session, &Session::warningChanged, this, &StatusStrip::refresh);
     connect(&session.machines(), &JoinedMachines::changed, this, &StatusStrip::refresh);
+}
+
+/// In the lecture view, the cause has the whole width and the rest stands beside the result.
+void StatusStrip::arrange() {
+    m_grid->addWidget(m_line, 0, 0, 1, m_lecture ? 2 : 1);
+    m_line->lower();
+    m_lecture ? m_kindRow->insertWidget(1, m_facts) : m_side->addWidget(m_facts, 0, Qt::AlignRight);
+    m_grid->setAlignment(m_side, m_lecture ? Qt::AlignTop : Qt::AlignVCenter);
+    m_side->setContentsMargins(0, m_lecture ? 6 : 0, m_lecture ? 4 : 0, 0);
 }
 
 void StatusStrip::setUpButtons() {
@@ -116,7 +118,7 @@ void StatusStrip::setUpButtons() {
 void StatusStrip::showCalculation(bool isRunShown) {
     const RunStore& store = m_session.store();
     const std::optional<RunRow>& run = store.run();
-    const Phase& phase = store.phases()[store.phaseOf(m_step)];
+    const Phase& phase = store.phases()[store.phaseOf(m_charts.step())];
     const bool isOffered = isRunShown && run && run->kind != RunKind::Measured
         && !m_session.failed() && !phase.isDisrupted()
         && supports(store.scenario(), Capability::BuiltInMessages);
@@ -138,10 +140,9 @@ void StatusStrip::showCalculation(bool isRunShown) {
 /// What *Why?* would show. Asking starts the estimate, so it is ready soon after the verdict.
 QString StatusStrip::spokenCalculation() const {
     const RunStore& store = m_session.store();
-    const std::optional<ModelInput> input
-        = m_why->isHidden() || m_warns || m_session.paused() || store.rounds().empty()
+    const std::optional<ModelInput> input = m_why->isHidden() || m_warns || store.rounds().empty()
         ? std::nullopt
-        : modelInputOfPhase(store, store.phases()[store.phaseOf(m_step)], m_measurements);
+        : modelInputOfPhase(store, store.phases()[store.phaseOf(m_charts.step())], m_measurements);
     if (!input)
         return {};
     const auto [estimate, pending] = BackgroundEstimates::instance().estimate(*input);
@@ -161,6 +162,8 @@ void StatusStrip::setElsewhere(const QString& sentence) {
 
 QStringList StatusStrip::facts(bool isRunShown) const {
     QStringList texts;
+    if (m_lecture) // the progress, which says this otherwise, is hidden
+        return m_session.paused() ? QStringList{tr("paused")} : texts;
     const RunStore& store = m_session.store();
     if (const auto& run = store.run(); isRunShown && run && run->fork) {
         const QString parent
@@ -190,6 +193,7 @@ void StatusStrip::refresh() {
         && !m_session.failed()
         && supports(m_session.store().scenario(), Capability::BuiltInMessages));
     showCalculation(shown);
+    m_result.clear();
     if (shown) {
         showRun();
     } else {
@@ -216,10 +220,10 @@ void StatusStrip::showRun() {
         m_text = tr("The run failed: %1").arg(m_session.reason());
     else if (store.rounds().empty())
         m_text = idle ? m_session.reason() : startWords();
-    else if (m_session.paused())
-        m_text = tr("Paused. Press F6 to resume.");
-    else
-        m_text = StatusSentence::ofRun(store, m_totals.get(), m_step);
+    else {
+        m_text = StatusSentence::onScreen(store, m_charts.totals().get(), m_charts.step());
+        m_result = m_charts.tried().headline();
+    }
 }
 
 QString StatusStrip::startWords() const {
@@ -246,14 +250,22 @@ void StatusStrip::setWarns(bool warns) {
 }
 
 QString StatusStrip::sentence() const {
-    return m_text;
+    return m_sentence->text();
+}
+
+void StatusStrip::setLecture(bool lecture) {
+    m_lecture = lecture;
+    arrange();
+    refresh();
 }
 
 void StatusStrip::showSentence() {
-    m_sentence->setText(m_text.simplified());
+    m_sentence->setResult(m_result, m_text.simplified());
     // The facts give way to a long sentence.
     const int beside = m_facts->sizeHint().width() + 3 * statusGap;
-    m_facts->setVisible(!m_facts->text().isEmpty() && m_sentence->fitsWell(width() - beside));
+    m_facts->setVisible(
+        !m_facts->text().isEmpty() && (m_lecture || m_sentence->fitsWell(width() - beside)));
+    m_sentence->setLarge(m_lecture, m_lecture ? m_side->sizeHint().width() + statusGap : 0);
 }
 
 } // namespace ringside

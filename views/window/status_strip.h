@@ -7,7 +7,9 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QFrame;
+class QGridLayout;
 class QLabel;
 class QPushButton;
 
@@ -18,15 +20,17 @@ class ChartColumn;
 class Measurements;
 class Headline;
 
-/// The bottom row: the verdict as the page's headline, and what kind of numbers these are. While
-/// something is wrong, the headline is the warning: on amber and with a sign.
+/// The page's headline, with the result and its cause, and what kind of numbers these are. While
+/// something is wrong, a warning replaces the cause: on amber and with a sign.
 class StatusStrip : public QWidget {
     Q_OBJECT
 public:
     /// The arguments outlive it. The sentence takes its numbers from `charts`.
     StatusStrip(const Session& session, const Measurements& measurements,
         const RunNavigator* navigator, const ChartColumn* charts, QWidget* parent = nullptr);
+    /// The result and its cause.
     QString sentence() const;
+    void setLecture(bool lecture);
     /// What another tab is at; shown while there is no run here. Empty = nothing.
     void setElsewhere(const QString& sentence);
     bool warns() const { return m_warns; }
@@ -41,6 +45,7 @@ protected:
 
 private:
     void refresh();
+    void arrange();
     void setUpButtons();
     void showRun();
     void showCalculation(bool isRunShown);
@@ -52,8 +57,7 @@ private:
 
     const Session& m_session;
     const Measurements& m_measurements;
-    std::shared_ptr<const RunTotals> m_totals;
-    std::optional<Step> m_step; ///< on screen; none = the newest
+    const ChartColumn& m_charts;
     QLabel* m_badge;
     QFrame* m_line; ///< the sign and the sentence
     QLabel* m_sign;
@@ -62,10 +66,12 @@ private:
     QPushButton* m_explain; ///< for measured runs
     QPushButton* m_why; ///< for the others
     CalculationLine* m_calculation;
+    QGridLayout* m_grid;
+    QBoxLayout *m_side, *m_kindRow;
     std::optional<ModelInput> m_calculated; ///< none while its estimate is pending
-    QString m_text;
+    QString m_result, m_text;
     QString m_elsewhere;
-    bool m_warns = false;
+    bool m_warns = false, m_lecture = false;
 };
 
 } // namespace ringside

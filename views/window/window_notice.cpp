@@ -125,10 +125,13 @@ void WindowNotice::place() {
     const int height
         = layout()->hasHeightForWidth() ? layout()->heightForWidth(width) : sizeHint().height();
     int bottom = parentWidget()->height() - toTheBottom;
-    if (m_part && m_part->isVisible())
-        bottom = m_part->mapTo(parentWidget(), QPoint()).y() - aboveThePart;
-    setGeometry(
-        parentWidget()->width() - width - toTheSide, std::max(0, bottom - height), width, height);
+    int left = parentWidget()->width() - width - toTheSide;
+    if (m_part && m_part->isVisible()) { // the results are on the right
+        const QPoint corner = m_part->mapTo(parentWidget(), QPoint());
+        bottom = corner.y() - aboveThePart;
+        left = std::min(left, corner.x() + toTheSide);
+    }
+    setGeometry(left, std::max(0, bottom - height), width, height);
 }
 
 } // namespace ringside

@@ -23,7 +23,6 @@ Workbench::Workbench(
     , notice(new WindowNotice(window))
     , menus{} {
     measurements.follow(session);
-    QObject::connect(&setup, &SetupEdits::requestChanged, &measurements, &Measurements::setRequest);
     displayProviders[Tab::Run] = [this] { return std::vector{shownRun()}; };
     QObject::connect(&session, &Session::runReplaced, &selection, &Selection::clear);
     QObject::connect(&selection, &Selection::changed, navigator, [this](const Selected& selected) {

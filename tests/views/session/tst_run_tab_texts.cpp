@@ -261,8 +261,9 @@ private slots:
         const RunResult result
             = resultFromRecord(tab.folder.filePath("run.ringside").toStdString());
         QCOMPARE(status,
-            QString::fromStdString(verdictText(result.verdict.value_or(RunVerdict())))
-                .replace(" us", " µs"));
+            durationText(runMetrics(result).wholeEpochSeconds) + " per epoch. "
+                + QString::fromStdString(verdictText(result.verdict.value_or(RunVerdict())))
+                      .replace(" us", " µs"));
         verifyChart(tab, chart, straggler);
         verifyEpochs(tab);
         verifyCalculation(tab, result);

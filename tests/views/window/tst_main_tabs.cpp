@@ -5,6 +5,7 @@
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
 #include "views/charts/chart_column.h"
+#include "views/charts/waiting_strip.h"
 #include "views/contributions/contribution_view.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_chart.h"
@@ -14,6 +15,7 @@
 #include "views/theme/window_style.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
+#include "views/window/lecture_view.h"
 #include "views/window/presentation.h"
 #include "views/words/window_language.h"
 
@@ -176,10 +178,9 @@ private slots:
     void everyPanelEnlargesAndReturns() {
         openEagerRun();
         for (const bool presenting : {false, true}) {
-            chart(ChartKind::EpochTime)->setFocus(); // full screen keeps the focused chart
             m_window->part<Presentation>().set(presenting);
             QTest::qWait(100);
-            for (QWidget* panel : panels().first(presenting ? 4 : 6)) {
+            for (QWidget* panel : presenting ? QWidgetList{panels()[0], panels()[3]} : panels()) {
                 const QSize before = panel->size();
                 panel->setFocus();
                 QTest::keyClick(panel, Qt::Key_M, Qt::ControlModifier);
@@ -199,22 +200,15 @@ private slots:
         QVERIFY(find<StageView>()->isVisible() && !chart(ChartKind::Waiting));
     }
 
-    void presentationHasOneChartAndEnlargesText() {
+    void fullScreenIsTheLectureViewAndDetailsBringsTheRest() {
         openEagerRun();
         const FigureChart& plot = chart(ChartKind::EpochTime)->chart();
         m_window->part<Presentation>().set(true);
-        QTRY_VERIFY(plot.textPixels() > 12);
-        QTRY_VERIFY(std::ranges::all_of(panels().first(4), fullyVisible));
-        QVERIFY(!chart(ChartKind::Waiting)->isVisible() && !find<SetupBar>()->isVisible());
-        for (QToolButton* button : find<ChartColumn>()->findChildren<QToolButton*>())
-            if (button->text() == "Show tabs and setup")
-                button->click();
-        QTRY_VERIFY(fullyVisible(find<SetupBar>()));
-        for (QAction* action : find<ChartColumn>()->chooser()->actions())
-            if (action->text() == "Time per worker")
-                action->trigger();
-        QVERIFY(
-            chart(ChartKind::Waiting)->isVisible() && !chart(ChartKind::EpochTime)->isVisible());
+        QTRY_COMPARE(plot.textPixels(), 18.0);
+        QTRY_VERIFY(fullyVisible(find<SetupBar>()) && fullyVisible(find<WaitingStrip>()));
+        QVERIFY(!chart(ChartKind::Waiting)->isVisible() && !find<TimelineView>()->isVisible());
+        m_window->part<LectureView>().set(false);
+        QTRY_VERIFY(find<TimelineView>()->isVisible() && !find<WaitingStrip>()->isVisible());
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
         m_window->part<Presentation>().set(false);
         QTRY_COMPARE(plot.textPixels(), 11.0);

@@ -174,7 +174,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(status->sentence().contains(" per epoch."), 30000);
         const auto dotted = [&] {
             for (const FigureSeries& series : charts->panels()[0]->figure().series)
-                if (series.name == "ring, emulated" && series.points.size() == 1)
+                if (series.name == "Ring, emulated" && series.points.size() == 1)
                     return true;
             return false;
         };

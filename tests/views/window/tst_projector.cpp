@@ -3,15 +3,23 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/cut_texts.h"
 #include "tests/support/window_tour.h"
+#include "tests/support/word_meter.h"
 #include "tests/views/session/recorded_run.h"
+#include "views/charts/chart_column.h"
 #include "views/compare/compare_page.h"
 #include "views/compare/race_clock.h"
 #include "views/scenario/architecture_box.h"
 #include "views/setup/setup_bar.h"
+#include "views/stage/stage_view.h"
 #include "views/theme/window_style.h"
+#include "views/widgets/headline.h"
 #include "views/window/compare_tab.h"
+#include "views/window/lecture_view.h"
 #include "views/window/presentation.h"
+#include "views/window/run_page.h"
+#include "views/window/status_strip.h"
 #include "views/words/window_language.h"
 
 #include <QApplication>
@@ -106,6 +114,30 @@ private slots:
         QVERIFY2(faults.empty(), qPrintable(all));
     }
 
+    /// Sizes are those of the painted text. The picture scales with its own room.
+    void theLectureViewHasLargeText() {
+        m_window->part<LectureView>().set(true);
+        for (const ArchitectureKind kind : {ArchitectureKind::Ps, ArchitectureKind::Ring,
+                 ArchitectureKind::EagerSolo, ArchitectureKind::Pipeline}) {
+            open(kind);
+            QTRY_VERIFY(m_window->findChild<ChartColumn*>()->tried().headline().contains(u' '));
+            for (const QSize screen : {QSize(960, 540), QSize(1024, 768), QSize(1280, 720)})
+                QCOMPARE(overflow(screen), "");
+            QTest::qWait(150);
+            QCOMPARE(viewFaults(*m_window), QStringList());
+            const auto* headline = m_window->findChild<StatusStrip*>()->findChild<Headline*>();
+            QCOMPARE(headline->fontAt(headline->width()).pixelSize(), 36);
+            WordMeter meter(m_window->size());
+            const auto* picture = m_window->findChild<RunPage*>()->animation();
+            m_window->render(&meter, {},
+                QRegion(m_window->rect())
+                    - QRect(picture->mapTo(m_window.get(), QPoint()), picture->size()));
+            QVERIFY(meter.words().size() > 30);
+            for (const MeasuredWords& words : meter.words())
+                QVERIFY2(words.pixels >= 18, qPrintable(words.text));
+        }
+    }
+
     void theRemoteMovesOneHopAndChangesNoSetting() {
         open(ArchitectureKind::Ring);
         m_window->bench().navigator->goToPosition(2);
@@ -123,7 +155,7 @@ private slots:
         QCOMPARE(player.moment(), stops[stops.size() - 2]);
         QVERIFY(architecture->kind() == ArchitectureKind::Ring);
         m_window->part<Presentation>().set(true);
-        QVERIFY(showsText("Ring allreduce · 4 workers · 100 Mbit/s"));
+        QVERIFY(architecture->isVisible());
         QTest::keyClick(m_window->focusWidget(), Qt::Key_PageDown);
         QCOMPARE(player.moment(), stops.back());
     }
