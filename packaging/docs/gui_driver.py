@@ -46,6 +46,49 @@ class Gui:
             time.sleep(0.3)
 
 
+class Pointer:
+    """Operates a GUI with real X input, through xdotool. It rests on a control before it clicks, as a person does."""
+
+    def __init__(self, gui: Gui, display: str) -> None:
+        self.gui = gui
+        self.environment = os.environ | {"DISPLAY": display}
+        self.position = (0, 0)
+        gui.wait_for("Run")
+        # There is no window manager to give the window the keyboard.
+        self.send("search", "--sync", "--onlyvisible", "--pid", gui.process.pid, "--name", "Ringside", "windowfocus")
+
+    def send(self, *arguments: str | int) -> None:
+        subprocess.run(["xdotool", *map(str, arguments)], env=self.environment, check=True, timeout=TIMEOUT_S)
+
+    def locate(self, *control: str | int) -> tuple[int, int]:
+        deadline = time.monotonic() + TIMEOUT_S / 4
+        while not (found := self.gui.ask("locate", *control)):
+            if time.monotonic() > deadline:
+                raise RuntimeError(f"No control {control}. Visible: {self.gui.ask('texts')}")
+            time.sleep(0.1)
+        return found[0], found[1]
+
+    def move(self, target: tuple[int, int], rest_s: float = 0.2, steps: int = 6) -> None:
+        for step in range(1, steps + 1):
+            self.send("mousemove", *(a + (b - a) * step // steps for a, b in zip(self.position, target)))
+            time.sleep(0.03)
+        self.position = target
+        time.sleep(rest_s)
+
+    def click(self, *control: str | int, rest_s: float = 0.2) -> None:
+        self.move(self.locate(*control), rest_s)
+        self.send("click", 1)
+        time.sleep(0.2)
+
+    def choose(self, control: str, entry: str, rest_s: float = 0.2) -> None:
+        self.click(control, rest_s=rest_s)
+        self.click(control, entry, rest_s=max(rest_s, 0.4))  # Qt ignores a click that follows the opening at once
+
+    def press(self, key: str) -> None:
+        self.send("key", key)
+        time.sleep(0.2)
+
+
 def program_environment(programs: Path, home: Path) -> dict[str, str]:
     """Isolates the programs from the user's settings. A copied installation finds its own libraries."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("XDG_", "QT_"))}
@@ -56,9 +99,9 @@ def program_environment(programs: Path, home: Path) -> dict[str, str]:
 
 
 @contextlib.contextmanager
-def virtual_display() -> Iterator[str]:
+def virtual_display(size: str = "1920x1080") -> Iterator[str]:
     """Starts Xvfb on a free display and yields its name."""
-    command = ["Xvfb", "-displayfd", "1", "-screen", "0", "1920x1080x24", "-nolisten", "tcp", "-noreset"]
+    command = ["Xvfb", "-displayfd", "1", "-screen", "0", f"{size}x24", "-nolisten", "tcp", "-noreset"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as server:
         assert server.stdout
         try:

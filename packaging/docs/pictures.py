@@ -142,6 +142,7 @@ def class_step(space: Workspace, path: Path, *choices: tuple[str, str], hops: in
             gui.do("choose", control, choice)
             time.sleep(1)
         pause_at(gui, 5, hops)
+        gui.do("click", "Lecture view")
         grab(gui, path)
 
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A Qt plugin that lets a script operate and time any build of the GUI; see
 // packaging/docs/gui_driver.py. It reads one JSON command per line from standard input and answers
-// each on standard output. Controls are found by their text, accessible name or class, never by
-// position.
+// each on standard output. Controls are found by their text, accessible name or class.
 #include <QAbstractButton>
+#include <QAbstractItemView>
 #include <QAbstractSlider>
+#include <QAccessible>
 #include <QAction>
 #include <QApplication>
 #include <QComboBox>
@@ -179,6 +180,41 @@ bool moveSlider(const QString& name, double fraction) {
     return true;
 }
 
+QJsonArray centreOf(const QRect& rect) {
+    return {rect.center().x(), rect.center().y()};
+}
+
+bool isUnderTooltip(const QPoint& position) {
+    return std::ranges::any_of(QApplication::topLevelWidgets(), [&](const QWidget* window) {
+        return window->windowType() == Qt::ToolTip && window->isVisible()
+            && window->geometry().contains(position);
+    });
+}
+
+/// The screen position of a control, or of an entry of its open list, or of its child with this
+/// index, as screen readers see it. False if there is none, or if a tooltip hides it.
+QJsonValue locate(const QString& name, const QJsonValue& part) {
+    QWidget* widget = namedWidget(name);
+    for (QAbstractButton* button : visibleWidgets<QAbstractButton>())
+        if (!widget && plainText(button->text()) == name)
+            widget = button;
+    if (!widget)
+        return false;
+    if (part.isDouble()) {
+        const auto* child = QAccessible::queryAccessibleInterface(widget)->child(part.toInt());
+        return child ? QJsonValue(centreOf(child->rect())) : false;
+    }
+    const auto* list = qobject_cast<QComboBox*>(widget);
+    if (const QRect area(widget->mapToGlobal(QPoint()), widget->size()); !part.isString() || !list)
+        return isUnderTooltip(area.center()) ? QJsonValue(false) : centreOf(area);
+    QAbstractItemView* view = list->view();
+    const int row = list->findText(part.toString(), Qt::MatchStartsWith);
+    if (row < 0 || !view->isVisible())
+        return false;
+    const QRect entry = view->visualRect(list->model()->index(row, 0));
+    return centreOf({view->viewport()->mapToGlobal(entry.topLeft()), entry.size()});
+}
+
 /// The texts of the visible labels, buttons and sliders.
 QJsonArray visibleTexts() {
     QJsonArray texts;
@@ -233,6 +269,10 @@ private:
             return moveSlider(name, value.toDouble());
         if (verb == u"key")
             return pressKey(name, value.toString());
+        if (verb == u"enabled")
+            return namedWidget(name) && namedWidget(name)->isEnabled();
+        if (verb == u"locate")
+            return locate(name, value);
         if (verb == u"texts")
             return visibleTexts();
         if (verb == u"measure")

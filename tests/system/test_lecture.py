@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Gives the class of resources/docs/guide/class-tutorial.md with real X input, in the real GUI."""
+import os
+import re
+import shutil
+import sys
+import time
+import unittest
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "packaging/docs"))
+from gui_driver import Pointer, open_gui, virtual_display  # noqa: E402
+
+PROGRAMS = Path(os.environ["RINGSIDE_CLI"]).parent
+BUILD = Path(os.environ.get("RINGSIDE_BUILD", PROGRAMS.parent))
+HAS_TOOLS = bool(os.environ.get("RINGSIDE_REQUIRE_TOOLS") or (shutil.which("Xvfb") and shutil.which("xdotool")))
+TOOLTIP_S = 1.0  # long enough for a tooltip to appear
+
+
+@unittest.skipUnless(HAS_TOOLS, "needs Xvfb and xdotool")
+class Lecture(unittest.TestCase):
+    def setUp(self):
+        display = self.enterContext(virtual_display("1280x720"))
+        self.gui = self.enterContext(open_gui(PROGRAMS, BUILD, display))
+        self.pointer = Pointer(self.gui, display)
+
+    def shows(self, pattern, seconds=20):
+        deadline = time.monotonic() + seconds
+        while True:
+            texts = self.gui.ask("texts")
+            if any(re.search(pattern, text) for text in texts):
+                return
+            self.assertLess(time.monotonic(), deadline, f"{pattern!r} is not among {texts}")
+            time.sleep(0.2)
+
+    def test_the_class_tutorial_ends_with_its_factor(self):
+        pointer = self.pointer
+        pointer.click("Run")
+        pointer.press("F11")
+        if self.gui.ask("locate", "Show tabs and setup"):  # as the tutorial of earlier releases says
+            pointer.click("Show tabs and setup")
+        pointer.choose("Architecture", "Parameter server", TOOLTIP_S)
+        self.shows(r"2\.6\d s per epoch")
+        pointer.choose("Workers", "8 workers", TOOLTIP_S)
+        self.shows(r"2\.15 s per epoch")
+        pointer.choose("Architecture", "Ring allreduce", TOOLTIP_S)
+        self.shows("721 ms per epoch")
+        for key in ("Prior", "Next", "Next", "Next"):
+            pointer.press(key)
+        self.shows(r"Resume \(Space\)")
+        pointer.choose("Stragglers", "one straggler × 4", TOOLTIP_S)
+        self.shows(r"2\.21 s per epoch")
+        pointer.press("space")  # the keyboard is back at the picture
+        self.shows(r"Resume \(Space\)")
+        self.shows(r"^2\.21 s per epoch: 3\.1× as long")
+        pointer.choose("Architecture", "Eager, solo", TOOLTIP_S)
+        self.shows(r"^7\d\d ms per epoch: 2\.8× as fast")
+        pointer.click("Compare two", rest_s=TOOLTIP_S)
+        self.shows(r"2\.8\d? ?(×|times)", seconds=90)
+
+    def test_a_link_is_cut_after_resting_on_it(self):
+        pointer = self.pointer
+        pointer.click("Run")
+        self.shows("per epoch")
+        (x0, y0), (x1, y1) = pointer.locate("Animation", 0), pointer.locate("Animation", 1)
+        pointer.move(((x0 + x1) // 2 + 1, (y0 + y1) // 2), rest_s=0, steps=1)
+        pointer.move(((x0 + x1) // 2, (y0 + y1) // 2), rest_s=2, steps=1)
+        pointer.click("Cut", rest_s=0.6)
+        self.shows("link.* cut|cut.* link", seconds=10)
+
+
+if __name__ == "__main__":
+    unittest.main()
