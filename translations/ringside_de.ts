@@ -2844,10 +2844,6 @@
         <translation>Die Kurven erscheinen, sobald dieser Rechner kalibriert ist.</translation>
     </message>
     <message>
-        <source>Each run adds a point.</source>
-        <translation>Jeder Lauf ergibt einen Punkt.</translation>
-    </message>
-    <message>
         <source>%1, published</source>
         <translation>%1, publiziert</translation>
     </message>
@@ -2893,6 +2889,10 @@
     <message>
         <source>predicted</source>
         <translation>vorhergesagt</translation>
+    </message>
+    <message>
+        <source>Lines: model. Each run adds a point.</source>
+        <translation>Linien: Modell. Jeder Lauf ist ein Punkt.</translation>
     </message>
 </context>
 <context>
@@ -9139,6 +9139,14 @@
         <source>unrecorded change</source>
         <translation>nicht aufgezeichnete Änderung</translation>
     </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>%1 between racks</source>
+        <translation>%1 zwischen Racks</translation>
+    </message>
 </context>
 <context>
     <name>SettingsCaption</name>
@@ -10807,6 +10815,10 @@
     <message>
         <source>Adding up the wait times.</source>
         <translation>Die Wartezeiten werden summiert.</translation>
+    </message>
+    <message>
+        <source>Earlier in this run, with %1: %2</source>
+        <translation>Früher in diesem Lauf (%1): %2</translation>
     </message>
 </context>
 <context>

@@ -35,6 +35,7 @@ ExplainedRows explainedRowsOf(const std::string& path) {
         run = batch.run ? batch.run : run;
         std::ranges::copy(batch.machines, std::back_inserter(rows.context.machines));
         std::ranges::copy(batch.changes, std::back_inserter(result.changes));
+        std::ranges::copy(batch.epochs, std::back_inserter(result.epochs));
         times.add(batch);
         if (!batch.rounds.empty())
             result.lastRound = batch.rounds.back();

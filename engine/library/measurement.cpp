@@ -88,7 +88,7 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     const std::int64_t gradients = times.gradients();
     if (end->outcome == Outcome::Finished)
         measurement.epochSeconds = wholeEpochFactor(scenario, run->samples)
-            * epochSeconds(scenario, *run, stepTimeOfRun(scenario, *run, *end, epochs, gradients));
+            * epochSecondsOfRun(scenario, *run, *end, epochs, gradients);
     else if (!plansChanges(scenario))
         measurement.epochSeconds = times.wholeEpochSeconds(0).value_or(0);
     measurement.samplesPerSecond = samplesPerSecond(scenario, gradients, end->cluster);

@@ -16,23 +16,20 @@ double epochSeconds(const Scenario& scenario, const RunRow& run, const StepTime&
         * static_cast<double>(run.stepsPerEpoch);
 }
 
-StepTime stepTimeOfRun(const Scenario& scenario, const RunRow& run, const EndRow& end,
+double epochSecondsOfRun(const Scenario& scenario, const RunRow& run, const EndRow& end,
     std::span<const EpochRow> epochs, std::int64_t gradients) {
-    const auto steps = static_cast<double>(run.steps);
-    const bool endsWithEpoch = hasSampleEpochs(scenario)
-        ? !scenario.training.steps
-        : run.steps <= std::ssize(epochs) * run.stepsPerEpoch;
-    if (endsWithEpoch
-        && !epochs.empty()) { // without gradients that were finished too late to count
-        const double seconds = (epochs.back().end - epochs.front().begin).seconds()
-            / static_cast<double>(std::ssize(epochs) * run.stepsPerEpoch);
-        return {seconds, seconds};
+    const bool bySamples = hasSampleEpochs(scenario);
+    const bool hasPartialEpoch = bySamples ? scenario.training.steps.has_value()
+                                           : run.steps > std::ssize(epochs) * run.stepsPerEpoch;
+    if (!hasPartialEpoch && !epochs.empty()) {
+        double sum = 0;
+        for (const EpochRow& epoch : epochs)
+            sum += (epoch.end - epoch.begin).seconds();
+        return sum / static_cast<double>(epochs.size());
     }
-    const auto per = [&end](double count) { return count > 0 ? end.cluster.seconds() / count : 0; };
-    return {per(isEager(scenario.architecture.kind)
-                    ? static_cast<double>(gradients) / scenario.cluster.workers
-                    : steps),
-        per(steps)};
+    const double steps = bySamples ? static_cast<double>(gradients) / scenario.cluster.workers
+                                   : static_cast<double>(run.steps);
+    return steps > 0 ? end.cluster.seconds() / steps * static_cast<double>(run.stepsPerEpoch) : 0;
 }
 
 PhaseTimes::PhaseTimes(const Scenario& scenario)
@@ -68,8 +65,6 @@ std::int64_t PhaseTimes::gradients() const {
 }
 
 StepTime PhaseTimes::stepTime(std::size_t phase) const {
-    if (m_run && m_end && m_end->outcome == Outcome::Finished && phases().size() == 1)
-        return stepTimeOfRun(phases().last().scenario, *m_run, *m_end, m_epochs, gradients());
     if (phase >= m_rounds.size())
         return {};
     const auto& [first, last] = m_rounds[phase];
@@ -83,8 +78,10 @@ std::optional<double> PhaseTimes::wholeEpochSeconds(std::size_t phase) const {
     if (!m_run || phase >= phases().size() || phases()[phase].isDisrupted())
         return std::nullopt;
     const Scenario& scenario = phases()[phase].scenario;
-    const double seconds = epochSeconds(scenario, *m_run, stepTime(phase))
-        * wholeEpochFactor(scenario, m_run->samples);
+    const bool isWholeRun = m_end && m_end->outcome == Outcome::Finished && phases().size() == 1;
+    const double seconds = wholeEpochFactor(scenario, m_run->samples)
+        * (isWholeRun ? epochSecondsOfRun(scenario, *m_run, *m_end, m_epochs, gradients())
+                      : epochSeconds(scenario, *m_run, stepTime(phase)));
     return seconds > 0 ? std::optional(seconds) : std::nullopt;
 }
 

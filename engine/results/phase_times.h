@@ -21,7 +21,7 @@ struct StepTime {
 /// wholeEpochFactor() scales the result to all samples.
 double epochSeconds(const Scenario&, const RunRow&, const StepTime&);
 /// Of a run that has finished, with its start-up.
-StepTime stepTimeOfRun(const Scenario&, const RunRow&, const EndRow&, std::span<const EpochRow>,
+double epochSecondsOfRun(const Scenario&, const RunRow&, const EndRow&, std::span<const EpochRow>,
     std::int64_t gradients);
 
 /// Times the phases of a run. It needs neither messages nor states.
@@ -35,10 +35,10 @@ public:
     const PhaseList& phases() const { return m_tracker.phases(); }
     /// See finishedGradients().
     std::int64_t gradients() const;
-    /// A finished run with one phase includes its start-up. Otherwise the first step of a phase
-    /// only marks the start, because the phase before it affects that step.
+    /// The first step of a phase only marks its start, because the phase before affects that step.
     StepTime stepTime(std::size_t phase) const;
     /// Scaled to all samples. None for a disrupted phase, and for one with fewer than two steps.
+    /// A finished run with one phase has that of epochSecondsOfRun().
     std::optional<double> wholeEpochSeconds(std::size_t phase) const;
 
 private:

@@ -45,16 +45,17 @@ double meanStepSeconds(const RunResult& result, Step steps) {
     return steps > 0 ? result.end.cluster.seconds() / static_cast<double>(steps) : 0;
 }
 
-StepTime stepTimeOf(const RunResult& result, const RunMetrics& metrics) {
+double epochSecondsOf(const RunResult& result, const RunMetrics& metrics) {
     const Scenario& scenario = result.scenario;
     if (result.ended && result.end.outcome == Outcome::Finished)
-        return stepTimeOfRun(scenario, result.run, result.end, result.epochs, metrics.gradients);
-    if (epochSeconds(scenario, result.run, result.onlyPhase) > 0)
-        return result.onlyPhase;
+        return epochSecondsOfRun(
+            scenario, result.run, result.end, result.epochs, metrics.gradients);
+    if (const double seconds = epochSeconds(scenario, result.run, result.onlyPhase); seconds > 0)
+        return seconds;
     const double steps = static_cast<double>(metrics.gradients) / scenario.cluster.workers;
-    return {hasSampleEpochs(scenario) && steps > 0 ? result.end.cluster.seconds() / steps
-                                                   : metrics.stepSeconds,
-        metrics.stepSeconds};
+    return static_cast<double>(result.run.stepsPerEpoch)
+        * (hasSampleEpochs(scenario) && steps > 0 ? result.end.cluster.seconds() / steps
+                                                  : metrics.stepSeconds);
 }
 
 } // namespace
@@ -78,7 +79,7 @@ RunMetrics runMetrics(const RunResult& result) {
         model && metrics.stepSeconds > 0)
         metrics.tokensPerSecond
             = static_cast<double>(globalBatch(scenario)) * model->sequence / metrics.stepSeconds;
-    metrics.epochSeconds = epochSeconds(scenario, result.run, stepTimeOf(result, metrics));
+    metrics.epochSeconds = epochSecondsOf(result, metrics);
     metrics.wholeEpochSeconds
         = metrics.epochSeconds * wholeEpochFactor(scenario, result.run.samples);
     if (metrics.epochSeconds > 0)

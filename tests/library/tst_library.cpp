@@ -81,7 +81,9 @@ void Library::tellsWhatAFinishedRunIs() {
     QVERIFY(entry.curve.back().seconds > entry.curve.front().seconds);
 
     Database(path("a.ringside"), SQLITE_OPEN_READWRITE).execute("DELETE FROM change");
-    QCOMPARE(readLibraryEntry(path("a.ringside")).epochSeconds, 1e-9 * 5000 / 4800); // all samples
+    // 24 steps are two epochs of 4,800 samples, although the file has the row of only one.
+    QCOMPARE(readLibraryEntry(path("a.ringside")).epochSeconds,
+        sampleEnd().cluster.seconds() / 2 * 5000 / 4800);
 }
 
 void Library::tellsAnUnfinishedRunFromADamagedOne() {

@@ -104,8 +104,9 @@ class GuiActions : public QObject {
             return;
         expect(seconds && std::abs(*seconds / *facts.epochSeconds - 1) < tolerance,
             QString("verdict, for %1 s").arg(*facts.epochSeconds), verdict);
-        expect(facts.stragglers != "no stragglers" || !verdict.contains("straggler"), "straggler",
-            verdict);
+        expect(facts.stragglers != "no stragglers"
+                || !QString(verdict).remove("no stragglers").contains("straggler"),
+            "straggler", verdict);
     }
 
     void checkTried(const RecordedFacts& facts) {
@@ -133,9 +134,14 @@ class GuiActions : public QObject {
         const QStringList names{
             architecturesById()[facts->architecture], QString("%1 workers").arg(facts->workers)};
         expectAll("window title", m_window->windowTitle(), names);
-        for (const ChartKind kind : {ChartKind::Waiting, ChartKind::EpochTime})
-            expectAll(chartTitle(kind), figureCaption(page().charts()->upToDate(kind).whole()),
-                expectedValues(*facts));
+        const auto caption = [this](ChartKind kind) {
+            return figureCaption(page().charts()->upToDate(kind).whole());
+        };
+        expectAll("Time per worker", caption(ChartKind::Waiting), expectedValues(*facts));
+        expectAll("Epoch time", caption(ChartKind::EpochTime), // its names are shorter
+            expectedValues(*facts)
+                .replaceInStrings("no stragglers", "")
+                .replaceInStrings("one straggler", "straggler"));
         checkVerdict(*facts);
         checkTried(*facts);
         ++m_checkedSteps;

@@ -59,18 +59,18 @@ private slots:
         Session& session = open();
         session.setPace(0.03);
         session.start();
-        QVERIFY(awaitPoints("ring, live", 1));
+        QVERIFY(awaitPoints("Ring, this run", 1));
         QVERIFY(session.store().epochs().empty());
         // 50 steps of 20 ms and six hops with a quarter of 53,032 bytes.
         const double closedForm = 50 * (0.02 + 6 * (1e-4 + 53032.0 / 4 / 12.5e6));
-        QCOMPARE(points("ring, live").front().x(), 4.0);
-        QVERIFY(std::abs(points("ring, live").front().y() / closedForm - 1) < 1e-3);
+        QCOMPARE(points("Ring, this run").front().x(), 4.0);
+        QVERIFY(std::abs(points("Ring, this run").front().y() / closedForm - 1) < 1e-3);
         QCOMPARE(epochReadout({session.store()}, m_window->bench().measurements),
-            "Estimate: 1.35 s emulated, 1.35 s predicted (+0.0 %)");
+            "1.35 s emulated, 1.35 s predicted");
         session.finishNow();
-        QVERIFY(awaitPoints("ring, emulated", 1));
+        QVERIFY(awaitPoints("Ring, emulated", 1));
         QVERIFY(awaitIdle());
-        QVERIFY(awaitPoints("ring, live", 0));
+        QVERIFY(awaitPoints("Ring, this run", 0));
     }
 
     void oneButtonFillsTheChart() {
@@ -80,15 +80,14 @@ private slots:
             if (action->text() == "3 workers")
                 action->trigger();
         m_window->findChild<QAction*>("scalingRuns")->trigger();
-        for (const char* name : {"ring", "parameter server", "peer to peer"})
-            QVERIFY2(awaitPoints(QString(name) + ", emulated", 3), name);
-        // A lone worker is not the straggler: 200 steps of 20 ms.
-        QCOMPARE(points("ring, emulated").front(), QPointF(1, 4));
-        QCOMPARE(points("ring, predicted").front(), QPointF(1, 4));
-        QVERIFY(std::abs(points("ring, emulated")[1].y() - 4.44) < 0.01); // 100 x (40 + 4.4 ms)
-        QVERIFY(awaitPoints("parameter server, simulated", 8));
-        const double modelled = points("parameter server, simulated")[2].y();
-        QVERIFY(std::abs(modelled / points("parameter server, emulated")[2].y() - 1) < 1e-4);
+        for (const char* name : {"Ring", "1 server(s)", "Peer to peer"})
+            QVERIFY2(awaitPoints(QString(name) + ", emulated", 2), name);
+        // A lone worker cannot be a straggler, so the curves start at two.
+        QCOMPARE(points("Ring, predicted").front().x(), 2.0);
+        QVERIFY(std::abs(points("Ring, emulated")[0].y() - 4.44) < 0.01); // 100 x (40 + 4.4 ms)
+        QVERIFY(awaitPoints("1 server(s), simulated", 7));
+        const double modelled = points("1 server(s), simulated")[1].y();
+        QVERIFY(std::abs(modelled / points("1 server(s), emulated")[1].y() - 1) < 1e-4);
     }
 
     void studiesAddPoints() {
@@ -97,8 +96,8 @@ private slots:
         QCOMPARE(m_cli->call(sweep + words("sweeps/real")).code, 0);
         QCOMPARE(m_cli->call(sweep + words("sweeps/simulated --simulate")).code, 0);
         open();
-        QVERIFY(awaitPoints("ring, emulated", 2));
-        QCOMPARE(points("ring, simulated runs"), points("ring, emulated"));
+        QVERIFY(awaitPoints("Ring, emulated", 2));
+        QCOMPARE(points("Ring, simulated runs"), points("Ring, emulated"));
     }
 
     void aRunWithoutEmulationWaitsForItsCalibration() {
@@ -110,8 +109,8 @@ private slots:
         session.start();
         QVERIFY(QTest::qWaitFor([&] { return session.store().run().has_value(); }, timeoutMs));
         QVERIFY(m_window->bench().measurements.hostProfile(m_scenario));
-        QVERIFY(awaitPoints("ring, measured", 1));
-        QCOMPARE(points("ring, predicted").size(), 8);
+        QVERIFY(awaitPoints("Ring, measured", 1));
+        QCOMPARE(points("Ring, predicted").size(), 8);
         QVERIFY(awaitIdle());
     }
 };

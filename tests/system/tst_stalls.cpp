@@ -232,12 +232,12 @@ private slots:
         pressPause();
         QVERIFY(!player().isPlaying() && waitForPause(true));
         QVERIFY(press(Selected::ofNode(3), "4× slower"));
+        QVERIFY(waitForPause(false) && player().isPlaying()); // a choice resumes
+        QVERIFY(eventually([this] { return stage().frame().nodes.at(3).slowdown > 3.9; }));
         m_window->bench().navigator->goToBegin();
-        QTest::qWait(400);
-        QVERIFY(session().paused() && !player().isPlaying());
+        QVERIFY(waitForPause(true) && !player().isPlaying());
         pressPause();
         QVERIFY(waitForPause(false));
-        QVERIFY(eventually([this] { return stage().frame().nodes.at(3).slowdown > 3.9; }));
         m_window->bench().navigator->step(Stride::Stop, 1);
         QVERIFY(waitForPause(true));
         pressPause();
@@ -262,7 +262,7 @@ private slots:
         QVERIFY(train());
         QVERIFY(controls().isHidden());
         pointAt(stage().cardOf(2).center());
-        QVERIFY(button("Freeze") && button("normal")->isChecked());
+        QTRY_VERIFY(button("Freeze") && button("normal")->isChecked());
         QCOMPARE(button("2× slower")->accessibleName(), "Worker 2: 2× slower");
         pointAt({3, 3});
         QTRY_VERIFY(controls().isHidden());

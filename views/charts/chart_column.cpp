@@ -102,8 +102,12 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
     connect(&m_feed, &TallyFeed::changed, this, [this] {
+        const QString before = m_tried.headline();
         updateTried();
         invalidate(OnTotals | OnEpochTime);
+        if (const ChartPanel* list = panel(ChartKind::Tried);
+            list && list->isVisible() && m_tried.headline() != before)
+            draw(ChartKind::Tried); // at once, so that it never differs from the headline
         emit totalsChanged();
     });
     connect(&session, &Session::runLeaves, this, &ChartColumn::updateTried);

@@ -298,7 +298,7 @@ Figure drawnCurvesFigure(const Scenario& scenario, std::vector<DrawnCurve> curve
                                       "long a batch takes on this computer.")
             : EpochTimeFigureText::tr("The curves appear when this computer has been calibrated.");
     else if (figure.series.size() == lines && supports(scenario, Capability::Training))
-        figure.emptyText = EpochTimeFigureText::tr("Each run adds a point.");
+        figure.emptyText = EpochTimeFigureText::tr("Lines: model. Each run adds a point.");
     fitAxes(figure, workers);
     return figure;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/tried_curves.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
@@ -12,12 +13,17 @@ namespace ringside {
 
 namespace {
 
-/// A curve predicts a built-in algorithm with constant settings.
+/// A curve predicts a built-in algorithm with constant settings. Stragglers or a quorum that this
+/// number of workers rules out must not return at other numbers, because its name lacks them.
 ScenarioRequest curveRequest(const ScenarioRequest& request) {
     const Scenario adapted = request.adapted().scenario;
     Scenario plain = withoutPython(adapted);
     clearPlans(plain);
-    return plain == adapted ? request : ScenarioRequest::exactly(plain);
+    const Scenario& asked = request.scenario();
+    const bool isOverruled = asked.cluster.stragglers.empty() != plain.cluster.stragglers.empty()
+        || (triggerOf(plain.architecture.kind) == Trigger::Quorum
+            && asked.architecture.quorum != plain.architecture.quorum);
+    return plain == adapted && !isOverruled ? request : ScenarioRequest::exactly(plain);
 }
 
 ScenarioRequest withOneServer(const ScenarioRequest& request) {

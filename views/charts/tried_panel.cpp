@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/tried_panel.h"
 
-#include "views/figure/figure_frame.h"
 #include "views/figure/figure_result.h"
 
 #include <QBoxLayout>
@@ -88,9 +87,13 @@ protected:
         painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, rows.unitText());
         const QRectF rest
             = line.adjusted(0, 0, -metrics.horizontalAdvance(rows.unitText()) - gap, 0);
-        const QString caption = brokenLines(painter.font(),
-            rows.names().caption.join(QStringLiteral(", ")), rest.width(), QStringLiteral(", "))
-                                    .value(0); // whole settings only
+        // What sets these rows apart from those out of view comes first, because the end may be
+        // cut.
+        QStringList shared = rows.names().caption;
+        std::ranges::stable_partition(shared, [this](const QString& setting) {
+            return !m_panel.m_picture->names().caption.contains(setting);
+        });
+        const QString caption = shared.join(QStringLiteral(", "));
         painter.drawText(
             rest, Qt::AlignVCenter, metrics.elidedText(caption, Qt::ElideRight, rest.width()));
         const QString mark = TriedPanel::tr("predicted");

@@ -37,11 +37,15 @@ auto distinctHues(const Figure& figure, const Theme& theme) {
     const auto isUsed = [&](const QColor& colour) {
         return std::ranges::any_of(hues, [&](const auto& other) { return other.second == colour; });
     };
+    const auto isFamiliar = [&theme](ArchitectureKind kind) { // the chart began with these
+        return theme.hue(kind) == theme.hue(ArchitectureKind::Ps)
+            || theme.hue(kind) == theme.hue(ArchitectureKind::P2p);
+    };
     QList<QColor> earlier;
     for (auto& [kind, hue] : hues) {
         if (earlier.contains(hue))
             for (const Architecture& row : catalog())
-                if (!isUsed(theme.hue(row.kind))) {
+                if (!isUsed(theme.hue(row.kind)) && !(kind.second > 0 && isFamiliar(row.kind))) {
                     hue = theme.hue(row.kind);
                     break;
                 }

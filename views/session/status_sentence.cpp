@@ -3,6 +3,7 @@
 
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/stall.h"
+#include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
@@ -26,7 +27,15 @@ QString StatusSentence::ofRun(
 
 QString StatusSentence::onScreen(
     const RunStore& store, const RunTotals* totals, std::optional<Step> step) {
-    return compose(store, totals, step, false);
+    const QString cause = compose(store, totals, step, false);
+    const Scenario &shown = store.phases()[store.phaseOf(step)].scenario,
+                   &latest = store.phases().last().scenario;
+    const QStringList earlier = shown == latest
+        ? QStringList()
+        : nameResults(std::vector{shown, latest}).differences.front();
+    return earlier.isEmpty() // otherwise the setup bar describes another phase
+        ? cause
+        : tr("Earlier in this run, with %1: %2").arg(earlier.join(QStringLiteral(", ")), cause);
 }
 
 QString StatusSentence::compose(

@@ -3,6 +3,7 @@
 
 #include "engine/library/measurement.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/scenario/architectures.h"
 #include "views/portable/scenario/setup_summary.h"
 
 #include <utility>
@@ -33,6 +34,9 @@ const WorkerCurve::Point& WorkerCurve::point(int workers) const {
         if (found.isAdjusted)
             found.scenario = std::move(chosen.scenario);
     }
+    if (request() && triggerOf(kind()) == Trigger::Quorum && found.scenario
+        && found.scenario->architecture.quorum != base().architecture.quorum)
+        return found = {}; // the curve is named after its quorum
     found.key = setupKey(found.scenario.value_or(base()));
     return found;
 }

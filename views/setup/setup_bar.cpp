@@ -111,6 +111,7 @@ SetupBar::SetupBar(QWidget* parent)
         rows->addLayout(row);
     }
     connect(m_more, &QPushButton::clicked, this, &SetupBar::moreWanted);
+    connect(m_reset, &QPushButton::clicked, this, &SetupBar::choiceCommitted);
     connect(m_reset, &QPushButton::clicked, this, &SetupBar::resetWanted);
     connectLists();
 }
@@ -125,6 +126,7 @@ void SetupBar::addToSecondRow(QWidget* widget) {
 
 void SetupBar::setBrief(bool brief) {
     m_brief = brief;
+    m_summary->setItemSeparator(brief ? QStringLiteral(" · ") : QString());
     for (QPushButton* button : {m_more, m_reset})
         button->setVisible(m_variantsFollow && !m_brief);
 }
@@ -148,7 +150,7 @@ void SetupBar::placeAdded() {
     if (fits)
         addToFirstRow(m_added);
     else
-        m_secondRow->insertWidget(m_secondRow->indexOf(m_reset) + 1, m_added, m_brief ? 0 : 3);
+        m_secondRow->insertWidget(m_secondRow->indexOf(m_reset) + 1, m_added, 3);
 }
 
 void SetupBar::setVariants(std::vector<Scenario> variants, bool follow) {

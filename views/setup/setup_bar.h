@@ -11,11 +11,11 @@
 
 class QComboBox;
 class QHBoxLayout;
-class QLabel;
 class QPushButton;
 
 namespace ringside {
 
+class ElidedLabel;
 class ArchitectureBox;
 
 /// Architecture, workers, network and stragglers; below them the architecture's main options, a
@@ -65,7 +65,7 @@ private:
     ArchitectureBox* m_architecture;
     QComboBox *m_workers, *m_network, *m_stragglers;
     std::array<QComboBox*, 2> m_options{};
-    QLabel* m_summary;
+    ElidedLabel* m_summary;
     QPushButton *m_more, *m_reset;
     QHBoxLayout *m_firstRow, *m_secondRow;
     QWidget* m_added = nullptr;

@@ -33,7 +33,9 @@ QString withoutBreaksBeforeUnits(QString text) {
     return text.replace(spaceBeforeUnit, QString(QChar::Nbsp));
 }
 
+/// With a margin, because a painter rounds the widths of letters differently.
 int wrappedHeight(const QString& text, const QFont& font, int width) {
+    width -= font.pixelSize() / 2;
     return text.isEmpty()
         ? 0
         : QFontMetrics(font).boundingRect({0, 0, width, 0}, headlineFlags, text).height();
@@ -125,15 +127,18 @@ int Headline::usualHeight() const {
 /// The line of a result is set more tightly than its font suggests.
 int Headline::leadHeight(const QFont& font, int width) const {
     const int room = width - m_cornerWidth;
-    return !m_below.isEmpty() && QFontMetrics(font).horizontalAdvance(m_lead) <= room
+    return !m_below.isEmpty()
+            && QFontMetrics(font).horizontalAdvance(m_lead) + font.pixelSize() / 2 <= room
         ? qRound(resultLineHeight * font.pixelSize())
         : wrappedHeight(m_lead, font, room);
 }
 
 QFont Headline::fontAt(int width) const {
     const auto& sizes = m_large ? largeHeadlineSizes : headlineSizes;
-    const int available
-        = usualHeight() - (m_below.isEmpty() ? 0 : QFontMetrics(sentenceFont()).lineSpacing());
+    const int below = wrappedHeight(m_below, sentenceFont(), width);
+    // A large result keeps its size above a sentence of several lines.
+    const int available = usualHeight()
+        - (m_large ? std::min(below, QFontMetrics(sentenceFont()).lineSpacing()) : below);
     for (const int pixels : sizes)
         if (const QFont candidate = scaledFont(pixels); leadHeight(candidate, width) <= available)
             return candidate;
@@ -155,6 +160,10 @@ QSize Headline::sizeHint() const {
     return {narrowest,
         isVisible() ? std::clamp(neededHeight(available), usualHeight(), 3 * usualHeight())
                     : usualHeight()};
+}
+
+void Headline::showEvent(QShowEvent*) {
+    updateGeometry();
 }
 
 void Headline::resizeEvent(QResizeEvent*) {

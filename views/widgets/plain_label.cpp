@@ -33,7 +33,19 @@ QSize ElidedLabel::minimumSizeHint() const {
     return {leastLetters * fontMetrics().averageCharWidth(), QLabel::minimumSizeHint().height()};
 }
 
+QString ElidedLabel::fittingItems() const {
+    QString items = text();
+    const QString more = m_itemSeparator + QStringLiteral("…");
+    for (qsizetype end = items.size(); !m_itemSeparator.isEmpty()
+         && fontMetrics().horizontalAdvance(items) > contentsRect().width()
+         && (end = text().lastIndexOf(m_itemSeparator, end - 1)) > 0;)
+        items = text().left(end) + more;
+    return items;
+}
+
 QString ElidedLabel::shownText() const {
+    if (!isCut())
+        return fittingItems();
     const QString cut = fontMetrics().elidedText(text(), Qt::ElideRight, contentsRect().width());
     if (cut == text())
         return cut;
@@ -49,7 +61,7 @@ QString ElidedLabel::shownText() const {
 }
 
 bool ElidedLabel::isCut() const {
-    return fontMetrics().horizontalAdvance(text()) > contentsRect().width();
+    return fontMetrics().horizontalAdvance(fittingItems()) > contentsRect().width();
 }
 
 void ElidedLabel::paintEvent(QPaintEvent*) {

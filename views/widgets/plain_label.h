@@ -22,12 +22,19 @@ class ElidedLabel : public QLabel {
 public:
     explicit ElidedLabel(const char* look, QWidget* parent = nullptr);
     QSize minimumSizeHint() const override;
+    /// Makes the text a list, whose last items give way first. That does not count as cut.
+    void setItemSeparator(const QString& separator) { m_itemSeparator = separator; }
     bool isCut() const;
     QString shownText() const;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     bool event(QEvent* event) override;
+
+private:
+    QString fittingItems() const;
+
+    QString m_itemSeparator;
 };
 
 } // namespace ringside

@@ -32,7 +32,8 @@ LectureView::LectureView(Workbench& bench, RunPage* page, SetupBar* setupBar, Ru
     , m_setupBar(setupBar)
     , m_runBar(runBar)
     , m_action(bench.menus.unlisted->addAction(tr("Lecture view"), this,
-          [this](bool on) {
+          [this] {
+              const bool on = !m_isShown;
               m_bench.tabs->select(Tab::Run);
               set(on);
           }))

@@ -53,8 +53,12 @@ void LiveChanges::send() {
 
 void LiveChanges::explainRefusal(const Scenario& edited) {
     const std::vector<Fault> errors = validate(edited);
-    if (errors.empty() && differForkOnly(m_bench.session.scenario(), edited))
-        emit forkWanted(edited);
+    const Scenario& running = m_bench.session.scenario();
+    Scenario forked = edited;
+    if (edited.training.batch != running.training.batch) // a fork keeps the compute time
+        forked.cluster.compute = running.cluster.compute;
+    if (errors.empty() && differForkOnly(running, forked))
+        emit forkWanted(forked);
     else
         m_bench.say({tr("Not applied: %1")
                          .arg(errors.empty() ? tr("this change requires restarting the run.")

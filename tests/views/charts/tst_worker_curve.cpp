@@ -106,7 +106,8 @@ private slots:
             QVERIFY(!choices.empty());
             QVERIFY(!curve.contains(1)); // a single worker has nobody to be slower than
             for (const auto& [workers, chosen] : choices) {
-                if (workers == 1)
+                if (workers == 1
+                    || chosen.architecture.quorum != request.adapted().scenario.architecture.quorum)
                     continue;
                 const auto own
                     = forecast(modelled(chosen, Measurements()), chosen.architecture.kind, workers);
@@ -140,6 +141,26 @@ private slots:
         tryOut(curves, servers.withArchitecture(ArchitectureKind::Ring));
         QCOMPARE(sortedNames(curves),
             QStringList({"1 server(s)", "4 server(s)", "Peer to peer", "Ring"}));
+    }
+
+    void aCurveHasOnlyTheSettingsOfItsName() {
+        TriedCurves curves;
+        const auto ownCurveOf = [&curves](const ScenarioRequest& request) {
+            curves = {};
+            tryOut(curves, request);
+            return std::ranges::max(curves.shown(), {}, &TriedCurves::Entry::lastUse).curve;
+        };
+        const ScenarioRequest slowed
+            = requestWith(ArchitectureKind::Gossip, {{.worker = 3, .factor = 4}});
+        const WorkerCurve alone = ownCurveOf(editedRequest(slowed, "workers=1"));
+        QCOMPARE(alone.at(4).value_or(Scenario()).cluster.stragglers.size(),
+            alone.base().cluster.stragglers.size());
+        const ScenarioRequest eight = editedRequest(
+            editedRequest(requestWith(ArchitectureKind::EagerQuorum, {}), "workers=8"), "quorum=8");
+        QVERIFY(!ownCurveOf(eight).at(4));
+        const WorkerCurve fewer = ownCurveOf(editedRequest(eight, "workers=4"));
+        QCOMPARE(
+            fewer.at(8).value_or(Scenario()).architecture.quorum, fewer.base().architecture.quorum);
     }
 
     void theLeastRecentlyUsedCurveGoesUnlessItIsPinned() {

@@ -127,13 +127,16 @@ QStringList namingErrors(const std::vector<Scenario>& results, NameStyle style) 
     QStringList errors;
     if (QStringList(named.names).removeDuplicates() > 0)
         errors << "equal names: " + named.names.join(" | ");
+    const auto unnumbered = [&named](std::size_t index) {
+        return QString(named.names[qsizetype(index)]).remove(QRegularExpression(R"( \(\d+\)$)"));
+    };
     for (std::size_t a = 0; a < results.size(); ++a) {
         for (const QString& statement : named.caption)
             if (!holdsFor(statement, results[a], style))
                 errors << statement + " does not hold for " + named.names[qsizetype(a)];
         for (std::size_t b = 0; b < a; ++b)
             for (const Setting& field : settings())
-                if (named.differences[a] == named.differences[b]
+                if (unnumbered(a) == unnumbered(b)
                     && differWithEffect(field, results[a], results[b]))
                     errors << QString("only a number shows %1: %2")
                                   .arg(field.path.c_str(), named.names.join(" | "));
@@ -153,7 +156,7 @@ private slots:
         QCOMPARE(briefNames({chosenInBar(ArchitectureKind::Ring),
                      chosenInBar(ArchitectureKind::Hierarchical),
                      chosenInBar(ArchitectureKind::EagerSolo)}),
-            (QStringList{"Ring", "Hierarchical, 1 Gbit/s", "Eager solo"}));
+            (QStringList{"Ring", "Hierarchical, 10 Mbit/s between racks", "Eager solo"}));
     }
 
     void serversAreCounted() {

@@ -409,7 +409,7 @@ private slots:
         window->session().start();
         QVERIFY(QTest::qWaitFor([&] { return status->warns(); }, 10000));
         QVERIFY2(
-            status->sentence().startsWith("Recording has stopped"), qPrintable(status->sentence()));
+            status->sentence().contains("Recording has stopped"), qPrintable(status->sentence()));
         QVERIFY(amber() > 200);
         window->session().stop();
         QVERIFY(QTest::qWaitFor([&] { return !status->warns(); }, 30000));
@@ -417,7 +417,7 @@ private slots:
         QVERIFY(QTest::qWaitFor(
             [&] { return window->session().state() == SessionState::Idle; }, 30000));
         QVERIFY2( // the run is over, and its record is still not whole
-            status->sentence().startsWith("Recording has stopped"), qPrintable(status->sentence()));
+            status->sentence().contains("Recording has stopped"), qPrintable(status->sentence()));
         QVERIFY2(window->bench().notice->text().contains("Recording has stopped"),
             qPrintable(window->bench().notice->text()));
     }

@@ -124,7 +124,7 @@ private slots:
             for (const QSize screen : {QSize(960, 540), QSize(1024, 768), QSize(1280, 720)})
                 QCOMPARE(overflow(screen), "");
             QTest::qWait(150);
-            QCOMPARE(viewFaults(*m_window), QStringList());
+            QCOMPARE(viewFaults(*m_window).join(u'\n'), "");
             const auto* headline = m_window->findChild<StatusStrip*>()->findChild<Headline*>();
             QCOMPARE(headline->fontAt(headline->width()).pixelSize(), 36);
             WordMeter meter(m_window->size());

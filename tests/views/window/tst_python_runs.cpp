@@ -194,7 +194,8 @@ private slots:
             QVERIFY(!isCommand(action) || !action->isEnabled());
         auto* controls = window->findChild<ClusterControls*>();
         controls->showFor(Selected::ofNode(1));
-        QVERIFY(controls->isHidden());
+        for (const QAbstractButton* button : controls->findChildren<QAbstractButton*>())
+            QVERIFY(!button->isVisible());
     }
 
     void embeddedCodeNeedsConsent_data() {

@@ -17,12 +17,19 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
+
+#include <QCoreApplication>
 
 namespace ringside {
 
 namespace {
+
+struct NameText {
+    Q_DECLARE_TR_FUNCTIONS(SettingText)
+};
 
 /// These are named first. Causes come before the settings that they adjust.
 constexpr std::array<std::string_view, 12> leadingPaths{"architecture.kind", "architecture.servers",
@@ -60,7 +67,7 @@ bool isAbsence(const std::string& path, const Scenario& scenario) {
         || path.starts_with("data.source"))
         return false;
     const nlohmann::ordered_json value = field->value(scenario);
-    return value == field->value(defaults) && (!value.is_number() || value == 0);
+    return value == field->value(defaults) && (!value.is_number() || value == 0 || value == 1);
 }
 
 bool haveSameWorkload(const Scenario& a, const Scenario& b) {
@@ -120,6 +127,8 @@ private:
     void addModel(const std::vector<Scenario>& starts, bool isChosen);
     void addDisruptions();
     void separateEqualNames();
+    QStringList mainParts(const QStringList&, qsizetype limit) const;
+    QStringList joinedNames(qsizetype limit) const;
     void joinNames();
 
     const std::vector<Phase>& m_results;
@@ -277,16 +286,48 @@ void ResultNamer::separateEqualNames() {
         }
 }
 
-void ResultNamer::joinNames() {
-    QStringList plain;
+/// The architecture comes first and the model last. Of the rest, the rarest say most.
+QStringList ResultNamer::mainParts(const QStringList& parts, qsizetype limit) const {
+    std::vector<QString> middle(parts.begin() + 1, parts.end() - 1);
+    std::ranges::stable_sort(middle, {}, [this](const QString& part) {
+        return std::ranges::count_if(m_names.differences,
+            [&part](const QStringList& other) { return std::ranges::count(other, part) > 0; });
+    });
+    QStringList kept;
+    for (const QString& part : parts)
+        if (std::count(middle.begin() + limit - 2, middle.end(), part) == 0)
+            kept << part;
+    return kept;
+}
+
+/// With at most `limit` settings, or with one more in place of "and 1 more".
+QStringList ResultNamer::joinedNames(qsizetype limit) const {
+    QStringList names;
     for (std::size_t index = 0; index < m_results.size(); ++index) {
-        const QStringList& parts = m_names.differences[index];
+        QStringList parts = m_names.differences[index];
+        const qsizetype omitted = parts.size() - limit;
+        if (omitted > 1)
+            parts = mainParts(parts, limit);
         const Scenario& own = scenario(index);
-        const QString name = parts.isEmpty()
-            ? settingText("architecture.kind", own, m_options.style)
-            : parts.join(QStringLiteral(", "));
-        plain << (supports(own, Capability::BuiltInMessages) ? capital(name) : name);
+        QString name = parts.isEmpty() ? settingText("architecture.kind", own, m_options.style)
+                                       : parts.join(QStringLiteral(", "));
+        if (omitted > 1)
+            name = NameText::tr("%1 and %2 more").arg(name, QString::number(omitted));
+        names << (supports(own, Capability::BuiltInMessages) ? capital(name) : name);
     }
+    return names;
+}
+
+/// Long names are shortened as far as they stay different.
+void ResultNamer::joinNames() {
+    constexpr qsizetype usualLimit = 3, noLimit = 1000;
+    const auto distinct = [](const QStringList& names) {
+        return std::set<QString>(names.begin(), names.end()).size();
+    };
+    const std::size_t wanted = distinct(joinedNames(noLimit));
+    QStringList plain = joinedNames(usualLimit);
+    for (qsizetype limit = usualLimit + 1; distinct(plain) < wanted; ++limit)
+        plain = joinedNames(limit);
     for (auto name = plain.cbegin(); name != plain.cend(); ++name)
         m_names.names << (std::ranges::count(plain, *name) == 1
                 ? *name

@@ -23,7 +23,8 @@ struct ResultNames {
     QStringList caption;
     /// By result: the settings that set it apart. Empty for results that only a number can.
     std::vector<QStringList> differences;
-    /// By result, and all different: "Ring, batch 100". Identical results are numbered.
+    /// By result, and all different: "Ring, batch 100". Identical results are numbered, and a
+    /// long name ends in "and 3 more".
     QStringList names;
 };
 

@@ -130,7 +130,12 @@ QString specialText(const std::string& path, const Scenario& scenario, NameStyle
         return deviceFact(scenario);
     if (startsWithAny(path, {"cluster.jitter_s", "cluster.loss"}))
         return networkPlaceName(scenario);
-    return mainOptionText(path, scenario);
+    if (path != "architecture.overlap")
+        return mainOptionText(path, scenario);
+    Scenario ring; // whose list names it, so that all architectures say the same
+    ring.architecture.kind = ArchitectureKind::Ring;
+    ring.architecture.overlap = scenario.architecture.overlap;
+    return mainOptionText(path, ring);
 }
 
 } // namespace
@@ -165,11 +170,20 @@ QString bandwidthText(const Scenario& scenario) {
     if (!scenario.cluster.emulate || usesAllreduceTable(scenario))
         return networkText(scenario);
     const QString place = networkPlaceName(scenario);
-    return place.isEmpty() ? rateText(networkSpeed(scenario.cluster).bandwidthBitsPerS) : place;
+    if (!place.isEmpty())
+        return place;
+    if (scenario.cluster.gpusPerNode
+        && linkPresetOf(clusterNetworks(), networkSpeed(scenario.cluster)))
+        return networkName(scenario);
+    const QString rate = rateText(networkSpeed(scenario.cluster).bandwidthBitsPerS);
+    return rackSize(scenario) < scenario.cluster.workers && !scenario.cluster.gpusPerNode
+        ? SettingText::tr("%1 between racks").arg(rate)
+        : rate;
 }
 
 QString latencyText(const Scenario& scenario) {
     if (!scenario.cluster.emulate || usesAllreduceTable(scenario)
+        || bandwidthText(scenario) == networkName(scenario)
         || !networkPlaceName(scenario).isEmpty())
         return {};
     return SettingText::tr("latency %1").arg(durationText(networkSpeed(scenario.cluster).latencyS));

@@ -231,7 +231,7 @@ QString nodeInWords(const NodeFrame& node) {
         words += QStringLiteral(", ") + node.tag;
     if (!node.role.isEmpty())
         words += QStringLiteral(", ") + node.role;
-    if (!node.damage.isEmpty())
+    if (!node.damage.isEmpty() && !words.contains(node.damage))
         words += QStringLiteral(", ") + node.damage;
     if (node.activations)
         words += QStringLiteral(", ")
