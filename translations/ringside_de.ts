@@ -9147,6 +9147,18 @@
         <source>%1 between racks</source>
         <translation>%1 zwischen Racks</translation>
     </message>
+    <message>
+        <source>precision %1</source>
+        <translation>Zahlenformat %1</translation>
+    </message>
+    <message>
+        <source>recomputation of %1 of the layers</source>
+        <translation>Neuberechnung von %1 der Schichten</translation>
+    </message>
+    <message>
+        <source>selective recomputation</source>
+        <translation>selektive Neuberechnung</translation>
+    </message>
 </context>
 <context>
     <name>SettingsCaption</name>

@@ -71,7 +71,7 @@ def class_tutorial(manual):
     yield "first-run --set workers=8 # {} ms per epoch", times[2]
     yield "]' # {} s per epoch", times[3]
     yield "]' # {} ms per epoch", times[4]
-    yield "eager-SGD is {} times as fast", 1000 * times[3] / times[4]
+    yield "the epoch is {} times as fast", 1000 * times[3] / times[4]
     steps, compute, hops, chunk, rate, latency, epoch = read(
         "{} steps x ({} ms compute + {} hops x ({} kB / {} Mbit/s + {} us)) = {} ms",
         manual.cli("predict first-run --kind ring --set workers=8 --terms"))

@@ -356,7 +356,8 @@ QString commonSetup(const SweepPlan& plan) {
         }
     QStringList words = nameResults(scenarios,
         {.stated = {"model.layers", "training.batch", "cluster.compute", "cluster.gpu.flops",
-             "model.transformer.sequence", "model.transformer.precision", "training.epochs"},
+             "model.transformer.sequence", "model.transformer.precision", "training.epochs",
+             "training.recompute"},
             .onlyCaption = true})
                             .caption;
     return words.join(QStringLiteral(", "));

@@ -69,7 +69,7 @@ StatusStrip::StatusStrip(const Session& session, const Measurements& measurement
     m_kindRow->addWidget(m_badge);
     m_side->setSpacing(2);
     m_side->addLayout(m_kindRow);
-    m_grid->setContentsMargins(14, 2, 10, 1);
+    m_grid->setContentsMargins(14, 0, 10, 0);
     m_grid->setHorizontalSpacing(statusGap);
     m_grid->setVerticalSpacing(0);
     m_grid->setColumnStretch(0, 1);

@@ -152,13 +152,18 @@ private slots:
         };
         const ScenarioRequest slowed
             = requestWith(ArchitectureKind::Gossip, {{.worker = 3, .factor = 4}});
-        const WorkerCurve alone = ownCurveOf(editedRequest(slowed, "workers=1"));
+        const auto withWorkers = [](const ScenarioRequest& request, int workers) {
+            Scenario edited = request.adapted().scenario;
+            edited.cluster.workers = workers;
+            return request.withEdit(request.adapted().scenario, edited);
+        };
+        const WorkerCurve alone = ownCurveOf(withWorkers(slowed, 1));
         QCOMPARE(alone.at(4).value_or(Scenario()).cluster.stragglers.size(),
             alone.base().cluster.stragglers.size());
         const ScenarioRequest eight = editedRequest(
             editedRequest(requestWith(ArchitectureKind::EagerQuorum, {}), "workers=8"), "quorum=8");
         QVERIFY(!ownCurveOf(eight).at(4));
-        const WorkerCurve fewer = ownCurveOf(editedRequest(eight, "workers=4"));
+        const WorkerCurve fewer = ownCurveOf(withWorkers(eight, 4));
         QCOMPARE(
             fewer.at(8).value_or(Scenario()).architecture.quorum, fewer.base().architecture.quorum);
     }

@@ -45,6 +45,21 @@ std::vector<Scenario> namingStarts() {
         starts.push_back(chosenInBar(row.kind));
     for (const BuiltInScenario& example : builtInScenarios())
         starts.push_back(scenarioFromJson(example.text));
+    starts.push_back(
+        chosenInBar(ArchitectureKind::Pipeline, {"schedule=interleaved", "microbatches=4"}));
+    starts.push_back(chosenInBar(ArchitectureKind::Pipeline, {"recompute=full"}));
+    starts.push_back(
+        withSetting(*std::ranges::find(starts, "llama-3-8b", &Scenario::name), "recompute=full"));
+    for (const char* settings : {"optimizer=adam", "overlap=within_step", "compression=top_k",
+             "data.source=csv data.path=a.csv",
+             R"(cluster.compute={"kind":"lognormal","mean_s":0.02,"cv":1,"clip":[0.005,1]})",
+             R"(cluster.compute={"kind":"per_worker","seconds":[1,2,3,4]})",
+             R"(cluster.compute={"kind":"table","seconds":[[1],[2],[3],[4]]})"}) {
+        std::vector<std::string> assignments;
+        for (const QString& assignment : QString(settings).split(u' '))
+            assignments.push_back(assignment.toStdString());
+        starts.push_back(namedExample(assignments));
+    }
     return starts;
 }
 
@@ -57,19 +72,30 @@ std::vector<nlohmann::json> otherValues(const Setting& field, const Scenario& sc
         {"cluster.nodes", R"([[{"node": "worker-0", "latency_s": 0.01}],
             [{"node": "worker-1", "latency_s": 0.01}]])"},
         {"model.layers", "[[196, 32, 10], [196, 8, 8, 8, 8, 10], [196, 8, 8, 9, 8, 10]]"},
-        {"training.decay", R"([[{"epoch": 1, "factor": 0.1}], [{"epoch": 1, "factor": 0.2}]])"},
-        {"faults", R"([[{"step": 3, "node": "worker-1", "action": "slow", "factor": 2}],
-            [{"step": 4, "node": "worker-1", "action": "slow", "factor": 2}]])"},
+        {"training.decay", "[[[1, 0.1]], [[1, 0.2]]]"},
+        {"faults", R"([[{"at": {"step": 3}, "node": "worker-1", "action": "slow", "factor": 2}],
+            [{"at": {"step": 4}, "node": "worker-1", "action": "slow", "factor": 2}]])"},
+        {"architecture.buckets", "[2, 3, [[0.5, 0.5], [0.5, 1]], [[0.25, 0.5], [0.75, 1]]]"},
+        {"architecture.units", "[[[1, 0.3, 0.7]], [[0.5, 0.2, 0.3], [0.5, 0.2, 0.3]]]"},
+        {"architecture.layer_times", R"(["flops", "equal"])"},
+        {"architecture.stage_layers", "[[2, 2, 2, 2], [1, 3, 2, 2], [3, 1, 2, 2]]"},
+        {"cluster.allreduce_table", R"([{"workers": 4, "rows": [[1000, 0.001], [1e6, 0.1]]},
+            {"workers": 4, "rows": [[1000, 0.002], [1e6, 0.1]]}])"},
+        {"cluster.racks", "[1, 2]"}, {"cluster.gpus_per_node", "[1, 2, 4, 8]"},
+        {"cluster.compute.clip[0]", "[0.001, 0.002]"}, {"data.decimal", R"([".", ","])"},
+        {"data.samples", "[100000, 200000]"}, {"model.transformer.parameters", "[7e9, 1.3e10]"},
         {"changes", R"([[{"at": {"cluster_s": 1}, "path": "cluster.latency_s", "value": 0.01}],
             [{"at": {"cluster_s": 2}, "path": "cluster.latency_s", "value": 0.01}]])"}};
+    if (const auto found = lists.find(field.path); found != lists.end())
+        return nlohmann::json::parse(found->second).get<std::vector<nlohmann::json>>();
     const nlohmann::json own = field.value(scenario);
     const double number = own.is_number() ? own.get<double>() : 0;
-    const auto whole = static_cast<std::int64_t>(number);
+    const auto whole = static_cast<std::uint64_t>(number);
     switch (field.type) {
     case SettingType::Number:
         return {number * 1.0001, number / 2, number * 2, field.allowed.low, 0.01, 0.5, 1e6};
     case SettingType::WholeNumber:
-        return {whole + 1, whole / 2, whole * 2, 2, 4};
+        return {whole + 1, whole / 2, whole * 2, 2U, 4U};
     case SettingType::Switch:
         return {true, false};
     case SettingType::Word:
@@ -79,23 +105,24 @@ std::vector<nlohmann::json> otherValues(const Setting& field, const Scenario& sc
     case SettingType::List:
         break;
     }
-    const auto found = lists.find(field.path);
-    return found == lists.end()
-        ? std::vector<nlohmann::json>()
-        : nlohmann::json::parse(found->second).get<std::vector<nlohmann::json>>();
+    return {};
 }
 
-/// Unchanged if the field refuses the value.
+/// Unchanged if the field refuses all values.
 Scenario withRandomValue(const Scenario& scenario, const Setting& field, std::mt19937_64& random) {
-    const std::vector<nlohmann::json> values = otherValues(field, scenario);
-    Scenario changed = scenario;
-    try {
-        if (!values.empty())
-            field.set(changed, values[random() % values.size()]);
-    } catch (const ScenarioError&) {
-        return scenario;
-    }
-    return outOfRange(changed).empty() && contradictions(changed).empty() ? changed : scenario;
+    std::vector<nlohmann::json> values = otherValues(field, scenario);
+    std::ranges::shuffle(values, random);
+    for (const nlohmann::json& value : values)
+        try {
+            Scenario changed = scenario;
+            field.set(changed, value);
+            if (changed != scenario && outOfRange(changed).empty()
+                && contradictions(changed).empty())
+                return changed;
+        } catch (const ScenarioError&) {
+            continue;
+        }
+    return scenario;
 }
 
 bool differWithEffect(const Setting& field, const Scenario& a, const Scenario& b) {
@@ -127,16 +154,15 @@ QStringList namingErrors(const std::vector<Scenario>& results, NameStyle style) 
     QStringList errors;
     if (QStringList(named.names).removeDuplicates() > 0)
         errors << "equal names: " + named.names.join(" | ");
-    const auto unnumbered = [&named](std::size_t index) {
-        return QString(named.names[qsizetype(index)]).remove(QRegularExpression(R"( \(\d+\)$)"));
-    };
+    const QStringList unnumbered
+        = QStringList(named.names).replaceInStrings(QRegularExpression(R"( \(\d+\)$)"), {});
     for (std::size_t a = 0; a < results.size(); ++a) {
         for (const QString& statement : named.caption)
             if (!holdsFor(statement, results[a], style))
                 errors << statement + " does not hold for " + named.names[qsizetype(a)];
         for (std::size_t b = 0; b < a; ++b)
             for (const Setting& field : settings())
-                if (unnumbered(a) == unnumbered(b)
+                if (unnumbered[qsizetype(a)] == unnumbered[qsizetype(b)]
                     && differWithEffect(field, results[a], results[b]))
                     errors << QString("only a number shows %1: %2")
                                   .arg(field.path.c_str(), named.names.join(" | "));
@@ -188,7 +214,13 @@ private slots:
                 std::vector<Scenario> suitable;
                 std::ranges::copy_if(starts, std::back_inserter(suitable),
                     [&field](const Scenario& one) { return takesEffect(field, one); });
-                std::vector results{oneOf(suitable.empty() ? starts : suitable)};
+                std::ranges::shuffle(suitable, random);
+                std::vector results{oneOf(starts)};
+                for (const Scenario& start : suitable) // not every start accepts another value
+                    if (differWithEffect(field, start, withRandomValue(start, field, random))) {
+                        results = {start};
+                        break;
+                    }
                 for (int count = 0; count < 3; ++count) {
                     results.push_back(withRandomValue(results[0], field, random));
                     if (differWithEffect(field, results[0], results.back()))
@@ -202,10 +234,11 @@ private slots:
                 ++sets;
             }
         }
-        qInfo("%d sets; %zu of %zu fields differed with an effect", sets, varied.size(),
-            settings().size());
+        qInfo("%d sets, in which %zu fields differed with an effect", sets, varied.size());
         QVERIFY2(errors.isEmpty(), qPrintable(errors.mid(0, 12).join(u'\n')));
-        QVERIFY(varied.size() > settings().size() / 2);
+        for (const Setting& field : settings())
+            QVERIFY2(varied.contains(field.path) || field.path == "name" || field.path == "notes",
+                field.path.c_str());
     }
 };
 

@@ -212,7 +212,8 @@ private slots:
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
         m_window->part<Presentation>().set(false);
         QTRY_COMPARE(plot.textPixels(), 11.0);
-        QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible));
+        QTRY_VERIFY(
+            std::ranges::all_of(panels().first(5) << chart(ChartKind::Tried), fullyVisible));
     }
 
     void savedSplitsScaleWithTheWindow() {

@@ -363,7 +363,7 @@ ResultNames ResultNamer::name() {
     for (const std::string& path : inNamingOrder(m_options.stated))
         appendOnce(m_names.caption, sharedText([&](const Scenario& one) {
             return path == "model.layers" || path == "training.epochs" || counts(path, one)
-                ? settingText(path, one, m_options.style)
+                ? statedSettingText(path, one, m_options.style)
                 : QString();
         }));
     addDisruptions();

@@ -7,6 +7,8 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
 #include "engine/trace/changes.h"
 #include "views/portable/moment/change_words.h"
@@ -101,7 +103,8 @@ QString transformerSettingText(const std::string& path, const Scenario& scenario
     if (path == "model.transformer.sequence")
         return sequenceText(scenario);
     if (path == "model.transformer.precision")
-        return precisionText(scenario);
+        return SettingText::tr("precision %1")
+            .arg(QString::fromStdString(std::string(textOf(transformerOf(scenario).precision))));
     return path.starts_with("cluster.gpu.") ? QString::fromStdString(gpuName(scenario.cluster))
                                             : QString();
 }
@@ -146,6 +149,18 @@ QString settingText(const std::string& path, const Scenario& scenario, NameStyle
     if (text.isEmpty())
         text = specialText(path, scenario, style);
     return text.isEmpty() ? labelledSettingText(path, scenario, false) : text;
+}
+
+QString statedSettingText(const std::string& path, const Scenario& scenario, NameStyle style) {
+    const Recompute recompute = scenario.training.recompute;
+    if (path == "training.recompute") // otherwise part of a layout's name
+        return recompute == Recompute::None ? QString()
+            : recompute == Recompute::Full  ? SettingText::tr("recomputation of %1 of the layers")
+                                                 .arg(shareText(recomputedLayerFraction(scenario)))
+                                           : SettingText::tr("selective recomputation");
+    return path == "training.epochs" && workloadOf(scenario) == Workload::Script
+        ? QString()
+        : settingText(path, scenario, style);
 }
 
 QString labelledSettingText(const std::string& path, const Scenario& scenario, bool exact) {
