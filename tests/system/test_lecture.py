@@ -65,6 +65,7 @@ class Lecture(unittest.TestCase):
         (x0, y0), (x1, y1) = pointer.locate("Animation", 0), pointer.locate("Animation", 1)
         pointer.move(((x0 + x1) // 2 + 1, (y0 + y1) // 2), rest_s=0, steps=1)
         pointer.move(((x0 + x1) // 2, (y0 + y1) // 2), rest_s=2, steps=1)
+        self.assertTrue(self.gui.ask("locate", "Cut"), "Cut is hidden")
         pointer.click("Cut", rest_s=0.6)
         self.shows("link.* cut|cut.* link", seconds=10)
 
