@@ -34,6 +34,7 @@ std::vector<EvaluationRow> trained(
     scenario.training.steps.reset();
     scenario.training.epochs = epochs;
     scenario.training.evaluateEveryEpochs = 1;
+    scenario.training.evaluateEverySteps.reset();
     SimulateOptions options;
     options.train = true;
     options.causes = false;

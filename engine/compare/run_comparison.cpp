@@ -233,7 +233,7 @@ void addLearning(ComparisonRows& rows, const Value& target) {
     rows.add("accuracy_epochs", "epochs to that accuracy", group, Number, Better::Less,
         [&](const RunResult& r) {
             const EvaluationRow* row = reaching(r, target);
-            return row ? Value(static_cast<double>(row->epoch)) : std::nullopt;
+            return row ? Value(row->epochsTrained()) : std::nullopt;
         });
     rows.setLowerBounds("accuracy_s", [&](const RunResult& r) {
         const auto before = beforeReaching(r, target);

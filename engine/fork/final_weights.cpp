@@ -4,6 +4,7 @@
 #include "engine/fork/fork_weights.h"
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
+#include "engine/results/training_target.h"
 #include "engine/scenario/workload.h"
 
 #include <utility>
@@ -24,9 +25,9 @@ std::vector<float> recoveredWeights(const std::string& runFile, const RunResult&
     if (const std::string change = dataChangeSince(runFile, run.scenario.data); !change.empty())
         throw FileError("Cannot recompute the weights: " + change + '.');
     const ForkSource source = readForkSource(runFile, 0);
-    const Step epochEnd = run.evaluations.back().epoch * run.run.stepsPerEpoch
+    const Step evaluated = stepsTrained(run.evaluations.back(), run.run)
         - (run.run.fork ? run.run.fork->firstStep : 0);
-    const Step steps = run.end.outcome == Outcome::Finished ? run.run.steps : epochEnd;
+    const Step steps = run.end.outcome == Outcome::Finished ? run.run.steps : evaluated;
     return weightsAt(source, steps, [] { return true; }).start.weights;
 }
 

@@ -48,6 +48,7 @@ Scenario withoutTiming(Scenario scenario) {
     cluster.compute.kind = ComputeKind::Fixed;
     cluster.compute.seconds = 1e-3;
     scenario.training.evaluateEveryEpochs = std::numeric_limits<int>::max(); // the last step alone
+    scenario.training.evaluateEverySteps.reset();
     return scenario;
 }
 

@@ -21,7 +21,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 15; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 16; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {
@@ -96,8 +96,8 @@ Remark remarkFrom(const nlohmann::json& values) {
 nlohmann::json toJson(const Measurement& m) {
     nlohmann::json evaluations = nlohmann::json::array();
     for (const EvaluationRow& row : m.evaluations)
-        evaluations.push_back(
-            {row.epoch, row.at.ps, row.wallS, row.testLoss, row.testAccuracy, row.trainLoss});
+        evaluations.push_back({row.epoch, row.at.ps, row.wallS, row.testLoss, row.testAccuracy,
+            row.trainLoss, row.partialEpoch});
     return {{"setup", m.setupKey}, {"architecture", int(m.architecture)}, {"workers", m.workers},
         {"seed", m.seed}, {"started", m.startedAt}, {"epoch_s", m.epochSeconds},
         {"compute", m.computeKey}, {"t_c", m.calibratedSeconds},
@@ -121,7 +121,7 @@ Measurement measurementFrom(const nlohmann::json& json) {
     m.weightsSha256 = json.at("weights");
     for (const nlohmann::json& row : json.at("evaluations"))
         m.evaluations.push_back({row.at(0), Time::fromPicoseconds(row.at(1)), row.at(2), row.at(3),
-            row.at(4), row.at(5)});
+            row.at(4), row.at(5), 0, row.at(6)});
     return m;
 }
 

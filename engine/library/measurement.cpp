@@ -31,10 +31,21 @@ std::string setupKey(const Scenario& scenario) {
     key.training.epochs = 1;
     key.training.steps.reset();
     key.training.evaluateEveryEpochs = 1;
+    key.training.evaluateEverySteps.reset();
     if (key.cluster.nodes.empty()) // among equal workers it does not matter which one is slow
         for (Straggler& straggler : key.cluster.stragglers)
             straggler.worker = 0;
     return jsonText(scenarioToJson(key));
+}
+
+Scenario scenarioOfSetupKey(const std::string& key, int workers) {
+    try {
+        nlohmann::json json = parsedJson(key);
+        json["cluster"]["workers"] = workers;
+        return uncheckedScenario(jsonText(json));
+    } catch (const Error&) {
+        return {}; // no scenario has the key of Python code, either
+    }
 }
 
 std::string computeKey(const Scenario& scenario) {

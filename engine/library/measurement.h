@@ -34,6 +34,8 @@ enum class SimulatedRuns { Skip, Measure };
 /// Everything in the scenario that two runs must share to stand on one chart: all but the
 /// architecture, the number of workers, seed, name, notes and length.
 std::string setupKey(const Scenario& scenario);
+/// The settings in such a key. Its architecture is the ring.
+Scenario scenarioOfSetupKey(const std::string& key, int workers);
 /// What a calibrated batch time depends on.
 std::string computeKey(const Scenario& scenario);
 /// The measurement of a whole run; nullopt if it was simulated, failed, has no complete epoch, or

@@ -221,6 +221,9 @@ struct EvaluationRow {
     double wallS = 0;
     double testLoss = 0, testAccuracy = 0, trainLoss = 0;
     double replicaSpread = 0;
+    double partialEpoch = 0;
+
+    double epochsTrained() const { return epoch + partialEpoch; }
 };
 template <>
 inline constexpr auto rowTable<EvaluationRow> = RowTable{"evaluation",
@@ -236,6 +239,9 @@ inline constexpr auto rowTable<EvaluationRow> = RowTable{"evaluation",
         Column{"train_loss", &EvaluationRow::trainLoss, "mean mini-batch loss of the epoch"},
         Column{"replica_spread", &EvaluationRow::replicaSpread,
             "root mean squared distance of the replicas from their mean"}
+            .since("0.0"),
+        Column{"partial_epoch", &EvaluationRow::partialEpoch,
+            "fraction of the next epoch that was trained; 0 without training.evaluate_every_steps"}
             .since("0.0"),
     }};
 

@@ -264,6 +264,8 @@ Json evaluationToJson(const EvaluationRow& row, bool replicasDiffer) {
     Json json = {{"epoch", row.epoch}, {"cluster_s", row.at.seconds()}, {"wall_s", row.wallS},
         {"train_loss", row.trainLoss}, {"test_loss", row.testLoss},
         {"test_accuracy", row.testAccuracy}};
+    if (row.partialEpoch > 0)
+        json["partial_epoch"] = row.partialEpoch;
     if (replicasDiffer)
         json["replica_spread"] = row.replicaSpread;
     return json;

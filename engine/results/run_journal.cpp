@@ -307,7 +307,8 @@ bool RunJournal::addIfEpochKnown(const Evaluator::Result& result) {
     }
     const auto epoch = static_cast<Epoch>(
         m_plan.stepsPerEpoch > 0 ? (result.step + 1 + m_plan.origin()) / m_plan.stepsPerEpoch : 0);
-    const std::optional<double> loss = epochLoss(epoch);
+    const std::optional<double> loss
+        = epochLoss(m_scenario.training.evaluateEverySteps ? std::max<Epoch>(1, epoch) : epoch);
     if (!loss && !m_finished)
         return false;
     add(result, epoch, loss ? *loss : openEpochLoss());
@@ -323,6 +324,12 @@ void RunJournal::add(const Evaluator::Result& result, Epoch epoch, double trainL
     row.replicaSpread = result.spread;
     row.testAccuracy = result.evaluation.accuracy;
     row.trainLoss = trainLoss;
+    if (const Step steps = m_plan.stepsPerEpoch;
+        m_scenario.training.evaluateEverySteps && steps > 0)
+        row.partialEpoch = m_sampleEpochs
+            ? m_sampleEpochs->partialAfter(result.step)
+            : static_cast<double>((result.step + 1 + m_plan.origin()) % steps)
+                / static_cast<double>(steps);
     m_evaluations.push_back(row);
     if (m_recorder)
         m_recorder->evaluation(row);

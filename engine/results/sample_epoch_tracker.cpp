@@ -17,6 +17,7 @@ SampleEpochTracker::SampleEpochTracker(const RunPlan& plan, int workers)
 std::vector<EpochRow> SampleEpochTracker::add(const RoundRow& round) {
     m_rounds = round.step + 1;
     m_total = std::min(round.totalGradients, m_plan.gradientTarget.value_or(round.totalGradients));
+    m_totals.resize(static_cast<std::size_t>(m_rounds), m_total);
     m_lossSum += round.meanLoss;
     m_open.trainLoss = m_lossSum / static_cast<double>(++m_openRounds);
     m_open.end = round.end;
@@ -48,6 +49,13 @@ std::optional<EpochRow> SampleEpochTracker::finishAt(Time end) {
 Epoch SampleEpochTracker::completedAfter(Step round) const {
     const auto later = std::ranges::upper_bound(m_ends, round, {}, &EpochEnd::round);
     return completed() - static_cast<Epoch>(m_ends.end() - later);
+}
+
+double SampleEpochTracker::partialAfter(Step round) const {
+    const std::int64_t total
+        = round < std::ssize(m_totals) ? m_totals[static_cast<std::size_t>(round)] : m_total;
+    return static_cast<double>(total % m_gradientsPerEpoch)
+        / static_cast<double>(m_gradientsPerEpoch);
 }
 
 double SampleEpochTracker::lossAt(Step round) const {

@@ -25,6 +25,8 @@ public:
     Epoch completed() const { return m_open.epoch; }
     /// The same at the end of a round that has been added.
     Epoch completedAfter(Step round) const;
+    /// The fraction of the next epoch that is done by then.
+    double partialAfter(Step round) const;
     /// Mean training loss of the epoch that this round belongs to.
     double lossAt(Step round) const;
     /// Length of the run; the one that the scenario leaves open is extrapolated.
@@ -45,6 +47,7 @@ private:
     Step m_openRounds = 0;
     double m_lossSum = 0;
     std::vector<EpochEnd> m_ends;
+    std::vector<std::int64_t> m_totals; ///< of gradients, by round
     std::optional<EpochRow> m_last;
 };
 

@@ -3,6 +3,7 @@
 #include "engine/trace/drift.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -10,6 +11,10 @@ const EvaluationRow* firstWithAccuracy(std::span<const EvaluationRow> rows, doub
     const auto found = std::ranges::find_if(
         rows, [accuracy](const EvaluationRow& row) { return row.testAccuracy >= accuracy; });
     return found == rows.end() ? nullptr : &*found;
+}
+
+Step stepsTrained(const EvaluationRow& row, const RunRow& run) {
+    return std::llround(row.epochsTrained() * static_cast<double>(run.stepsPerEpoch));
 }
 
 void requireMeasured(const TrainingTarget& target, const Scenario& scenario) {
@@ -41,8 +46,7 @@ std::optional<TargetReached> whenReached(const RunResult& result, const Training
             row->at};
     const bool isLast
         = row == &result.evaluations.back() && result.end.outcome == Outcome::Finished;
-    return TargetReached{
-        isLast ? result.run.steps : row->epoch * result.run.stepsPerEpoch, row->at};
+    return TargetReached{isLast ? result.run.steps : stepsTrained(*row, result.run), row->at};
 }
 
 } // namespace ringside

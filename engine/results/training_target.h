@@ -26,6 +26,9 @@ struct TargetReached {
 /// The first evaluation with at least this accuracy; null if there is none.
 const EvaluationRow* firstWithAccuracy(std::span<const EvaluationRow>, double accuracy);
 
+/// The steps since training began, at an evaluation that does not end the run.
+Step stepsTrained(const EvaluationRow&, const RunRow&);
+
 /// Throws ScenarioError if runs of this scenario do not measure the target's quantity.
 void requireMeasured(const TrainingTarget&, const Scenario&);
 

@@ -261,6 +261,7 @@ struct TrainingSettings {
     std::vector<std::pair<double, double>>
         decay; ///< [epoch, factor]: from that epoch on the rate is multiplied
     int evaluateEveryEpochs = 1;
+    std::optional<int> evaluateEverySteps; ///< in addition to those epochs
     EpochBy epochBy = EpochBy::Rounds; ///< affects the eager kinds only
     Recompute recompute = Recompute::None;
     std::optional<int> recomputeLayers; ///< per segment of an MLP

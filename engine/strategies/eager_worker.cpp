@@ -143,10 +143,13 @@ bool EagerWorker::completesPeriod(const Result& result, Step steps) const {
 }
 
 bool EagerWorker::isEvaluated(const Result& result) const {
-    const Step period
-        = m_replica.scenario().training.evaluateEveryEpochs * m_replica.plan().stepsPerEpoch;
+    const TrainingSettings& training = m_replica.scenario().training;
+    const auto completes = [&](Step period) {
+        return period > 0 && result.totals.crosses(period * m_node.workers());
+    };
     return result.event.round + 1 == rounds()
-        || (period > 0 && result.totals.crosses(period * m_node.workers()));
+        || completes(training.evaluateEveryEpochs * m_replica.plan().stepsPerEpoch)
+        || completes(training.evaluateEverySteps.value_or(0));
 }
 
 void EagerWorker::serveRestartedWorkers() {

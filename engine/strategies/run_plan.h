@@ -35,8 +35,8 @@ struct RunPlan {
     bool endsEpoch(Step step) const {
         return stepsPerEpoch > 0 && (step + origin() + 1) % stepsPerEpoch == 0;
     }
-    /// Whether the weights after `step` are evaluated: every evaluate_every_epochs, and after the
-    /// last step.
+    /// Whether the weights after `step` are evaluated: every evaluate_every_epochs and
+    /// evaluate_every_steps, and after the last step.
     bool evaluates(const Scenario&, Step step) const;
 };
 /// With a `start` the scenario's steps and epochs count from where that training began.

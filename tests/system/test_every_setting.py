@@ -173,6 +173,7 @@ VALUES = {
     "training.warmup_epochs": ["1"],
     "training.decay": ["[[1,0.5]]"],
     "training.evaluate_every_epochs": ["2"],
+    "training.evaluate_every_steps": ["2"],
     "training.epoch_by": ["cluster.bandwidth_bits_per_s=1e8 ?"],
     "training.recompute_layers": ["1", "training.recompute=full training.recompute_layers=2 1"],
 }

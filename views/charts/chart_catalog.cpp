@@ -16,6 +16,7 @@
 #include "views/figure/figure_groups.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/split_text.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/workload_view.h"

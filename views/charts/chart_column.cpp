@@ -4,6 +4,7 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/tried_panel.h"
 #include "views/figure/chart_panel.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"

@@ -316,25 +316,6 @@ std::vector<ArchitectureKind> measuredArchitectures(
     return kinds;
 }
 
-std::vector<ArchitectureKind> standardArchitectures(const Scenario& scenario) {
-    using enum ArchitectureKind;
-    return scenario.cluster.gpusPerNode ? std::vector{Hierarchical, Sharded, Ring}
-                                        : std::vector{Ps, P2p, Ring};
-}
-
-std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario) {
-    const ArchitectureKind own = scenario.architecture.kind;
-    const std::vector<ArchitectureKind> peers = standardArchitectures(scenario);
-    std::vector<ArchitectureKind> kinds{own};
-    if (own != ArchitectureKind::Ring)
-        kinds.push_back(ArchitectureKind::Ring);
-    for (const ArchitectureKind kind : peers)
-        if (kind != own && kind != ArchitectureKind::Ring
-            && ((hasServers(own) && hasServers(kind)) || std::ranges::count(peers, own) > 0))
-            kinds.push_back(kind);
-    return kinds;
-}
-
 void endAtLastRun(Figure& epochTimes) {
     std::set<double> counts;
     for (const FigureSeries& series : epochTimes.series)
@@ -366,7 +347,7 @@ ResultNames curveNames(const std::vector<WorkerCurve>& curves, const PathSet& st
     return nameResults(scenarios,
         {.style = NameStyle::Brief,
             .ignored = {"cluster.workers", "seed", "training.epochs", "training.steps",
-                "training.evaluate_every_epochs"},
+                "training.evaluate_every_epochs", "training.evaluate_every_steps"},
             .stated = stated});
 }
 

@@ -29,7 +29,7 @@ QList<QPointF> evaluationPoints(
     for (const EvaluationRow& row : evaluations) {
         if (quantity == LearningQuantity::Accuracy && !std::isfinite(row.testAccuracy))
             continue; // a regression has none
-        const double x = clock == LearningClock::Seconds ? row.at.seconds() : double(row.epoch);
+        const double x = clock == LearningClock::Seconds ? row.at.seconds() : row.epochsTrained();
         points << QPointF(
             x, quantity == LearningQuantity::Accuracy ? 100 * row.testAccuracy : row.testLoss);
     }

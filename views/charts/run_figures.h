@@ -67,11 +67,6 @@ void endAtLastRun(Figure& epochTimes);
 std::vector<ArchitectureKind> measuredArchitectures(
     const Scenario& scenario, const Measurements& measurements);
 
-/// The three that a chart starts with: those of arXiv 1909.02061, or those for GPU nodes.
-std::vector<ArchitectureKind> standardArchitectures(const Scenario& scenario);
-/// The scenario's architecture, the ring as its baseline, and its closest relatives.
-std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario);
-
 enum class ThroughputUnit { Samples, Rounds };
 
 /// Samples or rounds a second of cluster time: of each round, and the mean of a sliding window. A

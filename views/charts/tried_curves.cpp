@@ -5,6 +5,7 @@
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"
 
 #include <algorithm>

@@ -112,7 +112,8 @@ Figure learningCurves(
             if (const double value = scale * (loss ? row.testLoss : row.testAccuracy);
                 std::isfinite(value)
                 && (overEpochs || row.at.seconds() - named.origin <= span.recorded))
-                points << QPointF(overEpochs ? double(row.epoch) : row.at.seconds() + shift, value);
+                points << QPointF(
+                    overEpochs ? row.epochsTrained() : row.at.seconds() + shift, value);
         if (named.run->phase() && !points.isEmpty())
             markChanges(figure, *named.run, overEpochs, shift);
         addSeries(figure, named, points);

@@ -267,6 +267,10 @@ inline constexpr auto fieldTable<TrainingSettings> = std::tuple{
         {0, 10000, Unit::Epochs}},
     Field{"evaluate_every_epochs", &TrainingSettings::evaluateEveryEpochs, "Test every",
         "Interval in epochs between evaluations on the test set.", {1, 10000, Unit::Epochs}},
+    Field{"evaluate_every_steps", &TrainingSettings::evaluateEverySteps, "Also test every",
+        "Interval in steps between further evaluations, so that a target reached early in an "
+        "epoch is not timed at its end.",
+        {1, 1e9, Unit::Steps}},
     Field{"epoch_by", &TrainingSettings::epochBy, "Count epochs by",
         "Defines when an eager-SGD epoch ends: after as many allreduce rounds as a synchronous "
         "epoch, or after as many samples."}

@@ -130,6 +130,25 @@ std::vector<ArchitectureOption> mainOptions(const Scenario& scenario) {
     return {};
 }
 
+std::vector<ArchitectureKind> standardArchitectures(const Scenario& scenario) {
+    using enum ArchitectureKind;
+    return scenario.cluster.gpusPerNode ? std::vector{Hierarchical, Sharded, Ring}
+                                        : std::vector{Ps, P2p, Ring};
+}
+
+std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario) {
+    const ArchitectureKind own = scenario.architecture.kind;
+    const std::vector<ArchitectureKind> peers = standardArchitectures(scenario);
+    std::vector<ArchitectureKind> kinds{own};
+    if (own != ArchitectureKind::Ring)
+        kinds.push_back(ArchitectureKind::Ring);
+    for (const ArchitectureKind kind : peers)
+        if (kind != own && kind != ArchitectureKind::Ring
+            && ((hasServers(own) && hasServers(kind)) || std::ranges::count(peers, own) > 0))
+            kinds.push_back(kind);
+    return kinds;
+}
+
 std::vector<Choice> scheduleChoices() {
     using enum PipelineSchedule;
     std::vector<Choice> all;

@@ -17,6 +17,11 @@ struct ArchitectureOption {
 /// The settings that matter most for the scenario's architecture: at most two.
 std::vector<ArchitectureOption> mainOptions(const Scenario& scenario);
 
+/// The three that a chart starts with: those of arXiv 1909.02061, or those for GPU nodes.
+std::vector<ArchitectureKind> standardArchitectures(const Scenario& scenario);
+/// The scenario's architecture, the ring as its baseline, and its closest relatives.
+std::vector<ArchitectureKind> relevantArchitectures(const Scenario& scenario);
+
 std::vector<Choice> scheduleChoices();
 /// The micro-batch counts up to 32 that are valid for the scenario, and its own.
 std::vector<Choice> microbatchChoices(const Scenario& scenario);

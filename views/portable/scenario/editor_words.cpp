@@ -136,6 +136,7 @@ constexpr PathText nones[]{
     {"architecture.bucket_bytes", QT_TRANSLATE_NOOP("ScenarioField", "not set")},
     {"data.samples", QT_TRANSLATE_NOOP("ScenarioField", "actual size")},
     {"data.header_line", QT_TRANSLATE_NOOP("ScenarioField", "automatic")},
+    {"training.evaluate_every_steps", QT_TRANSLATE_NOOP("ScenarioField", "not set")},
     {"training.recompute_layers", QT_TRANSLATE_NOOP("ScenarioField", "automatic")},
     {"model.transformer.kv_heads", QT_TRANSLATE_NOOP("ScenarioField", "automatic")},
     {"model.transformer.head_dim", QT_TRANSLATE_NOOP("ScenarioField", "automatic")},
