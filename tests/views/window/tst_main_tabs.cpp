@@ -15,6 +15,7 @@
 #include "views/theme/window_style.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
+#include "views/widgets/headline.h"
 #include "views/window/lecture_view.h"
 #include "views/window/presentation.h"
 #include "views/words/window_language.h"
@@ -179,7 +180,10 @@ private slots:
         openEagerRun();
         for (const bool presenting : {false, true}) {
             m_window->part<Presentation>().set(presenting);
-            QTest::qWait(100);
+            // The verdict makes the headline taller, and each nested layout takes one more pass.
+            QTRY_VERIFY_WITH_TIMEOUT(find<Headline>()->text().contains("saves"), 60'000);
+            for (int pass = 0; pass < 10; ++pass)
+                QTest::qWait(10);
             for (QWidget* panel : presenting ? QWidgetList{panels()[0], panels()[3]} : panels()) {
                 const QSize before = panel->size();
                 panel->setFocus();
