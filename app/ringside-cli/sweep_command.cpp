@@ -160,6 +160,10 @@ SweepPlan planFrom(const SweepArguments& arguments) {
     if (const std::size_t equals = arguments.target.find('='); !arguments.target.empty())
         plan.target
             = sweepTarget(arguments.target.substr(0, equals), arguments.target.substr(equals + 1));
+    plan.evaluatesBySteps = resumes ? stored.evaluatesBySteps
+                                    : plan.evaluatesBySteps
+            || (!arguments.target.empty() && plan.target->kind == TrainingTarget::Kind::TestAccuracy
+                && std::ranges::count(builtInSweeps(), arguments.base, &BuiltInSweep::name) == 0);
     if (resumes)
         plan.steadyState = stored.steadyState;
     else if (!supports(plan.base, Capability::Training)

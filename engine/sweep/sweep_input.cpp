@@ -104,6 +104,12 @@ void locateSweepData(SweepPlan& plan, const std::string& file) {
     }
 }
 
+bool affectsOnlyTraining(const std::string& path) {
+    return isListedIn(path,
+        "training.learning_rate training.learning_rate_scaling training.weight_decay "
+        "training.warmup_epochs training.decay model.init data.deal");
+}
+
 std::vector<std::string> unusedSweepSettings(const SweepPlan& plan,
     const std::vector<SweepPoint>& points, std::vector<std::string> assignments,
     const std::optional<Scenario>& written) {
@@ -117,10 +123,7 @@ std::vector<std::string> unusedSweepSettings(const SweepPlan& plan,
         points, [](const SweepPoint& point) { return !point.simulate || point.train; });
     for (const SweepAxis& axis : plan.axes) {
         assignments.push_back(axis.path);
-        if (!trains
-            && isListedIn(axis.path,
-                "training.learning_rate training.learning_rate_scaling "
-                "training.weight_decay training.warmup_epochs training.decay model.init data.deal"))
+        if (!trains && affectsOnlyTraining(axis.path))
             warnings.push_back(axis.path + " has no effect on a simulation without --train.");
     }
     UnusedSettings unused(assignments);

@@ -19,6 +19,9 @@ std::optional<SweepPlan> sweepInFile(const std::string& path);
 /// Looks for the plan's data beside `file` and makes the base's path absolute.
 void locateSweepData(SweepPlan& plan, const std::string& file);
 
+/// Whether a simulation without training ignores this field.
+bool affectsOnlyTraining(const std::string& path);
+
 /// Warnings for the varied fields, the `assignments` and the fields of a scenario file (`written`)
 /// that affect no run.
 std::vector<std::string> unusedSweepSettings(const SweepPlan& plan,

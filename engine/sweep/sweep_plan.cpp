@@ -2,6 +2,8 @@
 #include "engine/sweep/sweep_plan.h"
 
 #include "engine/base/whole_range.h"
+#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -11,6 +13,7 @@
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/settings.h"
+#include "engine/scenario/validation/unused_settings.h"
 #include "engine/sweep/sweep_input.h"
 
 #include <algorithm>
@@ -109,6 +112,35 @@ Scenario baseAt(const SweepPlan& plan, const std::vector<std::string>& values,
     throw ScenarioError(std::move(faults));
 }
 
+bool varies(const SweepPlan& plan, std::string_view path) {
+    return std::ranges::count(plan.axes, path, &SweepAxis::path) > 0;
+}
+
+/// The varied values stay as they were given, and the model does not follow the worker count.
+Scenario asVariant(const SweepPlan& plan, Scenario point) {
+    if (const ArchitectureKind kind = point.architecture.kind;
+        kind != plan.base.architecture.kind) {
+        AdaptationOptions options;
+        for (const SweepAxis& axis : plan.axes)
+            options.required.insert(axis.path.substr(0, axis.path.find('[')));
+        if (varies(plan, "cluster.workers"))
+            options.required.insert("model.layers");
+        Scenario asked = point;
+        asked.architecture.kind = plan.base.architecture.kind;
+        if (Adaptation adapted = adapt(asked, kind, options); adapted.errors.empty())
+            point = std::move(adapted.scenario);
+    }
+    return varies(plan, "training.epoch_by") ? point : withEqualSamples(point);
+}
+
+void evaluateBySteps(Scenario& scenario) {
+    constexpr Step evaluationsPerEpoch = 5, assumedSamples = 5000;
+    const Step epoch = stepsPerEpoch(scenario, knownSampleCount(scenario).value_or(assumedSamples));
+    if (!scenario.training.evaluateEverySteps)
+        scenario.training.evaluateEverySteps
+            = static_cast<int>(std::max<Step>(1, epoch / evaluationsPerEpoch));
+}
+
 /// Its fields are in range, but may contradict each other.
 Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::string>& values) {
     try {
@@ -117,10 +149,15 @@ Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::strin
         const int baseWorkers = scenario.cluster.workers;
         if (!settings.empty())
             scenario = withUncheckedSettings(scenario, settings);
-        if (std::ranges::count(plan.axes, "cluster.workers", &SweepAxis::path) > 0) {
+        if (varies(plan, "cluster.workers")) {
             const int workers = std::exchange(scenario.cluster.workers, baseWorkers);
             scenario = resizedInSweep(plan, scenario, workers);
         }
+        if (plan.adapts && !varies(plan, setupPath))
+            scenario = asVariant(plan, scenario);
+        if (plan.evaluatesBySteps && plan.target
+            && plan.target->kind == TrainingTarget::Kind::TestAccuracy)
+            evaluateBySteps(scenario);
         if (scenario.earlierRules)
             scenario = withEarlierRules(scenario);
         return plan.steadyState ? withSteadyState(scenario) : scenario;
@@ -250,13 +287,37 @@ bool isIdleAxis(const SweepPlan& plan, const std::vector<std::string>& values, s
     return field && !field->acts(uncheckedScenarioAt(plan, values));
 }
 
+std::vector<std::size_t> axesWithoutEffect(const SweepPlan& plan) {
+    std::vector<std::size_t> idle;
+    for (std::size_t axis = 0; axis < plan.axes.size(); ++axis) {
+        const std::string& path = plan.axes[axis].path;
+        // Compute times have one path in several forms.
+        const auto actsOn = [&](const Scenario& scenario) {
+            return std::ranges::any_of(settings(), [&](const Setting& field) {
+                return field.path == path && takesEffect(field, scenario);
+            });
+        };
+        if (!setting(path) || plan.axes[axis].values.size() < 2)
+            continue;
+        const bool isUntrained = plan.simulate && !plan.train && !variesKind(plan);
+        bool acts = false;
+        for (std::size_t place = 0;
+             !acts && !(isUntrained && affectsOnlyTraining(path)) && place < placesOf(plan);
+             ++place)
+            acts = actsOn(uncheckedScenarioAt(plan, valuesAt(plan, place)));
+        if (!acts)
+            idle.push_back(axis);
+    }
+    return idle;
+}
+
 bool variesBatchAtFixedTime(const SweepPlan& plan) {
-    const auto varies = [&](std::string_view prefix) {
+    const auto variesAny = [&](std::string_view prefix) {
         return std::ranges::any_of(plan.axes, [prefix](const SweepAxis& axis) {
             return axis.path.starts_with(prefix) && axis.values.size() > 1;
         });
     };
-    return varies("training.batch") && !varies("cluster.compute")
+    return variesAny("training.batch") && !variesAny("cluster.compute")
         && hasFixedTimePerBatch(plan.base);
 }
 

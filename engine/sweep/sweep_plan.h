@@ -48,6 +48,11 @@ struct SweepPlan {
     /// ranks.
     bool movesStragglers = true;
     std::optional<TrainingTarget> target; ///< of the results rounds_to_target and time_to_target_s
+    /// Runs with a target accuracy are also evaluated within their epochs. Like the next one, this
+    /// is false for sweeps of earlier releases.
+    bool evaluatesBySteps = false;
+    /// Each architecture gets what it gets as a variant in Compare, with equal samples.
+    bool adapts = false;
 };
 
 /// Reads "test_accuracy" or "squared_gradient_norm" with its value as typed. Throws ScenarioError.
@@ -64,6 +69,9 @@ Scenario scenarioAt(const SweepPlan&, const std::vector<std::string>& values);
 
 /// Whether the field of this axis has no effect at the grid point, so that its values repeat a run.
 bool isIdleAxis(const SweepPlan&, const std::vector<std::string>& values, std::size_t axis);
+
+/// The axes with several values whose field affects no run of the sweep, by index.
+std::vector<std::size_t> axesWithoutEffect(const SweepPlan&);
 
 /// Whether the sweep varies the batch size, but not the stated compute time per batch.
 bool variesBatchAtFixedTime(const SweepPlan&);
@@ -95,7 +103,8 @@ std::string settingsText(const SweepPlan&, const std::vector<std::string>& value
 std::string sweepText(const SweepPlan&);
 /// Reads what sweepText() wrote, or a sweep written by hand: {"ringside_sweep": 1, "scenario":
 /// {...} or a built-in name, "vary": {PATH: [...]}, "repeat": n, "simulate": false, "train":
-/// false, "looks": n, "setups": {NAME: {...}}, "steady_state": false, "target": {NAME: value}}.
+/// false, "looks": n, "setups": {NAME: {...}}, "steady_state": false, "target": {NAME: value},
+/// "evaluate_by_steps": false, "adapt": false}.
 /// Throws ScenarioError.
 SweepPlan sweepFromText(std::string_view text);
 

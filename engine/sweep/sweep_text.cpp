@@ -22,8 +22,9 @@ using nlohmann::ordered_json;
 namespace {
 
 constexpr int mostRepeats = 10'000;
-constexpr std::array<std::string_view, 11> fieldNames{"ringside_sweep", "scenario", "vary",
-    "repeat", "simulate", "train", "looks", "setups", "steady_state", "move_stragglers", "target"};
+constexpr std::array<std::string_view, 13> fieldNames{"ringside_sweep", "scenario", "vary",
+    "repeat", "simulate", "train", "looks", "setups", "steady_state", "move_stragglers", "target",
+    "evaluate_by_steps", "adapt"};
 constexpr std::array<std::string_view, 2> targetNames{"test_accuracy", "squared_gradient_norm"};
 
 bool variesWorkers(const SweepPlan& plan) {
@@ -134,6 +135,10 @@ std::string sweepText(const SweepPlan& plan) {
     if (const auto& target = plan.target)
         out["target"][std::string(targetNames[static_cast<std::size_t>(target->kind)])]
             = target->value;
+    if (plan.evaluatesBySteps)
+        out["evaluate_by_steps"] = true;
+    if (plan.adapts)
+        out["adapt"] = true;
     if (plan.looks > 1)
         out["looks"] = plan.looks;
     for (const auto& [name, setup] : plan.setups)
@@ -178,6 +183,8 @@ SweepPlan sweepFromText(std::string_view text) {
     plan.simulate = switchIn(value, "simulate");
     plan.train = switchIn(value, "train");
     plan.steadyState = switchIn(value, "steady_state");
+    plan.evaluatesBySteps = switchIn(value, "evaluate_by_steps");
+    plan.adapts = switchIn(value, "adapt");
     plan.movesStragglers = switchIn(value, "move_stragglers") || !variesWorkers(plan);
     return plan;
 }

@@ -1,8 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/adaptation/variant.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "views/sweep/study_answers.h"
 #include "views/sweep/study_conditions.h"
+#include "views/sweep/sweep_form.h"
 
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -31,6 +38,21 @@ SweepResults studyOf(const char* architectures, EpochBy epochBy = EpochBy::Round
     return results;
 }
 
+Scenario withSlowWorker() {
+    Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
+    scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
+    scenario.training.epochs = 1;
+    return scenario;
+}
+
+SweepPlan typedPlan(SweepForm& form, const QString& field, const QString& values) {
+    form.setBase(withSlowWorker());
+    auto* list = form.findChild<QComboBox*>();
+    list->setCurrentText(field);
+    form.findChild<QLineEdit*>({}, Qt::FindDirectChildrenOnly)->setText(values);
+    return form.plan().value();
+}
+
 StudyAnswer lastAnswer(const SweepResults& results) {
     return studyAnswers(results, {&results.means[0], &results.means[3]}).back();
 }
@@ -51,6 +73,77 @@ private slots:
         QCOMPARE(fixed.verdict, MoreThanChance::Yes);
         QCOMPARE(fixed.moreSeeds, 0);
         QCOMPARE(lastAnswer(studyOf("ring,eager-majority")).verdict, MoreThanChance::NotYet);
+    }
+
+    void aFieldWithoutEffectGetsNoConclusion() {
+        SweepForm form;
+        SweepResults results;
+        results.setPlan(typedPlan(form, "Quorum", "1..4"));
+        QVERIFY(form.findChild<QLabel*>("fault")->text().startsWith("Quorum has no effect"));
+        for (const SweepPoint& point : sweepPoints(results.plan))
+            results.rows[point.number]
+                = sweepRow(results.plan, point, simulate(point.scenario, {}));
+        results.means = sweepMeans(results.plan, results.rows);
+        QVERIFY(studyAnswers(results, {&results.means[0], &results.means[3]}).empty());
+        QCOMPARE(studySummary(results), idleFieldsText(results.plan));
+        QVERIFY(studyConditions(results).startsWith("Quorum has no effect"));
+
+        results.plan.axes.push_back(sweepAxis("architecture.kind=ring,eager-quorum"));
+        QVERIFY(axesWithoutEffect(results.plan).empty());
+    }
+
+    void theFormBuildsItsPointsAsCompareBuildsVariants() {
+        SweepForm form;
+        for (const Architecture& row : catalog()) {
+            if (row.kind == ArchitectureKind::Ring)
+                continue;
+            const SweepPlan typed
+                = typedPlan(form, "Architecture", "ring, " + QString::fromUtf8(row.id));
+            const std::vector<SweepPoint> points = sweepPoints(sweepFromText(sweepText(typed)));
+            const AdaptedVariants compared = adaptVariants(
+                ScenarioRequest(withSlowWorker()), {{}, {.architecture = row.kind}});
+            QCOMPARE(points.size(), std::size_t(2));
+            for (std::size_t index = 0; index < 2; ++index)
+                QCOMPARE(scenarioToText(points[index].scenario),
+                    scenarioToText(compared.variants[index].scenario));
+        }
+    }
+
+    void aLoadedSweepKeepsItsRuns() {
+        for (const BuiltInSweep& builtIn : builtInSweeps()) {
+            SweepForm form;
+            const SweepPlan plan = sweepFromText(builtIn.text);
+            form.setPlan(plan);
+            QVERIFY2(form.plan(),
+                qPrintable(builtIn.name.data() + form.findChild<QLabel*>("fault")->text()));
+            QVERIFY2(!form.plan()->adapts && !form.plan()->evaluatesBySteps, builtIn.name.data());
+        }
+    }
+
+    void aStragglerThatStillActsIsNamed() {
+        SweepForm form;
+        SweepResults results;
+        results.setPlan(typedPlan(form, "Straggler delay", "0, 10 ms"));
+        QVERIFY2(studyConditions(results).contains("straggler × 4"),
+            qPrintable(studyConditions(results)));
+    }
+
+    /// Evaluation changes neither the weights nor the time, under any architecture.
+    void aTargetIsTimedWithinItsEpoch() {
+        SweepForm form;
+        for (const Architecture& row : catalog()) {
+            SweepPlan plan = typedPlan(form, "Architecture", QString::fromUtf8(row.id));
+            plan.target = TrainingTarget{.value = 0.25};
+            const RunResult coarse = simulate(sweepPoints(plan)[0].scenario, {.train = true});
+            plan.evaluatesBySteps = true;
+            const RunResult fine = simulate(sweepPoints(plan)[0].scenario, {.train = true});
+            QCOMPARE(fine.end.weightsSha256, coarse.end.weightsSha256);
+            QCOMPARE(fine.end.cluster, coarse.end.cluster);
+            QVERIFY2(coarse.evaluations.size() == 1 && fine.evaluations.size() == 5, row.id.data());
+            QVERIFY2(std::abs(fine.evaluations[1].epochsTrained() - 0.4) < 0.03, row.id.data());
+            const TargetReached reached = whenReached(fine, *plan.target).value();
+            QVERIFY2(reached.at < coarse.evaluations[0].at && reached.rounds > 0, row.id.data());
+        }
     }
 
     void unequalWorkIsStatedEverywhere() {

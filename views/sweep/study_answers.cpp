@@ -197,6 +197,14 @@ bool mayDiffer(const SweepPlan& plan, const StudyPair& pair, std::string_view co
             scenarioAt(plan, pair.first->values), scenarioAt(plan, pair.second->values));
 }
 
+/// Whether only fields without an effect tell the two apart.
+bool areSameRun(const SweepPlan& plan, const StudyPair& pair) {
+    std::vector<std::string> values = pair.second->values;
+    for (const std::size_t axis : axesWithoutEffect(plan))
+        values[axis] = pair.first->values[axis];
+    return values == pair.first->values;
+}
+
 StudyAnswer answerOn(const SweepResults& results, const StudyPair& pair, const char* column) {
     StudyAnswer answer;
     answer.column = column;
@@ -252,7 +260,7 @@ std::vector<std::string> usualSetup(const SweepPlan& plan) {
 
 std::vector<StudyAnswer> studyAnswers(const SweepResults& results, const StudyPair& pair) {
     std::vector<StudyAnswer> answers;
-    if (!pair || pair.first == pair.second)
+    if (!pair || areSameRun(results.plan, pair))
         return answers;
     const auto both
         = [&](const char* column) { return has(*pair.first, column) && has(*pair.second, column); };
@@ -273,7 +281,8 @@ int seedsForAll(const SweepResults& results) {
         const SweepMean* other = setupWith(results, counterpartOf(results.plan, mean.values));
         for (const char* column :
             {leadingTimeColumn(results.plan.base), accuracyColumn, lossColumn}) {
-            const bool known = other && other != &mean && has(mean, column) && has(*other, column);
+            const bool known = other && !areSameRun(results.plan, {other, &mean})
+                && has(mean, column) && has(*other, column);
             // loss stands for accuracy where there is none
             if (!known || (column == lossColumn && has(mean, accuracyColumn))
                 || !mayDiffer(results.plan, {other, &mean}, column))
@@ -300,6 +309,8 @@ QString studySummary(const SweepResults& results) {
     const std::vector<std::string>& groups = plan.axes[field].values;
     if (groups.size() < 2)
         return {};
+    if (std::ranges::count(axesWithoutEffect(plan), field) > 0)
+        return idleFieldsText(plan);
     const std::size_t each = placesOf(plan) / groups.size();
     // The set-ups of each group for which a result is smaller, or larger, by more than chance.
     const auto found = [&](const char* column, bool smaller) {

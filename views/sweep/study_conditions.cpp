@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/study_conditions.h"
 
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/validation/unused_settings.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
 #include "views/sweep/sweep_words.h"
@@ -39,6 +41,21 @@ QString skippedPointsText(const SweepPlan& plan, const std::vector<SkippedPoint>
     return lines.join(QLatin1Char('\n'));
 }
 
+QString idleFieldsText(const SweepPlan& plan) {
+    QStringList sentences;
+    for (const std::size_t axis : axesWithoutEffect(plan)) {
+        const std::string& path = plan.axes[axis].path;
+        const std::string reason = whyWithoutEffect(*setting(path), plan.base);
+        sentences << StudyConditionsText::tr(
+            "%1 has no effect in this sweep, so its values repeat the same run.")
+                         .arg(sweepFieldName(path))
+                  << (reason.empty()
+                             ? QString()
+                             : QCoreApplication::translate("ScenarioField", reason.c_str()));
+    }
+    return sentences.join(u' ').simplified();
+}
+
 static QString unappliedNote(const SweepResults& results) {
     const auto shareOf = [](const SweepMean& mean) { return notableUnapplied(mean).value_or(0); };
     const auto most = std::ranges::max_element(results.means, {}, shareOf);
@@ -67,7 +84,7 @@ static QString targetNote(const SweepResults& results) {
 }
 
 QString studyConditions(const SweepResults& results) {
-    QStringList sentences;
+    QStringList sentences{idleFieldsText(results.plan)};
     if (const QString common = commonSetup(results.plan); !common.isEmpty())
         sentences << StudyConditionsText::tr("Common to all runs: %1.").arg(common);
     if (variesBatchAtFixedTime(results.plan))

@@ -30,6 +30,7 @@ SweepChartPage::SweepChartPage(QWidget* parent)
     m_chart->setFrameShape(QFrame::NoFrame);
     m_chart->setObjectName(QStringLiteral("noFrame"));
     for (QComboBox* box : {m_result, m_against}) {
+        box->setMaxVisibleItems(40);
         box->setMinimumContentsLength(11); // the longest names give way in a small window
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     }

@@ -2,6 +2,8 @@
 #include "views/sweep/sweep_form.h"
 
 #include "engine/base/error.h"
+#include "engine/scenario/adaptation/variant.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/workload.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "views/figure/figure_frame.h"
@@ -18,6 +20,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -48,6 +51,22 @@ QString pathIn(const QComboBox& box) {
             || text.toStdString() == field.path())
             return QString::fromStdString(field.path());
     return text;
+}
+
+/// With the model and the cluster that any of the varied architectures needs, as in Compare.
+Scenario sharedBase(const SweepPlan& plan) {
+    const auto axis = std::ranges::find(plan.axes, kindPath, &SweepAxis::path);
+    if (axis == plan.axes.end())
+        return plan.base;
+    std::vector<Variant> variants;
+    for (const Architecture& row : catalog())
+        if (std::ranges::count(axis->values, row.id) > 0)
+            variants.push_back({.architecture = row.kind});
+    const Adaptation shared = adaptVariants(ScenarioRequest(plan.base), variants).shared;
+    Scenario base = plan.base;
+    for (const Adjustment& adjustment : shared.adjustments)
+        copySetting(adjustment.path, shared.scenario, base);
+    return base;
 }
 
 /// What is wrong, with fields named as the set-up names them.
@@ -113,7 +132,13 @@ SweepForm::SweepForm(QWidget* parent)
 
 void SweepForm::setBase(const Scenario& scenario) {
     m_base = scenario;
+    m_loaded.reset();
     check();
+}
+
+void SweepForm::setTrains(bool trains) {
+    if (std::exchange(m_trains, trains) != trains)
+        check();
 }
 
 void SweepForm::setPlan(const SweepPlan& plan) {
@@ -121,12 +146,16 @@ void SweepForm::setPlan(const SweepPlan& plan) {
         const QSignalBlocker quiet(this);
         m_base = plan.base;
         m_setups = plan.setups;
+        m_loaded = plan;
         for (std::size_t i = 0; i < m_axes.size(); ++i) {
             const bool used = i < plan.axes.size();
             QStringList values;
             if (used)
-                for (const std::string& value : plan.axes[i].values)
-                    values << sweepValueText(plan.axes[i].path, value);
+                for (const std::string& value : plan.axes[i].values) {
+                    const QString text = sweepValueText(plan.axes[i].path, value);
+                    values << (text.contains(u',') ? QString::fromStdString(value)
+                                                   : text); // commas separate values
+                }
             m_axes[i].field->setCurrentText(used ? sweepFieldName(plan.axes[i].path) : QString());
             m_axes[i].values->setText(values.join(QStringLiteral(", ")));
         }
@@ -148,6 +177,14 @@ SweepPlan SweepForm::written() const {
                 field.toStdString(), tr("enter values separated by commas").toStdString());
         plan.axes.push_back(sweepAxisOf(field.toStdString(), values));
     }
+    plan.simulate = !m_trains;
+    plan.adapts = !m_loaded || m_loaded->adapts;
+    if (m_loaded) {
+        plan.target = m_loaded->target;
+        plan.evaluatesBySteps = m_loaded->evaluatesBySteps;
+    } else {
+        plan.base = sharedBase(plan);
+    }
     if (ComputeSettings& compute = plan.base.cluster.compute;
         variesBatchAtFixedTime(plan) && plan.setups.empty() && compute.kind == ComputeKind::Fixed)
         compute
@@ -167,7 +204,8 @@ void SweepForm::check() {
             throw ScenarioError("", tr("Choose a field to vary, and its values.").toStdString());
         std::vector<SkippedPoint> skipped;
         sweepPoints(plan, &skipped);
-        m_verdict->setText(skippedPointsText(plan, skipped));
+        m_verdict->setText(
+            (idleFieldsText(plan) + u'\n' + skippedPointsText(plan, skipped)).trimmed());
         m_valid = true;
     } catch (const ScenarioError& error) {
         m_verdict->setText(plainFaults(error));

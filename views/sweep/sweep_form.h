@@ -23,6 +23,8 @@ public:
     /// The scenario that the grid changes.
     void setBase(const Scenario& scenario);
     void setPlan(const SweepPlan& plan);
+    /// Fields that only affect training have no effect on a simulation of the timing.
+    void setTrains(bool trains);
     /// The plan as it stands; nullopt while something is wrong.
     std::optional<SweepPlan> plan() const;
 
@@ -38,11 +40,12 @@ private:
     SweepPlan written() const;
 
     Scenario m_base;
+    std::optional<SweepPlan> m_loaded; ///< of setPlan(), whose runs stay as they are defined
     std::map<std::string, Scenario> m_setups;
     std::array<Axis, 3> m_axes{};
     QLabel* m_baseName;
     QLabel* m_verdict;
-    bool m_valid = false;
+    bool m_valid = false, m_trains = true;
 };
 
 } // namespace ringside

@@ -360,6 +360,22 @@ QString commonSetup(const SweepPlan& plan) {
              "training.recompute"},
             .onlyCaption = true})
                             .caption;
+    // A straggler has a delay and a factor, and the one that is not varied still acts.
+    for (const SweepAxis& axis : plan.axes)
+        if (axis.path.starts_with("cluster.stragglers[0].")
+            && plan.base.cluster.stragglers.size() == 1 && axis.values.size() > 1) {
+            const Straggler& straggler = plan.base.cluster.stragglers.front();
+            const auto varies = [&plan](std::string_view field) {
+                return std::ranges::count(plan.axes, "cluster.stragglers[0]." + std::string(field),
+                           &SweepAxis::path)
+                    > 0;
+            };
+            if (straggler.factor != 1 && !varies("factor"))
+                words << SweepText::tr("straggler × %L1").arg(straggler.factor);
+            if (straggler.delayS > 0 && !varies("delay_s"))
+                words << SweepText::tr("straggler delay %1").arg(durationText(straggler.delayS));
+        }
+    words.removeDuplicates();
     return words.join(QStringLiteral(", "));
 }
 
