@@ -135,32 +135,28 @@
         <translation>Ein Allreduce von %1 liegt oberhalb der Tabelle; die Zeit wird extrapoliert.</translation>
     </message>
     <message>
-        <source>The global batch (%1 × %2) exceeds the %3 samples, so epoch times assume a data set of %4 samples.</source>
-        <translation>Der globale Batch (%1 × %2) übersteigt die %3 Samples; die Epochenzeiten gelten daher für einen Datensatz mit %4 Samples.</translation>
-    </message>
-    <message>
         <source>Pipeline and tensor parallelism need the model&apos;s layers, not just a gradient size. Ring allreduce is shown instead.</source>
         <translation>Pipeline- und Tensor-Parallelität brauchen die Schichten des Modells, nicht nur eine Gradientengröße. Stattdessen wird Ring-Allreduce gezeigt.</translation>
-    </message>
-    <message>
-        <source>Layout (data × pipeline × tensor): %1 × %2 × %3. Micro-batches: %4. Global batch: %5.</source>
-        <translation>Layout (Daten × Pipeline × Tensor): %1 × %2 × %3. Mikro-Batches: %4. Globaler Batch: %5.</translation>
     </message>
     <message>
         <source>A transformer needs ring allreduce, sharding, pipeline or tensor parallelism. Its own architecture is shown instead.</source>
         <translation>Ein Transformer braucht Ring-Allreduce, Sharding, Pipeline- oder Tensor-Parallelität. Stattdessen wird seine eigene Architektur gezeigt.</translation>
     </message>
+    <message>
+        <source>Layout (data × pipeline × tensor): %1 × %2 × %3.</source>
+        <translation>Layout (Daten × Pipeline × Tensor): %1 × %2 × %3.</translation>
+    </message>
+    <message>
+        <source>The global batch (%1 × %2) exceeds the %3 samples, so there is no epoch.</source>
+        <translation>Der globale Batch (%1 × %2) übersteigt die %3 Samples, daher gibt es keine Epoche.</translation>
+    </message>
+    <message>
+        <source>Adjusted: %1.</source>
+        <translation>Angepasst: %1.</translation>
+    </message>
 </context>
 <context>
     <name>AdviceText</name>
-    <message>
-        <source>the slow nodes</source>
-        <translation>die langsamen Knoten</translation>
-    </message>
-    <message>
-        <source>Neither.</source>
-        <translation>Keins von beiden.</translation>
-    </message>
     <message>
         <source>Twice the servers</source>
         <translation>Doppelt so viele Server</translation>
@@ -200,18 +196,6 @@
     <message>
         <source>Compress gradients</source>
         <translation>Kompression</translation>
-    </message>
-    <message>
-        <source>%1 epochs, not %2</source>
-        <translation>%1 Epochen statt %2</translation>
-    </message>
-    <message>
-        <source>%1, each %2 shorter</source>
-        <translation>%1, je %2 kürzer</translation>
-    </message>
-    <message>
-        <source>%1, each %2 longer</source>
-        <translation>%1, je %2 länger</translation>
     </message>
     <message>
         <source>Reliable links</source>
@@ -262,64 +246,12 @@
         <translation>andere Updates</translation>
     </message>
     <message>
-        <source>needs over %1 epochs instead of %2</source>
-        <translation>braucht über %1 Epochen statt %2</translation>
-    </message>
-    <message>
-        <source>still %1 epochs</source>
-        <translation>weiterhin %1 Epochen</translation>
-    </message>
-    <message>
-        <source>More servers or faster links?</source>
-        <translation>Mehr Server oder Bandbreite?</translation>
-    </message>
-    <message>
-        <source>Faster processors or links?</source>
-        <translation>Prozessoren oder Bandbreite?</translation>
-    </message>
-    <message>
-        <source>Both help equally.</source>
-        <translation>Beides hilft gleich viel.</translation>
-    </message>
-    <message>
-        <source>Fix %1 first</source>
-        <translation>Zuerst %1 beschleunigen</translation>
-    </message>
-    <message>
-        <source>Fix the network first</source>
-        <translation>Zuerst das Netz verbessern</translation>
-    </message>
-    <message>
-        <source>Both help equally, because both reduce the load on the server&apos;s link.</source>
-        <translation>Beides hilft gleich viel, weil beides den Link des Servers entlastet.</translation>
-    </message>
-    <message>
-        <source>Little or none of this delay overlaps with communication.</source>
-        <translation>Die Kommunikation verdeckt diese Verzögerung kaum oder gar nicht.</translation>
-    </message>
-    <message>
-        <source>In your scenario, %1 of this delay overlaps with communication. A faster network would expose more of it.</source>
-        <translation>In Ihrem Szenario verdeckt die Kommunikation %1 davon. Ein schnelleres Netz würde weniger verdecken.</translation>
-    </message>
-    <message>
         <source>%1 servers, one shard each</source>
         <translation>%1 Server, je ein Shard</translation>
     </message>
     <message>
         <source>%1 workers, half the steps</source>
         <translation>%1 Worker, halbe Schrittzahl</translation>
-    </message>
-    <message>
-        <source>skipped: stale gradients, no faster</source>
-        <translation>entfällt: veraltete Gradienten, kein Speedup</translation>
-    </message>
-    <message>
-        <source>The global batch exceeds the data set</source>
-        <translation>Der globale Batch ist größer als der Datensatz</translation>
-    </message>
-    <message>
-        <source>%1 × batch size %2 is more than the %3 training samples. Use fewer workers or a smaller batch size.</source>
-        <translation>%1 × Batchgröße %2 übersteigt die %3 Trainings-Samples. Wählen Sie weniger Worker oder eine kleinere Batchgröße.</translation>
     </message>
     <message>
         <source>%1 micro-batches, not %2</source>
@@ -338,16 +270,8 @@
         <translation>eine kleinere Blase</translation>
     </message>
     <message>
-        <source>A step needs %1 samples, but there are only %2. Use a smaller batch size.</source>
-        <translation>Ein Schritt braucht %1 Samples, es gibt aber nur %2. Eine kleinere Batchgröße hilft.</translation>
-    </message>
-    <message>
         <source>on all links</source>
         <translation>auf allen Links</translation>
-    </message>
-    <message>
-        <source>Timing is random, and these times are for one seed.</source>
-        <translation>Die Zeiten sind zufällig und gelten hier für einen Seed.</translation>
     </message>
     <message>
         <source>No slow links</source>
@@ -358,40 +282,12 @@
         <translation>gleiche Rechenzeiten</translation>
     </message>
     <message>
-        <source>One seed cannot show which change reaches %1 accuracy sooner.</source>
-        <translation>Ein Seed zeigt nicht, welche Änderung %1 Genauigkeit früher erreicht.</translation>
-    </message>
-    <message>
-        <source>No change that keeps the weight updates reaches %1 accuracy sooner.</source>
-        <translation>Keine Änderung mit denselben Updates erreicht %1 Genauigkeit früher.</translation>
-    </message>
-    <message>
-        <source>%1: the same weight updates, and %2 less time to %3 accuracy.</source>
-        <translation>%1: dieselben Updates und %2 weniger Zeit bis %3 Genauigkeit.</translation>
-    </message>
-    <message>
         <source>“%1” is not significantly slower.</source>
         <translation>„%1“ ist nicht signifikant langsamer.</translation>
     </message>
     <message>
-        <source>In your scenario, this delay costs no time.</source>
-        <translation>In Ihrem Szenario kostet diese Verzögerung keine Zeit.</translation>
-    </message>
-    <message>
-        <source>%1 would help more: %2 instead of %3. %4: %5.</source>
-        <translation>%1 hilft mehr: %2 statt %3. %4: %5.</translation>
-    </message>
-    <message>
-        <source>%1: %2. %3: %4. With neither change: %5.</source>
-        <translation>%1: %2. %3: %4. Ohne beide Änderungen: %5.</translation>
-    </message>
-    <message>
         <source>half the steps</source>
         <translation>halb so viele Schritte</translation>
-    </message>
-    <message>
-        <source>In an otherwise ideal cluster, %1 would add %2.</source>
-        <translation>In einem sonst idealen Cluster würde %1 zusätzlich %2 kosten.</translation>
     </message>
     <message>
         <source>top-k, %1, assumed free</source>
@@ -2439,6 +2335,173 @@
     </message>
 </context>
 <context>
+    <name>Conclusion</name>
+    <message>
+        <source>at %1</source>
+        <translation>bei %1</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>ab %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>No curve is clearly ahead %1.</source>
+        <translation>Keine Kurve liegt %1 klar vorn.</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation> und </translation>
+    </message>
+    <message>
+        <source>above that</source>
+        <translation>darüber</translation>
+    </message>
+    <message>
+        <source>then further changes</source>
+        <translation>danach weitere Wechsel</translation>
+    </message>
+    <message>
+        <source>Least memory: %1.</source>
+        <translation>Am wenigsten Speicher: %1.</translation>
+    </message>
+    <message>
+        <source>Least idle: %1.</source>
+        <translation>Am wenigsten Leerlauf: %1.</translation>
+    </message>
+    <message>
+        <source>Most efficient: %1.</source>
+        <translation>Am effizientesten: %1.</translation>
+    </message>
+    <message>
+        <source>Fastest: %1.</source>
+        <translation>Am schnellsten: %1.</translation>
+    </message>
+    <message>
+        <source>%1 falls behind %2 at %3.</source>
+        <translation>%1 fällt bei %3 hinter %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 falls behind %2 %3.</source>
+        <translation>%1 fällt %3 hinter %2 zurück.</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>The curves do not cross.</source>
+        <translation>Die Kurven schneiden sich nicht.</translation>
+    </message>
+    <message>
+        <source>No curve crosses %1.</source>
+        <translation>Keine Kurve schneidet %1.</translation>
+    </message>
+    <message>
+        <source>Elsewhere, no curve is clearly ahead.</source>
+        <translation>Sonst liegt keine Kurve klar vorn.</translation>
+    </message>
+    <message>
+        <source>nowhere</source>
+        <translation>nirgends</translation>
+    </message>
+    <message>
+        <source>%1 (tight %2)</source>
+        <translation>%1 (knapp %2)</translation>
+    </message>
+    <message>
+        <source>only tightly, %1</source>
+        <translation>nur knapp, %1</translation>
+    </message>
+    <message>
+        <source>Fits into %1: %2.</source>
+        <translation>Passt in %1: %2.</translation>
+    </message>
+    <message>
+        <source>Idle under %1 of the time: %2.</source>
+        <translation>Leerlauf unter %1 der Zeit: %2.</translation>
+    </message>
+    <message>
+        <source>Efficiency over %1: %2.</source>
+        <translation>Effizienz über %1: %2.</translation>
+    </message>
+    <message>
+        <source>%1 shows no clear difference %2.</source>
+        <translation>%1 zeigt %2 keinen klaren Unterschied.</translation>
+    </message>
+    <message>
+        <source>%1 needs least memory %2.</source>
+        <translation>%1 braucht %2 am wenigsten Speicher.</translation>
+    </message>
+    <message>
+        <source>%1 is fastest %2.</source>
+        <translation>%1 ist %2 am schnellsten.</translation>
+    </message>
+    <message>
+        <source>%1: from %2, a doubling gains under %3.</source>
+        <translation>%1: Ab %2 bringt eine Verdopplung unter %3.</translation>
+    </message>
+    <message>
+        <source>%1: the doubling %2 still gains %3.</source>
+        <translation>%1: Die Verdopplung %2 bringt noch %3.</translation>
+    </message>
+    <message>
+        <source>Too few points are known for a conclusion.</source>
+        <translation>Für eine Aussage sind zu wenige Punkte bekannt.</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1 bei %2</translation>
+    </message>
+    <message>
+        <source>Target not reached with every seed: %1.</source>
+        <translation>Ziel nicht mit jedem Seed erreicht: %1.</translation>
+    </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
+    </message>
+    <message>
+        <source>The slider and * change the training.</source>
+        <translation>Der Regler und * verändern das Training.</translation>
+    </message>
+    <message>
+        <source>The slider changes the training.</source>
+        <translation>Der Regler verändert das Training.</translation>
+    </message>
+    <message>
+        <source>* changes the training.</source>
+        <translation>* verändert das Training.</translation>
+    </message>
+    <message>
+        <source>Dotted: approximate.</source>
+        <translation>Gepunktet: Näherung.</translation>
+    </message>
+    <message>
+        <source>Dotted: out of memory.</source>
+        <translation>Gepunktet: Speicher reicht nicht.</translation>
+    </message>
+    <message>
+        <source>Dotted: approximate or out of memory.</source>
+        <translation>Gepunktet: Näherung oder zu wenig Speicher.</translation>
+    </message>
+    <message>
+        <source>100 % is a lone worker that updates the whole model.</source>
+        <translation>100 % ist ein einzelner Worker, der das ganze Modell aktualisiert.</translation>
+    </message>
+    <message>
+        <source>Impossible here: %1.</source>
+        <translation>Hier nicht möglich: %1.</translation>
+    </message>
+</context>
+<context>
     <name>ContributionText</name>
     <message>
         <source>Contributions</source>
@@ -2933,10 +2996,6 @@
         </translation>
     </message>
     <message>
-        <source>Corrected</source>
-        <translation>Korrigiert</translation>
-    </message>
-    <message>
         <source>meaning</source>
         <translation>Bedeutung</translation>
     </message>
@@ -2984,6 +3043,89 @@
         <source>Replicas d = %1, pipeline stages p = %2, tensor ranks t = %3, micro-batches m = %4, virtual stages v = %5, layers L = %6. A is the size of one micro-batch&apos;s activations between two layers.</source>
         <translation>Replikate d = %1, Pipeline-Stufen p = %2, Tensor-Ränge t = %3, Mikro-Batches m = %4, virtuelle Stufen v = %5, Schichten L = %6. A ist die Größe der Aktivierungen eines Mikro-Batches zwischen zwei Schichten.</translation>
     </message>
+    <message>
+        <source>&lt;p&gt;Layouts shows the textbook calculation beside Ringside&apos;s.&lt;/p&gt;</source>
+        <translation>&lt;p&gt;„Layouts“ zeigt die Lehrbuchrechnung neben der von Ringside.&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>Corrected equation</source>
+        <translation>Korrigierte Gleichung</translation>
+    </message>
+    <message>
+        <source>weights</source>
+        <translation>Gewichte</translation>
+    </message>
+    <message>
+        <source>gradients</source>
+        <translation>Gradienten</translation>
+    </message>
+    <message>
+        <source>optimizer state</source>
+        <translation>Optimiererzustand</translation>
+    </message>
+    <message>
+        <source>activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>buffers</source>
+        <translation>Puffer</translation>
+    </message>
+    <message>
+        <source>total</source>
+        <translation>gesamt</translation>
+    </message>
+</context>
+<context>
+    <name>ExampleQuestion</name>
+    <message>
+        <source>At what bandwidth does a server catch up with the ring?</source>
+        <translation>Ab welcher Bandbreite holt ein Server den Ring ein?</translation>
+    </message>
+    <message>
+        <source>At what latency does a tree beat the ring?</source>
+        <translation>Ab welcher Latenz schlägt ein Baum den Ring?</translation>
+    </message>
+    <message>
+        <source>How many servers do I need?</source>
+        <translation>Wie viele Server brauche ich?</translation>
+    </message>
+    <message>
+        <source>Does a bigger batch help?</source>
+        <translation>Hilft ein größerer Batch?</translation>
+    </message>
+    <message>
+        <source>How slow must a straggler be before eager-SGD pays?</source>
+        <translation>Wie langsam muss ein Straggler sein, damit sich Eager-SGD lohnt?</translation>
+    </message>
+    <message>
+        <source>Which quorum is best?</source>
+        <translation>Welches Quorum ist am besten?</translation>
+    </message>
+    <message>
+        <source>Is top-k compression worth it on a slow link?</source>
+        <translation>Lohnt sich Top-k-Kompression in einem langsamen Netz?</translation>
+    </message>
+    <message>
+        <source>How many micro-batches bring the bubble under 10 %?</source>
+        <translation>Wie viele Mikro-Batches drücken die Bubble unter 10 %?</translation>
+    </message>
+    <message>
+        <source>How many workers are worth it for ResNet-50?</source>
+        <translation>Wie viele Worker lohnen sich für ResNet-50?</translation>
+    </message>
+    <message>
+        <source>ResNet-50: Ethernet or InfiniBand?</source>
+        <translation>ResNet-50: Ethernet oder InfiniBand?</translation>
+    </message>
+    <message>
+        <source>Does Llama 3 8B fit on 8 GPUs?</source>
+        <translation>Passt Llama 3 8B auf 8 GPUs?</translation>
+    </message>
+    <message>
+        <source>Which bandwidth does a 7B model need on 1,024 GPUs?</source>
+        <translation>Welche Bandbreite braucht ein 7B-Modell auf 1.024 GPUs?</translation>
+    </message>
 </context>
 <context>
     <name>Examples</name>
@@ -3022,25 +3164,6 @@
     <message>
         <source>Transformers: memory and layouts</source>
         <translation>Transformer: Speicher und Layouts</translation>
-    </message>
-</context>
-<context>
-    <name>Explore</name>
-    <message>
-        <source>below %1: %2</source>
-        <translation>unter %1: %2</translation>
-    </message>
-    <message>
-        <source>at every size: %1</source>
-        <translation>bei jeder Größe: %1</translation>
-    </message>
-    <message>
-        <source>for larger gradients: %1</source>
-        <translation>bei größeren Gradienten: %1</translation>
-    </message>
-    <message>
-        <source>Fastest synchronous data-parallel architecture with %1, by gradient size – %2.</source>
-        <translation>Schnellste synchrone datenparallele Architektur mit %1, nach Gradientengröße – %2.</translation>
     </message>
 </context>
 <context>
@@ -7050,149 +7173,6 @@
     </message>
 </context>
 <context>
-    <name>Scaling</name>
-    <message>
-        <source>samples/s</source>
-        <translation>Samples/s</translation>
-    </message>
-    <message>
-        <source>s per step</source>
-        <translation>s pro Schritt</translation>
-    </message>
-    <message>
-        <source>a step takes %1 with %2 and %3 with %4, or %5 times as long.</source>
-        <translation>Ein Schritt dauert %1 mit %2 und %3 mit %4, also %5-mal so lange.</translation>
-    </message>
-    <message>
-        <source>a step takes %1. A single node does not use the network.</source>
-        <translation>Ein Schritt dauert %1. Ein einzelner Knoten nutzt das Netz nicht.</translation>
-    </message>
-    <message>
-        <source>a step takes %1 with either network.</source>
-        <translation>Ein Schritt dauert mit beiden Netzen %1.</translation>
-    </message>
-    <message>
-        <source>Step time</source>
-        <translation>Schrittzeit</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>Durchsatz</translation>
-    </message>
-    <message>
-        <source>Scaling efficiency</source>
-        <translation>Skalierungseffizienz</translation>
-    </message>
-    <message>
-        <source>workers</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>batch size %1 per worker</source>
-        <translation>Batchgröße %1 pro Worker</translation>
-    </message>
-    <message>
-        <source>GPUs per node: %1</source>
-        <translation>GPUs pro Knoten: %1</translation>
-    </message>
-    <message>
-        <source>%1-bit gradients</source>
-        <translation>%1-Bit-Gradienten</translation>
-    </message>
-    <message>
-        <source>batch size %1 per replica</source>
-        <translation>Batchgröße %1 pro Replikat</translation>
-    </message>
-    <message>
-        <source>Throughput (samples/s)</source>
-        <translation>Durchsatz (Samples/s)</translation>
-    </message>
-    <message>
-        <source>Step time (s)</source>
-        <translation>Schrittzeit (s)</translation>
-    </message>
-    <message>
-        <source>Scaling efficiency (%)</source>
-        <translation>Skalierungseffizienz (%)</translation>
-    </message>
-    <message>
-        <source>More workers split the model further (replicas: %1).</source>
-        <translation>Mehr Worker teilen das Modell weiter auf (Replikate: %1).</translation>
-    </message>
-    <message>
-        <source>%1, %2: %3 per epoch (%4; number of runs: %5)</source>
-        <translation>%1, %2: %3 pro Epoche, %4, Läufe: %5</translation>
-    </message>
-    <message>
-        <source>compute</source>
-        <translation>Rechnen</translation>
-    </message>
-    <message>
-        <source>+ network</source>
-        <translation>+ Netz</translation>
-    </message>
-    <message>
-        <source>+ waiting</source>
-        <translation>+ Warten</translation>
-    </message>
-    <message>
-        <source>s per epoch</source>
-        <translation>s/Epoche</translation>
-    </message>
-    <message>
-        <source>MB sent per worker per step</source>
-        <translation>MB pro Worker und Schritt</translation>
-    </message>
-    <message>
-        <source>seconds per epoch, stacked</source>
-        <translation>Sekunden pro Epoche, gestapelt</translation>
-    </message>
-    <message>
-        <source>Epoch time (s)</source>
-        <translation>Epochenzeit (s)</translation>
-    </message>
-    <message>
-        <source>predicted and simulated</source>
-        <translation>vorhergesagt und simuliert</translation>
-    </message>
-    <message>
-        <source>Epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>Traffic</source>
-        <translation>Datenmenge</translation>
-    </message>
-    <message>
-        <source>Time breakdown</source>
-        <translation>Zeitaufteilung</translation>
-    </message>
-    <message>
-        <source>Epoch time vs. workers</source>
-        <translation>Epochenzeit vs. Worker</translation>
-    </message>
-    <message>
-        <source>your scenario</source>
-        <translation>Ihr Szenario</translation>
-    </message>
-    <message>
-        <source>before: %1</source>
-        <translation>vorher: %1</translation>
-    </message>
-    <message>
-        <source>%1, %2: highest throughput of these architectures: %3.</source>
-        <translation>%1, %2: höchster Durchsatz dieser Architekturen: %3.</translation>
-    </message>
-    <message>
-        <source>The split depends on the number of workers.</source>
-        <translation>Die Aufteilung hängt von der Zahl der Worker ab.</translation>
-    </message>
-    <message>
-        <source>Throughput vs. workers</source>
-        <translation>Durchsatz nach Zahl der Worker</translation>
-    </message>
-</context>
-<context>
     <name>ScenarioField</name>
     <message>
         <source>no limit</source>
@@ -9065,6 +9045,14 @@
         <source>Selects how eager-SGD handles late workers and their gradients. The backup workers preset waits for a set number of gradients (the quorum) and drops those that arrive later.</source>
         <translation>Voreinstellung dafür, wie Eager-SGD verspätete Worker und ihre Gradienten behandelt. Mit Backup-Workern nutzt jeder Schritt die zuerst eintreffenden Gradienten bis zum Quorum und verwirft die übrigen.</translation>
     </message>
+    <message>
+        <source>Also test every</source>
+        <translation>Zusätzlich testen alle</translation>
+    </message>
+    <message>
+        <source>Interval in steps between further evaluations, so that a target reached early in an epoch is not timed at its end.</source>
+        <translation>Abstand weiterer Auswertungen in Schritten, damit ein früh in der Epoche erreichtes Ziel nicht erst an ihrem Ende zählt.</translation>
+    </message>
 </context>
 <context>
     <name>SettingText</name>
@@ -9294,6 +9282,154 @@
     <message>
         <source>This changes the step time.</source>
         <translation>Das ändert die Schrittzeit.</translation>
+    </message>
+</context>
+<context>
+    <name>Slider</name>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>a quorum of %1</source>
+        <translation>Quorum %1</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Periode</translation>
+    </message>
+    <message>
+        <source>a period of %1</source>
+        <translation>Periode %1</translation>
+    </message>
+    <message>
+        <source>Micro-batches</source>
+        <translation>Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>ZeRO stage</source>
+        <translation>ZeRO-Stufe</translation>
+    </message>
+    <message>
+        <source>ZeRO stage %1</source>
+        <translation>ZeRO-Stufe %1</translation>
+    </message>
+    <message>
+        <source>Kept fraction</source>
+        <translation>Behaltener Anteil</translation>
+    </message>
+    <message>
+        <source>a kept fraction of %1</source>
+        <translation>Anteil %1</translation>
+    </message>
+    <message>
+        <source>Learning rate</source>
+        <translation>Lernrate</translation>
+    </message>
+    <message>
+        <source>a learning rate of %1</source>
+        <translation>Lernrate %1</translation>
+    </message>
+    <message>
+        <source>GPUs per node</source>
+        <translation>GPUs pro Knoten</translation>
+    </message>
+    <message>
+        <source>Local bandwidth</source>
+        <translation>Lokale Bandbreite</translation>
+    </message>
+    <message>
+        <source>a local bandwidth of %1</source>
+        <translation>lokaler Bandbreite %1</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>Bandbreite</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latenz</translation>
+    </message>
+    <message>
+        <source>a latency of %1</source>
+        <translation>Latenz %1</translation>
+    </message>
+    <message>
+        <source>Straggler</source>
+        <translation>Straggler</translation>
+    </message>
+    <message>
+        <source>a slowdown of %1</source>
+        <translation>Verlangsamung %1</translation>
+    </message>
+    <message>
+        <source>Batch size</source>
+        <translation>Batchgröße</translation>
+    </message>
+    <message>
+        <source>batch size %1</source>
+        <translation>Batchgröße %1</translation>
+    </message>
+    <message>
+        <source>Sequence length</source>
+        <translation>Sequenzlänge</translation>
+    </message>
+    <message>
+        <source>a sequence length of %1</source>
+        <translation>Sequenzlänge %1</translation>
+    </message>
+    <message>
+        <source>Gradient size</source>
+        <translation>Gradientengröße</translation>
+    </message>
+    <message>
+        <source>a gradient of %1</source>
+        <translation>Gradientengröße %1</translation>
+    </message>
+    <message>
+        <source>Compute time</source>
+        <translation>Rechenzeit</translation>
+    </message>
+    <message>
+        <source>a compute time of %1</source>
+        <translation>Rechenzeit %1</translation>
+    </message>
+    <message>
+        <source>Data set size</source>
+        <translation>Datensatzgröße</translation>
+    </message>
+    <message>
+        <source>%1 samples</source>
+        <translation>%1 Samples</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n server(s)</source>
+        <translation>
+            <numerusform>%n Server</numerusform>
+            <numerusform>%n Server</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n micro-batch(es)</source>
+        <translation>
+            <numerusform>%n Mikro-Batch</numerusform>
+            <numerusform>%n Mikro-Batches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n GPU(s) per node</source>
+        <translation>
+            <numerusform>%n GPU pro Knoten</numerusform>
+            <numerusform>%n GPUs pro Knoten</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11245,6 +11381,10 @@
         <source>Up to %1 of the gradients were dropped (%2).</source>
         <translation>Bis zu %1 der Gradienten wurden verworfen (%2).</translation>
     </message>
+    <message>
+        <source>%1 has no effect in this sweep, so its values repeat the same run.</source>
+        <translation>%1 hat in diesem Sweep keine Wirkung; die Werte wiederholen denselben Lauf.</translation>
+    </message>
 </context>
 <context>
     <name>SweepChart</name>
@@ -11731,6 +11871,14 @@
     <message>
         <source>Gradients dropped</source>
         <translation>Verworfene Gradienten</translation>
+    </message>
+    <message>
+        <source>straggler × %L1</source>
+        <translation>Straggler × %L1</translation>
+    </message>
+    <message>
+        <source>straggler delay %1</source>
+        <translation>Straggler-Verzögerung %1</translation>
     </message>
 </context>
 <context>
@@ -13304,6 +13452,125 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
 </context>
 <context>
+    <name>WhatIfFigure</name>
+    <message>
+        <source>%1, before</source>
+        <translation>%1, vorher</translation>
+    </message>
+    <message>
+        <source>%1, approximate</source>
+        <translation>%1, Näherung</translation>
+    </message>
+    <message>
+        <source>%1, out of memory</source>
+        <translation>%1, Speicher reicht nicht</translation>
+    </message>
+    <message>
+        <source>%1, target not reached</source>
+        <translation>%1, Ziel nicht erreicht</translation>
+    </message>
+    <message numerus="yes">
+        <source>not in %n epoch(s)</source>
+        <translation>
+            <numerusform>nicht in %n Epoche</numerusform>
+            <numerusform>nicht in %n Epochen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n seed(s) reached the target</source>
+        <translation>
+            <numerusform>%n Seed erreichte das Ziel</numerusform>
+            <numerusform>%n Seeds erreichten das Ziel</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %2: %3 (%n run(s))</source>
+        <translation>
+            <numerusform>%1, %2: %3 (%n Lauf)</numerusform>
+            <numerusform>%1, %2: %3 (%n Läufe)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>crossings</source>
+        <translation>Schnittpunkte</translation>
+    </message>
+    <message>
+        <source>equal at %1</source>
+        <translation>gleich bei %1</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>best</source>
+        <translation>am besten</translation>
+    </message>
+    <message>
+        <source>a doubling gains under %1</source>
+        <translation>Verdopplung bringt unter %1</translation>
+    </message>
+    <message>
+        <source>Means of 5 seeds, with 95 % intervals.</source>
+        <translation>Mittel aus 5 Seeds, mit 95-%-Intervallen.</translation>
+    </message>
+    <message>
+        <source>Band: with and without fused kernels.</source>
+        <translation>Band: mit und ohne fusionierte Kernel.</translation>
+    </message>
+    <message>
+        <source>Points: runs.</source>
+        <translation>Punkte: Läufe.</translation>
+    </message>
+    <message>
+        <source>Faint: before the last change.</source>
+        <translation>Blass: vor der letzten Änderung.</translation>
+    </message>
+    <message>
+        <source>Time to %1 accuracy</source>
+        <translation>Zeit bis %1 Genauigkeit</translation>
+    </message>
+</context>
+<context>
+    <name>WhatIfResult</name>
+    <message>
+        <source>Epoch time</source>
+        <translation>Epochenzeit</translation>
+    </message>
+    <message>
+        <source>Step time</source>
+        <translation>Schrittzeit</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>Durchsatz</translation>
+    </message>
+    <message>
+        <source>Scaling efficiency</source>
+        <translation>Skalierungseffizienz</translation>
+    </message>
+    <message>
+        <source>Idle share</source>
+        <translation>Leerlaufanteil</translation>
+    </message>
+    <message>
+        <source>Memory per worker</source>
+        <translation>Speicher pro Worker</translation>
+    </message>
+    <message>
+        <source>Time to target</source>
+        <translation>Zeit bis zum Ziel</translation>
+    </message>
+    <message>
+        <source>tokens/s</source>
+        <translation>Token/s</translation>
+    </message>
+    <message>
+        <source>samples/s</source>
+        <translation>Samples/s</translation>
+    </message>
+</context>
+<context>
     <name>WhatIfText</name>
     <message>
         <source>%1 % more</source>
@@ -13478,92 +13745,24 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
 <context>
     <name>ringside::AdvicePanel</name>
     <message>
-        <source>epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>time to accuracy</source>
-        <translation>Zeit bis zur Genauigkeit</translation>
-    </message>
-    <message>
-        <source>all architectures</source>
-        <translation>alle Architekturen</translation>
-    </message>
-    <message>
-        <source>Show every architecture</source>
-        <translation>Jede Architektur zeigen</translation>
-    </message>
-    <message>
-        <source>Rank by epoch time</source>
-        <translation>Nach Epochenzeit ordnen</translation>
-    </message>
-    <message>
-        <source>Rank by time to a target accuracy</source>
-        <translation>Nach der Zeit bis zur Zielgenauigkeit ordnen</translation>
-    </message>
-    <message>
-        <source>For a fair comparison, eager-SGD processes as many samples per epoch as synchronous SGD.</source>
-        <translation>Für einen fairen Vergleich verarbeitet Eager-SGD pro Epoche so viele Samples wie synchrones SGD.</translation>
-    </message>
-    <message>
-        <source>Ranked by epoch time until the time to reach the target accuracy is known.</source>
-        <translation>Nach Epochenzeit geordnet, bis die Zeit zur Genauigkeit bekannt ist.</translation>
-    </message>
-    <message>
-        <source>time to %1 accuracy</source>
-        <translation>Zeit bis %1 Genauigkeit</translation>
-    </message>
-    <message>
-        <source>Rank by</source>
-        <translation>Nach</translation>
-    </message>
-    <message>
-        <source>Your scenario reaches %1 test accuracy between %2 and %3. One seed cannot rank the changes that alter the training.</source>
-        <translation>Ihr Szenario erreicht %1 Testgenauigkeit zwischen %2 und %3. Ein Seed reicht nicht, um Änderungen zu ordnen, die das Training verändern.</translation>
-    </message>
-    <message>
-        <source>Current time %1</source>
-        <translation>Aktuelle Zeit %1</translation>
-    </message>
-    <message>
-        <source>step time</source>
-        <translation>Schrittzeit</translation>
-    </message>
-    <message>
-        <source>Current time to %1 accuracy</source>
-        <translation>Aktuelle Zeit bis %1 Genauigkeit</translation>
-    </message>
-    <message>
-        <source>breakdown %1</source>
-        <translation>Aufteilung %1</translation>
-    </message>
-    <message>
-        <source>Time to %1 accuracy with one change</source>
-        <translation>Zeit bis %1 Genauigkeit mit einer Änderung</translation>
-    </message>
-    <message>
-        <source>Time %1 with one change</source>
-        <translation>Zeit %1 mit einer Änderung</translation>
-    </message>
-    <message>
-        <source>* Changes the training, which may then need more epochs.</source>
-        <translation>* Ändert das Training, das dann mehr Epochen brauchen kann.</translation>
-    </message>
-    <message>
-        <source>Dashed bars are simulated; “Try it” starts a real run.</source>
-        <translation>Gestrichelte Balken sind simuliert; „Testen“ startet echte Prozesse.</translation>
-    </message>
-    <message>
-        <source>* Changes the training, which may then need more samples.</source>
-        <translation>* Ändert das Training, das dann mehr Samples brauchen kann.</translation>
-    </message>
-    <message>
         <source>Each row replays the recording of the script with one change.</source>
         <translation>Jede Zeile spielt die Aufzeichnung des Skripts mit einer Änderung ab.</translation>
     </message>
     <message>
-        <source>What would help most?</source>
-        <translation>Was würde am meisten helfen?</translation>
+        <source>All changes</source>
+        <translation>Alle Änderungen</translation>
+    </message>
+    <message>
+        <source>What would help most</source>
+        <translation>Was am meisten hilft</translation>
+    </message>
+    <message>
+        <source>This does not fit into memory. Layouts shows what does.</source>
+        <translation>Das passt nicht in den Speicher. „Layouts“ zeigt, was passt.</translation>
+    </message>
+    <message>
+        <source>* changes the training. Dashed bars are simulated, and solid ones are runs.</source>
+        <translation>* verändert das Training. Gestrichelte Balken sind simuliert, gefüllte sind Läufe.</translation>
     </message>
 </context>
 <context>
@@ -14435,6 +14634,83 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     </message>
 </context>
 <context>
+    <name>ringside::CursorBars</name>
+    <message>
+        <source>Breakdown</source>
+        <translation>Aufschlüsselung</translation>
+    </message>
+    <message>
+        <source>fits</source>
+        <translation>passt</translation>
+    </message>
+    <message>
+        <source>tight</source>
+        <translation>knapp</translation>
+    </message>
+    <message>
+        <source>At %1</source>
+        <translation>Bei %1</translation>
+    </message>
+    <message>
+        <source>Epoch at %1</source>
+        <translation>Epoche bei %1</translation>
+    </message>
+    <message>
+        <source>Step at %1</source>
+        <translation>Schritt bei %1</translation>
+    </message>
+    <message>
+        <source>computing</source>
+        <translation>Rechnen</translation>
+    </message>
+    <message>
+        <source>network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>Warten</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::CurveTraining</name>
+    <message>
+        <source>No point of these curves can be trained.</source>
+        <translation>Kein Punkt dieser Kurven lässt sich trainieren.</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::CurvesPage</name>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Show the calculation and the equations</source>
+        <translation>Rechnung und Gleichungen zeigen</translation>
+    </message>
+    <message>
+        <source>Calculation and equations</source>
+        <translation>Rechnung und Gleichungen</translation>
+    </message>
+    <message>
+        <source>Computing …</source>
+        <translation>Berechnung läuft …</translation>
+    </message>
+    <message>
+        <source>Training …</source>
+        <translation>Training …</translation>
+    </message>
+    <message>
+        <source>Only training can tell. Press “Train curve”.</source>
+        <translation>Das zeigt nur Training. Drücken Sie „Kurve trainieren“.</translation>
+    </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
+    </message>
+</context>
+<context>
     <name>ringside::DataExportForm</name>
     <message>
         <source>This run is too large to preview its rows.</source>
@@ -14607,125 +14883,30 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     </message>
 </context>
 <context>
-    <name>ringside::EpochParts</name>
-    <message>
-        <source>computing</source>
-        <translation>Rechnen</translation>
-    </message>
-    <message>
-        <source>network</source>
-        <translation>Netz</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>Warten</translation>
-    </message>
-</context>
-<context>
     <name>ringside::ExploreControls</name>
-    <message>
-        <source>Workers</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>Server</translation>
-    </message>
-    <message>
-        <source>Bandwidth</source>
-        <translation>Bandbreite</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>Latenz</translation>
-    </message>
     <message>
         <source>Network preset</source>
         <translation>Netz-Vorgabe</translation>
-    </message>
-    <message>
-        <source>Batch size</source>
-        <translation>Batchgröße</translation>
-    </message>
-    <message>
-        <source>Straggler slowdown</source>
-        <translation>Straggler-Faktor</translation>
-    </message>
-    <message>
-        <source>Gradient size</source>
-        <translation>Gradientengröße</translation>
     </message>
     <message>
         <source>Reset to the scenario</source>
         <translation>Zurück zum Szenario</translation>
     </message>
     <message>
-        <source>Current stragglers: %1. Moving the slider replaces them with one straggler.</source>
-        <translation>Aktuelle Straggler: %1. Der Regler ersetzt sie durch einen einzelnen Straggler.</translation>
-    </message>
-    <message>
-        <source>Slows one worker down by this factor. At × 1 there is no straggler.</source>
-        <translation>Multipliziert die Rechenzeit eines Workers. × 1 bedeutet: kein Straggler.</translation>
-    </message>
-    <message>
-        <source>Compute time</source>
-        <translation>Rechenzeit</translation>
-    </message>
-    <message>
         <source>Example questions</source>
         <translation>Beispielfragen</translation>
-    </message>
-    <message>
-        <source>Example questions …</source>
-        <translation>Beispielfragen …</translation>
-    </message>
-    <message>
-        <source>One worker is half as fast</source>
-        <translation>Ein Worker ist halb so schnell</translation>
-    </message>
-    <message>
-        <source>A tenth of the bandwidth</source>
-        <translation>Ein Zehntel der Bandbreite</translation>
-    </message>
-    <message>
-        <source>20 ms latency per link</source>
-        <translation>20 ms Latenz pro Link</translation>
     </message>
     <message>
         <source>Workload</source>
         <translation>Workload</translation>
     </message>
     <message>
-        <source>ResNet-50 on 64 GPUs: Ethernet or InfiniBand?</source>
-        <translation>ResNet-50 auf 64 GPUs: Ethernet oder InfiniBand?</translation>
-    </message>
-    <message>
-        <source>A 7B model on 1,024 GPUs</source>
-        <translation>Ein 7B-Modell auf 1.024 GPUs</translation>
-    </message>
-    <message>
-        <source>Overlap communication</source>
-        <translation>Überlappung</translation>
-    </message>
-    <message>
         <source>16-bit gradients</source>
         <translation>16-Bit-Gradienten</translation>
     </message>
     <message>
-        <source>GPUs per node</source>
-        <translation>GPUs pro Knoten</translation>
-    </message>
-    <message>
         <source>Link inside a node</source>
         <translation>Link im Knoten</translation>
-    </message>
-    <message>
-        <source>Inside a rack</source>
-        <translation>Im Rack</translation>
-    </message>
-    <message>
-        <source>Data set size</source>
-        <translation>Datensatzgröße</translation>
     </message>
     <message>
         <source>Model: %1</source>
@@ -14736,8 +14917,44 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>GPU</translation>
     </message>
     <message>
-        <source>Sequence length</source>
-        <translation>Sequenzlänge</translation>
+        <source>Slows one worker down by this factor</source>
+        <translation>Verlangsamt einen Worker um diesen Faktor</translation>
+    </message>
+    <message>
+        <source>Questions …</source>
+        <translation>Fragen …</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Return to the scenario of the Run tab</source>
+        <translation>Zum Szenario des Tabs „Lauf“ zurückkehren</translation>
+    </message>
+    <message>
+        <source>Overlap</source>
+        <translation>Überlappung</translation>
+    </message>
+    <message>
+        <source>Overlap communication and computation</source>
+        <translation>Kommunikation und Berechnung überlappen</translation>
+    </message>
+    <message>
+        <source>16 bits</source>
+        <translation>16 Bit</translation>
+    </message>
+    <message>
+        <source>Top-k</source>
+        <translation>Top-k</translation>
+    </message>
+    <message>
+        <source>Top-k compression</source>
+        <translation>Top-k-Kompression</translation>
+    </message>
+    <message>
+        <source>Target accuracy</source>
+        <translation>Zielgenauigkeit</translation>
     </message>
 </context>
 <context>
@@ -14755,39 +14972,31 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Vergleich</translation>
     </message>
     <message>
-        <source>Plays the selected row beside the scenario in the Compare tab</source>
-        <translation>Spielt die gewählte Zeile im Tab Vergleich neben dem Szenario ab</translation>
+        <source>Trains a few points of each curve with five seeds, and plots the time to the target accuracy</source>
+        <translation>Trainiert einige Punkte jeder Kurve mit fünf Seeds und zeigt die Zeit bis zur Zielgenauigkeit</translation>
+    </message>
+    <message>
+        <source>Plays the curves at the cursor, or the selected layout, in the Compare tab</source>
+        <translation>Spielt die Kurven am Cursor oder das gewählte Layout im Tab „Vergleich“ ab</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Train curve</source>
+        <translation>Kurve trainieren</translation>
     </message>
 </context>
 <context>
     <name>ringside::ExploreWindow</name>
     <message>
-        <source>Only predictions are shown because the simulation failed: %1</source>
-        <translation>Nur Vorhersagen werden gezeigt, weil die Simulation fehlgeschlagen ist: %1</translation>
-    </message>
-    <message>
-        <source>The prediction was calibrated on a plotted run, so it is not independent. Calibrate it with a separate single-worker run.</source>
-        <translation>Die Vorhersage ist an einem gezeigten Lauf kalibriert, also nicht unabhängig. Kalibrieren Sie mit einem Worker.</translation>
-    </message>
-    <message>
-        <source>Showing predictions until the simulation finishes …</source>
-        <translation>Vorhergesagt; Simulation läuft …</translation>
-    </message>
-    <message>
-        <source>These are timing estimates. Real clusters are usually slower.</source>
-        <translation>Dies sind Zeitschätzungen. Echte Cluster sind meist langsamer.</translation>
-    </message>
-    <message>
         <source>estimated</source>
         <translation>geschätzt</translation>
     </message>
     <message>
-        <source>Before this change: %1 at %2</source>
-        <translation>Vor dieser Änderung: %1 bei %2</translation>
-    </message>
-    <message>
-        <source>Curves come from formulas unless labelled otherwise. The listed times are %1.</source>
-        <translation>Kurven stammen aus Formeln, sofern nicht anders beschriftet. Die aufgeführten Zeiten sind %1.</translation>
+        <source>Links and compute time are those of this computer.</source>
+        <translation>Verbindungen und Rechenzeit sind die dieses Rechners.</translation>
     </message>
 </context>
 <context>
@@ -17239,10 +17448,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>läuft, Epoche %1 von %2</translation>
     </message>
     <message>
-        <source>not reached</source>
-        <translation>nicht erreicht</translation>
-    </message>
-    <message>
         <source>Try it</source>
         <translation>Testen</translation>
     </message>
@@ -17290,16 +17495,16 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Mit dem Szenario vergleichen: %1</translation>
     </message>
     <message>
-        <source>one seed</source>
-        <translation>ein Seed</translation>
-    </message>
-    <message>
         <source>no overlap; your scenario would take %1 without it</source>
         <translation>ohne Überlappung; Ihr Szenario bräuchte ohne sie %1</translation>
     </message>
     <message>
         <source>%1; changes the training</source>
         <translation>%1; ändert das Training</translation>
+    </message>
+    <message>
+        <source>%1 less time</source>
+        <translation>%1 weniger Zeit</translation>
     </message>
 </context>
 <context>
@@ -17635,93 +17840,6 @@ bei %2</translation>
     <message>
         <source>The process that coordinates the run has not responded for %1 s.</source>
         <translation>Der Koordinator antwortet seit %1 s nicht.</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::ScalingPage</name>
-    <message>
-        <source>Network to compare with</source>
-        <translation>Netz für den Vergleich</translation>
-    </message>
-    <message>
-        <source>Sources of the presets</source>
-        <translation>Quellen der Vorgaben</translation>
-    </message>
-    <message>
-        <source>Simulated step</source>
-        <translation>Schritt, simuliert</translation>
-    </message>
-    <message>
-        <source>pending …</source>
-        <translation>ausstehend …</translation>
-    </message>
-    <message>
-        <source>%1 – impossible with this model and cluster</source>
-        <translation>%1 – mit diesem Modell und Cluster nicht möglich</translation>
-    </message>
-    <message>
-        <source>The global batch exceeds the data set.</source>
-        <translation>Der globale Batch übersteigt den Datensatz.</translation>
-    </message>
-    <message>
-        <source>Not simulated</source>
-        <translation>Nicht simuliert</translation>
-    </message>
-    <message>
-        <source>Equations</source>
-        <translation>Gleichungen</translation>
-    </message>
-    <message>
-        <source>Predictions at the selected worker count</source>
-        <translation>Vorhersagen für die gewählte Workerzahl</translation>
-    </message>
-    <message>
-        <source>Architectures</source>
-        <translation>Architekturen</translation>
-    </message>
-    <message>
-        <source>No second network</source>
-        <translation>Kein zweites Netzwerk</translation>
-    </message>
-    <message>
-        <source>Chart %1</source>
-        <translation>Diagramm %1</translation>
-    </message>
-    <message>
-        <source>Default selection</source>
-        <translation>Standardauswahl</translation>
-    </message>
-    <message>
-        <source>All architectures</source>
-        <translation>Alle Architekturen</translation>
-    </message>
-    <message>
-        <source>The batch size per worker is constant.</source>
-        <translation>Die Batchgröße pro Worker ist konstant.</translation>
-    </message>
-    <message>
-        <source>Pipeline and tensor parallelism: %1 Impossible splits are omitted.</source>
-        <translation>Pipeline- und Tensor-Parallelität: %1 Unmögliche Aufteilungen fehlen.</translation>
-    </message>
-    <message>
-        <source>Only ring allreduces on the first network use the measured times, which are for %1 workers.</source>
-        <translation>Nur Ring-Allreduces im ersten Netzwerk verwenden die gemessenen Zeiten, die für %1 Worker gelten.</translation>
-    </message>
-    <message>
-        <source>%1 – does not fit</source>
-        <translation>%1 – passt nicht</translation>
-    </message>
-    <message>
-        <source>The compute time is that of one %1.</source>
-        <translation>Die Rechenzeit ist die einer %1.</translation>
-    </message>
-    <message>
-        <source>%1 without overlap: %2 per step instead of %3.</source>
-        <translation>%1 ohne Überlappung: %2 pro Schritt statt %3.</translation>
-    </message>
-    <message>
-        <source>%1, no overlap</source>
-        <translation>%1, ohne Überlappung</translation>
     </message>
 </context>
 <context>
@@ -18170,68 +18288,6 @@ bei %2</translation>
     <message>
         <source>%1 parameters; %2</source>
         <translation>%1 Parameter; %2</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::SlowNodesBars</name>
-    <message>
-        <source>%1 less</source>
-        <translation>%1 weniger</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>%1 mehr</translation>
-    </message>
-    <message>
-        <source>Repair</source>
-        <translation>Reparieren</translation>
-    </message>
-    <message>
-        <source>in your scenario</source>
-        <translation>in Ihrem Szenario</translation>
-    </message>
-    <message>
-        <source>Slow down</source>
-        <translation>Verlangsamen</translation>
-    </message>
-    <message>
-        <source>in an ideal cluster</source>
-        <translation>im idealen Cluster</translation>
-    </message>
-    <message>
-        <source>slow</source>
-        <translation>langsam</translation>
-    </message>
-    <message>
-        <source>normal</source>
-        <translation>normal</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::SlowNodesPanel</name>
-    <message>
-        <source>Try both with real processes</source>
-        <translation>Beides mit echten Prozessen ausprobieren</translation>
-    </message>
-    <message>
-        <source>Make one worker half as fast</source>
-        <translation>Einen Worker halb so schnell machen</translation>
-    </message>
-    <message>
-        <source>What would a straggler cost?</source>
-        <translation>Was würde ein Straggler kosten?</translation>
-    </message>
-    <message>
-        <source>This scenario has no stragglers.</source>
-        <translation>Dieses Szenario hat keine Straggler.</translation>
-    </message>
-    <message>
-        <source>The cost of this scenario&apos;s stragglers has not been simulated.</source>
-        <translation>Die Kosten der Straggler dieses Szenarios sind nicht simuliert.</translation>
-    </message>
-    <message>
-        <source>Time lost to %1, %2</source>
-        <translation>Zeitverlust %2: %1</translation>
     </message>
 </context>
 <context>
@@ -19192,6 +19248,45 @@ Warten</translation>
     </message>
 </context>
 <context>
+    <name>ringside::WhatIfChart</name>
+    <message>
+        <source>Pin axis</source>
+        <translation>Achse fixieren</translation>
+    </message>
+    <message>
+        <source>Other sliders then reshape the curves instead of becoming the axis</source>
+        <translation>Andere Regler verformen dann die Kurven, statt zur Achse zu werden</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Quantity on the x axis</source>
+        <translation>Größe auf der x-Achse</translation>
+    </message>
+    <message>
+        <source>against</source>
+        <translation>gegen</translation>
+    </message>
+    <message>
+        <source>Curves</source>
+        <translation>Kurven</translation>
+    </message>
+    <message>
+        <source>Usual rivals</source>
+        <translation>Übliche Alternativen</translation>
+    </message>
+    <message>
+        <source>Second network</source>
+        <translation>Zweites Netzwerk</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keines</translation>
+    </message>
+</context>
+<context>
     <name>ringside::WhatIfTab</name>
     <message>
         <source>What would help most</source>
@@ -19206,16 +19301,16 @@ Warten</translation>
         <translation>Szenario aus „Was wäre, wenn“</translation>
     </message>
     <message>
-        <source>Scaling</source>
-        <translation>Skalierung</translation>
-    </message>
-    <message>
         <source>A run is in progress. Stop it first.</source>
         <translation>Ein Lauf ist aktiv. Stoppen Sie ihn zuerst.</translation>
     </message>
     <message>
         <source>Layouts</source>
         <translation>Layouts</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Diagramm</translation>
     </message>
 </context>
 <context>

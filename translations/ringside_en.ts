@@ -172,6 +172,30 @@
     </message>
 </context>
 <context>
+    <name>Slider</name>
+    <message numerus="yes">
+        <source>%n server(s)</source>
+        <translation>
+            <numerusform>%n server</numerusform>
+            <numerusform>%n servers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n micro-batch(es)</source>
+        <translation>
+            <numerusform>%n micro-batch</numerusform>
+            <numerusform>%n micro-batches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n GPU(s) per node</source>
+        <translation>
+            <numerusform>%n GPU per node</numerusform>
+            <numerusform>%n GPUs per node</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>StageText</name>
     <message numerus="yes">
         <source>sum of %n fresh gradient(s)</source>
@@ -346,6 +370,30 @@
         <translation>
             <numerusform>✗ Not correct with %n worker</numerusform>
             <numerusform>✗ Not correct with %n workers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>WhatIfFigure</name>
+    <message numerus="yes">
+        <source>not in %n epoch(s)</source>
+        <translation>
+            <numerusform>not in %n epoch</numerusform>
+            <numerusform>not in %n epochs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n seed(s) reached the target</source>
+        <translation>
+            <numerusform>%n seed reached the target</numerusform>
+            <numerusform>%n seeds reached the target</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %2: %3 (%n run(s))</source>
+        <translation>
+            <numerusform>%1, %2: %3 (%n run)</numerusform>
+            <numerusform>%1, %2: %3 (%n runs)</numerusform>
         </translation>
     </message>
 </context>

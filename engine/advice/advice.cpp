@@ -2,12 +2,9 @@
 #include "engine/advice/advice.h"
 
 #include "engine/advice/conclusion.h"
-#include "engine/advice/normal_nodes.h"
 #include "engine/advice/what_if.h"
 #include "engine/base/side_by_side.h"
 #include "engine/prediction/estimator.h"
-#include "engine/scenario/cluster/stragglers.h"
-#include "engine/scenario/planned_changes.h"
 #include "engine/scenario/workload.h"
 
 #include <algorithm>
@@ -41,19 +38,6 @@ Advice adviceBy(const Setup& setup, const std::function<EpochEstimate(const Setu
     }
     rankBy(advice, Ranking::EpochTime);
     return advice;
-}
-
-/// All links are as fast as a scenario can say.
-Setup withPerfectLinks(Setup setup) {
-    setup.scenario = withEditThroughout(setup.scenario, [](Scenario& state) {
-        ClusterSettings& cluster = state.cluster;
-        cluster.allreduceTable.reset();
-        cluster.nodes.clear();
-        cluster.bandwidthBitsPerS = 1e13;
-        cluster.latencyS = cluster.jitterS = cluster.loss = 0;
-        cluster.betweenRacks = {.bandwidthBitsPerS = 1e13, .latencyS = 0, .shared = false};
-    });
-    return setup;
 }
 
 } // namespace
@@ -112,19 +96,6 @@ Advice simulatedAdvice(const Setup& setup, const KeepGoing& keepGoing) {
         addOtherSeeds(
             advice, [&](const Setup& one) { return estimateOf(one).wholeEpochSeconds(); });
     return advice;
-}
-
-std::optional<SlowNodes> slowNodes(const Setup& setup, const KeepGoing& keepGoing) {
-    const Setup now{comparableScenario(setup.scenario), setup.measuredSeconds};
-    if (stragglersOfRun(now.scenario).empty())
-        return std::nullopt;
-    const Setup normal{withoutStragglers(now.scenario), setup.measuredSeconds};
-    const std::array setups{now, normal, withPerfectLinks(now), withPerfectLinks(normal)};
-    const std::vector<double> seconds = sideBySide(setups.size(), [&](std::size_t number) {
-        const Setup& one = setups[number];
-        return simulatedEstimate(one.scenario, one.measuredSeconds, keepGoing).wholeEpochSeconds();
-    });
-    return SlowNodes{onlyStraggler(now.scenario), seconds[0], seconds[1], seconds[2], seconds[3]};
 }
 
 Advice asReported(Advice advice) {

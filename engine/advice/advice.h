@@ -66,18 +66,6 @@ Advice simulatedAdvice(const Setup&, const KeepGoing& = {});
 /// seconds.
 void addGoal(Advice&, const KeepGoing& = {});
 
-/// What stragglers cost, both ways: taken out of the set-up, and put into a cluster whose links
-/// take no time. Seconds of an epoch.
-struct SlowNodes {
-    Rank only = noRank; ///< the slow node; noRank: several are
-    double with = 0, without = 0; ///< in the set-up
-    double withAlone = 0, withoutAlone = 0; ///< in the perfect cluster
-    double cost() const { return with - without; }
-    double costAlone() const { return withAlone - withoutAlone; }
-};
-/// nullopt where nobody is slower than the others.
-std::optional<SlowNodes> slowNodes(const Setup&, const KeepGoing& = {});
-
 /// With every epoch time scaled by the reportedPartOfEpoch() of the advice's scenario.
 Advice asReported(Advice);
 

@@ -9,8 +9,7 @@ namespace ringside {
 enum class Effort : std::uint8_t {
     Formula, ///< nothing, so that the answer is immediate
     Standard, ///< what no formula covers
-    Simulation, ///< also what a formula covers
-    Thorough ///< the same, for a single large cluster
+    Simulation ///< also what a formula covers
 };
 
 /// The limits of all estimates, in messages and segments (transfersPerStep()). The simulator
@@ -19,7 +18,6 @@ namespace budget {
 
 inline constexpr double step = 2e5; ///< of one step; larger clusters are extrapolated
 inline constexpr double transformerStep = 8e5; ///< it needs two steps instead of eight
-inline constexpr double thoroughStep = 3e7; ///< enough for FSDP on 1,024 workers
 inline constexpr double standInStep = 5e4; ///< of the cluster from which that starts
 inline constexpr double sample = 3e5; ///< of the steps that stand for a longer run
 inline constexpr double randomSample = 1e6; ///< the same if compute times vary

@@ -73,7 +73,7 @@ EpochEstimate estimatePhase(const ModelInput& input, const EstimateOptions& opti
     const bool isCovered = formula.source == EstimateSource::Formula;
     const bool simulates = options.effort >= (isCovered ? Effort::Simulation : Effort::Standard)
         && stepsPerEpoch(input.scenario, input.samples) > 0;
-    const bool isQuick = simulates && isQuickToSimulate(input.scenario, options.effort);
+    const bool isQuick = simulates && isQuickToSimulate(input.scenario);
     if (isQuick)
         if (std::optional<EpochEstimate> simulated
             = sampledEstimate(input, formula, options.simulator))
@@ -191,11 +191,9 @@ std::optional<EpochEstimate> estimatePhases(const ModelInput& input,
 
 } // namespace
 
-bool isQuickToSimulate(const Scenario& scenario, Effort effort) {
-    const double most = effort == Effort::Thorough ? budget::thoroughStep
-        : scenario.model.transformer               ? budget::transformerStep
-                                                   : budget::step;
-    return transfersPerStep(scenario) <= most;
+bool isQuickToSimulate(const Scenario& scenario) {
+    return transfersPerStep(scenario)
+        <= (scenario.model.transformer ? budget::transformerStep : budget::step);
 }
 
 EpochEstimate estimateEpoch(const ModelInput& input, const EstimateOptions& options) {

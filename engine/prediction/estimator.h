@@ -27,7 +27,7 @@ std::optional<EpochEstimate> estimateWithChanges(
     const ModelInput& input, std::span<const ChangeEvent>, double epochs);
 
 /// Whether the budget allows simulating a cluster of this size.
-bool isQuickToSimulate(const Scenario&, Effort = Effort::Standard);
+bool isQuickToSimulate(const Scenario&);
 
 /// The scenario with the slowdowns and changed settings of a run as its plan.
 Scenario withChangesPlanned(const Scenario&, std::span<const ChangeEvent>);

@@ -56,7 +56,6 @@ private slots:
     void aComputeBoundClusterWantsProcessors();
     void aServersLinkIsRelievedByServersAndBandwidth();
     void onlyWhatAppliesIsOffered();
-    void slownessCostsWhatTheClosedFormSays();
     void plannedSlownessStaysWithEveryArchitecture();
     void accuracyComesWhenTrainingSaysSo();
     void oneSeedRanksNothingThatChangesTheTraining();
@@ -148,23 +147,6 @@ void TestAdvice::theNextStepBeginsEarlyWhereThatGains() {
         QVERIFY(early);
         QCOMPARE(early->behind, !equal);
     }
-}
-
-/// In a perfect cluster an epoch takes as long as the slowest worker's batches.
-void TestAdvice::slownessCostsWhatTheClosedFormSays() {
-    Scenario scenario = clusterOf(ArchitectureKind::Ps, 8);
-    QVERIFY(!slowNodes({scenario}));
-    scenario.cluster.stragglers = {{.worker = 3, .factor = 3}};
-    const auto found = slowNodes({scenario});
-    QVERIFY(found);
-    QCOMPARE(found->only, 3);
-    const double batches = 5000.0 / (25 * 8);
-    QVERIFY(std::abs(found->withoutAlone - batches * batchSeconds) < 1e-3);
-    QVERIFY(std::abs(found->costAlone() - batches * 2 * batchSeconds) < 1e-3);
-    QVERIFY(
-        found->cost() > 0 && found->cost() < found->costAlone()); // some hides behind the server
-    scenario.cluster.stragglers.push_back({.worker = 5, .factor = 2});
-    QCOMPARE(slowNodes({scenario})->only, noRank);
 }
 
 void TestAdvice::plannedSlownessStaysWithEveryArchitecture() {

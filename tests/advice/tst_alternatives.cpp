@@ -70,7 +70,6 @@ private slots:
         const Advice advice = simulatedAdvice({scenario});
         QCOMPARE(secondsWith(advice, Remedy::NormalNodes), -1.0);
         QCOMPARE(secondsWith(advice, Remedy::NormalLinks), -1.0);
-        QVERIFY(!slowNodes({scenario}));
         QVERIFY(!whatIfNormal(scenario, 4, 0).different && !whatIfNormal(scenario, 1, 0).different);
 
         Scenario twoServers = scenario;

@@ -37,7 +37,7 @@ def idle_steps() -> Iterator[Step]:
         yield f"Idle: open {command}", ("action", command)
     yield "Idle: open Explain a run", ("action", "Explain a run")
     yield "Idle: later switch to What if", ("action", "What if tab")
-    for page in ("Scaling", "Layouts"):
+    for page in ("Layouts", "Chart"):
         yield f"Idle: open {page}", ("tab", page)
     yield "Idle: later switch to Run", ("action", "Run tab")
     yield "Idle: open all settings", ("action", "Find a setting")

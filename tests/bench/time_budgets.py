@@ -18,7 +18,6 @@ BUDGETS = {
     "window-stall": (2500, "tst_main_window runShowsItselfAndLeavesADot"),
     "wait-causes": (500, "tst_lanes causesAreFoundQuickly"),
     "compare-stall": (1000, "tst_compare windowGoesOnWhileFilesAreRead"),
-    "explore-redraw": (500, "tst_explore sliderMovesEveryCurve"),
     "epoch-time-figure": (500, "tst_charts forecastSumsItsPartsAndKnowsStragglers"),
     "figure-preview": (50, "tst_paper_figures thePreviewIsThePictureOfTheFile"),
     "fuzzed-file-read": (10000, "tst_run_file_fuzz"),

@@ -24,7 +24,7 @@ const std::vector<Rule>& rules() {
                                R"(|QTextDocument|RichText|MarkdownText)\b)"),
             // Pages of our own markup; what stands in them is escaped.
             {"views/widgets/plain_texts", "views/help/manual_window.cpp",
-                "views/explain/residuals_window.cpp", "views/explore/scaling_page.cpp",
+                "views/explain/residuals_window.cpp", "views/explore/curves_page.cpp",
                 "views/playback/playback_keys.cpp"},
             "reads markup, which in a text from a file names other files; use a plain label, or "
             "MarkupView with escaped words"},

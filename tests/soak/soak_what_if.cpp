@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Time from a slider move to the repainted formula values, on each What if page at 26.6 GB and
-// 1,024 workers. Exits with 1 if a 95th percentile exceeds 100 ms.
-#include "engine/scenario/presets/workload_presets.h"
+// With a pinned axis: the time from a slider move to the repainted formula curves, and to the
+// complete simulated ones. Exits with 1 if a median exceeds 16 ms or 1 s.
 #include "engine/scenario/schema/scenario_json.h"
+#include "views/explore/explore_controls.h"
 #include "views/explore/explore_window.h"
+#include "views/explore/quantity_slider.h"
 #include "views/session/measurements.h"
 
 #include <QApplication>
@@ -18,27 +19,36 @@ using namespace ringside;
 
 namespace {
 
-/// Sorted, in milliseconds.
-std::vector<double> sliderLatencies(ExploreWindow& window, ExploreWindow::Page page) {
-    const auto sliders = window.findChildren<QSlider*>();
-    QSlider* slider = *std::ranges::find(sliders, QString("Bandwidth"), &QSlider::accessibleName);
-    window.setPage(page);
-    QTest::qWait(300);
-    std::vector<double> times;
-    for (int move = 0; move < 20; ++move) {
+struct Case {
+    const char *name, *scenario;
+    std::vector<std::string> settings;
+    Slider axis;
+};
+
+struct Times {
+    std::vector<double> milliseconds; ///< sorted
+    bool isSimulated = false;
+};
+
+Times sliderLatencies(ExploreWindow& window) {
+    const WhatIfModel& model = window.model();
+    auto* slider
+        = window.findChild<ExploreControls*>()->slider(Slider::Bandwidth).findChild<QSlider*>();
+    Times times;
+    for (int move = 0; move < (times.isSimulated ? 5 : 40); ++move) {
         QElapsedTimer timer;
         timer.start();
         slider->setValue(slider->value() - 2);
-        // The advice is computed on another thread.
-        while (page == ExploreWindow::Page::Advice && window.advisor().busy()
-            && window.advisor().advice().setup.scenario.cluster != window.scenario().cluster)
+        while (!model.curves() || model.curves()->isPending) {
+            times.isSimulated = times.isSimulated || model.curves();
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
-        QApplication::processEvents();
-        window.repaint();
-        times.push_back(double(timer.nsecsElapsed()) / 1e6);
-        QTest::qWait(move % 5 == 4 ? 300 : 20); // long pauses let simulations start
+        }
+        for (int pass = 0; pass < 2; ++pass) // the scene updates first, and then its view
+            QApplication::processEvents();
+        times.milliseconds.push_back(double(timer.nsecsElapsed()) / 1e6);
+        QTest::qWait(5);
     }
-    std::ranges::sort(times);
+    std::ranges::sort(times.milliseconds);
     return times;
 }
 
@@ -46,31 +56,36 @@ std::vector<double> sliderLatencies(ExploreWindow& window, ExploreWindow::Page p
 
 int main(int argc, char* argv[]) {
     const QApplication application(argc, argv);
-    const std::vector<std::pair<const char*, std::vector<std::string>>> cases{
-        {"sharded", {}},
-        {"hierarchical", {"architecture.kind=hierarchical"}},
-        {"flat ring", {"architecture.kind=ring", "cluster.gpus_per_node=null"}},
-        {"ps", {"architecture.kind=ps", "cluster.gpus_per_node=null"}},
-        {"compute table",
-            {"architecture.kind=ring",
-                R"(cluster.compute={"kind":"table","seconds":[[1,1.1],[1.2,1]],"repeat_workers":true})"}},
+    const std::string straggler = R"(cluster.stragglers=[{"kind":"fixed","worker":3,"factor":2}])";
+    const std::vector<Case> cases{
+        {"ring, latency", "first-run", {"workers=8"}, Slider::Latency},
+        {"ring, workers", "first-run", {}, Slider::Workers},
+        {"ring, batch", "first-run", {"workers=16"}, Slider::Batch},
+        {"tree, 16 workers", "first-run", {"workers=16", "architecture.kind=tree"},
+            Slider::Latency},
+        {"straggler, 4 workers", "first-run", {straggler}, Slider::Latency},
+        {"straggler, 16 workers", "first-run", {"workers=16", straggler}, Slider::Latency},
+        {"jitter, 16 workers", "first-run", {"workers=16", "cluster.jitter_s=1ms"},
+            Slider::Latency},
+        {"ResNet-50, 16 GPUs", "resnet-50", {"workers=16"}, Slider::Batch},
+        {"Llama 3 8B, 16 GPUs", "llama-3-8b", {"workers=16"}, Slider::Latency},
     };
-    Scenario base = workloadScenario(workloadNamed("mpt-7b"));
-    base.cluster.workers = 1024;
     Measurements none;
     ExploreWindow window(none, {}, {});
     window.resize(1205, 640);
     window.show();
     bool passed = true;
-    for (const auto& [name, settings] : cases) {
-        window.setScenario(withSettings(base, settings));
-        for (int page = 0; const char* title : {"advice", "scaling"}) {
-            const std::vector<double> times = sliderLatencies(window, ExploreWindow::Page(page++));
-            const double p95 = times[times.size() * 95 / 100 - 1];
-            std::printf("%-14s %-10s median %6.1f ms, p95 %6.1f ms, max %6.1f ms\n", name, title,
-                times[times.size() / 2], p95, times.back());
-            passed = passed && p95 <= 100;
-        }
+    for (const auto& [name, builtIn, settings, axis] : cases) {
+        const auto found = std::ranges::find(builtInScenarios(), builtIn, &BuiltInScenario::name);
+        window.setScenario(withSettings(scenarioFromJson(found->text), settings));
+        window.model().setAxis(axis);
+        window.model().setPinned(true);
+        QTest::qWait(500);
+        const auto [times, isSimulated] = sliderLatencies(window);
+        const double median = times[times.size() / 2];
+        std::printf("%-22s %-9s median %7.1f ms, max %7.1f ms\n", name,
+            isSimulated ? "simulated" : "formulas", median, times.back());
+        passed = passed && median <= (isSimulated ? 1000 : 16);
     }
     return passed ? 0 : 1;
 }

@@ -189,9 +189,14 @@ void WindowTour::visitExplore() {
         m_window.part<WhatIfTab>().showExplore();
         settle(8); // simulations follow the formulas
     });
-    for (const int page : {1, 2})
-        show(QStringLiteral("explore-%1").arg(page),
-            [this, page] { m_window.part<WhatIfTab>().select(page); });
+    const auto press = [this](const char* panel) {
+        for (QWidget* widget : m_window.findChildren<QWidget*>())
+            if (widget->inherits(panel) && widget->isVisible())
+                return widget->findChild<QPushButton*>()->click();
+    };
+    show("explore-changes", [&] { press("ringside::AdvicePanel"); });
+    press("ringside::AdvicePanel");
+    show("explore-layouts", [this] { m_window.part<WhatIfTab>().showLayouts(); });
 }
 
 void WindowTour::visitStudy() {

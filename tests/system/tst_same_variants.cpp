@@ -6,9 +6,8 @@
 #include "tests/system/command_line.h"
 #include "views/compare/compare_page.h"
 #include "views/compare/compare_toolbar.h"
-#include "views/explore/explore_window.h"
-#include "views/explore/scaling_page.h"
 #include "views/playground/playground.h"
+#include "views/portable/whatif/curves.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
@@ -39,11 +38,9 @@ class SameVariants : public QObject {
             [](const ResultRow& row) { return row.cells[0].text; });
         return std::next(heading)->cells[variant + 1].text;
     }
-    double whatIfSeconds(const Scenario& scenario) {
-        ExploreWindow window(m_measurements, {}, {});
-        window.setScenario(scenario);
-        window.setPage(ExploreWindow::Page::Scaling);
-        return window.findChild<ScalingPage*>()->selected()->epochSeconds;
+    static double whatIfSeconds(const Scenario& scenario) {
+        const WhatIfCurves cursor = curvesAtCursor({WhatIfRequest({scenario})}, Effort::Standard);
+        return cursor.curves[0].points.begin()->second.value;
     }
     static double predictSeconds(CommandLine& cli, const Scenario& scenario) {
         QFile file(cli.path("variant.json"));

@@ -6,7 +6,7 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/explain/residual_figure.h"
-#include "views/explore/scaling_figures.h"
+#include "views/explore/curve_runs.h"
 #include "views/portable/page/page_data.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -107,17 +107,19 @@ class SharedQuantities : public QObject {
         add("live chart",
             {{"model", valueAt(epochHistoryFigure({store}, measurements), m_source, 0)},
                 {"whole_epoch_s", ShownPhase{store}.epochSeconds().value_or(NAN)}});
-        const auto curves
-            = scalingCurves({scenario, scenario.cluster.compute.seconds}, {kind}, workers);
-        const Figure times
-            = scalingFigure(ScalingQuantity::EpochTime, scenario, curves, measurements);
-        const Figure rates
-            = scalingFigure(ScalingQuantity::Throughput, scenario, curves, measurements);
-        const double x = std::log2(workers);
-        add("Explore",
-            {{"model", valueAt(times, curve, x)}, {"whole_epoch_s", valueAt(times, dots, x)},
-                {"model throughput", std::pow(10, valueAt(rates, curve, x))},
-                {"samples_per_s", std::pow(10, valueAt(rates, dots, x))}});
+        WhatIfQuestion question{WhatIfRequest({scenario, scenario.cluster.compute.seconds})};
+        for (const auto& [result, model, run] :
+            {std::tuple{WhatIfResult::EpochTime, "model", "whole_epoch_s"},
+                {WhatIfResult::Throughput, "model throughput", "samples_per_s"}}) {
+            question.result = result;
+            const WhatIfCurves cursor = curvesAtCursor(question, Effort::Standard);
+            add("What if", {{model, cursor.curves[0].points.at(workers).value}});
+            // What if gives eager-SGD equal samples, so it has no point for a run that counts
+            // rounds.
+            for (const CurveRuns& dot : runsOnCurves(question, measurements))
+                if (dot.rival.kind == kind && dot.x == workers)
+                    add("What if", {{run, dot.value}});
+        }
     }
 
     void checkTexts(const PageRun& run, const Measurements& measurements) {

@@ -32,18 +32,11 @@ void Advisor::answer(const Setup& setup, const LatestJob::Control& job) {
     const bool hasFormulas = supports(setup.scenario, Capability::Prediction);
     job.post([this, advice = hasFormulas ? predictedAdvice(setup) : Advice{.setup = setup}] {
         m_advice = advice;
-        m_slowNodes.reset();
     });
     rest(job.keepGoing);
     if (!job.keepGoing())
         return;
-    Advice advice = simulatedAdvice(setup, job.keepGoing);
-    job.post([this, advice, slow = ringside::slowNodes(setup, job.keepGoing)] {
-        m_advice = advice;
-        m_slowNodes = slow;
-    });
-    addGoal(advice, job.keepGoing);
-    job.post([this, advice] { m_advice = advice; });
+    job.post([this, advice = simulatedAdvice(setup, job.keepGoing)] { m_advice = advice; });
 }
 
 } // namespace ringside

@@ -12,8 +12,8 @@
 namespace ringside {
 
 /// What would help most for the set-up of the moment, found on threads of its own: by formula
-/// within milliseconds; once no newer set-up comes, by the simulator; last the times to an
-/// accuracy. A newer set-up ends the work on the older one.
+/// within milliseconds; once no newer set-up comes, by the simulator. A newer set-up ends the work
+/// on the older one.
 class Advisor : public QObject {
     Q_OBJECT
 
@@ -24,8 +24,6 @@ public:
     void cancel() { m_job.cancel(); }
     /// Of the newest set-up for which there is any; without rows before the first.
     const Advice& advice() const { return m_advice; }
-    /// nullopt where nobody is slow, and until that is known.
-    const std::optional<SlowNodes>& slowNodes() const { return m_slowNodes; }
     /// Why the simulator cannot tell; empty = it can.
     const QString& fault() const { return m_job.error(); }
     bool busy() const { return m_job.busy(); }
@@ -37,7 +35,6 @@ private:
     void answer(const Setup&, const LatestJob::Control&);
 
     Advice m_advice;
-    std::optional<SlowNodes> m_slowNodes;
     LatestJob m_job;
 };
 

@@ -64,6 +64,10 @@ QString runsText(const MeasuredPoint& point, const Scenario& scenario) {
         .arg(runKindText(kindOfProcesses(scenario)));
 }
 
+QString lessTimeText(double share) {
+    return RemedyRow::tr("%1 less time").arg(shareText(share));
+}
+
 QString trialText(const RunSetRow& trial) {
     if (!trial.error.isEmpty())
         return RemedyRow::tr("Failed: %1").arg(trial.error);
@@ -85,25 +89,21 @@ void startTrial(RunQueue& trials, const Scenario& scenario) {
         trials.add({{trial}});
 }
 
-double shownSeconds(const Advised& row, const Advice& advice, const Measurements& measurements) {
+double shownSeconds(const Advised& row, const Measurements& measurements) {
     constexpr double rounding = 1e-6; // must not reorder equal rows
-    // A run gives the epoch time; the number of epochs comes from the simulator.
     const auto runs = runsOf(measurements, row.setup.scenario);
-    return advice.secondsOf(row)
-        * (runs && std::abs(runs->mean / row.epochSeconds - 1) > rounding
-                ? runs->mean / row.epochSeconds
-                : 1);
+    return runs && std::abs(runs->mean / row.epochSeconds - 1) > rounding ? runs->mean
+                                                                          : row.epochSeconds;
 }
 
 RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, QWidget* parent)
     : QWidget(parent)
     , m_measurements(measurements)
     , m_trials(trials)
-    , m_place(plainLabel({}, "secondary", this))
-    , m_name(new ElidedLabel("value", this))
+    , m_name(new ElidedLabel("plain", this))
     , m_detail(new ElidedLabel("secondary", this))
     , m_bar(new RemedyBar(this))
-    , m_seconds(plainLabel({}, "lessonValue", this))
+    , m_seconds(plainLabel({}, "value", this))
     , m_difference(plainLabel({}, "secondary", this))
     , m_button(new QPushButton(this))
     , m_compare(new QPushButton(this))
@@ -119,6 +119,7 @@ RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, Q
     action->addWidget(m_button);
     action->addWidget(m_progress);
     fitColumns();
+    m_button->setObjectName(QStringLiteral("compact"));
     m_progress->setRange(0, progressSteps);
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Run progress"));
@@ -129,8 +130,7 @@ RemedyRow::RemedyRow(const Measurements& measurements, const RunQueue& trials, Q
     column->addLayout(row);
     column->addWidget(m_note);
     row->setSpacing(6);
-    row->addWidget(m_place);
-    row->addWidget(names);
+    row->addWidget(names, 1);
     row->addWidget(m_bar, 1);
     row->addWidget(numbers);
     row->addWidget(action);
@@ -149,13 +149,12 @@ void RemedyRow::changeEvent(QEvent* event) {
 
 void RemedyRow::fitColumns() {
     const int em = fontInfo().pixelSize();
-    m_place->setFixedWidth(em * 4 / 3);
-    m_note->setIndent(m_place->width() + 6);
-    m_name->parentWidget()->setFixedWidth(13 * em);
-    m_seconds->parentWidget()->setFixedWidth(
-        widthOf(em, {differenceText(1, 1), differenceText(1, 0.123)}));
+    m_name->parentWidget()->setMaximumWidth(m_isBrief ? QWIDGETSIZE_MAX : 18 * em);
+    m_seconds->parentWidget()->setFixedWidth(m_isBrief
+            ? widthOf(em + 1, {lessTimeText(0.123)})
+            : widthOf(em, {differenceText(1, 1), differenceText(1, 0.123)}));
     m_button->parentWidget()->setFixedSize(
-        widthOf(em, {tr("Try it"), tr("Open")}) + em * 5 / 2, em * 5 / 2);
+        widthOf(em, {tr("Try it"), tr("Open")}) + 2 * em, 2 * em);
 }
 
 void RemedyRow::press() {
@@ -175,17 +174,18 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     const RunSetRow* trial = m_trials.find(trialScenario(m_scenario));
     if (trial && trial->state == RunState::Done) // it is among the measurements
         trial = nullptr;
-    const double today = advice.seconds(), seconds = shownSeconds(row, advice, m_measurements);
-    const bool reached = std::isfinite(seconds);
+    const double today = advice.epochSeconds, seconds = shownSeconds(row, m_measurements);
     const QString name = remedyName(row, advice.setup);
-    const bool unranked = advice.ranking == Ranking::GoalTime && row.goalFromOneSeed;
-    m_place->setText(unranked ? QStringLiteral("–") : QString::number(shown.place));
+    m_isBrief = shown.isBrief;
+    fitColumns();
+    for (QWidget* detail : QWidgetList{m_detail, m_bar, m_difference})
+        detail->setHidden(m_isBrief);
     m_name->setText(row.learnsAlike ? name : QStringLiteral("* ") + name);
     m_detail->setText(remedyDetail(row));
     m_bar->setAccessibleName(row.learnsAlike ? name : tr("%1; changes the training").arg(name));
     m_compare->setToolTip(tr("Compare with the scenario: %1").arg(name));
     m_compare->setAccessibleName(m_compare->toolTip());
-    QStringList words{runs ? runsText(*runs, m_scenario) : QString(), goalText(row, advice)};
+    QStringList words{runs ? runsText(*runs, m_scenario) : QString()};
     if (advice.simulated && row.source != advice.estimate.source)
         words << sourceText(row.source);
     if (advice.losesOverlap(row) && advice.epochSecondsWithoutOverlap)
@@ -194,16 +194,13 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
                          advice.setup.scenario, *advice.epochSecondsWithoutOverlap));
     words.removeAll(QString());
     const bool underWay = trial && trial->error.isEmpty();
-    const QString under = trial ? trialText(*trial) : words.join(QStringLiteral(", "));
-    m_bar->setValues({reached ? seconds : shown.longest, today, shown.longest,
-                         runs.has_value() && reached, m_scenario.architecture.kind},
-        theme);
-    m_seconds->setText(reached ? durationText(seconds)
-            : row.hopeless     ? QStringLiteral("–")
-                               : tr("not reached"));
-    m_difference->setText(!reached ? QString()
-            : unranked             ? tr("one seed")
-                                   : differenceText(today, seconds));
+    const QString under = trial ? trialText(*trial)
+        : m_isBrief             ? QString()
+                                : words.join(QStringLiteral(", "));
+    m_bar->setValues(
+        {seconds, today, shown.longest, runs.has_value(), m_scenario.architecture.kind}, theme);
+    m_seconds->setText(m_isBrief ? lessTimeText(1 - seconds / today) : durationText(seconds));
+    m_difference->setText(differenceText(today, seconds));
     m_note->setText(under);
     m_note->setVisible(!under.isEmpty());
     static_cast<QStackedWidget*>(m_button->parentWidget())->setCurrentIndex(underWay ? 1 : 0);

@@ -23,8 +23,8 @@ Scenario trialScenario(Scenario scenario);
 /// Does nothing if that trial is pending.
 void startTrial(RunQueue& trials, const Scenario& scenario);
 
-/// The ranked quantity of a row, corrected by its runs if their epoch time differs.
-double shownSeconds(const Advised&, const Advice&, const Measurements&);
+/// The epoch time of a row, or that of its runs if it differs.
+double shownSeconds(const Advised&, const Measurements&);
 
 /// The bar of a row: an epoch with one thing changed, before a dotted line where the epoch of today
 /// ends. Dashed and pale: predicted or simulated. Solid: a run.
@@ -60,9 +60,9 @@ public:
     RemedyRow(const Measurements& measurements, const RunQueue& trials, QWidget* parent = nullptr);
 
     struct Shown {
-        int place = 0; ///< in the ranking, from 1
         Advised row;
         double longest = 0; ///< seconds that the widest bar stands for
+        bool isBrief = false; ///< only the name, the time and the buttons
     };
     void setRow(const Shown& shown, const Advice& advice, const Theme& theme);
     const Scenario& scenario() const { return m_scenario; }
@@ -83,7 +83,7 @@ private:
     const RunQueue& m_trials;
     Scenario m_scenario; ///< with the change
     QString m_record; ///< of the newest run of it; empty = none
-    QLabel* m_place;
+    bool m_isBrief = false;
     ElidedLabel* m_name;
     ElidedLabel* m_detail;
     RemedyBar* m_bar;

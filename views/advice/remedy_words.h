@@ -16,24 +16,8 @@ QString remedyName(const Advised&, const Setup& now);
 QString remedyDetail(const Advised&);
 /// "37 % less", "no difference".
 QString differenceText(double now, double then);
-/// Why a change that learns otherwise stands where it does: "18 epochs, not 9, each 48 % shorter";
-/// empty where nothing is known of that, or learning is the same.
-QString goalText(const Advised&, const Advice&);
 
 /// The best one by the ranking: "Twice the servers: 1.34 s an epoch instead of 2.15 s."
 QString bestSentence(const Advice&);
-/// A question that many ask, and its answer from two rows: servers or links where there are
-/// servers, else processors or links.
-struct Verdict {
-    QString question, answer;
-};
-Verdict verdictOf(const Advice&);
-/// Empty unless workers × batch size exceeds the data set.
-Verdict globalBatchError(const Scenario&);
-
-/// What a slow node costs alone and in the set-up, and what to mend first.
-Verdict slowNodesVerdict(const SlowNodes&, const Scenario&);
-/// "worker 3", "the slow workers".
-QString slowNodesName(const SlowNodes&, const Scenario&);
 
 } // namespace ringside

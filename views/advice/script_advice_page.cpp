@@ -15,6 +15,7 @@ ScriptAdvicePage::ScriptAdvicePage(const Measurements& measurements)
     : m_trials({}, {})
     , m_panel(new AdvicePanel(measurements, m_trials))
     , m_notes(wrappedLabel({}, "secondary", this)) {
+    m_panel->keepExpanded();
     auto* column = new QVBoxLayout(this);
     column->addWidget(m_panel, 1);
     column->addWidget(m_notes);
@@ -30,7 +31,7 @@ void ScriptAdvicePage::setScenario(const Scenario& scenario) {
     if (m_scenario == scenario)
         return;
     m_scenario = scenario;
-    m_panel->setAdvice({.setup = {scenario}}, std::nullopt, false);
+    m_panel->setAdvice({.setup = {scenario}});
     m_advisor.ask({scenario});
 }
 
@@ -44,7 +45,7 @@ void ScriptAdvicePage::showAdvice() {
     const ScriptTrace* script = scriptOf(scenario);
     if (!script)
         return;
-    m_panel->setAdvice(advice, std::nullopt, false);
+    m_panel->setAdvice(advice);
     QStringList notes;
     if (advice.rows.empty())
         notes << (m_advisor.busy() ? tr("Replaying the script …")

@@ -143,6 +143,12 @@ void ComparePage::connectToolbar() {
         m_replay->setTarget(m_target = target);
         refresh();
     });
+    connect(
+        m_toolbar, &CompareToolbar::targetAccuracyChosen, this, &ComparePage::targetAccuracyChosen);
+}
+
+void ComparePage::setTargetAccuracy(double accuracy) {
+    m_toolbar->setTargetAccuracy(accuracy);
 }
 
 void ComparePage::change(const std::function<void(Comparison::Settings&)>& edit) {
@@ -158,6 +164,8 @@ void ComparePage::change(const std::function<void(Comparison::Settings&)>& edit)
     if (m_grid || m_toolbar->seeds() > 1 || settings.variants.size() > Comparison::maxReplayed)
         m_comparison.queue().stop();
     m_comparison.setSettings(settings);
+    if (m_form)
+        m_form->setTrains(settings.source != RunSource::Timing);
     m_sweep.close();
     refresh();
 }
@@ -313,7 +321,15 @@ std::optional<SweepPlan> ComparePage::plan() const {
     if (!plan)
         return plan;
     plan->repeats = m_toolbar->seeds();
-    return withRunSource(*plan, m_comparison.settings().source);
+    *plan = withRunSource(*plan, m_comparison.settings().source);
+    const bool trains = !plan->simulate || plan->train;
+    if (!trains) {
+        plan->target.reset();
+    } else if (!plan->target && m_target > 0 && !isRegression(plan->base)) {
+        plan->target = {.value = m_target};
+        plan->evaluatesBySteps = true;
+    }
+    return plan;
 }
 
 void ComparePage::toggleRunning() {

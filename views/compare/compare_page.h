@@ -59,6 +59,8 @@ public:
 
     Comparison& comparison() { return m_comparison; }
     SweepRunner& sweep() { return m_sweep; }
+    /// 0 to 1; 0 for none. Sweeps that train are timed to it, too.
+    void setTargetAccuracy(double accuracy);
     RunSet results() const { return runSetOf(m_comparison, m_target); }
     std::vector<ExportItem> exportItems() const;
     Figure timelineFigure() const;
@@ -73,6 +75,7 @@ signals:
     void refreshed();
     /// A ready-made pair needs a straggler in the current scenario.
     void stragglerWanted();
+    void targetAccuracyChosen(double accuracy);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

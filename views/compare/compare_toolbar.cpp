@@ -84,8 +84,11 @@ QPushButton* CompareToolbar::createOptions() {
     auto* fields = new QWidgetAction(menu);
     fields->setDefaultWidget(form->parentWidget());
     menu->addAction(fields);
-    connect(m_target, &QDoubleSpinBox::valueChanged, this,
-        [this](double value) { emit targetChanged(m_loss ? value : value / 100); });
+    connect(m_target, &QDoubleSpinBox::valueChanged, this, [this](double value) {
+        emit targetChanged(m_loss ? value : value / 100);
+        if (!m_loss)
+            emit targetAccuracyChosen(m_accuracy = value / 100);
+    });
     connect(step, &QSpinBox::valueChanged, this,
         [this](int value) { emit firstStepChanged(value - 1); });
     return button;
@@ -150,11 +153,22 @@ void CompareToolbar::setState(const State& state) {
 
 void CompareToolbar::setScenario(const Scenario& current, bool loss) {
     m_scenario = current;
-    if (std::exchange(m_loss, loss) != loss)
-        m_target->setValue(0);
+    const bool changesKind = std::exchange(m_loss, loss) != loss;
+    QSignalBlocker blocker(m_target);
     m_target->setDecimals(loss ? 4 : 1);
     m_target->setRange(0, loss ? 1e6 : 100);
     m_target->setSuffix(loss ? QString() : tr(" %"));
+    if (!changesKind)
+        return;
+    m_target->setValue(loss ? 0 : 100 * m_accuracy);
+    blocker.unblock();
+    emit targetChanged(loss ? 0 : m_accuracy);
+}
+
+void CompareToolbar::setTargetAccuracy(double accuracy) {
+    m_accuracy = accuracy;
+    if (!m_loss)
+        m_target->setValue(100 * accuracy);
 }
 
 int CompareToolbar::seeds() const {

@@ -36,6 +36,8 @@ public:
     void setState(const State& state);
     /// `current` is what the ready-made pairs start from; `loss`: the target is a loss.
     void setScenario(const Scenario& current, bool loss);
+    /// 0 to 1. It is shown unless the target is a loss.
+    void setTargetAccuracy(double accuracy);
     int seeds() const;
     void setSeeds(int seeds);
     bool showsTable() const;
@@ -54,6 +56,7 @@ signals:
     void tableToggled();
     /// Accuracy (0 to 1) or loss; 0 for none.
     void targetChanged(double target);
+    void targetAccuracyChosen(double accuracy);
     /// From 0.
     void firstStepChanged(int step);
 
@@ -69,6 +72,7 @@ private:
     QComboBox* m_seeds;
     QActionGroup* m_sources;
     QDoubleSpinBox* m_target;
+    double m_accuracy = 0;
     RaceClock* m_clock;
     QLabel* m_status;
 };

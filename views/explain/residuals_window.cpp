@@ -180,14 +180,6 @@ void ResidualsWindow::explain(const QString& path) {
     readRun();
 }
 
-void ResidualsWindow::explain(ArchitectureKind kind, int workers) {
-    const auto& all = m_measurements.all();
-    for (auto run = all.rbegin(); run != all.rend(); ++run)
-        if (run->architecture == kind && run->workers == workers && !run->path.empty())
-            return explain(QString::fromStdString(run->path));
-    explain(QString());
-}
-
 void ResidualsWindow::fillRuns(const QString& path) {
     m_runs->clear();
     const auto& all = m_measurements.all();

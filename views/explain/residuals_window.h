@@ -35,7 +35,6 @@ public:
     /// Shows a kept run of processes; an empty path the newest one.
     void explain(const QString& runPath);
     /// Shows the newest run of that architecture and number of workers, if there is one.
-    void explain(ArchitectureKind kind, int workers);
     const std::optional<Residuals>& shown() const { return m_shown; }
     QString text() const; ///< beside the waterfall
     /// The button below it: what can be done next; there always is something.

@@ -2,14 +2,18 @@
 #include "views/explore/equation_text.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/prediction/calculation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/whole_epoch.h"
-#include "engine/theory/coverage.h"
+#include "engine/scenario/workload.h"
 #include "engine/theory/units.h"
+#include "views/portable/scenario/workload_view.h"
+#include "views/portable/whatif/what_if_result.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/verdict_words.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
 
@@ -142,8 +146,18 @@ std::optional<MeasuredPoint> measuredPoint(
 
 } // namespace
 
-QString equationText(const Scenario& scenario, const theory::Constants& constants,
-    std::optional<double> simulatedEpoch, const Measurements& measurements, const Theme& theme) {
+QString equationText(const Scenario& scenario, const ModelInput& input,
+    const EpochEstimate& estimate, const Measurements& measurements, const Theme& theme) {
+    const Calculation calculation = calculationOf(input, estimate, calculationLanguage());
+    QString html = QStringLiteral("<p><b>%1</b><br>%2</p>")
+                       .arg(latin(calculation.text()),
+                           calculationRemark(calculation, estimate).toHtmlEscaped());
+    if (supports(scenario, Capability::GpuCosts))
+        return html
+            + QCoreApplication::translate(
+                "EquationText", "<p>Layouts shows the textbook calculation beside Ringside's.</p>");
+    const theory::Constants constants
+        = theory::constantsOf(input.scenario, input.samples, input.computeSeconds);
     const Architecture& kind = architecture(scenario.architecture.kind);
     const theory::Prediction prediction = theory::predict(kind.kind, constants);
     // Formulas speak of K steps, charts of all samples.
@@ -151,18 +165,14 @@ QString equationText(const Scenario& scenario, const theory::Constants& constant
     std::optional<MeasuredPoint> measured = measuredPoint(scenario, measurements);
     if (measured)
         measured->mean /= whole;
-    if (simulatedEpoch)
-        *simulatedEpoch /= whole;
-    QString html = QStringLiteral("<h2>%1</h2><p>%2</p>")
-                       .arg(architectureName(kind.kind).toHtmlEscaped(), constantsLine(constants));
+    html += QStringLiteral("<h3>%1</h3><p>%2</p>")
+                .arg(QCoreApplication::translate("EquationText", "Corrected equation"),
+                    constantsLine(constants));
     const bool splits = splitsModel(executedKind(scenario));
     if (splits)
         html += QStringLiteral("<p>%1</p>").arg(gridLine(scenario));
-    const std::string limit(theory::formulaLimit(scenario, constants));
-    html += comparison(prediction, simulatedEpoch, measured, runKindText(kindOfProcesses(scenario)),
-        limit.empty());
-    if (!limit.empty())
-        html += QStringLiteral("<p><b>%1</b></p>").arg(theoryText(limit).toHtmlEscaped());
+    html += termTable(prediction.corrected.terms, prediction.corrected.epochSeconds, theme,
+        splits ? theory::Notation::ModelParallel : theory::Notation::DataParallel);
     if (prediction.printed) {
         const bool reported = prediction.printed->source == "reported";
         html += QStringLiteral("<h3>%1</h3>")
@@ -177,15 +187,30 @@ QString equationText(const Scenario& scenario, const theory::Constants& constant
                     .arg(QCoreApplication::translate(
                         "EquationText", "arXiv 1909.02061 has no equation for this architecture."));
     }
-    html += QStringLiteral("<h3>%1</h3>")
-                .arg(QCoreApplication::translate("EquationText", "Corrected"))
-        + termTable(prediction.corrected.terms, prediction.corrected.epochSeconds, theme,
-            splits ? theory::Notation::ModelParallel : theory::Notation::DataParallel)
+    const bool isSimulated = estimate.source == EstimateSource::Simulation;
+    html += comparison(prediction,
+                isSimulated ? std::optional(estimate.epoch.epochSeconds) : std::nullopt, measured,
+                runKindText(kindOfProcesses(scenario)), estimate.formulaLimit.empty())
         + QStringLiteral("<h3>%1</h3><ul>")
               .arg(QCoreApplication::translate("EquationText", "Corrections and limitations"));
     for (const std::string& note : prediction.notes)
         html += QStringLiteral("<li>%1</li>").arg(theoryText(note).toHtmlEscaped());
     return html + QStringLiteral("</ul>");
+}
+
+QString memoryText(const Scenario& scenario) {
+    const MemoryFootprint memory = peakWorkerMemory(scenario);
+    QString html = QStringLiteral("<table cellspacing=\"0\" cellpadding=\"4\">");
+    for (const auto& [name, bytes] :
+        {std::pair{QCoreApplication::translate("EquationText", "weights"), memory.weights},
+            {QCoreApplication::translate("EquationText", "gradients"), memory.gradients},
+            {QCoreApplication::translate("EquationText", "optimizer state"), memory.optimizerState},
+            {QCoreApplication::translate("EquationText", "activations"), memory.activations},
+            {QCoreApplication::translate("EquationText", "buffers"), memory.buffers},
+            {QCoreApplication::translate("EquationText", "total"), memory.total()}})
+        if (bytes > 0)
+            html += row({name, QString(), memoryAmountText(scenario, bytes)});
+    return html + QStringLiteral("</table>");
 }
 
 } // namespace ringside

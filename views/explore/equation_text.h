@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/theory/model.h"
+#include "engine/prediction/epoch_estimate.h"
 #include "views/portable/theme/theme.h"
 
 #include <QString>
@@ -10,10 +10,11 @@ namespace ringside {
 
 class Measurements;
 
-/// The equations of one architecture with the numbers of a scenario filled in, as rich text: the
-/// published form as reviews report it (or our reading), the corrected one, term by term, the
-/// simulation and the measurement beside them, what differs and why.
-QString equationText(const Scenario& scenario, const theory::Constants& constants,
-    std::optional<double> simulatedEpoch, const Measurements& measurements, const Theme& theme);
+/// *Why?* as rich text: the estimate as one line of arithmetic, the corrected equation term by
+/// term, then the published one, and how both compare with the simulation and with runs.
+QString equationText(const Scenario& scenario, const ModelInput& input,
+    const EpochEstimate& estimate, const Measurements& measurements, const Theme& theme);
+/// The same for memory: what the worker that needs most keeps in it.
+QString memoryText(const Scenario& scenario);
 
 } // namespace ringside

@@ -12,7 +12,8 @@ namespace ringside {
 ExploreFooter::ExploreFooter()
     : m_source(plainLabel({}, "badge", this))
     , m_result(wrappedLabel({}, "plain", this))
-    , m_state(wrappedLabel({}, "secondary", this)) {
+    , m_state(wrappedLabel({}, "secondary", this))
+    , m_train(new QPushButton) {
     setObjectName(QStringLiteral("bottomBar"));
     setAttribute(Qt::WA_StyledBackground);
     auto* row = new QHBoxLayout(this);
@@ -28,8 +29,13 @@ ExploreFooter::ExploreFooter()
     validation->setProperty(wideOnlyProperty, true);
     connect(validation, &QPushButton::clicked, this, &ExploreFooter::validationWanted);
     row->addWidget(validation);
+    m_train->setToolTip(tr("Trains a few points of each curve with five seeds, and plots the time "
+                           "to the target accuracy"));
+    connect(m_train, &QPushButton::clicked, this, &ExploreFooter::trainingToggled);
+    row->addWidget(m_train);
     auto* compare = new QPushButton(tr("Compare"));
-    compare->setToolTip(tr("Plays the selected row beside the scenario in the Compare tab"));
+    compare->setToolTip(
+        tr("Plays the curves at the cursor, or the selected layout, in the Compare tab"));
     connect(compare, &QPushButton::clicked, this, &ExploreFooter::compareWanted);
     row->addWidget(compare);
     auto* run = new QPushButton(tr("Run it"));
@@ -39,10 +45,15 @@ ExploreFooter::ExploreFooter()
     connect(run, &QPushButton::clicked, this, &ExploreFooter::adopted);
 }
 
-void ExploreFooter::setTexts(const QString& source, const QString& result, const QString& state) {
-    m_source->setText(source);
-    m_result->setText(result);
-    m_state->setText(state);
+void ExploreFooter::setState(const State& state) {
+    m_source->setText(state.source);
+    m_result->setText(state.result);
+    m_state->setText(state.note);
+    m_state->setToolTip(state.details);
+    m_source->setHidden(state.source.isEmpty());
+    m_result->setHidden(state.result.isEmpty());
+    m_train->setText(state.isTraining ? tr("Cancel") : tr("Train curve"));
+    m_train->setVisible(state.canTrain || state.isTraining);
 }
 
 } // namespace ringside

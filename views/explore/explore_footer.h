@@ -4,6 +4,7 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 
 namespace ringside {
 
@@ -12,18 +13,26 @@ namespace ringside {
 class ExploreFooter : public QWidget {
     Q_OBJECT
 public:
+    struct State {
+        QString source, result, note;
+        QString details; ///< the tool tip of the note
+        bool canTrain = false, isTraining = false;
+    };
+
     ExploreFooter();
-    void setTexts(const QString& source, const QString& result, const QString& state);
+    void setState(const State& state);
 
 signals:
     void adopted();
     void compareWanted();
+    void trainingToggled();
     void validationWanted();
 
 private:
     QLabel* m_source;
     QLabel* m_result;
     QLabel* m_state;
+    QPushButton* m_train;
 };
 
 } // namespace ringside

@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/quantity_slider.h"
+#include "views/portable/whatif/sliders.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/screen_reader.h"
 
+#include <QCoreApplication>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPainter>
 #include <QSignalBlocker>
 #include <QSlider>
 #include <QStyle>
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -19,12 +24,6 @@ namespace {
 constexpr int positions = 400;
 constexpr int knob = 17; ///< pixels, with its edge: as the style sheet has it
 
-double rounded(double value, int digits) {
-    if (value == 0)
-        return 0;
-    const double decade = std::pow(10, std::floor(std::log10(std::abs(value))) + 1 - digits);
-    return std::round(value / decade) * decade;
-}
 /// Selects its text when clicked, so that typing replaces the value.
 class SelectingLineEdit : public QLineEdit {
     void mouseReleaseEvent(QMouseEvent* event) override {
@@ -39,6 +38,7 @@ class SelectingLineEdit : public QLineEdit {
 QuantitySlider::QuantitySlider(
     const QString& name, Unit unit, double low, double high, Scale scale, QWidget* parent)
     : QWidget(parent)
+    , m_name(new QLabel(name))
     , m_text(new SelectingLineEdit)
     , m_slider(new QSlider(Qt::Horizontal))
     , m_knobBefore(new QFrame(m_slider))
@@ -49,10 +49,9 @@ QuantitySlider::QuantitySlider(
     , m_scale(scale)
     , m_value(low) {
     auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setVerticalSpacing(2);
-    auto* label = new QLabel(name);
-    label->setBuddy(m_slider);
+    grid->setContentsMargins(5, 1, 4, 2);
+    grid->setVerticalSpacing(0);
+    m_name->setBuddy(m_slider);
     m_text->setObjectName(QStringLiteral("quantity"));
     m_text->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_text->setAccessibleName(tr("%1, exact value").arg(name));
@@ -61,7 +60,7 @@ QuantitySlider::QuantitySlider(
     m_knobBefore->setFixedSize(knob, knob);
     m_knobBefore->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_knobBefore->hide();
-    grid->addWidget(label, 0, 0);
+    grid->addWidget(m_name, 0, 0);
     grid->addWidget(m_text, 0, 1);
     grid->addWidget(m_slider, 1, 0, 1, 2);
     grid->addWidget(m_error, 2, 0, 1, 2);
@@ -70,9 +69,10 @@ QuantitySlider::QuantitySlider(
     m_slider->setAccessibleName(name);
     PaintedAccessible::install(m_slider, {QAccessible::Slider}); // its description is the value
     connect(m_slider, &QSlider::valueChanged, this, [this](int position) {
-        m_value = valueAt(position);
+        const double before = std::exchange(m_value, valueAt(position));
         showValue();
-        emit moved();
+        if (m_value != before)
+            emit moved();
     });
     connect(m_slider, &QSlider::actionTriggered, this, &QuantitySlider::reachNextValue);
     connect(m_slider, &QSlider::sliderPressed, this, [this] { hold(true); });
@@ -96,7 +96,8 @@ void QuantitySlider::reachNextValue(int action) {
 void QuantitySlider::takeText() {
     if (!m_text->isModified())
         return;
-    const auto typed = valueOf(m_text->text().remove(m_prefix.trimmed()), m_unit);
+    const auto typed
+        = valueOf(m_text->text().remove(m_prefix.trimmed()).remove(m_suffix.trimmed()), m_unit);
     const double before = m_value;
     if (typed && *typed >= m_minTyped && *typed <= m_maxTyped) {
         setValue(m_whole ? std::round(*typed) : *typed);
@@ -106,15 +107,15 @@ void QuantitySlider::takeText() {
                              .arg(unitText(m_minTyped, m_unit), unitText(m_maxTyped, m_unit)));
         m_error->show();
     }
-    if (m_value != before)
-        emit moved();
+    m_value != before ? emit moved() : emit touched();
 }
 
 void QuantitySlider::hold(bool on) {
     m_before = on ? std::optional(m_slider->value()) : std::nullopt;
     m_knobBefore->setVisible(on);
     placeBefore();
-    emit held(on);
+    if (on)
+        emit touched();
 }
 
 void QuantitySlider::placeBefore() {
@@ -133,9 +134,10 @@ double QuantitySlider::valueAt(int position) const {
     const double share = double(position) / positions;
     const double value = m_scale == Scale::Logarithmic ? m_low * std::pow(m_high / m_low, share)
                                                        : m_low + (m_high - m_low) * share;
-    const int step = value > m_multiple ? m_multiple : 1;
-    return m_whole ? step * std::round(value / step)
-                   : rounded(value, 2); // a slider is no place for more
+    if (!m_stops.empty())
+        return std::ranges::min(
+            m_stops, {}, [value](double stop) { return std::abs(std::log(stop / value)); });
+    return m_whole ? std::round(value) : roundedToDigits(value, 2); // a slider is no place for more
 }
 
 int QuantitySlider::positionOf(double value) const {
@@ -159,13 +161,45 @@ void QuantitySlider::setLimits(double low, double high) {
     m_maxTyped = high;
 }
 
-void QuantitySlider::setPrefix(const QString& prefix) {
+void QuantitySlider::moveTo(double value) {
+    m_slider->setValue(positionOf(value));
+}
+
+void QuantitySlider::pressKey(QKeyEvent* event) {
+    QCoreApplication::sendEvent(m_slider, event);
+}
+
+void QuantitySlider::setChoices(double high, std::vector<double> stops) {
+    m_high = high;
+    m_stops = std::move(stops);
+}
+
+void QuantitySlider::setAffixes(const QString& prefix, const QString& suffix) {
     m_prefix = prefix;
+    m_suffix = suffix;
     showValue();
 }
 
+void QuantitySlider::setMarked(bool marked) {
+    if (std::exchange(m_isMarked, marked) == marked)
+        return;
+    QFont bold;
+    bold.setBold(marked);
+    m_name->setFont(bold);
+    update();
+}
+
+void QuantitySlider::paintEvent(QPaintEvent*) {
+    if (!m_isMarked)
+        return;
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(palette().windowText(), 1.2));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.6, 0.6, -0.6, -0.6), 5, 5);
+}
+
 QString QuantitySlider::text() const {
-    return m_prefix + unitText(m_whole ? m_value : rounded(m_value, 3), m_unit);
+    return m_prefix + unitText(m_whole ? m_value : roundedToDigits(m_value, 3), m_unit) + m_suffix;
 }
 
 void QuantitySlider::showValue() {

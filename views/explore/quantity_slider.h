@@ -6,6 +6,7 @@
 #include <QWidget>
 
 #include <optional>
+#include <vector>
 
 class QFrame;
 class QLabel;
@@ -29,12 +30,18 @@ public:
     QString text() const;
     /// Moves the handle without telling.
     void setValue(double value);
-    /// Written before the value: "× ".
-    void setPrefix(const QString& prefix);
+    /// Does what dragging the handle to the value does.
+    void moveTo(double value);
+    /// Does what the key does on the handle.
+    void pressKey(QKeyEvent* event);
+    /// Written around the value: "× ", " %".
+    void setAffixes(const QString& prefix, const QString& suffix);
+    /// Frames the slider, and writes its name in bold.
+    void setMarked(bool marked);
     /// Whole numbers only.
     void setWhole() { m_whole = true; }
-    /// Above `step`, the handle stops only at its multiples.
-    void setMultiple(int step) { m_multiple = step; }
+    /// The upper end of the range, and the only values at which the handle stops, if any.
+    void setChoices(double high, std::vector<double> stops);
     /// What can be typed; by default the range of the handle. Other values are rejected with a
     /// message.
     void setLimits(double low, double high);
@@ -42,11 +49,13 @@ public:
 signals:
     /// The user has moved the handle, or typed a value.
     void moved();
-    /// The knob is held, or let go.
-    void held(bool on);
+    /// The user has pressed the handle, its name or its value.
+    void touched();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent*) override { emit touched(); }
+    void paintEvent(QPaintEvent* event) override;
 
 private:
     double valueAt(int position) const;
@@ -57,16 +66,18 @@ private:
     void hold(bool on);
     void placeBefore();
 
+    QLabel* m_name;
     QLineEdit* m_text;
     QSlider* m_slider;
     QFrame* m_knobBefore;
     QLabel* m_error;
     std::optional<int> m_before; ///< position of the knob when it was taken
-    QString m_prefix;
+    QString m_prefix, m_suffix;
     Unit m_unit;
     double m_low, m_high;
     double m_minTyped = m_low, m_maxTyped = m_high;
-    int m_multiple = 1;
+    std::vector<double> m_stops;
+    bool m_isMarked = false;
     Scale m_scale;
     double m_value;
     bool m_whole = false;

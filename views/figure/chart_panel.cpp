@@ -329,28 +329,14 @@ bool ChartPanel::eventFilter(QObject* watched, QEvent* event) {
             && (mouse->pos() - *m_pressedAt).manhattanLength() >= QApplication::startDragDistance())
             drag();
         showNote(mouse->pos());
-        hover(curveAt(*m_chart, mouse->position()));
     }
     if (event->type() == QEvent::MouseButtonPress)
         if (const auto* mouse = static_cast<QMouseEvent*>(event); mouse->button() == Qt::LeftButton)
             m_pressedAt = mouse->pos();
-    if (event->type() == QEvent::Leave)
-        hover({});
-    if (event->type() == QEvent::MouseButtonRelease
-        && static_cast<QMouseEvent*>(event)->button() == Qt::LeftButton) {
-        const QPointF position = static_cast<QMouseEvent*>(event)->position();
-        const auto point = pointAt(*m_chart, position);
-        point ? emit pointClicked(*point) : emit curveClicked(curveAt(*m_chart, position));
-    }
     if (event->type() == QEvent::MouseButtonDblClick)
         if (const auto dot = measuredDotAt(*m_chart, static_cast<QMouseEvent*>(event)->position()))
             emit dotActivated(dot->architecture, dot->x, dot->variant);
     return QFrame::eventFilter(watched, event);
-}
-
-void ChartPanel::hover(const std::optional<ArchitectureKind>& architecture) {
-    if (std::exchange(m_hovered, architecture) != architecture)
-        emit curveHovered(architecture);
 }
 
 void ChartPanel::contextMenuEvent(QContextMenuEvent* event) {

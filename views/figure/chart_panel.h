@@ -76,14 +76,8 @@ signals:
     void enlargedChanged();
     /// A measured dot was double-clicked: `x` is its position on the x axis.
     void dotActivated(ringside::ArchitectureKind architecture, double x, int variant);
-
-    void pointClicked(const ringside::ChartPoint& point);
     /// Offered in a point's context menu if it is connected.
     void compareWanted(const ringside::ChartPoint& point);
-    /// The pointer is over an architecture's curve or its name, or no longer over any.
-    void curveHovered(std::optional<ringside::ArchitectureKind> architecture);
-    /// A curve was clicked between its points, or the ground beside them all.
-    void curveClicked(std::optional<ringside::ArchitectureKind> architecture);
 
 protected:
     /// Shows a widget in place of the plot. The figure is still what is copied and exported.
@@ -106,12 +100,10 @@ private:
     void showNote(const QPoint& position);
     /// Gives picture and table to the program on which the chart is dropped.
     void drag();
-    void hover(const std::optional<ArchitectureKind>& architecture);
     QString selectedCells() const;
 
     Figure m_figure;
     std::optional<Figure> m_whole;
-    std::optional<ArchitectureKind> m_hovered;
     std::optional<QPoint> m_pressedAt; ///< with the left button
     Theme m_theme = Theme::light();
     bool m_largeText = false;

@@ -80,15 +80,6 @@ QString barNote(const FigureChart& chart, const QPointF& position) {
     return lines.join(QLatin1Char('\n'));
 }
 
-/// From a point to a piece of a line.
-double distanceTo(const QPointF& point, const QPointF& from, const QPointF& to) {
-    const QPointF way = to - from;
-    const double length = QPointF::dotProduct(way, way);
-    const double along
-        = length > 0 ? std::clamp(QPointF::dotProduct(point - from, way) / length, 0.0, 1.0) : 0;
-    return QLineF(point, from + along * way).length();
-}
-
 QString markNote(const FigureChart& chart, const QPointF& position) {
     const QRectF area = chart.plotArea();
     QStringList lines;
@@ -127,32 +118,8 @@ std::optional<ChartPoint> pointAt(const FigureChart& chart, const QPointF& posit
             if (const double distance = QLineF(chart.placeOf(series, i), position).length();
                 distance < nearest) {
                 nearest = distance;
-                found = {series.architecture, series.points[i].x()};
+                found = {series.architecture, series.points[i].x(), series.variant};
             }
-    return found;
-}
-
-std::optional<ArchitectureKind> curveAt(const FigureChart& chart, const QPointF& position) {
-    for (const LegendItem& item : chart.placedLegend())
-        if (item.rect.contains(position))
-            return item.architecture;
-    double nearest = pointerReach;
-    std::optional<ArchitectureKind> found;
-    if (!chart.plotArea().adjusted(0, -2, 2, 2).contains(position))
-        return found;
-    for (const FigureSeries& series : chart.figure().series) {
-        if (!series.architecture)
-            continue;
-        for (qsizetype i = 0; i < series.points.size(); ++i) {
-            const bool line = series.line != Qt::NoPen && i > 0;
-            const double distance = distanceTo(
-                position, chart.placeOf(series, line ? i - 1 : i), chart.placeOf(series, i));
-            if (distance >= nearest)
-                continue;
-            nearest = distance;
-            found = series.architecture;
-        }
-    }
     return found;
 }
 

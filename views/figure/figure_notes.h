@@ -13,6 +13,7 @@ namespace ringside {
 struct ChartPoint {
     std::optional<ArchitectureKind> architecture; ///< of its series
     double x = 0;
+    int variant = 0;
 };
 
 class FigureChart;
@@ -31,9 +32,5 @@ std::optional<FigureDot> measuredDotAt(const FigureChart& chart, const QPointF& 
 
 /// The data point under the pointer, if any.
 std::optional<ChartPoint> pointAt(const FigureChart& chart, const QPointF& position);
-
-/// The architecture whose curve, or whose legend entry, is under a position; none where
-/// nothing is near.
-std::optional<ArchitectureKind> curveAt(const FigureChart& chart, const QPointF& position);
 
 } // namespace ringside

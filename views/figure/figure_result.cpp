@@ -36,7 +36,7 @@ QString resultNumber(double value) {
 /// With the unit of the tick labels, unless the axis label states it.
 QString axisValueText(const FigureAxis& axis, double value) {
     static const QRegularExpression conversion(QStringLiteral("^%[.0-9]*[a-z]"));
-    const QString unit = axis.label.isEmpty() ? axis.format : QString();
+    const QString unit = axis.label.isEmpty() || axis.base > 1 ? axis.format : QString();
     return resultNumber(value)
         + QString(unit).remove(conversion).replace(QStringLiteral("%%"), QStringLiteral("%"));
 }

@@ -48,13 +48,6 @@ std::optional<EpochTime> BackgroundEstimates::request(const SimulationJob& job, 
     return std::nullopt;
 }
 
-void BackgroundEstimates::cancel() {
-    m_waiting.clear();
-    m_job.cancel();
-    if (std::exchange(m_running, std::nullopt))
-        m_notify.start();
-}
-
 void BackgroundEstimates::store(const SimulationJob& job, const std::optional<EpochTime>& time) {
     constexpr std::size_t maxResults = 1200; // all architectures at all worker counts fit
     m_results.emplace_front(job, time);

@@ -25,8 +25,6 @@ public:
     /// slider leaves no backlog: ask again for what is still needed.
     Result estimate(
         const ModelInput&, Effort = Effort::Standard, const theory::ComputeDraws* draws = nullptr);
-    /// Abandons the running simulation and those that wait. changed() follows if there were any.
-    void cancel();
     /// Makes estimate() wait for its simulations, for programs that draw without an event loop.
     void setBlocking(bool blocking) { m_blocking = blocking; }
 

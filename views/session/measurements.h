@@ -47,6 +47,7 @@ public:
     /// once, and not at all beside the whole run.
     void addPhases(const std::vector<Measurement>& phases);
     const std::vector<Measurement>& all() const { return m_all; }
+    const std::vector<Measurement>& phases() const { return m_phases; }
 
     /// Marks these runs as chosen by the user, as for an export, rather than taken from the
     /// library.

@@ -44,7 +44,7 @@ QToolButton#transport { border: 1px solid @border; border-radius: 6px; padding: 
 QToolButton#railButton:hover, QToolButton#transport:hover { background: @hover; }
 QToolButton#railButton:checked { background: @track; border-color: @border; }
 QToolButton#railButton:focus, QToolButton#transport:focus { border-color: @accent; }
-QPushButton#toggle:checked { background: @button; color: @onButton; }
+QPushButton#toggle:checked, QPushButton#compact:checked { background: @button; color: @onButton; }
 QPushButton#variant { padding: 3px 22px 3px 8px; font-weight: 600; text-align: left; }
 QPushButton#compact { padding: 2px 10px; font-size: 12px; }
 QPushButton#header { padding: 1px 5px; font-size: 12px; }

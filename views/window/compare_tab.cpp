@@ -55,6 +55,9 @@ ComparePage* CompareTab::createPage() {
     page->setReducedMotion(m_bench.settings.reducedMotion());
     page->setCurrent(m_bench.setup.request());
     page->setLibrary(m_library->runs());
+    page->setTargetAccuracy(m_bench.target.accuracy());
+    connect(&m_bench.target, &TargetAccuracy::changed, page, &ComparePage::setTargetAccuracy);
+    connect(page, &ComparePage::targetAccuracyChosen, &m_bench.target, &TargetAccuracy::set);
     connect(&m_bench.setup, &SetupEdits::changed, page,
         [this, page] { page->setCurrent(m_bench.setup.request()); });
     connect(&m_library->folder(), &LibraryFolder::scanned, page,

@@ -180,7 +180,6 @@ void MainWindow::makeParts() {
     connect(calibration, &AutoCalibration::busy, status, &StatusStrip::setElsewhere);
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);
     connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addScenarios);
-    connect(whatIf, &WhatIfTab::explainWanted, explanation, &RunExplanation::explainPoint);
     connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainFile);
     connect(charts, &ChartColumn::restoreWanted, &m_bench.setup, &SetupEdits::returnTo);
     connect(charts, &ChartColumn::comparisonWanted, compare, &CompareTab::compareScenarios);

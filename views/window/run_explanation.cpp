@@ -51,8 +51,4 @@ void RunExplanation::explainFile(const QString& path) {
     open().explain(path);
 }
 
-void RunExplanation::explainPoint(ArchitectureKind kind, int workers) {
-    open().explain(kind, workers);
-}
-
 } // namespace ringside

@@ -15,9 +15,7 @@ public:
 
     /// Explains the displayed run, or else the newest one.
     void explainRun();
-    /// Explains the newest run at this point of a chart.
     void explainFile(const QString& path);
-    void explainPoint(ArchitectureKind kind, int workers);
 
 signals:
     /// Without a scenario: for the displayed run.

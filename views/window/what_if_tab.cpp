@@ -13,7 +13,7 @@
 namespace ringside {
 
 namespace {
-constexpr int adviceSubTab = 0, scalingSubTab = 1, layoutsSubTab = 2;
+constexpr int curvesSubTab = 0, layoutsSubTab = 1;
 } // namespace
 
 WhatIfTab::WhatIfTab(Workbench& bench)
@@ -22,7 +22,7 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     , m_tabs(new QTabBar)
     , m_scriptAdvice(new LazyPage<ScriptAdvicePage>([this] { return createScriptAdvice(); }))
     , m_explorer(new LazyPage<ExploreWindow>([this] { return createExplorer(); })) {
-    for (const QString& title : {tr("What would help most"), tr("Scaling"), tr("Layouts")})
+    for (const QString& title : {tr("Chart"), tr("Layouts")})
         m_tabs->addTab(title);
     m_tabs->setAccessibleName(tr("What if"));
     m_tabs->setExpanding(false);
@@ -37,7 +37,6 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     m_scriptAdvice->hide();
     bench.tabs->setPage(Tab::WhatIf, page);
     bench.preloader.addPage(m_explorer);
-    bench.preloader.add([this] { return m_explorer->content().preloadStep(); });
     connect(m_tabs, &QTabBar::currentChanged, this, [this] {
         if (auto* area = qobject_cast<EnlargeArea*>(m_explorer->widget()))
             area->restore();
@@ -62,8 +61,15 @@ ExploreWindow* WhatIfTab::createExplorer() {
     });
     connect(page, &ExploreWindow::animationWanted, this, &WhatIfTab::animate);
     connect(page, &ExploreWindow::manualWanted, this, &WhatIfTab::openManual);
-    connect(page, &ExploreWindow::scalingWanted, this, [this] { select(scalingSubTab); });
-    connect(page, &ExploreWindow::explainWanted, this, &WhatIfTab::explainWanted);
+    connect(page, &ExploreWindow::curvesWanted, this, [this] { select(curvesSubTab); });
+    WhatIfModel* model = &page->model();
+    const auto followTarget = [this, model] {
+        if (m_bench.target.accuracy() > 0)
+            model->setTarget(m_bench.target.accuracy());
+    };
+    followTarget();
+    connect(&m_bench.target, &TargetAccuracy::changed, model, followTarget);
+    connect(model, &WhatIfModel::targetChosen, &m_bench.target, &TargetAccuracy::set);
     connect(page, &ExploreWindow::compareWanted, this, &WhatIfTab::compareWanted);
     connect(page, &ExploreWindow::recordKept, this, &WhatIfTab::runKept);
     connect(page, &ExploreWindow::openWanted, &m_bench.session, &Session::open);
@@ -129,7 +135,7 @@ void WhatIfTab::advise(const Scenario& scenario) {
     m_followed = m_bench.cluster().scenario;
     if (supports(scenario, Capability::Prediction))
         m_explorer->content().setScenario(scenario);
-    select(adviceSubTab);
+    select(curvesSubTab);
 }
 
 } // namespace ringside

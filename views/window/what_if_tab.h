@@ -13,13 +13,13 @@ namespace ringside {
 class ExploreWindow;
 class ScriptAdvicePage;
 
-/// The What if tab: advice, scaling and layouts.
+/// The What if tab: curves and layouts, or advice on a script.
 class WhatIfTab : public QObject {
     Q_OBJECT
 public:
     explicit WhatIfTab(Workbench& bench);
 
-    /// Shows a sub-tab: 0 advice, 1 scaling, 2 layouts.
+    /// Shows a sub-tab: 0 curves, 1 layouts.
     void select(int index);
     /// Shows advice for the displayed run, or else for the current scenario.
     void showExplore();
@@ -30,7 +30,6 @@ signals:
     /// A run file was added to the library.
     void runKept();
     void compareWanted(const std::vector<ringside::Scenario>& scenarios);
-    void explainWanted(ringside::ArchitectureKind kind, int workers);
 
 private:
     ExploreWindow* createExplorer();

@@ -11,6 +11,7 @@
 #include "views/window/main_tabs.h"
 #include "views/window/preloader.h"
 #include "views/window/setup_edits.h"
+#include "views/window/target_accuracy.h"
 #include "views/window/window_notice.h"
 #include "views/window/window_settings.h"
 
@@ -48,6 +49,7 @@ struct Workbench {
     const SessionPaths paths;
     Session session;
     Measurements measurements;
+    TargetAccuracy target;
     WindowSettings settings;
     Selection selection; ///< what the user points at, in all views
     Appearance appearance;

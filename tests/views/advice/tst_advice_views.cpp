@@ -6,7 +6,6 @@
 #include "views/advice/advisor.h"
 #include "views/advice/remedy_row.h"
 #include "views/advice/remedy_words.h"
-#include "views/advice/slow_nodes_panel.h"
 #include "views/portable/words/number_text.h"
 #include "views/runs/run_queue.h"
 #include "views/session/measurements.h"
@@ -52,101 +51,53 @@ QPushButton* buttonOf(const QWidget& widget) {
 class TestAdviceViews : public QObject {
     Q_OBJECT
 private slots:
-    void answersServersOrLinks();
-    void explainsAnOversizedGlobalBatch();
-    void ranksByTheTimeThatIsAskedFor();
-    void showsOneQuantityInItsOrder();
+    void listsTheThreeBestThatKeepTheTraining();
+    void allChangesAreInTheOrderOfTheirTimes();
     void theNewestQuestionIsAnswered();
     void aClickRunsProcessesThatTakeAsLong();
     void saysWhyATrialFailed();
-    void slowNodesAreSpokenOfBothWays();
-    void oneSeedGivesNoVerdict();
 };
 
 /// The published example: two servers and twice the bandwidth help the same.
-void TestAdviceViews::answersServersOrLinks() {
-    const Advice advice = simulatedAdvice({busyServer()});
-    const Verdict verdict = verdictOf(advice);
-    QCOMPARE(verdict.question, QStringLiteral("More servers or faster links?"));
-    for (const char* part : {"Both help equally", "1.34 s", "1.33 s", "2.15 s"})
-        QVERIFY2(verdict.answer.contains(QLatin1String(part)), qPrintable(verdict.answer));
-    Scenario ring = busyServer();
-    ring.architecture.kind = ArchitectureKind::Ring;
-    QCOMPARE(
-        verdictOf(simulatedAdvice({ring})).question, QStringLiteral("Faster processors or links?"));
-    ring.cluster.compute.seconds = 1;
-    QVERIFY(verdictOf(predictedAdvice({ring})).answer.startsWith("Faster processors would help"));
-}
-
-void TestAdviceViews::explainsAnOversizedGlobalBatch() {
+void TestAdviceViews::listsTheThreeBestThatKeepTheTraining() {
     const Measurements none;
     const RunQueue trials(QStringLiteral("none"), {});
     AdvicePanel panel(none, trials);
-    Scenario scenario = busyServer(64);
-    scenario.training.batch = 1000;
-    for (const ArchitectureKind kind : {ArchitectureKind::Ps, ArchitectureKind::EagerSolo}) {
-        scenario.architecture.kind = kind;
-        panel.setAdvice(predictedAdvice({scenario}), std::nullopt, false);
-        QVERIFY(panel.rows().empty() && !says(panel, "nan"));
-        QVERIFY(says(panel, "64 workers × batch size 1,000"));
-    }
+    panel.setAdvice(simulatedAdvice({busyServer()}));
+    QCOMPARE(panel.rows().size(), std::size_t(3));
+    QVERIFY(
+        says(*panel.rows()[1], "Twice the bandwidth") && says(*panel.rows()[1], "38 % less time"));
+    QVERIFY(
+        says(*panel.rows()[2], "Twice the servers") && says(*panel.rows()[2], "37 % less time"));
+    panel.markOutdated();
+    QVERIFY(!panel.rows()[0]->isEnabled());
+
+    Scenario oversized = busyServer(64);
+    oversized.training.batch = 1000;
+    panel.setAdvice(predictedAdvice({oversized}));
+    QVERIFY(panel.rows()[0]->isHidden() && !says(panel, "nan"));
 }
 
-void TestAdviceViews::ranksByTheTimeThatIsAskedFor() {
+void TestAdviceViews::allChangesAreInTheOrderOfTheirTimes() {
     const Measurements none;
     const RunQueue trials(QStringLiteral("none"), {});
     AdvicePanel panel(none, trials);
     const Advice advice = simulatedAdvice({busyServer()});
-    panel.setAdvice(advice, std::nullopt, false);
-    QVERIFY(says(panel, QStringLiteral("2.15 s")));
-    const auto inFront = std::size_t(
-        std::ranges::count_if(advice.rows, [](const Advised& row) { return !row.behind; }));
-    QCOMPARE(panel.rows().size(), inFront);
-    QCOMPARE(panel.rows().front()->scenario(), advice.rows.front().setup.scenario);
-    QVERIFY(says(*panel.rows().front(), remedyName(advice.rows.front(), advice.setup)));
-}
-
-void TestAdviceViews::showsOneQuantityInItsOrder() {
-    Scenario scenario = busyServer(4);
-    scenario.architecture.kind = ArchitectureKind::Ring;
-    scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
-    Advice advice = simulatedAdvice({scenario});
-    addGoal(advice);
-    const Measurements none;
-    const RunQueue trials(QStringLiteral("none"), {});
-    AdvicePanel panel(none, trials);
-    panel.setAdvice(advice, std::nullopt, false);
-    const auto shownTimes = [&] {
-        std::vector<double> times;
-        for (const RemedyRow* row : panel.rows())
-            if (const QString text = row->findChild<QLabel*>("lessonValue")->text();
-                !row->isHidden() && text.front().isDigit())
-                times.push_back(text.simplified().section(' ', 0, 0).toDouble()
-                    * (text.endsWith("ms") ? 1e-3 : 1));
-        return times;
-    };
-    const QLabel* headline = panel.findChild<QLabel*>("epoch");
-    QCOMPARE(headline->text(), durationText(advice.epochSeconds));
-    QVERIFY(says(panel, "Time per epoch with one change"));
-    QVERIFY(shownTimes().size() > 6 && std::ranges::is_sorted(shownTimes()));
-
-    for (QAbstractButton* button : panel.findChildren<QAbstractButton*>())
-        if (button->text().startsWith("time to"))
-            button->click();
-    QCOMPARE(headline->text(), durationText(advice.seconds()));
-    QVERIFY(advice.seconds() > 2 * advice.epochSeconds);
-    QVERIFY(says(panel, "accuracy with one change") && says(panel, "one seed"));
-    QVERIFY(shownTimes().size() > 6 && std::ranges::is_sorted(shownTimes()));
+    panel.setAdvice(advice);
+    buttonOf(panel)->click();
+    QCOMPARE(panel.rows().size(), advice.rows.size());
+    for (std::size_t index = 0; index < advice.rows.size(); ++index)
+        QVERIFY(says(*panel.rows()[index], durationText(advice.rows[index].epochSeconds)));
+    QVERIFY(says(panel, "instead of 2.15 s") && says(panel, "* Twice the workers"));
 }
 
 void TestAdviceViews::theNewestQuestionIsAnswered() {
     Advisor advisor;
     for (const int workers : {4, 6, 8})
         advisor.ask({busyServer(workers)});
-    QTRY_VERIFY_WITH_TIMEOUT(advisor.advice().goal && !advisor.busy(), 240000);
+    QTRY_VERIFY_WITH_TIMEOUT(!advisor.busy(), 240000);
     QCOMPARE(advisor.advice().setup.scenario.cluster.workers, 8);
     QVERIFY(advisor.advice().simulated && advisor.fault().isEmpty());
-    QVERIFY(!advisor.slowNodes());
 }
 
 void TestAdviceViews::aClickRunsProcessesThatTakeAsLong() {
@@ -162,7 +113,8 @@ void TestAdviceViews::aClickRunsProcessesThatTakeAsLong() {
     Scenario scenario = busyServer(2);
     scenario.model.layers = {196, 16, 10};
     const Advice advice = simulatedAdvice({scenario});
-    panel.setAdvice(advice, std::nullopt, false);
+    panel.keepExpanded();
+    panel.setAdvice(advice);
     RemedyRow* row = panel.rows().front();
     QSignalSpy opened(&panel, &AdvicePanel::openWanted);
     buttonOf(*row)->click();
@@ -182,45 +134,6 @@ void TestAdviceViews::saysWhyATrialFailed() {
     startTrial(trials, busyServer());
     QTRY_VERIFY(!trials.rows().front().error.isEmpty());
     QVERIFY(!trials.running());
-}
-
-void TestAdviceViews::slowNodesAreSpokenOfBothWays() {
-    SlowNodesPanel panel;
-    QSignalSpy slow(&panel, &SlowNodesPanel::slowWanted), tried(&panel, &SlowNodesPanel::tryWanted);
-    buttonOf(panel)->click(); // nobody is slow: it offers to make somebody
-    QCOMPARE(slow.size(), 1);
-    Scenario scenario = busyServer();
-    scenario.cluster.stragglers = {{.worker = 3, .factor = 3}};
-    panel.setSlowNodes(slowNodes({scenario}), scenario);
-    QVERIFY(says(panel, QStringLiteral("Time lost to worker 3")));
-    QVERIFY(says(panel, QStringLiteral("would expose more")));
-    buttonOf(panel)->click();
-    QCOMPARE(tried.size(), 1);
-}
-
-void TestAdviceViews::oneSeedGivesNoVerdict() {
-    Scenario scenario = busyServer(4);
-    scenario.architecture.kind = ArchitectureKind::Ring;
-    scenario.model.layers = {196, 16, 10};
-    scenario.cluster.compute = {.kind = ComputeKind::Lognormal, .meanS = 0.02, .cv = 0.5};
-    SlowNodesPanel slow;
-    slow.setSlowNodes(slowNodes({scenario}), scenario);
-    QVERIFY(says(slow, "for one seed") && !says(slow, "Fix "));
-
-    Advice advice = simulatedAdvice({scenario});
-    QVERIFY(!verdictOf(advice).answer.contains("would help more"));
-    addGoal(advice);
-    const Measurements none;
-    const RunQueue trials(QStringLiteral("none"), {});
-    rankBy(advice, Ranking::GoalTime);
-    RemedyRow row(none, trials);
-    const auto eager = std::ranges::find_if(advice.rows, [](const Advised& one) {
-        return isEager(one.setup.scenario.architecture.kind) && one.goal;
-    });
-    QVERIFY(eager != advice.rows.end());
-    row.setRow({1, *eager, advice.seconds()}, advice, Theme::light());
-    QVERIFY(says(row, "one seed") && !says(row, " less"));
-    QVERIFY(bestSentence(advice).contains("the same weight updates"));
 }
 
 QTEST_MAIN(TestAdviceViews)

@@ -4,6 +4,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/tried_curves.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"

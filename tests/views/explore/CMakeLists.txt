@@ -1,2 +1,3 @@
 ringside_test(explore)
 ringside_test(what_if_tab LINK views-window)
+ringside_test(curves)

@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/adaptation/adaptation.h"
-#include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/schema/settings.h"
-#include "tests/support/timing_report.h"
+#include "tests/support/paths.h"
+#include "views/explore/curves_page.h"
 #include "views/explore/equation_text.h"
+#include "views/explore/explore_controls.h"
 #include "views/explore/explore_window.h"
-#include "views/explore/fastest_architecture.h"
 #include "views/explore/quantity_slider.h"
-#include "views/explore/scaling_page.h"
-#include "views/figure/chart_panel.h"
+#include "views/explore/what_if_chart.h"
+#include "views/figure/figure_chart.h"
 #include "views/scenario/architecture_box.h"
-#include "views/scenario/background_estimates.h"
-#include "views/session/measurements.h"
+#include "views/scenario/forecast.h"
+#include "views/widgets/headline.h"
 
-#include <QComboBox>
+#include <QChartView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -23,8 +22,6 @@
 #include <QTest>
 #include <QTextDocumentFragment>
 
-#include <QMenu>
-#include <QPushButton>
 #include <algorithm>
 #include <cmath>
 
@@ -41,42 +38,38 @@ Scenario paperScenario() {
     return scenario;
 }
 
-std::vector<ArchitectureKind> allKinds() {
-    std::vector<ArchitectureKind> all;
-    for (const Architecture& row : catalog())
-        all.push_back(row.kind);
-    return all;
-}
+/// The What if tab with the scenario first-run.
+struct ShownPage {
+    Measurements library;
+    ExploreWindow window{library, buildPath("bin/ringside-cli"), {}};
+    WhatIfModel& model = window.model();
+    WhatIfChart& chart = window.findChild<CurvesPage*>()->chart();
 
-const FigureSeries* seriesOf(const Figure& figure, ArchitectureKind kind, Qt::PenStyle line) {
-    for (const FigureSeries& series : figure.series)
-        if (series.architecture == kind && series.line == line)
-            return &series;
-    return nullptr;
-}
+    ShownPage() {
+        window.setScenario(scenarioFromJson(builtInScenarios().front().text));
+        window.resize(1205, 640);
+        window.show();
+    }
+    QuantitySlider& slider(Slider which) const {
+        return window.findChild<ExploreControls*>()->slider(which);
+    }
+    QString conclusion() const { return window.findChild<Headline*>()->text(); }
+    bool settle() const {
+        return QTest::qWaitFor(
+            [this] { return model.curves() && !model.curves()->isPending && !model.busy(); },
+            120'000);
+    }
+    std::ptrdiff_t faintCurves() const {
+        return std::ranges::count_if(
+            chart.figure().series, [](const FigureSeries& series) { return series.strength < 1; });
+    }
+};
 
 } // namespace
 
 class TestExplore : public QObject {
     Q_OBJECT
 private slots:
-    void curvesAreTheFormulas() {
-        const Scenario scenario = paperScenario();
-        const auto curves = scalingCurves({scenario, 0.0698}, allKinds());
-        QCOMPARE(curves.size(), catalog().size());
-        const Measurements none;
-        const Figure figure = scalingFigure(ScalingQuantity::EpochTime, scenario, curves, none);
-        const FigureSeries* ring = seriesOf(figure, ArchitectureKind::Ring, Qt::DashLine);
-        QVERIFY(ring);
-        // Published default table of the corrected model: 12.13 s at w = 4, 6.26 s at w = 8.
-        QCOMPARE(ring->points[2].x(), 2.0);
-        // With so many curves the axis has powers of ten.
-        QVERIFY(std::abs(std::pow(10, ring->points[2].y()) - 12.13) < 0.01);
-        QVERIFY(std::abs(std::pow(10, ring->points[3].y()) - 6.26) < 0.01);
-        // 60,000 samples hold 600 batches of 100: no point beyond 512 workers.
-        QCOMPARE(ring->points.last().x(), 9.0);
-    }
-
     /// An epoch of 128 workers is a single step of 3,200 of the 5,000 samples.
     void noCurveFallsBecauseSamplesAreLeftOut() {
         Scenario scenario;
@@ -117,7 +110,7 @@ private slots:
         QuantitySlider rate("Bandwidth", Unit::BitsPerSecond, 1e6, 1e12, Scale::Logarithmic);
         QuantitySlider workers("Workers", Unit::None, 1, 1024, Scale::Logarithmic);
         workers.setWhole();
-        workers.setPrefix("× ");
+        workers.setAffixes("× ", {});
         const auto type = [](QuantitySlider& slider, const char* text) {
             QSignalSpy moved(&slider, &QuantitySlider::moved);
             auto* field = slider.findChild<QLineEdit*>();
@@ -137,35 +130,6 @@ private slots:
         QCOMPARE(workers.findChild<QLineEdit*>()->text(), QString("× 5000"));
         QCOMPARE(type(rate, "2.5 Gbit/s"), 1);
         QCOMPARE(rate.value(), 2.5e9);
-    }
-
-    /// The curve of before stays, pale, until the knob is let go.
-    void theOldCurveStaysWhileAKnobIsHeld() {
-        Measurements none;
-        ExploreWindow window(none, QStringLiteral("none"), {});
-        window.setTheme(Theme::light());
-        window.setScenario(paperScenario());
-        window.show();
-        const auto pale = [&window] {
-            int count = 0;
-            for (const ChartPanel* chart : window.findChildren<ChartPanel*>())
-                for (const FigureSeries& series : chart->figure().series)
-                    count += series.endLabel.startsWith(QStringLiteral("before"));
-            return count;
-        };
-        QuantitySlider* rate = nullptr;
-        for (auto* slider : window.findChildren<QuantitySlider*>())
-            if (slider->text().contains(QStringLiteral("bit/s")))
-                rate = slider;
-        QVERIFY(rate);
-        auto* knob = rate->findChild<QSlider*>();
-        const Scenario before = window.scenario();
-        knob->setSliderDown(true);
-        knob->setValue(knob->value() - 60);
-        QVERIFY(!(window.scenario() == before));
-        QCOMPARE(pale(), 1);
-        knob->setSliderDown(false);
-        QCOMPARE(pale(), 0);
     }
 
     /// Twice the samples take twice the time, so that no batch is faster for being stated per
@@ -200,149 +164,142 @@ private slots:
         }
     }
 
-    void simulatedMeetsPredicted() {
+    void theSliderLastTouchedIsTheAxis() {
+        const ShownPage page;
+        page.slider(Slider::Workers).moveTo(8);
+        page.slider(Slider::Latency).moveTo(1e-3);
+        QVERIFY(page.settle());
+        QCOMPARE(page.chart.figure().x.title, "Latency (s)");
+        QVERIFY2(page.conclusion().contains("Ring up to a latency of 1.71 ms"),
+            qPrintable(page.conclusion()));
+        QCOMPARE(page.faintCurves(), 0);
+    }
+
+    void theChartMovesItsSlider() {
+        const ShownPage page;
+        QVERIFY(page.settle());
+        QWidget* plot = page.chart.findChild<QChartView*>()->viewport();
+        QTest::mouseClick(plot, Qt::LeftButton, {}, page.chart.chart().toScene({4, 0}).toPoint());
+        QCOMPARE(page.window.scenario().cluster.workers, 16);
+        QTRY_VERIFY(page.chart.hasFocus());
+        QTest::keyClick(&page.chart, Qt::Key_Right);
+        QCOMPARE(page.window.scenario().cluster.workers, 17);
+        QCOMPARE(page.chart.figure().marks.front().text, "17");
+    }
+
+    /// The crossing of the ring and peer to peer is proportional to the time of a transfer.
+    void aPinnedAxisLetsOtherSlidersMoveTheCrossing() {
+        const ShownPage page;
+        page.model.move(Slider::Workers, 8);
+        page.model.touch(Slider::Latency);
+        page.model.setPinned(true);
+        QVERIFY(page.settle());
+        const double before = page.model.curves()->curves[0].points.at(1e-3).value;
+        for (const double rate : {2e8, 1e9}) {
+            page.model.move(Slider::Bandwidth, rate);
+            QVERIFY(page.settle());
+        }
+        QCOMPARE(page.model.question().axis, Slider::Latency);
+        QVERIFY2(page.conclusion().contains("171 µs"), qPrintable(page.conclusion()));
+        QCOMPARE(page.faintCurves(), 3);
+        QCOMPARE(page.model.previous()->curves[0].points.at(1e-3).value, before);
+    }
+
+    void anOutdatedCurveNeverLooksCurrent() {
+        const ShownPage page;
+        page.model.setRivals(std::vector{ArchitectureKind::Tree}, nullptr);
+        page.model.touch(Slider::Latency);
+        page.model.setPinned(true);
+        QVERIFY(page.settle());
+        page.model.move(Slider::Workers, 16);
+        QVERIFY(page.conclusion().contains("…"));
+        for (const FigureSeries& series : page.chart.figure().series)
+            QVERIFY(series.architecture != ArchitectureKind::Tree || series.strength < 1
+                || series.line == Qt::DotLine);
+    }
+
+    void onlySlidersThatActAreShown() {
+        const ShownPage page;
         using enum ArchitectureKind;
-        const Scenario scenario = paperScenario();
-        ScalingCurves curves
-            = scalingCurves({scenario, 0.0698}, {Ring, Ps, P2p, RecursiveDoubling}, 8);
-        QTRY_VERIFY_WITH_TIMEOUT(!addSimulations(curves, scenario), 120000);
-        for (const ScalingCurve& curve : curves) {
-            const ScalingPoint& point = *curve.at(8);
-            QVERIFY(point.simulated);
-            // A run of a server leaves its last pull out.
-            const double exact = curve.kind == Ps ? 0.01 : 0.001;
-            QVERIFY(
-                std::abs(point.simulated->epochSeconds / point.forecast.epochSeconds - 1) < exact);
+        const std::map<ArchitectureKind, Slider> own{{EagerQuorum, Slider::Quorum},
+            {LocalSgd, Slider::Period}, {Pipeline, Slider::Microbatches},
+            {Sharded, Slider::ZeroStage}, {PsAsync, Slider::Servers}};
+        for (const auto& [kind, expected] : own) {
+            page.model.setRequest(page.model.question().request.with(kind));
+            for (const auto& [other, slider] : own)
+                QCOMPARE(page.slider(slider).isVisible(), slider == expected);
         }
+        QVERIFY(!page.slider(Slider::LearningRate).isVisible());
+        page.model.setResult(WhatIfResult::TimeToTarget);
+        QVERIFY(page.slider(Slider::LearningRate).isVisible());
     }
 
-    /// papers, 1.6: below about 110 kB recursive doubling beats the ring at w = 8, 100 us, 1
-    /// Gbit/s.
-    void crossoverIsNamed() {
-        Scenario scenario = paperScenario();
-        scenario.cluster.workers = 8;
-        const auto parts = fastestBySize(scenario, 0.0698);
-        QVERIFY(parts.size() >= 2);
-        QVERIFY(!parts.back().bytes);
-        for (std::size_t i = 1; i + 1 < parts.size(); ++i)
-            QVERIFY(*parts[i].bytes > *parts[i - 1].bytes);
-        QVERIFY(crossoverSentence(scenario, parts).contains(QStringLiteral("8")));
+    void runsOfTheLibraryArePoints() {
+        ShownPage page;
+        Scenario run = page.window.scenario();
+        run.cluster.latencyS = 0.003;
+        page.library.add(
+            {.setupKey = setupKey(run), .workers = 4, .startedAt = "1", .epochSeconds = 2});
+        run.training.batch = 50; // on no curve
+        page.library.add(
+            {.setupKey = setupKey(run), .workers = 4, .startedAt = "2", .epochSeconds = 3});
+        page.model.touch(Slider::Latency);
+        QTRY_COMPARE(page.chart.figure().runs.size(), std::size_t(1));
+        const Figure& figure = page.chart.figure();
+        const QPointF dot
+            = std::ranges::find(figure.series, "Ring, emulated", &FigureSeries::name)->points[0];
+        QCOMPARE(figure.x.valueAt(dot.x()), 0.003);
+        QCOMPARE(figure.y.valueAt(dot.y()), 2.0);
     }
 
-    /// One worker four times as slow: who waits for all is beaten by who does not.
-    void bestAtTheChosenWorkersIsNamed() {
-        Scenario scenario = paperScenario();
-        scenario.cluster.workers = 8;
-        scenario.cluster.stragglers = {{.kind = StragglerKind::Fixed, .worker = 3, .factor = 4}};
-        const ScalingCurves curves = scalingCurves(
-            {scenario, 0.0698}, {ArchitectureKind::Ring, ArchitectureKind::EagerSolo});
-        const QString best = fastestSentence(curves, 8);
-        QVERIFY2(best.contains("8 workers") && best.contains("solo"), qPrintable(best));
-        QCOMPARE(fastestSentence(curves, 7), QString());
+    /// A larger global batch shortens the epoch, but not the time to the same accuracy.
+    void timeToTargetAppearsOnlyAfterTraining() {
+        const ShownPage page;
+        page.model.setRequest(page.model.question().request.withEdit([](Scenario& scenario) {
+            scenario.model.layers = {196, 10};
+        }));
+        page.model.setRivals(std::vector<ArchitectureKind>(), nullptr);
+        page.model.move(Slider::Workers, 2);
+        page.model.setResult(WhatIfResult::TimeToTarget);
+        page.model.setTarget(0.6);
+        page.model.move(Slider::LearningRate, 0.01);
+        QVERIFY(page.chart.figure().isEmpty() && page.conclusion().contains("Train curve"));
+
+        page.model.toggleTraining();
+        page.model.toggleTraining();
+        QTRY_VERIFY_WITH_TIMEOUT(!page.model.training().running(), 60'000);
+        QVERIFY(!page.model.curves());
+
+        page.model.toggleTraining();
+        QVERIFY(page.settle());
+        const std::map<double, WhatIfPoint> points = page.model.curves()->curves[0].points;
+        QVERIFY(std::isinf(points.at(1e-4).value));
+        QVERIFY2(page.conclusion().contains("not reached"), qPrintable(page.conclusion()));
+        QCOMPARE(points.at(0.01).seeds.size(), std::size_t(5));
+        const double epoch = page.model.cursor()->curves[0].points.begin()->second.value;
+        QVERIFY(points.at(0.1).value < epoch); // it is not timed at the end of the epoch
+
+        page.model.move(Slider::LearningRate, 0.1);
+        QVERIFY(page.model.curves());
+        page.model.setTarget(0.7);
+        QVERIFY(!page.model.curves() && page.faintCurves() == 1);
     }
 
-    void equationsShowTheWrongUnit() {
+    void theCorrectedEquationComesBeforeThePublishedOne() {
         Scenario scenario = paperScenario();
-        const Measurements none;
-        const auto constants = theory::constantsOf(scenario, 60000, 0.0698);
-        const QString ring = QTextDocumentFragment::fromHtml(
-            equationText(scenario, constants, std::nullopt, none, Theme::light()))
-                                 .toPlainText();
-        QVERIFY(ring.contains(QStringLiteral("quoted second-hand")));
-        QVERIFY(ring.contains(QStringLiteral("s/step \u2717")));
-        QVERIFY(ring.contains(QStringLiteral("10.5 s"))); // Eq. 21 at w = 4
+        const auto text = [&scenario] {
+            const ModelInput input = modelInput(scenario, 0.0698);
+            return QTextDocumentFragment::fromHtml(
+                equationText(
+                    scenario, input, formulaEstimate(input), Measurements(), Theme::light()))
+                .toPlainText();
+        };
+        const QString ring = text();
+        QVERIFY(ring.indexOf("Corrected equation") > 0);
+        QVERIFY(ring.indexOf("Corrected equation") < ring.indexOf("quoted second-hand"));
+        QVERIFY(ring.contains("s/step \u2717") && ring.contains("10.5 s")); // Eq. 21 at w = 4
         scenario.architecture.kind = ArchitectureKind::HalvingDoubling;
-        const QString other = equationText(scenario, constants, 12.0, none, Theme::light());
-        QVERIFY(other.contains(QStringLiteral("no equation")));
-        QVERIFY(!other.contains(QStringLiteral("\u2717")));
-    }
-
-    void sliderMovesEveryCurve() {
-        Measurements none;
-        ExploreWindow window(none, QStringLiteral("none"), {});
-        window.setTheme(Theme::light());
-        window.setScenario(paperScenario());
-        window.resize(1280, 800);
-        window.setPage(ExploreWindow::Page::Scaling);
-        window.show();
-        auto* page = window.findChild<ScalingPage*>();
-        page->setArchitectures(allKinds());
-        emit page->curvesChosen();
-        const ChartPanel* chart = page->findChild<ChartPanel*>();
-        const Figure before = chart->figure();
-        const auto sliders = window.findChildren<QuantitySlider*>();
-        QVERIFY(sliders.size() >= 6);
-        std::vector<double> times;
-        for (int i = 0; i < 40; ++i) {
-            auto* slider = sliders[i % sliders.size()]->findChild<QSlider*>();
-            slider->setValue(slider->value() + (i % 2 ? -37 : 41));
-            times.push_back(window.lastRedrawMilliseconds());
-        }
-        QVERIFY(!(chart->figure() == before));
-        std::sort(times.begin(), times.end());
-        qInfo("slider to new figures, all architectures: p50 %.1f ms, p95 %.1f ms", times[20],
-            times[37]);
-        reportTiming("explore-redraw", times[20]);
-    }
-
-    /// One slow worker costs synchronous kinds its lateness, and eager ones next to nothing.
-    void aSlowWorkerIsInTheFormulas() {
-        Scenario scenario = paperScenario();
-        const auto even = scalingCurves({scenario, 0.0698}, allKinds());
-        Straggler slow;
-        slow.kind = StragglerKind::Fixed;
-        slow.worker = 3;
-        slow.factor = 4;
-        scenario.cluster.stragglers = {slow};
-        const auto uneven = scalingCurves({scenario, 0.0698}, allKinds());
-        for (std::size_t i = 0; i < even.size(); ++i) {
-            if (splitsModel(even[i].kind)) { // three layers make neither 8 stages nor pairs
-                QVERIFY(!even[i].at(8));
-                continue;
-            }
-            const Forecast *before = &even[i].at(8)->forecast, *after = &uneven[i].at(8)->forecast;
-            if (even[i].kind == ArchitectureKind::Ring) {
-                const double late = 3 * 0.0698 * 60000 / (8 * 100);
-                // Less the chunks that travel while the others wait.
-                const double longer = after->epochSeconds - before->epochSeconds;
-                QVERIFY(longer > 0.8 * late && longer < late + 1e-6);
-            }
-            if (even[i].kind == ArchitectureKind::EagerSolo)
-                QVERIFY(after->epochSeconds < before->epochSeconds * 1.1);
-        }
-    }
-
-    void onlyChosenCurvesAreDrawnAndOneStandsOut() {
-        const Scenario scenario = paperScenario();
-        Measurements none;
-        Figure figure = scalingFigure(ScalingQuantity::EpochTime, scenario,
-            scalingCurves({scenario, 0.0698}, {ArchitectureKind::Ring, ArchitectureKind::Ps}),
-            none);
-        highlightArchitecture(figure, ArchitectureKind::Ps);
-        QCOMPARE(figure.series.size(), std::size_t(2));
-        const FigureSeries* ps = seriesOf(figure, ArchitectureKind::Ps, Qt::DashLine);
-        const FigureSeries* ring = seriesOf(figure, ArchitectureKind::Ring, Qt::DashLine);
-        QVERIFY(ps && ring);
-        QVERIFY(ps->strength == 1 && ring->strength < 0.5);
-        ExploreWindow window(none, QStringLiteral("none"), {});
-        window.setTheme(Theme::light());
-        window.setScenario(scenario);
-        window.setPage(ExploreWindow::Page::Scaling);
-        window.show();
-        const auto* page = window.findChild<ScalingPage*>();
-        QCOMPARE(page->curves().size(), std::size_t(3));
-        QMenu* menu = page->findChild<QPushButton*>()->menu();
-        emit menu->aboutToShow();
-        menu->actions().at(1)->trigger();
-        QCOMPARE(page->curves().size(), catalog().size());
-    }
-
-    void adoptsWithoutTheStatedSize() {
-        Measurements none;
-        ExploreWindow window(none, QStringLiteral("none"), {});
-        window.setScenario(paperScenario());
-        QVERIFY(!window.scenario().cluster.gradientBytes);
-        QCOMPARE(window.scenario().cluster.compute.seconds, 0.0698);
+        QVERIFY(text().contains("no equation") && !text().contains("\u2717"));
     }
 };
 

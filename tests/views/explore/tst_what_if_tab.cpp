@@ -3,6 +3,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/presets/workload_presets.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
@@ -12,13 +13,10 @@
 #include "views/charts/chart_catalog.h"
 #include "views/compare/compare_page.h"
 #include "views/explain/residuals_window.h"
-#include "views/explore/explore_controls.h"
 #include "views/explore/explore_footer.h"
 #include "views/explore/explore_window.h"
 #include "views/explore/layout_figures.h"
 #include "views/explore/layouts_page.h"
-#include "views/explore/scaling_figures.h"
-#include "views/explore/scaling_page.h"
 #include "views/explore/worksheet_view.h"
 #include "views/figure/chart_panel.h"
 #include "views/portable/stage/stage_layout.h"
@@ -32,6 +30,7 @@
 #include "views/window/what_if_tab.h"
 
 #include <QComboBox>
+#include <QDoubleSpinBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTabBar>
@@ -51,10 +50,12 @@ class TestWhatIfTab : public QObject {
         m_folder.filePath("settings.json")};
 
     ExploreWindow* page() const { return m_window.findChild<ExploreWindow*>(); }
-    void chooseExample(int index) const { emit page()->findChild<QComboBox*>()->activated(index); }
+    void chooseExample(const QString& start) const {
+        auto* list = page()->findChild<QComboBox*>();
+        emit list->activated(list->findText(start, Qt::MatchStartsWith));
+    }
 
-    const ScalingPage& scaling() const { return *m_window.findChild<ScalingPage*>(); }
-    QString notes() const { return page()->findChild<ExploreControls*>()->notes().join(' '); }
+    QString notes() const { return adjustmentNotes(page()->model().own(), false).join(' '); }
     void type(const QString& name, const QString& text) const {
         for (QLineEdit* field : page()->findChildren<QLineEdit*>("quantity"))
             if (field->accessibleName().startsWith(name)) {
@@ -62,12 +63,9 @@ class TestWhatIfTab : public QObject {
                 QTest::keyClicks(field, text + '\r');
             }
     }
-    void showScaling(const Scenario& scenario) {
-        m_window.part<WhatIfTab>().advise(scenario);
-        m_window.part<WhatIfTab>().select(1);
-    }
-    const Forecast& row(std::size_t index) const {
-        return scaling().curves().at(index).at(page()->scenario().cluster.workers)->forecast;
+    void ask(const Scenario& scenario) { m_window.part<WhatIfTab>().advise(scenario); }
+    const EpochEstimate& atCursor(std::size_t curve) const {
+        return page()->model().cursor()->curves.at(curve).points.begin()->second.estimate;
     }
     std::vector<Scenario> compared() const {
         return m_window.findChild<ComparePage*>()->comparison().scenarios();
@@ -82,7 +80,7 @@ private slots:
 
     void keepsSlidersUntilTheScenarioChanges() {
         m_window.tabs().select(Tab::WhatIf);
-        chooseExample(3);
+        type("Latency", "20 ms");
         m_window.tabs().select(Tab::Run);
         m_window.tabs().select(Tab::WhatIf);
         QCOMPARE(page()->scenario().cluster.latencyS, 0.02);
@@ -94,36 +92,6 @@ private slots:
         m_window.tabs().select(Tab::WhatIf);
         QCOMPARE(page()->scenario().cluster.workers, 7);
         QCOMPARE(page()->scenario().cluster.latencyS, changed.cluster.latencyS);
-    }
-
-    void eachExampleChangesOneSetting() {
-        m_window.part<WhatIfTab>().showExplore();
-        Scenario expected = page()->scenario();
-        chooseExample(1);
-        QCOMPARE(page()->scenario().cluster.stragglers.at(0).factor, 2.0);
-        chooseExample(2);
-        expected.cluster.bandwidthBitsPerS /= 10;
-        QCOMPARE(page()->scenario(), expected);
-    }
-
-    void eagerChartUsesEqualSamples() {
-        Scenario scenario;
-        scenario.architecture.kind = ArchitectureKind::EagerSolo;
-        scenario.training.batch = 5;
-        scenario.cluster.workers
-            = 256; // too many to simulate, so both values come from the formula
-        scenario.cluster.latencyS = 1e-6;
-        scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 1};
-        scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
-        m_window.part<WhatIfTab>().advise(scenario);
-        QTRY_VERIFY_WITH_TIMEOUT(!page()->advisor().busy(), 120000);
-        double plotted = 0;
-        for (const FigureSeries& series : page()->findChild<ChartPanel*>()->figure().series)
-            for (const QPointF& point : series.points)
-                if (series.architecture == ArchitectureKind::EagerSolo && point.x() == 8)
-                    plotted = point.y();
-        QVERIFY(plotted > 0);
-        QCOMPARE(plotted, page()->advisor().advice().epochSeconds);
     }
 
     void typingReplacesAClickedValue() {
@@ -148,26 +116,25 @@ private slots:
     }
 
     void answersTheResNetQuestion() {
-        chooseExample(4);
-        QTRY_VERIFY(scaling().isVisible());
-        QTRY_VERIFY_WITH_TIMEOUT(!scaling().pending(), 120000);
+        m_window.part<WhatIfTab>().showLayouts();
+        chooseExample("ResNet-50");
+        QTRY_VERIFY_WITH_TIMEOUT(page()->model().curves() && !page()->model().busy(), 120000);
         // On both networks, only the last of the four buckets is not overlapped.
         const double bits = 32 * 25'557'032.0 / 4, compute = 128 * 2.759e-3;
         const auto ringOf8
             = [&](double rate, double latency) { return 14 * (bits / 8 / rate + latency); };
         const std::array between{ringOf8(9.41e9, 44e-6), ringOf8(96e9, 4e-6)};
         for (std::size_t i = 0; i < between.size(); ++i) {
-            const ScalingCurve& curve = scaling().curves()[i];
+            const Curve& curve = page()->model().curves()->curves[i];
             const double step = compute + ringOf8(1840e9, 1.9e-6) + between[i];
-            QCOMPARE(row(i).stepSeconds, step);
-            QCOMPARE(row(i).scalingEfficiency, compute / step);
-            QCOMPARE(curve.points.back().workers, 1024);
+            QCOMPARE(atCursor(i).stepSeconds, step);
+            QCOMPARE(atCursor(i).scalingEfficiency, compute / step);
+            QCOMPARE(curve.points.rbegin()->first, 1024);
         }
-        QVERIFY(networkSentence(row(0), row(1)).contains("357 ms with InfiniBand"));
     }
 
     void keepsLargeValues() {
-        showScaling(m_window.session().scenario());
+        ask(m_window.session().scenario());
         type("Workers", "64");
         type("Batch size", "4096");
         type("Gradient size", "260 GB");
@@ -176,30 +143,19 @@ private slots:
         QVERIFY(notes().contains("global batch"));
         const double compute = page()->scenario().cluster.compute.seconds;
         QCOMPARE(page()->scenario().training.batch, 4096);
-        QCOMPARE(scaling().curves()[0].points.back().forecast.stepSeconds,
-            compute + 2 * 1023 * (260e9 / 1024 / 400e9 + 0.5e-6));
+        QCOMPARE(atCursor(0).stepSeconds, compute + 2 * 63 * (260e9 / 64 / 400e9 + 0.5e-6));
     }
 
     void reportsAdjustmentsAndTableLimits() {
         Scenario scenario = adaptedTo(resNet(), ArchitectureKind::Ring);
         scenario.architecture.overlap = Overlap::None;
         scenario.cluster.allreduceTable = AllreduceTable{8, {{1e6, 1e-3}}};
-        showScaling(scenario);
+        ask(scenario);
         type("Workers", "20");
         for (const char* part : {"Workers (16", "scaled", "extrapolated"})
             QVERIFY2(notes().contains(part), qPrintable(notes()));
-        QCOMPARE(
-            scaling().curves()[0].points.at(3).forecast.stepSeconds, 128 * 2.759e-3 + 0.102228128);
-    }
-
-    void marksTheChosenWorkerCount() {
-        Scenario scenario = resNet();
-        scenario.cluster.stragglers = {{.worker = 3, .factor = 4}};
-        showScaling(scenario);
-        const Figure figure
-            = yourEpochFigure(scenario, scaling().curves(), Measurements(), nullptr);
-        QCOMPARE(figure.marks.back().text, workersText(scenario.cluster.workers));
-        QCOMPARE(figure.marks.back().x, std::log2(scenario.cluster.workers));
+        type("Workers", "8");
+        QCOMPARE(atCursor(0).stepSeconds, 128 * 2.759e-3 + 0.102228128);
     }
 
     void boundsLargeAnimations() {
@@ -217,10 +173,9 @@ private slots:
     }
 
     void animatesAPointWithoutTraining() {
-        showScaling(resNet());
+        ask(resNet());
         type("Workers", "16");
-        const double step = row(scaling().curves().size() - 1).stepSeconds;
-        scaling().findChild<ResultTableView*>()->setCurrentRow(int(scaling().curves().size()) - 1);
+        const double step = atCursor(0).stepSeconds;
         for (QPushButton* button : page()->findChildren<QPushButton*>())
             if (button->text() == "Run it")
                 button->click();
@@ -322,6 +277,8 @@ private slots:
         scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.01};
         m_window.part<WhatIfTab>().advise(scenario);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->advisor().busy(), 120000);
+        QTRY_VERIFY(
+            page()->findChild<RemedyRow*>() && page()->findChild<RemedyRow*>()->isEnabled());
         const auto* remedy = page()->findChild<RemedyRow*>();
         const ClusterSettings advised = remedy->scenario().cluster;
         remedy->findChild<QPushButton*>("link")->click();
@@ -329,26 +286,26 @@ private slots:
         QCOMPARE(compared()[0].cluster, scenario.cluster);
         QCOMPARE(compared()[1].cluster, advised);
 
-        m_window.part<WhatIfTab>().select(1);
-        emit scaling().findChild<ChartPanel*>()->compareWanted({ArchitectureKind::Ring, 3});
+        m_window.part<WhatIfTab>().select(0);
+        QTRY_VERIFY(page()->model().curves());
+        emit page()->findChild<ChartPanel*>()->compareWanted({ArchitectureKind::Ring, 3});
         QCOMPARE(compared().back().cluster.workers, 8);
-        m_window.part<WhatIfTab>().select(1);
-        scaling().findChild<ResultTableView*>()->setCurrentRow(1);
+        m_window.part<WhatIfTab>().select(0);
         emit page()->findChild<ExploreFooter*>()->compareWanted();
-        QCOMPARE(compared().back().architecture.kind, scaling().curves()[1].kind);
-        QCOMPARE(compared().size(), std::size_t(4));
+        QCOMPARE(compared().back().architecture.kind, ArchitectureKind::P2p);
 
-        m_window.part<WhatIfTab>().select(1);
-        emit scaling().findChild<ChartPanel*>()->compareWanted({ArchitectureKind::Ring, 6});
+        m_window.part<WhatIfTab>().select(0);
+        emit page()->findChild<ChartPanel*>()->compareWanted(
+            {ArchitectureKind::Ring, 5.584962500721156});
         QVERIFY(
-            !supports(compared()[0], Capability::Training) && compared()[1].cluster.workers == 64);
+            !supports(compared()[0], Capability::Training) && compared()[1].cluster.workers == 48);
     }
 
     void splitModelsStayValidOnEveryPage() {
         using enum ExploreWindow::Page;
         for (const ArchitectureKind kind : {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
             m_window.part<WhatIfTab>().advise(adaptedTo(Scenario(), kind));
-            for (const auto shown : {Advice, Scaling, Layouts})
+            for (const auto shown : {Curves, Layouts})
                 for (const char* workers : {"1", "7", "48", "1024"}) {
                     page()->setPage(shown);
                     type("Workers", workers);
@@ -366,8 +323,33 @@ private slots:
         m_window.part<WhatIfTab>().showExplore();
     }
 
+    void compareSharesTheTargetAndSweepsToIt() {
+        m_window.session().setScenario(scenarioFromJson(builtInScenarios().front().text));
+        m_window.part<WhatIfTab>().showExplore();
+        page()->model().setResult(WhatIfResult::TimeToTarget);
+        type("Target accuracy", "60 %");
+        type("Workers", "16");
+        QCOMPARE(page()->model().target(), 0.6);
+
+        m_window.tabs().select(Tab::Compare);
+        auto* compare = m_window.findChild<ComparePage*>();
+        auto* target = compare->findChild<QDoubleSpinBox*>();
+        QCOMPARE(target->value(), 60.0);
+        target->setValue(70);
+        QCOMPARE(page()->model().target(), 0.7);
+        compare->showGrid(SweepPlan{.base = page()->scenario(),
+            .axes = {sweepAxis("seed=1,2")},
+            .simulate = true,
+            .train = true});
+        compare->toggleRunning();
+        const SweepPlan started = compare->sweep().results().plan;
+        compare->sweep().pause();
+        QVERIFY(started.target && started.target->value == 0.7 && started.evaluatesBySteps);
+        QTRY_VERIFY_WITH_TIMEOUT(!compare->sweep().running(), 60'000);
+    }
+
     void pagesFitWithoutNestedTabs() {
-        for (int index = 0; index < 3; ++index)
+        for (int index = 0; index < 2; ++index)
             m_window.part<WhatIfTab>().select(index);
         m_window.part<RunExplanation>().explainRun();
         QCOMPARE(m_window.tabs().current(), Tab::Run);

@@ -73,7 +73,7 @@ private slots:
     }
 
     void exportsChartsCreatedLater() {
-        m_window.part<WhatIfTab>().select(1);
+        m_window.part<WhatIfTab>().select(0);
         QCoreApplication::processEvents(); // shows the new page
         for (ChartPanel* chart : m_window.findChildren<ChartPanel*>())
             if (chart->isVisible() && chart->figure().title == "Epoch time")

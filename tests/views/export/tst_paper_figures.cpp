@@ -7,7 +7,7 @@
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_figures.h"
-#include "views/explore/scaling_figures.h"
+#include "views/explore/what_if_figure.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_fit.h"
 #include "views/portable/moment/run_store.h"
@@ -88,11 +88,15 @@ class PaperFiguresTest : public QObject {
 
     void addWhatIfCharts() {
         const Scenario scenario = stragglerScenario(ArchitectureKind::Ring);
-        ScalingCurves curves = scalingCurves({scenario, 0.02}, relevantArchitectures(scenario));
-        curves.push_back(scalingCurveOn(networkNamed("ethernet-10"), {scenario, 0.02}));
-        for (int quantity = 0; quantity < scalingTitles().size(); ++quantity)
-            m_figures[QString("scaling-%1").arg(quantity)]
-                = scalingFigure(ScalingQuantity(quantity), scenario, curves, Measurements());
+        WhatIfQuestion question{WhatIfRequest({scenario, 0.02}), Slider::Latency};
+        for (const WhatIfResult result :
+            {WhatIfResult::EpochTime, WhatIfResult::Throughput, WhatIfResult::IdleShare}) {
+            question.result = result;
+            const WhatIfCurves curves = simulatedCurves(question, formulaCurves(question));
+            const CurveAnalysis analysis = analyzeCurves(curves);
+            m_figures[QString("what-if-%1").arg(int(result))]
+                = whatIfFigure({question, curves.own, &curves, &analysis});
+        }
     }
 
 private slots:

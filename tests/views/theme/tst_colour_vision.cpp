@@ -14,6 +14,7 @@
 #include "views/figure/figure_export.h"
 #include "views/library/library_card.h"
 #include "views/library/library_model.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 

@@ -83,7 +83,7 @@ void visitEverything(MainWindow& main, const std::function<void()>& check) {
     std::vector<std::function<void()>> stops{[&] { main.part<EditMenu>().findSetting(); }};
     for (int index = 0; index <= int(ExportKind::Page); ++index)
         stops.emplace_back([&main, index] { main.part<Exports>().open(ExportKind(index)); });
-    for (int index = 0; index < 3; ++index)
+    for (int index = 0; index < 2; ++index)
         stops.emplace_back([&main, index] { main.part<WhatIfTab>().select(index); });
     ForkParent parent;
     parent.run.samples = 4000;

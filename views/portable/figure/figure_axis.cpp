@@ -85,12 +85,14 @@ QString FigureAxis::labelAt(double position) const {
     if (!names.isEmpty())
         return names.value(qsizetype(std::lround(position)));
     const double value = valueAt(position);
-    if (!(base > 1) || (value >= 1e-3 && value < 1e4))
+    const QString tail = format.mid(conversionEnd(format));
+    const bool isSize = tail == u" B" || tail == u" bit/s";
+    if (!(base > 1) || (value >= (tail == u" s" ? 0.999 : 1e-3) && value < (isSize ? 999 : 1e4)))
         return printed(format, value);
     if (const double exponent = std::log10(value); base == 10
-        && conversionEnd(format) == format.size()
+        && (tail.isEmpty() || (value > 1 && !isSize))
         && std::abs(exponent - std::round(exponent)) < 1e-9)
-        return powerOfTen(static_cast<int>(std::round(exponent)));
+        return powerOfTen(static_cast<int>(std::round(exponent))) + tail;
     const auto prefix = std::find_if(prefixes.begin(), prefixes.end(),
         [&](const Prefix& row) { return value >= row.factor * (1 - 1e-9); });
     if (prefix == prefixes.end())

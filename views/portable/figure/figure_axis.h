@@ -30,7 +30,7 @@ struct FigureAxis {
     /// The value that stands at a position: the position itself, or base^position.
     double valueAt(double position) const;
     /// Label of a position. With a base, values from 10,000 and below 0.001 have an SI prefix, set
-    /// before the format's unit: "%.0f B" gives "100 kB".
+    /// before the format's unit: "%.0f B" gives "100 kB". So have kilobytes and milliseconds.
     QString labelAt(double position) const;
     bool operator==(const FigureAxis&) const = default;
 };

@@ -10,11 +10,17 @@ namespace ringside {
 
 struct AdjustedSetup {
     Setup setup;
-    QStringList notes; ///< each adjustment, warning and remaining error, for the user
+    Adaptation adaptation;
+    ArchitectureKind requestedKind = ArchitectureKind::Ring;
+    bool exceedsData = false; ///< the global batch does, so `setup` assumes more samples
+    bool isValid = true;
 };
 
 /// adapt() for What if, whose result can always be predicted. `edited`: the user's own values.
 AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathSet edited = {});
+/// The warnings and a remaining error, and last the adjustments, for the user. With `brief`, these
+/// are only named.
+QStringList adjustmentNotes(const AdjustedSetup&, bool brief);
 
 /// The scenario as a timing study, whose data set is enlarged if it does not hold one global batch.
 Scenario asTimingStudy(const Setup& setup);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "views/explore/adjusted_setup.h"
+#include "views/portable/whatif/adjusted_setup.h"
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
@@ -8,6 +8,7 @@
 #include "engine/scenario/transformer/transformer_validation.h"
 #include "engine/scenario/workload.h"
 #include "views/portable/scenario/layout_table.h"
+#include "views/portable/scenario/setting_text.h"
 #include "views/portable/scenario/setup_summary.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
@@ -27,13 +28,10 @@ struct AdjustmentText {
 
 QString layoutNote(const Scenario& scenario) {
     const ParallelGrid grid = gridOf(scenario);
-    return AdjustmentText::tr("Layout (data × pipeline × tensor): %1 × %2 × %3. Micro-batches: %4. "
-                              "Global batch: %5.")
+    return AdjustmentText::tr("Layout (data × pipeline × tensor): %1 × %2 × %3.")
         .arg(grid.replicas)
         .arg(grid.stages)
-        .arg(grid.tensorRanks)
-        .arg(grid.microbatches)
-        .arg(countText(globalBatch(scenario)));
+        .arg(grid.tensorRanks);
 }
 
 QStringList tableWarnings(const Scenario& scenario) {
@@ -84,50 +82,72 @@ Scenario animatedScenario(const Setup& setup) {
 }
 
 AdjustedSetup adjustedSetup(const Setup& requested, ArchitectureKind kind, PathSet edited) {
-    AdjustedSetup result;
-    if (splitsModel(kind) && requested.scenario.cluster.gradientBytes) {
-        result.notes << AdjustmentText::tr(
-            "Pipeline and tensor parallelism need the model's layers, not just a "
-            "gradient size. Ring allreduce is shown instead.");
+    AdjustedSetup result{.requestedKind = kind};
+    if (splitsModel(kind) && requested.scenario.cluster.gradientBytes)
         kind = ArchitectureKind::Ring;
-    }
-    if (supports(requested.scenario, Capability::GpuCosts) && !supportsTransformers(kind)) {
-        result.notes << AdjustmentText::tr(
-            "A transformer needs ring allreduce, sharding, pipeline or tensor parallelism. Its own "
-            "architecture is shown instead.");
+    if (supports(requested.scenario, Capability::GpuCosts) && !supportsTransformers(kind))
         kind = requested.scenario.architecture.kind;
-    }
     if (!supports(
             requested.scenario, Capability::Training)) // its nodes have a control of their own
         edited.insert("cluster.racks");
-    Adaptation adaptation
+    Adaptation& adaptation = result.adaptation
         = adapt(requested.scenario, kind, {.preferred = {edited.begin(), edited.end()}});
     // Predictions do not depend on the length of a run.
     std::erase(adaptation.notes, AdaptationReason::TooFewSteps);
     std::erase_if(adaptation.adjustments,
         [](const Adjustment& adjustment) { return adjustment.path == "training.steps"; });
-    result.notes << adaptationNoteTexts(adaptation) << adjustmentTexts(adaptation);
     result.setup = {adaptation.scenario, requested.measuredSeconds * adaptation.batchFactor};
     Scenario& scenario = result.setup.scenario;
-    if (splitsModel(scenario.architecture.kind))
-        result.notes << layoutNote(scenario);
-    const std::int64_t samples = assumedSampleCount(scenario);
-    const bool tooFewSamples = stepsPerEpoch(scenario, samples) < 1;
-    if (tooFewSamples || !supports(scenario, Capability::Training)
+    result.exceedsData = stepsPerEpoch(scenario, assumedSampleCount(scenario)) < 1;
+    if (result.exceedsData || !supports(scenario, Capability::Training)
         || scenario.cluster.gradientBytes)
         scenario = asTimingStudy(result.setup);
-    if (tooFewSamples)
-        result.notes << AdjustmentText::tr("The global batch (%1 × %2) exceeds the %3 samples, so "
-                                           "epoch times assume a data set of %4 samples.")
-                            .arg(countText(globalBatch(scenario) / scenario.training.batch),
-                                countText(scenario.training.batch), countText(samples),
-                                countText(assumedSampleCount(scenario)));
-    if (const QString warning = memoryWarningText(scenario); !warning.isEmpty())
-        result.notes << warning;
-    result.notes << tableWarnings(scenario);
-    if (const std::vector<Fault> errors = validate(scenario); !errors.empty())
-        result.notes << faultText(errors.front());
+    result.isValid = adaptation.errors.empty() || validate(scenario).empty();
     return result;
+}
+
+QStringList adjustmentNotes(const AdjustedSetup& adjusted, bool brief) {
+    const Scenario& scenario = adjusted.setup.scenario;
+    const Adaptation& adaptation = adjusted.adaptation;
+    QStringList notes;
+    const auto add = [&notes](const QStringList& more) {
+        for (const QString& note : more)
+            if (!note.isEmpty() && std::ranges::count(notes, note) == 0)
+                notes << note;
+    };
+    if (!adjusted.isValid)
+        notes << faultText(validate(scenario).front());
+    if (adjusted.requestedKind != scenario.architecture.kind)
+        notes << (supports(scenario, Capability::GpuCosts)
+                ? AdjustmentText::tr("A transformer needs ring allreduce, sharding, pipeline or "
+                                     "tensor parallelism. Its own architecture is shown instead.")
+                : AdjustmentText::tr("Pipeline and tensor parallelism need the model's layers, not "
+                                     "just a gradient size. Ring allreduce is shown instead."));
+    if (adjusted.exceedsData && supports(scenario, Capability::Epochs))
+        notes << AdjustmentText::tr("The global batch (%1 × %2) exceeds the %3 samples, so there "
+                                    "is no epoch.")
+                     .arg(countText(globalBatch(scenario) / scenario.training.batch),
+                         countText(scenario.training.batch),
+                         countText(assumedSampleCount(adaptation.scenario)));
+    add({memoryWarningText(scenario)});
+    add(tableWarnings(scenario));
+    add(adaptationNoteTexts(adaptation));
+    if (splitsModel(scenario.architecture.kind))
+        notes << layoutNote(scenario);
+    if (!brief) {
+        add(adjustmentTexts(adaptation));
+        return notes;
+    }
+    // The controls show most adjusted values.
+    QStringList hidden;
+    for (const Adjustment& adjustment : adaptation.adjustments)
+        if (adjustment.path == "cluster.racks" || adjustment.path == "cluster.workers"
+            || adjustment.path == "model.layers"
+            || adjustment.path.starts_with("training.learning_rate"))
+            hidden << settingText(adjustment.path, scenario, NameStyle::Brief);
+    if (!hidden.isEmpty())
+        notes << AdjustmentText::tr("Adjusted: %1.").arg(hidden.join(QStringLiteral("; ")));
+    return notes;
 }
 
 } // namespace ringside

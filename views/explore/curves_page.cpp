@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/explore/curves_page.h"
+
+#include "views/advice/advice_panel.h"
+#include "views/explore/cursor_bars.h"
+#include "views/explore/equation_text.h"
+#include "views/explore/what_if_chart.h"
+#include "views/explore/what_if_figure.h"
+#include "views/explore/what_if_model.h"
+#include "views/portable/whatif/conclusion_text.h"
+#include "views/widgets/headline.h"
+#include "views/widgets/plain_label.h"
+#include "views/widgets/plain_texts.h"
+#include "views/widgets/screen_reader.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+#include <QScrollArea>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, AdvicePanel* advice)
+    : m_model(model)
+    , m_measurements(measurements)
+    , m_conclusion(new Headline)
+    , m_chart(new WhatIfChart(model))
+    , m_cursorTitle(new ElidedLabel("panelTitle"))
+    , m_bars(new CursorBars)
+    , m_whyButton(new QPushButton(tr("Why?")))
+    , m_why(new MarkupView)
+    , m_breakdown(createBreakdown())
+    , m_advice(advice) {
+    m_conclusion->setLive(true);
+    auto* details = new QHBoxLayout;
+    details->addWidget(m_breakdown, 1);
+    details->addWidget(m_advice, 1);
+    m_column = new QVBoxLayout(new QWidget);
+    m_column->setContentsMargins({});
+    m_column->addWidget(m_conclusion);
+    m_column->addWidget(m_chart, 1);
+    m_column->addLayout(details);
+    m_chart->setMinimumHeight(200);
+    auto* scroll = new QScrollArea; // for small screens and large fonts
+    scroll->setWidget(m_column->parentWidget());
+    scroll->setWidgetResizable(true);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    (new QVBoxLayout(this))->addWidget(scroll);
+    layout()->setContentsMargins({});
+
+    m_runsDelay.setSingleShot(true);
+    m_runsDelay.setInterval(100);
+    connect(&m_runsDelay, &QTimer::timeout, this, [this] {
+        m_runs = runsOnCurves(m_runsQuestion = m_model.question(), m_measurements);
+        showCurves();
+    });
+    const auto findRuns = qOverload<>(&QTimer::start);
+    connect(&m_measurements, &Measurements::changed, &m_runsDelay, findRuns);
+    connect(&m_model, &WhatIfModel::questionChanged, &m_runsDelay, findRuns);
+    connect(&m_model, &WhatIfModel::curvesChanged, this, &CurvesPage::showCurves);
+    connect(m_whyButton, &QPushButton::toggled, this, &CurvesPage::arrangeDetails);
+    connect(m_advice, &AdvicePanel::expandedChanged, this, &CurvesPage::arrangeDetails);
+    connect(m_chart, &ChartPanel::compareWanted, this, &CurvesPage::comparePoint);
+    connect(m_chart, &ChartPanel::dotActivated, this, &CurvesPage::openRun);
+}
+
+QWidget* CurvesPage::createBreakdown() {
+    auto* panel = new QFrame;
+    panel->setObjectName(QStringLiteral("panel"));
+    m_whyButton->setObjectName(QStringLiteral("compact"));
+    m_whyButton->setCheckable(true);
+    m_whyButton->setToolTip(tr("Show the calculation and the equations"));
+    m_why->setAccessibleName(tr("Calculation and equations"));
+    m_why->setObjectName(QStringLiteral("paper"));
+    m_why->hide();
+    auto* header = new QHBoxLayout;
+    header->addWidget(m_cursorTitle, 1);
+    header->addWidget(m_whyButton);
+    auto* column = new QVBoxLayout(panel);
+    column->setContentsMargins(12, 6, 10, 6);
+    column->setSpacing(4);
+    column->addLayout(header);
+    column->addWidget(m_bars, 1);
+    column->addWidget(m_why, 1);
+    return panel;
+}
+
+/// The calculation or the list of all changes takes the whole width, and half of the height.
+void CurvesPage::arrangeDetails() {
+    const bool why = m_whyButton->isChecked(), all = m_advice->isExpanded();
+    m_bars->setVisible(!why);
+    m_why->setVisible(why);
+    m_advice->setVisible(!why);
+    m_breakdown->setVisible(!all);
+    m_column->setStretch(2, why || all ? 1 : 0);
+    showWhy();
+}
+
+void CurvesPage::setTheme(const Theme& theme) {
+    m_theme = theme;
+    m_chart->setTheme(theme);
+    m_bars->setTheme(theme);
+    m_advice->setTheme(theme);
+    showWhy();
+}
+
+void CurvesPage::showCurves() {
+    const std::optional<WhatIfCurves>&curves = m_model.curves(), &previous = m_model.previous();
+    const WhatIfQuestion& question = m_model.question();
+    const CurveAnalysis analysis = curves ? analyzeCurves(*curves) : CurveAnalysis();
+    const bool isTrained = question.result == WhatIfResult::TimeToTarget;
+    ConclusionText text{tr("Computing …"), {}};
+    if (curves && !(isTrained && curves->isPending))
+        text = conclusionText(*curves, analysis);
+    else if (isTrained && curves && m_model.training().running())
+        text.lead = tr("Training …");
+    else if (isTrained)
+        text.lead = tr("Only training can tell. Press “Train curve”.");
+    m_conclusion->setResult(text.lead, text.details);
+
+    if (!m_runs.empty() && !haveSameCurves(question, m_runsQuestion))
+        m_runs.clear();
+    m_chart->setFigure(whatIfFigure({question, m_model.own().setup, curves ? &*curves : nullptr,
+        &analysis, previous ? &*previous : nullptr, m_runs, m_model.target()}));
+    m_bars->setCursorPoints(m_model.cursor());
+    m_cursorTitle->setText(m_bars->title());
+    showWhy();
+}
+
+void CurvesPage::showWhy() {
+    if (!m_whyButton->isChecked())
+        return;
+    const std::optional<WhatIfCurves>& cursor = m_model.cursor();
+    if (!cursor || cursor->curves[0].points.empty())
+        return m_why->clear();
+    if (cursor->isPending)
+        return m_why->setPlainText(tr("Simulating …"));
+    const WhatIfPoint& point = cursor->curves[0].points.begin()->second;
+    m_why->setHtml(cursor->result == WhatIfResult::Memory
+            ? memoryText(point.setup.scenario)
+            : equationText(
+                point.setup.scenario, point.input, point.estimate, m_measurements, m_theme));
+}
+
+void CurvesPage::speakCursor() {
+    speak(m_chart, m_bars->text());
+}
+
+double CurvesPage::sliderValueAt(double position) const {
+    return roundedToDigits(m_chart->figure().x.valueAt(position), 9);
+}
+
+void CurvesPage::comparePoint(const ChartPoint& point) {
+    if (!m_model.curves())
+        return;
+    const double value = sliderValueAt(point.x);
+    const std::vector<Curve> curves = unevaluatedCurves(m_model.question(), {value}).curves;
+    for (const Curve& curve : curves)
+        if (curve.rival.kind == point.architecture && curve.rival.variant() == point.variant
+            && !curve.points.empty())
+            emit compareWanted(curve.points.begin()->second.setup.scenario);
+}
+
+void CurvesPage::openRun(ArchitectureKind kind, double position) {
+    for (const CurveRuns& dot : m_runs)
+        if (dot.rival.kind == kind && roundedToDigits(dot.x, 9) == sliderValueAt(position)
+            && !dot.runs.back().path.empty())
+            return emit openWanted(QString::fromStdString(dot.runs.back().path));
+}
+
+} // namespace ringside

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/explore/curve_runs.h"
+#include "views/portable/theme/theme.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QBoxLayout;
+class QLabel;
+class QPushButton;
+
+namespace ringside {
+
+class AdvicePanel;
+class CursorBars;
+class Headline;
+class MarkupView;
+class WhatIfChart;
+class WhatIfModel;
+struct ChartPoint;
+
+/// The first page of What if: one conclusion, the chart that it comes from, and below them the
+/// breakdown at the cursor and the best changes.
+class CurvesPage : public QWidget {
+    Q_OBJECT
+public:
+    /// Takes ownership of `advice`.
+    CurvesPage(WhatIfModel& model, const Measurements& measurements, AdvicePanel* advice);
+
+    void setTheme(const Theme& theme);
+    WhatIfChart& chart() const { return *m_chart; }
+    /// Has a screen reader say the values at the cursor.
+    void speakCursor();
+
+signals:
+    void compareWanted(const ringside::Scenario& scenario);
+    void openWanted(const QString& record);
+
+private:
+    QWidget* createBreakdown();
+    void showCurves();
+    void showWhy();
+    void arrangeDetails();
+    double sliderValueAt(double position) const;
+    void comparePoint(const ChartPoint& point);
+    void openRun(ArchitectureKind kind, double position);
+
+    WhatIfModel& m_model;
+    const Measurements& m_measurements;
+    Theme m_theme = Theme::light();
+    std::vector<CurveRuns> m_runs;
+    WhatIfQuestion m_runsQuestion; ///< that m_runs belong to
+    QTimer m_runsDelay;
+    Headline* m_conclusion;
+    WhatIfChart* m_chart;
+    QLabel* m_cursorTitle;
+    CursorBars* m_bars;
+    QPushButton* m_whyButton;
+    MarkupView* m_why;
+    QWidget* m_breakdown;
+    AdvicePanel* m_advice;
+    QBoxLayout* m_column = nullptr;
+};
+
+} // namespace ringside

@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/explore/what_if_figure.h"
+
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "views/charts/run_figures.h"
+#include "views/portable/scenario/source_text.h"
+#include "views/portable/whatif/conclusion_text.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+#include <ranges>
+
+namespace ringside {
+
+namespace {
+
+constexpr double faintStrength = 0.25;
+
+/// Collects series in the units of the slider and the result, and then fits the axes to them.
+class WhatIfFigureBuilder {
+    Q_DECLARE_TR_FUNCTIONS(WhatIfFigure)
+
+public:
+    explicit WhatIfFigureBuilder(const WhatIfChartData& data)
+        : m_data(data)
+        , m_axis(data.question.axis)
+        , m_result(data.question.result) { }
+
+    Figure build();
+
+private:
+    FigureSeries seriesOf(const Rival&) const;
+    QString valueText(double value) const {
+        return resultText(m_result, m_data.own.scenario, value);
+    }
+    void addCurve(const WhatIfCurves&, const Curve&, bool isPrevious);
+    void addTrainedPoints(const Curve&);
+    void addRuns();
+    void addFindings(const CurveAnalysis&);
+    void fitX();
+    void fitY();
+    void describe();
+
+    const WhatIfChartData& m_data;
+    Slider m_axis;
+    WhatIfResult m_result;
+    Figure m_figure;
+    std::vector<std::size_t> m_missed; ///< series whose points belong at the top
+};
+
+FigureSeries WhatIfFigureBuilder::seriesOf(const Rival& rival) const {
+    return {.architecture = rival.kind, .variant = rival.variant()};
+}
+
+/// One series for each stretch of points that are equally certain.
+void WhatIfFigureBuilder::addCurve(
+    const WhatIfCurves& curves, const Curve& curve, bool isPrevious) {
+    const std::size_t first = m_figure.series.size();
+    const QString name = markedName(curves, curve);
+    for (const auto& [x, point] : curve.points) {
+        if (!std::isfinite(point.value))
+            continue;
+        const bool isCertain = isComparable(point, m_result);
+        if (m_figure.series.size() == first
+            || isCertain != (m_figure.series.back().line == Qt::SolidLine)) {
+            FigureSeries next = seriesOf(curve.rival);
+            next.name = isPrevious ? tr("%1, before").arg(name)
+                : isCertain        ? name
+                : point.fits       ? tr("%1, approximate").arg(name)
+                                   : tr("%1, out of memory").arg(name);
+            next.line = isCertain ? Qt::SolidLine : Qt::DotLine;
+            next.width = &curve == curves.curves.data() ? 3.2 : 2;
+            next.strength = isPrevious ? faintStrength : 1;
+            if (m_figure.series.size() > first) // the dotted part bridges the gap
+                (isCertain ? m_figure.series.back() : next).points
+                    << (isCertain ? QPointF(x, point.value) : m_figure.series.back().points.back());
+            m_figure.series.push_back(std::move(next));
+        }
+        FigureSeries& series = m_figure.series.back();
+        series.points << QPointF(x, point.value);
+        if (m_result == WhatIfResult::Memory && !isPrevious
+            && supports(point.setup.scenario, Capability::GpuCosts)) {
+            series.bandLow << point.value;
+            series.bandHigh << peakMemory(TransformerCosts(point.setup.scenario)).highBytes;
+        }
+    }
+    if (m_figure.series.size() > first && !isPrevious)
+        m_figure.series.back().endLabel = name;
+    if (m_figure.series.size() == first + 1 && m_figure.series.back().points.size() == 1)
+        m_figure.series.back().marker = markerOf(curve.rival.kind); // too few points for a line
+}
+
+/// The line of a trained curve gets markers with the intervals of the seeds.
+void WhatIfFigureBuilder::addTrainedPoints(const Curve& curve) {
+    FigureSeries missed = seriesOf(curve.rival);
+    missed.name = tr("%1, target not reached").arg(curve.name);
+    missed.line = Qt::NoPen;
+    missed.marker = Marker::Saltire;
+    for (const auto& [x, point] : curve.points) {
+        const QString where = QStringLiteral("%1, %2: ").arg(curve.name, sliderPhrase(m_axis, x));
+        if (!std::isfinite(point.value)) {
+            const int epochs = point.setup.scenario.training.epochs;
+            missed.points << QPointF(x, 0);
+            missed.pointLabels << tr("not in %n epoch(s)", nullptr, epochs);
+            missed.notes << where
+                    + tr("%n seed(s) reached the target", nullptr, int(point.seeds.size()));
+            continue;
+        }
+        const auto seeds = point.seeds | std::views::values;
+        const double half
+            = estimateOf(std::vector(seeds.begin(), seeds.end())).halfWidth.value_or(0);
+        FigureSeries& line = m_figure.series.back();
+        line.marker = markerOf(curve.rival.kind);
+        line.halfIntervals << half;
+        line.notes << where + valueText(point.value) + QStringLiteral(" ± ") + valueText(half);
+    }
+    if (missed.points.isEmpty())
+        return;
+    if (missed.points.size() == std::ssize(curve.points))
+        missed.endLabel = curve.name;
+    m_missed.push_back(m_figure.series.size());
+    m_figure.series.push_back(std::move(missed));
+}
+
+void WhatIfFigureBuilder::addRuns() {
+    for (const Curve& curve : m_data.curves->curves) {
+        FigureSeries dots = seriesOf(curve.rival);
+        dots.line = Qt::NoPen;
+        dots.marker = markerOf(curve.rival.kind);
+        for (const CurveRuns& dot : m_data.runs) {
+            if (dot.rival != curve.rival)
+                continue;
+            dots.name = QStringLiteral("%1, %2").arg(curve.name, runKindText(dot.kind));
+            dots.points << QPointF(dot.x, dot.value);
+            dots.halfIntervals << dot.halfInterval;
+            dots.notes << tr("%1, %2: %3 (%n run(s))", nullptr, int(dot.runs.size()))
+                              .arg(dots.name, sliderPhrase(m_axis, dot.x), valueText(dot.value));
+            for (const Measurement& run : dot.runs)
+                m_figure.runs.push_back(figureRun(run));
+        }
+        if (!dots.points.isEmpty())
+            m_figure.series.push_back(std::move(dots));
+    }
+}
+
+void WhatIfFigureBuilder::addFindings(const CurveAnalysis& analysis) {
+    constexpr qsizetype maxLabels = 4;
+    FigureSeries crossings{.name = tr("crossings"),
+        .line = Qt::NoPen,
+        .marker = Marker::Circle,
+        .filling = MarkerFilling::None};
+    for (const Crossing& crossing : analysis.crossings) {
+        const QString from = sliderValueText(m_axis, crossing.where.first);
+        crossings.notes << (crossing.isExact()
+                ? tr("equal at %1").arg(from)
+                : tr("between %1 and %2").arg(from, sliderValueText(m_axis, crossing.where.last)));
+        const bool isLabelled = crossings.points.size() < maxLabels
+            && !crossings.pointLabels.contains(crossings.notes.back());
+        crossings.pointLabels << (isLabelled ? crossings.notes.back() : QString());
+        crossings.points << QPointF(crossing.x, crossing.y);
+    }
+    if (!crossings.points.isEmpty())
+        m_figure.series.push_back(std::move(crossings));
+    const std::optional<CurveShape>& shape = analysis.shape;
+    const bool isBest = shape && shape->kind == CurveShape::Kind::Best;
+    if (!isBest && !(shape && shape->kind == CurveShape::Kind::Saturates))
+        return;
+    const std::map<double, WhatIfPoint>& points = m_data.curves->curves[shape->curve].points;
+    auto marked = points.find(shape->range.first);
+    for (auto other = marked; isBest && other != points.end() && other->first <= shape->range.last;
+         ++other)
+        if ((other->second.value > marked->second.value) == isHigherBetter(m_result))
+            marked = other;
+    const QString label
+        = isBest ? tr("best") : tr("a doubling gains under %1").arg(shareText(minDoublingGain));
+    m_figure.series.push_back({.name = label,
+        .line = Qt::NoPen,
+        .marker = Marker::Wedge,
+        .points = {{marked->first, marked->second.value}},
+        .pointLabels = {label},
+        .notes = {label},
+        .filling = MarkerFilling::None});
+}
+
+/// Adds the cursor and the line of a limit, which depend on the range.
+void WhatIfFigureBuilder::fitX() {
+    const SliderInfo& info = infoOf(m_axis);
+    const double cursor = sliderValue(m_axis, m_data.own);
+    double low = cursor > 0 ? cursor : info.low, high = low;
+    for (const FigureSeries& series : m_figure.series)
+        for (const QPointF& point : series.points) {
+            low = std::min(low, point.x());
+            high = std::max(high, point.x());
+        }
+    if (const auto limit = limitOf(m_result, m_data.own.scenario); limit && m_data.curves)
+        m_figure.series.push_back({.name = valueText(*limit),
+            .endLabel = valueText(*limit),
+            .line = Qt::DashLine,
+            .width = 1.2,
+            .points = {{low, *limit}, {high, *limit}}});
+    constexpr double maxLinear = 12;
+    const bool isLinear = (info.isWhole || m_axis == Slider::Straggler) && high <= maxLinear;
+    FigureAxis& x = m_figure.x = isLinear
+        ? FigureAxis{.low = std::floor(low), .high = std::max(std::floor(low) + 1, std::ceil(high))}
+        : powerAxis(low, high, info.isWhole && m_axis != Slider::Samples ? 2 : 10, 14);
+    const QString unit = info.unit == Unit::Seconds ? QStringLiteral("s")
+        : info.unit == Unit::Bytes                  ? QStringLiteral("B")
+        : info.unit == Unit::BitsPerSecond          ? QStringLiteral("bit/s")
+                                                    : QString();
+    x.label = unit.isEmpty() ? QString() : sliderName(m_axis);
+    x.title = sliderName(m_axis) + (unit.isEmpty() ? unit : QStringLiteral(" (%1)").arg(unit));
+    x.format = m_axis == Slider::Straggler ? QStringLiteral("× %g") : ("%g " + unit).trimmed();
+    const auto position
+        = [&x](double value) { return x.base > 1 ? std::log(value) / std::log(x.base) : value; };
+    for (FigureSeries& series : m_figure.series)
+        for (QPointF& point : series.points)
+            point.setX(std::clamp(position(point.x()), x.low, x.high));
+    if (cursor > 0)
+        m_figure.marks
+            = {{std::clamp(position(cursor), x.low, x.high), sliderValueText(m_axis, cursor)}};
+}
+
+/// The unit in which a result is plotted, and how many of it make one of the result's own.
+std::pair<QString, double> plottedUnit(
+    WhatIfResult result, const Scenario& scenario, double typical, bool isLogarithmic) {
+    constexpr double hour = 3600;
+    if (result == WhatIfResult::Efficiency || result == WhatIfResult::IdleShare)
+        return {QStringLiteral("%"), 100};
+    if (result == WhatIfResult::Throughput)
+        return {throughputUnit(scenario), 1};
+    if (result == WhatIfResult::Memory && supports(scenario, Capability::GpuCosts))
+        return {QStringLiteral("GiB"), 1 / gibibyte};
+    if (result == WhatIfResult::Memory)
+        return isLogarithmic ? std::pair{QStringLiteral("B"), 1.0}
+                             : std::pair{QStringLiteral("MB"), 1e-6};
+    if (typical > hour)
+        return {QStringLiteral("h"), 1 / hour};
+    return typical < 1 && !isLogarithmic ? std::pair{QStringLiteral("ms"), 1e3}
+                                         : std::pair{QStringLiteral("s"), 1.0};
+}
+
+/// Crossings are lost near the bottom of a linear axis that spans more than a factor of ten.
+void WhatIfFigureBuilder::fitY() {
+    double low = INFINITY, high = 0;
+    for (const FigureSeries& series : m_figure.series)
+        for (qsizetype index = 0; index < series.points.size(); ++index)
+            if (const double value = series.points[index].y(); value > 0) {
+                low = std::min(low, value);
+                high = std::max({high, value, series.bandHigh.value(index),
+                    std::min(2 * value, value + series.halfIntervals.value(index))});
+            }
+    const bool isShare
+        = m_result == WhatIfResult::Efficiency || m_result == WhatIfResult::IdleShare;
+    const bool isLogarithmic = !isShare && high > 10 * low;
+    const auto [unit, scale] = plottedUnit(
+        m_result, m_data.own.scenario, isLogarithmic ? std::sqrt(low * high) : high, isLogarithmic);
+    const double headroom = m_missed.empty() ? 1 : 1.2;
+    FigureAxis& y = m_figure.y = isLogarithmic
+        ? powerAxis(low * scale, headroom * high * scale, 10, 10)
+        : isShare ? niceAxis(0, std::max(99.9, 99.9 * high), high > 1.001 ? 7 : 5)
+                  : niceAxis(0, high > 0 ? 1.02 * headroom * high * scale : 1, 6);
+    const QString title = resultTitle(m_result, m_data.target);
+    y.title = QStringLiteral("%1 (%2)").arg(title, unit);
+    const bool hasUnitTicks = m_result != WhatIfResult::Throughput;
+    y.label = isLogarithmic && hasUnitTicks ? title : y.title;
+    y.format = hasUnitTicks ? "%g " + QString(unit).replace(u'%', "%%") : QStringLiteral("%.10g");
+    const auto place = [&, factor = scale](double& value) {
+        value = isLogarithmic ? std::log10(std::max(value, low) * factor) : value * factor;
+    };
+    for (FigureSeries& series : m_figure.series) {
+        for (qsizetype index = 0; index < series.halfIntervals.size(); ++index)
+            series.halfIntervals[index]
+                *= isLogarithmic ? 1 / (series.points[index].y() * std::numbers::ln10) : scale;
+        for (QPointF& point : series.points)
+            place(point.ry());
+        std::ranges::for_each(series.bandLow, place);
+        std::ranges::for_each(series.bandHigh, place);
+    }
+    for (double top = y.high; const std::size_t index : m_missed) {
+        top -= 0.04 * (y.high - y.low);
+        for (QPointF& point : m_figure.series[index].points)
+            point.setY(top);
+    }
+}
+
+void WhatIfFigureBuilder::describe() {
+    const bool isTrained = m_result == WhatIfResult::TimeToTarget;
+    const bool hasBands
+        = m_result == WhatIfResult::Memory && supports(m_data.own.scenario, Capability::GpuCosts);
+    QStringList notes{m_data.curves ? curvesNote(*m_data.curves) : QString(),
+        isTrained && m_data.curves ? tr("Means of 5 seeds, with 95 % intervals.") : QString(),
+        hasBands ? tr("Band: with and without fused kernels.") : QString(),
+        m_figure.runs.empty() ? QString() : tr("Points: runs."),
+        m_data.previous ? tr("Faint: before the last change.") : QString()};
+    notes.removeAll(QString());
+    m_figure.note = notes.join(u' ');
+    if (!m_data.curves || !m_data.analysis)
+        return;
+    m_figure.legend
+        = {{conclusionText(*m_data.curves, *m_data.analysis).whole() + u' ' + m_figure.note}};
+    m_figure.legend[0].word = m_figure.legend[0].word.trimmed();
+    m_figure.stamps = fixedSettings(*m_data.curves, actingSliders(m_data.question, m_data.own));
+    std::set<EstimateSource> sources;
+    for (const Curve& curve : m_data.curves->curves)
+        for (const WhatIfPoint& point : curve.points | std::views::values)
+            sources.insert(point.estimate.source);
+    QStringList words;
+    for (const EstimateSource source : sources)
+        words << sourceText(source);
+    m_figure.stamps << words.join(QStringLiteral(", "));
+    m_figure.source = {
+        {QStringLiteral("scenario"), QString::fromStdString(scenarioToText(m_data.own.scenario))},
+        {QStringLiteral("version"), QCoreApplication::applicationVersion()}};
+}
+
+Figure WhatIfFigureBuilder::build() {
+    m_figure.title = resultTitle(m_result, m_data.target);
+    m_figure.labelsAtEnds = true;
+    if (m_data.previous)
+        for (const Curve& curve : m_data.previous->curves)
+            addCurve(*m_data.previous, curve, true);
+    if (m_data.curves) {
+        for (const Curve& curve : m_data.curves->curves) {
+            addCurve(*m_data.curves, curve, false);
+            if (m_result == WhatIfResult::TimeToTarget)
+                addTrainedPoints(curve);
+        }
+        addRuns();
+    }
+    if (m_data.curves && m_data.analysis && !m_data.curves->isPending)
+        addFindings(*m_data.analysis);
+    if (m_figure.series.empty())
+        return m_figure;
+    fitX();
+    fitY();
+    describe();
+    return std::move(m_figure);
+}
+
+} // namespace
+
+QString resultTitle(WhatIfResult result, double target) {
+    return result == WhatIfResult::TimeToTarget
+        ? QCoreApplication::translate("WhatIfFigure", "Time to %1 accuracy").arg(shareText(target))
+        : resultName(result);
+}
+
+Figure whatIfFigure(const WhatIfChartData& data) {
+    return WhatIfFigureBuilder(data).build();
+}
+
+} // namespace ringside

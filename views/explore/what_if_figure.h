@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/explore/curve_runs.h"
+#include "views/figure/figure.h"
+#include "views/portable/whatif/curve_analysis.h"
+
+namespace ringside {
+
+/// What the chart of What if shows. Each pointer may be null.
+struct WhatIfChartData {
+    const WhatIfQuestion& question;
+    const Setup& own;
+    const WhatIfCurves* curves = nullptr;
+    const CurveAnalysis* analysis = nullptr;
+    const WhatIfCurves* previous = nullptr; ///< drawn faint
+    std::span<const CurveRuns> runs = {};
+    double target = 0;
+};
+
+/// "Epoch time", "Time to 75 % accuracy".
+QString resultTitle(WhatIfResult, double target);
+/// Lines are the model, and markers are runs. Crossings and the best value are marked.
+Figure whatIfFigure(const WhatIfChartData&);
+
+} // namespace ringside

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/explore/what_if_model.h"
+
+#include "engine/node/node.h"
+#include "views/explore/simulation_cache.h"
+#include "views/session/measurements.h"
+
+#include <QDeadlineTimer>
+
+#include <algorithm>
+#include <utility>
+
+namespace ringside {
+
+namespace {
+
+constexpr int immediateMs = 25; ///< formulas that take longer continue on a background thread
+constexpr int simulationDelayMs = 30; ///< nothing is simulated while a slider keeps moving
+
+/// None if the work takes too long for the GUI thread.
+template <typename Work>
+std::optional<WhatIfCurves> immediately(SimulationCache& cache, const Work& work) {
+    try {
+        return work(cache.estimator(
+            [deadline = QDeadlineTimer(immediateMs)] { return !deadline.hasExpired(); }));
+    } catch (const RunStopped&) {
+        return std::nullopt;
+    }
+}
+
+} // namespace
+
+WhatIfModel::WhatIfModel(const Measurements& measurements, const QString& coordinator)
+    : m_measurements(measurements)
+    , m_own(m_question.request.adjusted())
+    , m_training(coordinator)
+    , m_cache(std::make_unique<SimulationCache>()) {
+    for (const LatestJob* job : {&m_curvesJob, &m_cursorJob})
+        connect(job, &LatestJob::changed, this, &WhatIfModel::curvesChanged);
+    connect(&m_training, &CurveTraining::changed, this, &WhatIfModel::takeTrainedCurves);
+}
+
+WhatIfModel::~WhatIfModel() = default;
+
+void WhatIfModel::setStart(const Setup& start) {
+    m_start = start;
+    reset();
+}
+
+void WhatIfModel::reset() {
+    const WhatIfRequest request(m_start);
+    ask({.request = request, .result = resultsOf(request.adjusted()).front()});
+}
+
+void WhatIfModel::ask(const WhatIfQuestion& question) {
+    m_isPinned = false;
+    m_moving.reset();
+    m_curves.reset();
+    m_previous.reset();
+    change(question);
+}
+
+void WhatIfModel::touch(Slider slider) {
+    m_moving.reset();
+    if (!m_isPinned && slider != m_question.axis)
+        setAxis(slider);
+}
+
+void WhatIfModel::move(Slider slider, double value) {
+    WhatIfQuestion next = m_question;
+    next.request = next.request.with(slider, value);
+    if (!m_isPinned)
+        next.axis = slider;
+    change(next, std::exchange(m_moving, slider) == slider);
+}
+
+void WhatIfModel::setRequest(const WhatIfRequest& request) {
+    WhatIfQuestion next = m_question;
+    next.request = request;
+    const AdjustedSetup own = request.adjusted();
+    const Scenario &scenario = own.setup.scenario, &before = m_own.setup.scenario;
+    if (scenario.architecture.kind != before.architecture.kind || scenario.model != before.model)
+        next.architectures.reset();
+    if (resultsOf(own).front() != resultsOf(m_own).front())
+        next.result = resultsOf(own).front();
+    m_moving.reset();
+    change(next);
+}
+
+void WhatIfModel::setAxis(Slider axis) {
+    WhatIfQuestion next = m_question;
+    next.axis = axis;
+    change(next);
+}
+
+void WhatIfModel::setPinned(bool pinned) {
+    m_isPinned = pinned;
+    emit questionChanged();
+}
+
+void WhatIfModel::setResult(WhatIfResult result) {
+    WhatIfQuestion next = m_question;
+    next.result = result;
+    change(next);
+}
+
+void WhatIfModel::setRivals(
+    const std::optional<std::vector<ArchitectureKind>>& architectures, const LinkPreset* network) {
+    WhatIfQuestion next = m_question;
+    next.architectures = architectures;
+    next.secondNetwork = network;
+    m_curves.reset();
+    m_previous.reset();
+    change(next);
+}
+
+void WhatIfModel::setTarget(double accuracy) {
+    if (std::exchange(m_target, accuracy) == accuracy)
+        return;
+    emit targetChosen(accuracy);
+    emit questionChanged();
+    takeTrainedCurves();
+}
+
+void WhatIfModel::toggleTraining() {
+    if (m_training.running())
+        return m_training.cancel();
+    setResult(WhatIfResult::TimeToTarget);
+    emit targetChosen(m_target);
+    m_training.start(m_question, m_target);
+}
+
+void WhatIfModel::setActive(bool active) {
+    if (std::exchange(m_isActive, active) == active)
+        return;
+    if (!m_curves || m_curves->isPending)
+        computeCurves();
+    computeCursor();
+    emit curvesChanged();
+}
+
+/// This computer's calibration holds while the network, the compute time and the batch stay.
+std::optional<HostProfile> WhatIfModel::hostFor(const WhatIfQuestion& question) const {
+    const Setup& start = question.request.start();
+    if (start.scenario.cluster.emulate)
+        return std::nullopt;
+    const Setup now = question.request.adjusted().setup;
+    for (const Slider slider : {Slider::Bandwidth, Slider::Latency, Slider::ComputeTime,
+             Slider::Batch, Slider::GradientSize})
+        if (slider == question.axis || sliderValue(slider, now) != sliderValue(slider, start))
+            return std::nullopt;
+    return now.scenario.cluster.emulate ? std::nullopt : m_measurements.hostProfile(now.scenario);
+}
+
+void WhatIfModel::change(WhatIfQuestion next, bool keepsPrevious) {
+    next = answerable(std::move(next));
+    next.host = hostFor(next);
+    const bool keepsAxes = next.axis == m_question.axis && next.result == m_question.result;
+    const bool keepsCurves
+        = keepsAxes && (m_curves || m_curvesJob.busy()) && haveSameCurves(next, m_question);
+    m_question = std::move(next);
+    m_own = m_question.request.adjusted();
+    m_sliders = actingSliders(m_question, m_own.setup);
+    if (!keepsAxes)
+        m_previous.reset();
+    else if (!keepsCurves && m_curves && !m_curves->isPending && !(keepsPrevious && m_previous))
+        m_previous = m_curves;
+    if (!keepsCurves)
+        computeCurves();
+    computeCursor();
+    emit questionChanged();
+    emit curvesChanged();
+}
+
+void WhatIfModel::computeCurves() {
+    m_curvesJob.cancel();
+    m_curves.reset();
+    if (m_question.result == WhatIfResult::TimeToTarget)
+        m_curves = m_training.curvesFor(m_question, m_target);
+    if (!m_isActive || m_question.result == WhatIfResult::TimeToTarget)
+        return;
+    m_curves = immediately(*m_cache,
+        [this](const CurveEstimator& estimator) { return formulaCurves(m_question, estimator); });
+    if (m_curves && !m_curves->isPending)
+        return;
+    m_curvesJob.start(
+        [this, question = m_question, known = m_curves](const LatestJob::Control& job) {
+            const CurveEstimator estimator = m_cache->estimator(job.keepGoing);
+            const auto show = [&](const WhatIfCurves& curves) {
+                job.post([this, curves] { m_curves = curves; });
+            };
+            const WhatIfCurves formulas = known ? *known : formulaCurves(question, estimator);
+            if (!known)
+                show(formulas);
+            if (formulas.isPending)
+                show(simulatedCurves(question, formulas, estimator, show));
+        },
+        m_curves ? simulationDelayMs : 0);
+}
+
+void WhatIfModel::computeCursor() {
+    m_cursorJob.cancel();
+    m_cursor.reset();
+    if (!m_isActive)
+        return;
+    WhatIfQuestion question = m_question;
+    if (question.result == WhatIfResult::TimeToTarget)
+        question.result = WhatIfResult::EpochTime;
+    m_cursor = curvesAtCursor(question, Effort::Formula);
+    if (m_cursor->isPending)
+        m_cursorJob.start(
+            [this, question](const LatestJob::Control& job) {
+                job.post([this,
+                             cursor = curvesAtCursor(question, Effort::Standard,
+                                 m_cache->estimator(job.keepGoing))] { m_cursor = cursor; });
+            },
+            simulationDelayMs);
+}
+
+void WhatIfModel::takeTrainedCurves() {
+    if (m_question.result == WhatIfResult::TimeToTarget) {
+        std::optional<WhatIfCurves> trained = m_training.curvesFor(m_question, m_target);
+        if (m_curves && !m_curves->isPending && (!trained || trained->isPending))
+            m_previous = m_curves;
+        m_curves = std::move(trained);
+    }
+    emit curvesChanged();
+}
+
+} // namespace ringside

@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/whatif/curves.h"
+
+#include "engine/prediction/estimator.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/result_names.h"
+#include "views/portable/whatif/curve_analysis.h"
+#include "views/portable/words/catalog_words.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace ringside {
+
+namespace {
+
+/// Two points must differ by the sum of these. The simulator's first and last steps account for it.
+constexpr double formulaNoise = 0.0025, simulationNoise = 0.005;
+
+std::pair<double, double> axisRange(Slider axis, const Setup& own) {
+    const double cursor = sliderValue(axis, own);
+    const double low = infoOf(axis).low;
+    return {cursor > 0 ? std::min(low, cursor) : low,
+        std::max(sliderMaximum(axis, own.scenario), cursor)};
+}
+
+/// Creates the points of a question's curves, and has them estimated.
+class CurveBuilder {
+public:
+    CurveBuilder(const WhatIfQuestion& question, CurveEstimator estimator)
+        : m_question(question)
+        , m_estimator(std::move(estimator))
+        , m_own(question.request.adjusted())
+        , m_curves{question.axis, question.result, m_own.setup} {
+        for (const Rival& rival : rivalsOf(question, m_own.setup.scenario))
+            m_curves.curves.push_back({rival});
+    }
+
+    WhatIfCurves& curves() { return m_curves; }
+    std::vector<double> grid(bool coarse) const {
+        const auto [low, high] = axisRange(m_question.axis, m_own.setup);
+        return sliderGrid(m_question.axis, m_own.setup.scenario, low, high, coarse);
+    }
+    std::vector<WhatIfPoint*> place(const std::vector<double>& values);
+    std::vector<WhatIfPoint*> placeAtCursor();
+    void estimate(const std::vector<WhatIfPoint*>& points, Effort effort);
+    void refine(Effort effort);
+    bool measureNoise();
+    void name();
+
+private:
+    void placeRivals(double value, const AdjustedSetup& own, std::vector<WhatIfPoint*>& placed);
+    bool continuesCurve(const AdjustedSetup& point, double value) const;
+
+    const WhatIfQuestion& m_question;
+    CurveEstimator m_estimator;
+    AdjustedSetup m_own;
+    WhatIfCurves m_curves;
+};
+
+/// A value for which the model or the quorum would be adjusted belongs to another curve.
+bool CurveBuilder::continuesCurve(const AdjustedSetup& point, double value) const {
+    const Scenario &scenario = point.setup.scenario, &own = m_own.setup.scenario;
+    const Slider axis = m_question.axis;
+    const bool needsEpochs = m_question.result == WhatIfResult::EpochTime
+        || m_question.result == WhatIfResult::TimeToTarget;
+    return point.isValid && !(point.exceedsData && needsEpochs)
+        && std::abs(sliderValue(axis, point.setup) / value - 1) < 1e-6
+        && scenario.architecture.kind == own.architecture.kind
+        && scenario.model.layers == own.model.layers;
+}
+
+void CurveBuilder::placeRivals(
+    double value, const AdjustedSetup& own, std::vector<WhatIfPoint*>& placed) {
+    const int quorum = m_own.setup.scenario.architecture.quorum;
+    for (Curve& curve : m_curves.curves) {
+        std::optional<Setup> setup = rivalSetup(own.setup, curve.rival);
+        if (!setup
+            || (triggerOf(curve.rival.kind) == Trigger::Quorum && m_question.axis != Slider::Quorum
+                && setup->scenario.architecture.quorum != quorum))
+            continue;
+        WhatIfPoint& point = curve.points[value] = {*std::move(setup)};
+        const Scenario& scenario = point.setup.scenario;
+        point.input = m_question.host && !curve.rival.network
+            ? modelInput(emulatedEquivalent(scenario, *m_question.host), 0)
+            : modelInput(scenario, point.setup.measuredSeconds);
+        point.fits = !memoryExcess(scenario);
+        point.exceedsData = own.exceedsData;
+        placed.push_back(&point);
+    }
+}
+
+std::vector<WhatIfPoint*> CurveBuilder::place(const std::vector<double>& values) {
+    std::vector<WhatIfPoint*> placed;
+    for (const double value : values) {
+        m_curves.values.insert(value);
+        if (const AdjustedSetup own = m_question.request.with(m_question.axis, value).adjusted();
+            continuesCurve(own, value))
+            placeRivals(value, own, placed);
+    }
+    return placed;
+}
+
+std::vector<WhatIfPoint*> CurveBuilder::placeAtCursor() {
+    std::vector<WhatIfPoint*> placed;
+    const double value = sliderValue(m_question.axis, m_own.setup);
+    m_curves.values.insert(value);
+    if (m_own.isValid)
+        placeRivals(value, m_own, placed);
+    return placed;
+}
+
+void CurveBuilder::estimate(const std::vector<WhatIfPoint*>& points, Effort effort) {
+    std::vector<ModelInput> inputs;
+    inputs.reserve(points.size());
+    for (const WhatIfPoint* point : points)
+        inputs.push_back(point->input);
+    const bool isMemory = m_question.result == WhatIfResult::Memory;
+    std::vector<EpochEstimate> estimates
+        = isMemory ? std::vector<EpochEstimate>(points.size()) : m_estimator(inputs, effort);
+    for (std::size_t index = 0; index < points.size(); ++index) {
+        WhatIfPoint& point = *points[index];
+        point.estimate = std::move(estimates[index]);
+        point.value = resultValue(m_question.result, point.input.scenario, point.estimate);
+        const EstimateSource source = point.estimate.source;
+        point.noise = source == EstimateSource::Formula ? formulaNoise : simulationNoise;
+        m_curves.isPending = m_curves.isPending
+            || (effort == Effort::Formula && source == EstimateSource::Approximation);
+    }
+}
+
+void CurveBuilder::refine(Effort effort) {
+    constexpr int maxRounds = 10;
+    for (int round = 0; round < maxRounds; ++round) {
+        const std::vector<double> wanted = analyzeCurves(m_curves).wanted;
+        if (wanted.empty())
+            return;
+        estimate(place(wanted), effort);
+    }
+}
+
+/// Repeats the first, middle and last point of each curve with other seeds, and gives every point
+/// the spread of its neighbours among these. Returns whether any timing is random.
+bool CurveBuilder::measureNoise() {
+    constexpr std::uint64_t otherSeeds = 2;
+    bool isRandom = false;
+    for (Curve& curve : m_curves.curves) {
+        std::vector<WhatIfPoint*> random;
+        for (auto& [value, point] : curve.points)
+            if (point.estimate.source == EstimateSource::Simulation
+                && hasRandomTiming(point.input.scenario))
+                random.push_back(&point);
+        if (random.empty())
+            continue;
+        isRandom = true;
+        const std::size_t middle = random.size() / 2, last = random.size() - 1;
+        for (const auto& [probed, from, to] : {std::array{std::size_t(0), std::size_t(0), middle},
+                 {middle, 0, last}, {last, middle, last}}) {
+            std::vector<ModelInput> inputs(otherSeeds, random[probed]->input);
+            for (std::uint64_t offset = 0; ModelInput & input : inputs)
+                input.scenario.seed += ++offset;
+            std::vector<double> values{random[probed]->value};
+            for (const EpochEstimate& other : m_estimator(inputs, Effort::Standard))
+                values.push_back(resultValue(m_question.result, inputs[0].scenario, other));
+            const auto [lowest, highest] = std::ranges::minmax(values);
+            for (std::size_t index = from; highest > 0 && index <= to; ++index)
+                random[index]->noise = std::max(random[index]->noise, 1 - lowest / highest);
+        }
+    }
+    return isRandom;
+}
+
+void CurveBuilder::name() {
+    std::vector<Curve>& curves = m_curves.curves;
+    for (const Curve& curve : curves)
+        if (curve.points.empty() && m_question.architectures && &curve != curves.data())
+            m_curves.impossible << architectureName(curve.rival.kind);
+    curves.erase(std::remove_if(curves.begin() + 1, curves.end(),
+                     [](const Curve& curve) { return curve.points.empty(); }),
+        curves.end());
+
+    // The names must hold along the whole axis, so they leave out what it varies.
+    const Slider axis = m_question.axis;
+    const Scenario& own = m_own.setup.scenario;
+    std::vector<Scenario> scenarios;
+    for (const Curve& curve : curves)
+        if (!curve.rival.network) {
+            Scenario& named = scenarios.emplace_back(own);
+            if (const std::optional<Setup> setup = rivalSetup(m_own.setup, curve.rival))
+                named = setup->scenario;
+            named.architecture.kind = curve.rival.kind;
+        }
+    const bool variesOption = axis == Slider::Servers || axis == Slider::Quorum;
+    const ResultNames names = nameResults(scenarios,
+        {.style = variesOption ? NameStyle::Full : NameStyle::Brief,
+            .ignored = {infoOf(axis).path, "training.batch", "cluster.compute"}});
+    const bool variesNetwork = axis == Slider::Bandwidth || axis == Slider::Latency;
+    for (qsizetype index = 0; Curve & curve : curves) {
+        const ArchitectureKind kind = curve.rival.kind;
+        const bool isPlain = scenarios.size() == 1 || supports(own, Capability::GpuCosts);
+        curve.name = isPlain ? capital(architectureShortName(kind))
+                             : names.names.value(curve.rival.network ? 0 : index);
+        index += curve.rival.network ? 0 : 1;
+        if (curve.rival.network)
+            curve.name
+                += QStringLiteral(", ") + networkName(withNetwork(own, *curve.rival.network));
+        else if (&curve == curves.data() && m_question.secondNetwork && !variesNetwork)
+            curve.name += QStringLiteral(", ") + networkName(own);
+        curve.changesTraining = !isSynchronous(kind)
+            || (!curve.points.empty()
+                && curve.points.begin()->second.setup.scenario.architecture.compression
+                    != Compression::None);
+    }
+}
+
+} // namespace
+
+CurveEstimator serialEstimator() {
+    return [](const std::vector<ModelInput>& inputs, Effort effort) {
+        std::vector<EpochEstimate> estimates;
+        estimates.reserve(inputs.size());
+        for (const ModelInput& input : inputs)
+            estimates.push_back(estimateEpoch(input, {effort}));
+        return estimates;
+    };
+}
+
+WhatIfCurves formulaCurves(const WhatIfQuestion& question, const CurveEstimator& estimator) {
+    CurveBuilder builder(question, estimator);
+    for (const double value : builder.grid(false))
+        builder.estimate(builder.place({value}), Effort::Formula);
+    if (!builder.curves().isPending)
+        builder.refine(Effort::Formula);
+    builder.name();
+    return std::move(builder.curves());
+}
+
+WhatIfCurves simulatedCurves(const WhatIfQuestion& question, WhatIfCurves pending,
+    const CurveEstimator& estimator, const std::function<void(const WhatIfCurves&)>& progress) {
+    CurveBuilder builder(question, estimator);
+    WhatIfCurves& curves = builder.curves() = std::move(pending);
+    const auto dropApproximations = [&](double below) {
+        for (Curve& curve : curves.curves)
+            std::erase_if(curve.points, [&](const auto& entry) {
+                return entry.first < below && !curves.values.contains(entry.first)
+                    && entry.second.estimate.source == EstimateSource::Approximation;
+            });
+    };
+    curves.values.clear();
+    for (const double value : builder.grid(true)) {
+        builder.estimate(builder.place({value}), Effort::Standard);
+        dropApproximations(value);
+        if (progress)
+            progress(curves);
+    }
+    dropApproximations(INFINITY);
+    if (!builder.measureNoise())
+        builder.refine(Effort::Standard);
+    curves.isPending = false;
+    return std::move(curves);
+}
+
+WhatIfCurves curvesAtCursor(
+    const WhatIfQuestion& question, Effort effort, const CurveEstimator& estimator) {
+    CurveBuilder builder(question, estimator);
+    builder.estimate(builder.placeAtCursor(), effort);
+    builder.name();
+    return std::move(builder.curves());
+}
+
+WhatIfCurves unevaluatedCurves(const WhatIfQuestion& question, const std::vector<double>& values) {
+    CurveBuilder builder(question, {});
+    builder.place(values);
+    builder.name();
+    return std::move(builder.curves());
+}
+
+bool haveSameCurves(const WhatIfQuestion& first, const WhatIfQuestion& second) {
+    const auto withoutCursor = [](WhatIfQuestion question) {
+        question.request = question.request.with(question.axis, infoOf(question.axis).low);
+        return question;
+    };
+    if (first.axis != second.axis || withoutCursor(first) != withoutCursor(second))
+        return false;
+    const Setup one = first.request.adjusted().setup, other = second.request.adjusted().setup;
+    return axisRange(first.axis, one) == axisRange(first.axis, other)
+        && one.scenario.model.layers == other.scenario.model.layers
+        && rivalsOf(first, one.scenario) == rivalsOf(second, other.scenario)
+        && sliderStops(first.axis, one.scenario) == sliderStops(first.axis, other.scenario);
+}
+
+bool isComparable(const WhatIfPoint& point, WhatIfResult result) {
+    return std::isfinite(point.value) && point.estimate.source != EstimateSource::Approximation
+        && (point.fits || result == WhatIfResult::Memory);
+}
+
+} // namespace ringside

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/whatif/what_if_question.h"
+
+#include "engine/advice/normal_nodes.h"
+#include "engine/advice/what_if.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/transformer/transformer_validation.h"
+#include "engine/scenario/workload.h"
+#include "views/portable/scenario/architecture_options.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+std::vector<ArchitectureKind> naturalRivals(const Scenario& own, Slider axis) {
+    using enum ArchitectureKind;
+    if (supports(own, Capability::GpuCosts))
+        return {Sharded, Tensor, Ring};
+    if (own.architecture.compression != Compression::None)
+        return {}; // its rival is the same architecture without compression
+    std::vector<ArchitectureKind> kinds = relevantArchitectures(own);
+    if (!isEager(own.architecture.kind)
+        && (axis == Slider::Straggler || !stragglersOfRun(own).empty()))
+        kinds.push_back(EagerSolo);
+    return kinds;
+}
+
+bool affects(Slider slider, WhatIfResult result) {
+    using enum Slider;
+    if (slider == LearningRate)
+        return result == WhatIfResult::TimeToTarget;
+    if (slider == Samples)
+        return result == WhatIfResult::EpochTime;
+    if (result == WhatIfResult::Memory)
+        return slider == Workers || slider == Microbatches || slider == ZeroStage || slider == Batch
+            || slider == Sequence;
+    return slider != GradientSize || result != WhatIfResult::TimeToTarget; // it is not trained
+}
+
+} // namespace
+
+std::vector<Rival> rivalsOf(const WhatIfQuestion& question, const Scenario& own) {
+    const ArchitectureKind kind = own.architecture.kind;
+    std::vector<Rival> rivals{{kind}};
+    if (own.architecture.compression != Compression::None)
+        rivals.push_back({kind, true});
+    if (question.secondNetwork && question.result != WhatIfResult::Memory)
+        rivals.push_back({kind, false, question.secondNetwork});
+    for (const ArchitectureKind other :
+        question.architectures ? *question.architectures : naturalRivals(own, question.axis))
+        if (other != kind)
+            rivals.push_back({other});
+    return rivals;
+}
+
+std::optional<Setup> rivalSetup(const Setup& own, const Rival& rival) {
+    Setup setup{comparableScenario(own.scenario), own.measuredSeconds};
+    Scenario& scenario = setup.scenario;
+    if (rival.isUncompressed)
+        scenario.architecture.compression = Compression::None;
+    if (rival.network) {
+        scenario = withNetwork(scenario, *rival.network);
+        scenario.cluster.allreduceTable.reset();
+    }
+    if (rival.kind == scenario.architecture.kind)
+        return setup;
+    const Adaptation adapted = adapt(scenario, rival.kind, {.scope = AdaptationScope::Comparison});
+    if (!adapted.errors.empty())
+        return std::nullopt;
+    return Setup{comparableScenario(adapted.scenario), own.measuredSeconds * adapted.batchFactor};
+}
+
+std::vector<Slider> actingSliders(const WhatIfQuestion& question, const Setup& own) {
+    std::vector<Scenario> scenarios;
+    for (const Rival& rival : rivalsOf(question, own.scenario))
+        if (const std::optional<Setup> setup = rivalSetup(own, rival))
+            scenarios.push_back(setup->scenario);
+    std::vector<Slider> sliders;
+    for (const SliderInfo& info : allSliders()) {
+        const auto acts = [&](const Scenario& one) { return sliderActs(info.slider, one); };
+        // Another architecture starts from its own split of the model.
+        const bool needsOwn = info.slider == Slider::ZeroStage
+            || info.slider == Slider::Microbatches || info.slider >= Slider::GpusPerNode;
+        if (affects(info.slider, question.result)
+            && (needsOwn ? acts(own.scenario) : std::ranges::any_of(scenarios, acts)))
+            sliders.push_back(info.slider);
+    }
+    return sliders;
+}
+
+WhatIfQuestion answerable(WhatIfQuestion question) {
+    const AdjustedSetup own = question.request.adjusted();
+    const std::vector<WhatIfResult> results = resultsOf(own);
+    if (std::ranges::count(results, question.result) == 0)
+        question.result = results.front();
+    if (std::ranges::count(actingSliders(question, own.setup), question.axis) == 0)
+        question.axis = Slider::Workers;
+    return question;
+}
+
+} // namespace ringside

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/prediction/host_profile.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "views/portable/whatif/what_if_request.h"
+#include "views/portable/whatif/what_if_result.h"
+
+#include <optional>
+#include <vector>
+
+namespace ringside {
+
+/// One curve, as a change of the student's own scenario.
+struct Rival {
+    ArchitectureKind kind = ArchitectureKind::Ring;
+    bool isUncompressed = false;
+    const LinkPreset* network = nullptr;
+
+    /// Tells curves of one architecture apart.
+    int variant() const { return network ? 2 : isUncompressed ? 1 : 0; }
+    bool operator==(const Rival&) const = default;
+};
+
+/// Everything that decides the chart of What if.
+struct WhatIfQuestion {
+    WhatIfRequest request;
+    Slider axis = Slider::Workers;
+    WhatIfResult result = WhatIfResult::EpochTime;
+    /// The other architectures; none for the natural rivals of the request's own.
+    std::optional<std::vector<ArchitectureKind>> architectures;
+    const LinkPreset* secondNetwork = nullptr;
+    std::optional<HostProfile> host; ///< stands for the links and compute time of the scenario
+    bool operator==(const WhatIfQuestion&) const = default;
+};
+
+/// The curves of a question, the student's own first. `own` is its adjusted scenario.
+std::vector<Rival> rivalsOf(const WhatIfQuestion&, const Scenario& own);
+/// With the same model, cluster, global batch and samples per epoch; none if it is impossible.
+std::optional<Setup> rivalSetup(const Setup& own, const Rival&);
+
+/// The sliders that change the question's result for any of its curves.
+std::vector<Slider> actingSliders(const WhatIfQuestion&, const Setup& own);
+/// Replaces a result that the workload lacks, and an axis that does not act.
+WhatIfQuestion answerable(WhatIfQuestion);
+
+struct ExampleQuestion {
+    QString text;
+    /// The start is used if it is a model that can be trained.
+    WhatIfQuestion (*ask)(const Setup& start);
+};
+std::vector<ExampleQuestion> exampleQuestions();
+
+} // namespace ringside
