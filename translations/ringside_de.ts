@@ -1187,8 +1187,8 @@
         <translation>Jeder Worker sendet das größte 1 % seiner Gradienteneinträge: 0,14 × statt 1,75 × Gradientengröße pro Schritt. Das Residuum wird zum nächsten Gradienten addiert, die Genauigkeit bleibt bei 76,5 % (fünf Seeds). Ohne „Error Feedback“ fällt sie auf 68,9 %. Komprimierte Gradienten lassen sich unterwegs nicht summieren, daher nutzt der Ring Allgather. Error Feedback: arXiv 1901.09847.</translation>
     </message>
     <message>
-        <source>A timing study on 8 nodes with 8 GPUs each: steps are simulated from published sizes and times, and nothing is trained. The Scaling page of What if compares networks and links to the sources.</source>
-        <translation>Eine Zeitstudie mit 8 Knoten zu je 8 GPUs: Die Schritte werden aus veröffentlichten Größen und Zeiten simuliert, trainiert wird nichts. Die Seite „Skalierung“ unter „Was wäre, wenn“ vergleicht Netze und verweist auf die Quellen.</translation>
+        <source>A timing study on 8 nodes with 8 GPUs each: steps are simulated from published sizes and times, and nothing is trained. What if compares it with other networks and worker counts.</source>
+        <translation>Eine Zeitstudie mit 8 Knoten zu je 8 GPUs: Die Schritte werden aus veröffentlichten Größen und Zeiten simuliert, trainiert wird nichts. „Was wäre, wenn“ vergleicht sie mit anderen Netzen und Worker-Zahlen.</translation>
     </message>
     <message>
         <source>BERT-large on 64 GPUs (timing study)</source>
@@ -2441,8 +2441,8 @@
         <translation>%1 braucht %2 am wenigsten Speicher.</translation>
     </message>
     <message>
-        <source>%1 is fastest %2.</source>
-        <translation>%1 ist %2 am schnellsten.</translation>
+        <source>%1 does best %2.</source>
+        <translation>%1 schneidet %2 am besten ab.</translation>
     </message>
     <message>
         <source>%1: from %2, a doubling gains under %3.</source>
@@ -2499,6 +2499,10 @@
     <message>
         <source>Impossible here: %1.</source>
         <translation>Hier nicht möglich: %1.</translation>
+    </message>
+    <message>
+        <source>throughout</source>
+        <translation>überall</translation>
     </message>
 </context>
 <context>
@@ -17888,8 +17892,8 @@ bei %2</translation>
         <translation>%1 gespeichert.</translation>
     </message>
     <message>
-        <source>A timing study cannot be trained. What if &gt; Scaling shows it with up to 1,024 workers.</source>
-        <translation>Eine Zeitstudie lässt sich nicht trainieren. „Was wäre, wenn“ &gt; „Skalierung“ zeigt sie mit bis zu 1.024 Workern.</translation>
+        <source>A timing study cannot be trained. What if shows it with up to 1,024 workers.</source>
+        <translation>Eine Zeitstudie lässt sich nicht trainieren. „Was wäre, wenn“ zeigt sie mit bis zu 1.024 Workern.</translation>
     </message>
     <message>
         <source>Run up to</source>

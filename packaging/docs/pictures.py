@@ -231,9 +231,14 @@ def lessons(space: Workspace, path: Path) -> None:
 
 
 def what_if(space: Workspace, path: Path) -> None:
-    with space.gui("--scenario", "one-slow-worker") as gui:
+    with space.gui() as gui:
         gui.do("action", "What if tab")
-        gui.wait_for("The listed times are simulated")
+        gui.do("choose", "Example questions", "At what bandwidth")
+        gui.do("choose", "Quantity on the x axis", "Latency")
+        gui.do("choose", "Architecture", "Peer to peer")  # brings the usual rivals back
+        gui.do("choose", "Architecture", "Ring")
+        gui.wait_for("1.71 ms")
+        gui.wait_for("less time")
         grab(gui, path)
 
 
@@ -241,7 +246,8 @@ def scaling(space: Workspace, path: Path) -> None:
     with space.gui("--scenario", "resnet-50") as gui:
         gui.do("action", "What if tab")
         gui.do("choose", "Example questions", "ResNet-50")
-        gui.wait_for("Real clusters are usually slower")
+        gui.wait_for("Fastest")
+        gui.wait_for("less time")
         grab(gui, path)
 
 

@@ -4,7 +4,6 @@
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "views/portable/scenario/layout_table.h"
-#include "views/portable/whatif/conclusion_text.h"
 #include "views/portable/words/number_text.h"
 #include "views/theme/fill_painter.h"
 #include "views/widgets/screen_reader.h"
@@ -38,7 +37,7 @@ CursorBars::Row CursorBars::rowOf(
     const WhatIfCurves& cursor, const Curve& curve, bool perEpoch) const {
     const WhatIfPoint& point = curve.points.begin()->second;
     const Scenario& scenario = point.setup.scenario;
-    Row row{markedName(cursor, curve)};
+    Row row{curve.name};
     const QString result = resultText(cursor.result, scenario, point.value);
     QStringList texts;
     if (m_showsTime) {

@@ -12,21 +12,33 @@ namespace ringside {
 
 namespace {
 
-constexpr int trainedSeeds = 5, maxTrainedWorkers = 64;
+constexpr int trainedSeeds = 5;
 constexpr std::size_t trainedValues = 5;
+/// Runs are evaluated only five times per epoch, so two means must differ by twice this.
+constexpr double trainedNoise = 0.025;
 
-/// Spread over the values near the cursor, which is one of them.
+/// Near the cursor. Many workers take minutes, so the student has to ask for them.
+std::pair<double, double> trainedRange(Slider axis, const Setup& own) {
+    constexpr double usualWorkers = 16, maxWorkers = 64, usualSlowdown = 5;
+    const SliderInfo& info = infoOf(axis);
+    const double cursor = std::max(sliderValue(axis, own), info.low);
+    if (axis == Slider::Workers)
+        return {1, std::clamp(cursor, usualWorkers, maxWorkers)};
+    if (axis == Slider::Straggler)
+        return {1, std::max(cursor, usualSlowdown)};
+    const double reach = axis == Slider::LearningRate ? 10 : info.isWhole ? 16 : 100;
+    const double low = roundedToDigits(cursor / reach, 1),
+                 high = roundedToDigits(cursor * reach, 1);
+    return {std::max(info.low, info.isWhole ? std::ceil(low) : low),
+        std::max(cursor, std::min(high, sliderMaximum(axis, own.scenario)))};
+}
+
+/// Spread over that range. The cursor is one of them.
 std::vector<double> valuesToTrain(const WhatIfQuestion& question) {
     const Setup own = question.request.adjusted().setup;
-    const Slider axis = question.axis;
-    const SliderInfo& info = infoOf(axis);
-    const double cursor = sliderValue(axis, own), reach = info.isWhole ? 16 : 100;
-    const double high
-        = axis == Slider::Workers ? maxTrainedWorkers : sliderMaximum(axis, own.scenario);
-    std::vector<double> grid = sliderGrid(axis, own.scenario, info.low, high, true);
-    std::erase_if(grid, [&](double value) {
-        return value > high || (cursor > 0 && (value < cursor / reach || value > cursor * reach));
-    });
+    const double cursor = sliderValue(question.axis, own);
+    const auto [low, high] = trainedRange(question.axis, own);
+    std::vector<double> grid = sliderGrid(question.axis, own.scenario, low, high, true);
     const WhatIfCurves possible = unevaluatedCurves(question, grid);
     std::erase_if(grid, [&](double value) { return !possible.curves[0].points.contains(value); });
     std::vector<double> values;
@@ -98,9 +110,10 @@ void CurveTraining::start(const WhatIfQuestion& question, double target) {
 }
 
 void CurveTraining::cancel() {
-    m_wasCancelled = running();
-    if (m_wasCancelled)
-        m_runner->pause();
+    if (!running())
+        return;
+    m_wasCancelled = true;
+    m_runner->pause();
 }
 
 QString CurveTraining::stateText() const {
@@ -128,6 +141,7 @@ std::optional<WhatIfCurves> CurveTraining::curvesFor(
                 && mean->estimates.contains(targetTimeColumn)
                 && (curves.isPending || mean->runs() == trainedSeeds);
             point.value = reached ? mean->estimates.at(targetTimeColumn).mean : INFINITY;
+            point.noise = trainedNoise;
             point.estimate.source = EstimateSource::Simulation;
             if (reached || !curves.isPending)
                 trained[value] = std::move(point);

@@ -22,7 +22,7 @@ public:
 
     void start(const WhatIfQuestion&, double target);
     void cancel();
-    bool running() const { return m_runner && m_runner->running(); }
+    bool running() const { return m_runner && m_runner->running() && !m_wasCancelled; }
     /// Progress, or why the sweep has ended early.
     QString stateText() const;
 

@@ -75,6 +75,7 @@ QWidget* CurvesPage::createBreakdown() {
     m_whyButton->setToolTip(tr("Show the calculation and the equations"));
     m_why->setAccessibleName(tr("Calculation and equations"));
     m_why->setObjectName(QStringLiteral("paper"));
+    m_why->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_why->hide();
     auto* header = new QHBoxLayout;
     header->addWidget(m_cursorTitle, 1);

@@ -52,6 +52,7 @@ void ExploreFooter::setState(const State& state) {
     m_state->setToolTip(state.details);
     m_source->setHidden(state.source.isEmpty());
     m_result->setHidden(state.result.isEmpty());
+    m_state->setHidden(state.note.isEmpty() && !state.result.isEmpty());
     m_train->setText(state.isTraining ? tr("Cancel") : tr("Train curve"));
     m_train->setVisible(state.canTrain || state.isTraining);
 }

@@ -225,7 +225,7 @@ void ExploreWindow::takeQuestion() {
 
 /// The least certain source of the points.
 static QString sourceOfCurves(const std::optional<WhatIfCurves>& curves) {
-    if (!curves)
+    if (!curves || curves->curves[0].points.empty())
         return {};
     EstimateSource source = EstimateSource::Formula;
     for (const Curve& curve : curves->curves)

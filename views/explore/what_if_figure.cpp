@@ -108,7 +108,8 @@ void WhatIfFigureBuilder::addTrainedPoints(const Curve& curve) {
         if (!std::isfinite(point.value)) {
             const int epochs = point.setup.scenario.training.epochs;
             missed.points << QPointF(x, 0);
-            missed.pointLabels << tr("not in %n epoch(s)", nullptr, epochs);
+            missed.pointLabels << (m_missed.empty() ? tr("not in %n epoch(s)", nullptr, epochs)
+                                                    : QString());
             missed.notes << where
                     + tr("%n seed(s) reached the target", nullptr, int(point.seeds.size()));
             continue;
@@ -295,7 +296,9 @@ void WhatIfFigureBuilder::describe() {
     const bool hasBands
         = m_result == WhatIfResult::Memory && supports(m_data.own.scenario, Capability::GpuCosts);
     QStringList notes{m_data.curves ? curvesNote(*m_data.curves) : QString(),
-        isTrained && m_data.curves ? tr("Means of 5 seeds, with 95 % intervals.") : QString(),
+        isTrained && m_data.curves && !m_data.curves->isPending
+            ? tr("Means of 5 seeds, with 95 % intervals.")
+            : QString(),
         hasBands ? tr("Band: with and without fused kernels.") : QString(),
         m_figure.runs.empty() ? QString() : tr("Points: runs."),
         m_data.previous ? tr("Faint: before the last change.") : QString()};

@@ -3,6 +3,7 @@
 
 #include "engine/node/node.h"
 #include "views/explore/simulation_cache.h"
+#include "views/portable/scenario/choices.h"
 #include "views/session/measurements.h"
 
 #include <QDeadlineTimer>
@@ -81,6 +82,10 @@ void WhatIfModel::setRequest(const WhatIfRequest& request) {
     const Scenario &scenario = own.setup.scenario, &before = m_own.setup.scenario;
     if (scenario.architecture.kind != before.architecture.kind || scenario.model != before.model)
         next.architectures.reset();
+    if (workloadIndex(scenario) != workloadIndex(before)) { // its times have another scale
+        m_curves.reset();
+        m_previous.reset();
+    }
     if (resultsOf(own).front() != resultsOf(m_own).front())
         next.result = resultsOf(own).front();
     m_moving.reset();
@@ -117,6 +122,7 @@ void WhatIfModel::setRivals(
 void WhatIfModel::setTarget(double accuracy) {
     if (std::exchange(m_target, accuracy) == accuracy)
         return;
+    cancelOutdatedTraining();
     emit targetChosen(accuracy);
     emit questionChanged();
     takeTrainedCurves();
@@ -160,6 +166,7 @@ void WhatIfModel::change(WhatIfQuestion next, bool keepsPrevious) {
         = keepsAxes && (m_curves || m_curvesJob.busy()) && haveSameCurves(next, m_question);
     m_question = std::move(next);
     m_own = m_question.request.adjusted();
+    cancelOutdatedTraining();
     m_sliders = actingSliders(m_question, m_own.setup);
     if (!keepsAxes)
         m_previous.reset();
@@ -215,6 +222,14 @@ void WhatIfModel::computeCursor() {
                                  m_cache->estimator(job.keepGoing))] { m_cursor = cursor; });
             },
             simulationDelayMs);
+}
+
+/// Looking at another result meanwhile does not end it.
+void WhatIfModel::cancelOutdatedTraining() {
+    WhatIfQuestion trained = m_question;
+    trained.result = WhatIfResult::TimeToTarget;
+    if (m_training.running() && !m_training.curvesFor(trained, m_target))
+        m_training.cancel();
 }
 
 void WhatIfModel::takeTrainedCurves() {

@@ -67,6 +67,7 @@ private:
     std::optional<HostProfile> hostFor(const WhatIfQuestion&) const;
     void computeCurves();
     void computeCursor();
+    void cancelOutdatedTraining();
     void takeTrainedCurves();
 
     const Measurements& m_measurements;

@@ -84,8 +84,8 @@ void Headline::setLarge(bool large, int cornerWidth) {
 }
 
 void Headline::setResult(const QString& result, const QString& sentence) {
-    const QString text
-        = result.isEmpty() ? sentence : QStringLiteral("%1. %2").arg(result, sentence).trimmed();
+    const bool needsStop = !result.isEmpty() && !result.endsWith(u'.') && !result.endsWith(u'…');
+    const QString text = (result + (needsStop ? ". " : " ") + sentence).trimmed();
     if (text == m_text)
         return;
     const int before = sizeHint().height();

@@ -80,7 +80,7 @@ QMenu* ScalingRuns::makeRangeMenu() {
 
 void ScalingRuns::start() {
     if (needsSimulation(m_bench.session.scenario()))
-        return m_bench.say({tr("A timing study cannot be trained. What if > Scaling shows it with "
+        return m_bench.say({tr("A timing study cannot be trained. What if shows it with "
                                "up to 1,024 workers.")});
     const std::vector<WorkerCurve> curves = m_charts->choice().curves;
     std::vector<RunSetRow> rows;

@@ -273,7 +273,7 @@ private slots:
         page.model.toggleTraining();
         QVERIFY(page.settle());
         const std::map<double, WhatIfPoint> points = page.model.curves()->curves[0].points;
-        QVERIFY(std::isinf(points.at(1e-4).value));
+        QVERIFY(std::isinf(points.at(1e-3).value));
         QVERIFY2(page.conclusion().contains("not reached"), qPrintable(page.conclusion()));
         QCOMPARE(points.at(0.01).seeds.size(), std::size_t(5));
         const double epoch = page.model.cursor()->curves[0].points.begin()->second.value;

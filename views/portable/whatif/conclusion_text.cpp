@@ -131,7 +131,9 @@ QString ConclusionWriter::limitsSentence() const {
             if (isComparable(point, m_curves.result))
                 known.push_back(x);
         const ValueRange whole{known.front(), known.back()};
-        const QString where = !tight ? (range ? rangeText(*range, whole) : tr("nowhere"))
+        const bool isWhole = range && range->first == whole.first && range->last == whole.last;
+        const QString where = isWhole ? tr("throughout")
+            : !tight                  ? (range ? rangeText(*range, whole) : tr("nowhere"))
             : range ? tr("%1 (tight %2)").arg(rangeText(*range, whole), rangeText(*tight, whole))
                     : tr("only tightly, %1").arg(rangeText(*tight, whole));
         parts << name(curve) + u' ' + where;
@@ -153,7 +155,7 @@ QString ConclusionWriter::shapeSentence(const CurveShape& shape) const {
             .arg(subject, rangeText(shape.range, shape.range));
     case CurveShape::Kind::Best:
         return (m_curves.result == WhatIfResult::Memory ? tr("%1 needs least memory %2.")
-                                                        : tr("%1 is fastest %2."))
+                                                        : tr("%1 does best %2."))
             .arg(subject, rangeText(shape.range, shape.range));
     case CurveShape::Kind::Saturates:
         return tr("%1: from %2, a doubling gains under %3.")
@@ -189,7 +191,7 @@ QString ConclusionWriter::missedSentence() const {
             if (std::isinf(point.value))
                 values << sliderValueText(m_curves.axis, x);
         if (!values.isEmpty())
-            missed << tr("%1 at %2").arg(curve.name, values.join(tr(" and ")));
+            missed << tr("%1 at %2").arg(curve.name, values.join(QStringLiteral(" / ")));
     }
     return missed.isEmpty()
         ? QString()
@@ -206,6 +208,8 @@ ConclusionText ConclusionWriter::write() const {
         = m_curves.axis == Slider::Bandwidth || m_curves.axis == Slider::RackBandwidth;
     const bool shapeLeads = shape && !isGiven;
     const QString ownShape = shape ? shapeSentence(*shape) : QString();
+    if (!m_analysis.limits.empty() && m_analysis.crossings.empty())
+        return {limitsSentence(), {}};
     QStringList all{shapeLeads ? ownShape : limitsSentence(), leadsSentence()};
     for (const QString& sentence : crossingSentences())
         all << sentence;

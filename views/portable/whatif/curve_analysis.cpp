@@ -272,7 +272,7 @@ std::optional<CurveShape> CurveAnalyzer::findShape() {
     const Slider axis = m_curves.axis;
     const auto subject
         = std::ranges::find_if(m_samples, [axis](const std::vector<Sample>& samples) {
-              return samples.size() > 1 && sliderActs(axis, samples.back().point->setup.scenario);
+              return !samples.empty() && sliderActs(axis, samples.back().point->setup.scenario);
           });
     if (subject == m_samples.end())
         return std::nullopt;
@@ -291,7 +291,9 @@ std::optional<CurveShape> CurveAnalyzer::findShape() {
     const auto end = std::find_if(best, samples.end(), isWorse);
     const auto begin = std::find_if(std::reverse_iterator(best), samples.rend(), isWorse).base();
     const ValueRange range{begin->x, std::prev(end)->x};
-    if (begin == samples.begin() && end == samples.end())
+    if (samples.size() == 1 && first.seeds.empty())
+        return std::nullopt;
+    if (samples.size() > 1 && begin == samples.begin() && end == samples.end())
         return CurveShape{CurveShape::Kind::Flat, curve, range};
     if (end == samples.end() && infoOf(axis).advice == SliderInfo::Advice::BestOrDoubling
         && first.seeds.empty() && last.noise <= maxExactNoise)

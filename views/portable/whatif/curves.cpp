@@ -203,8 +203,9 @@ void CurveBuilder::name() {
     for (qsizetype index = 0; Curve & curve : curves) {
         const ArchitectureKind kind = curve.rival.kind;
         const bool isPlain = scenarios.size() == 1 || supports(own, Capability::GpuCosts);
-        curve.name = isPlain ? capital(architectureShortName(kind))
-                             : names.names.value(curve.rival.network ? 0 : index);
+        curve.name = isPlain
+            ? (isEager(kind) ? architectureName(kind) : capital(architectureShortName(kind)))
+            : names.names.value(curve.rival.network ? 0 : index);
         index += curve.rival.network ? 0 : 1;
         if (curve.rival.network)
             curve.name
