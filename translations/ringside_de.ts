@@ -2381,10 +2381,6 @@
         <translation>Am effizientesten: %1.</translation>
     </message>
     <message>
-        <source>Fastest: %1.</source>
-        <translation>Am schnellsten: %1.</translation>
-    </message>
-    <message>
         <source>%1 falls behind %2 at %3.</source>
         <translation>%1 fällt bei %3 hinter %2 zurück.</translation>
     </message>
@@ -2469,18 +2465,6 @@
         <translation>Simulation läuft …</translation>
     </message>
     <message>
-        <source>The slider and * change the training.</source>
-        <translation>Der Regler und * verändern das Training.</translation>
-    </message>
-    <message>
-        <source>The slider changes the training.</source>
-        <translation>Der Regler verändert das Training.</translation>
-    </message>
-    <message>
-        <source>* changes the training.</source>
-        <translation>* verändert das Training.</translation>
-    </message>
-    <message>
         <source>Dotted: approximate.</source>
         <translation>Gepunktet: Näherung.</translation>
     </message>
@@ -2503,6 +2487,34 @@
     <message>
         <source>throughout</source>
         <translation>überall</translation>
+    </message>
+    <message>
+        <source>Fastest of these: %1.</source>
+        <translation>Davon am schnellsten: %1.</translation>
+    </message>
+    <message>
+        <source>none of these</source>
+        <translation>keine dieser Kurven</translation>
+    </message>
+    <message>
+        <source>* and this slider change the weight updates.</source>
+        <translation>* und dieser Regler verändern die Gewichts-Updates.</translation>
+    </message>
+    <message>
+        <source>This slider also changes the weight updates.</source>
+        <translation>Dieser Regler verändert auch die Gewichts-Updates.</translation>
+    </message>
+    <message>
+        <source>* changes the weight updates.</source>
+        <translation>* verändert die Gewichts-Updates.</translation>
+    </message>
+    <message>
+        <source>%1, uncompressed</source>
+        <translation>%1, unkomprimiert</translation>
+    </message>
+    <message>
+        <source>%1, compressed</source>
+        <translation>%1, komprimiert</translation>
     </message>
 </context>
 <context>
@@ -14668,12 +14680,16 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Rechnen</translation>
     </message>
     <message>
-        <source>network</source>
-        <translation>Netz</translation>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
     </message>
     <message>
-        <source>waiting</source>
-        <translation>Warten</translation>
+        <source>does not fit</source>
+        <translation>passt nicht</translation>
+    </message>
+    <message>
+        <source>communicating or waiting</source>
+        <translation>Kommunikation oder Warten</translation>
     </message>
 </context>
 <context>
@@ -14938,7 +14954,7 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     </message>
     <message>
         <source>Overlap</source>
-        <translation>Überlappung</translation>
+        <translation>Overlap</translation>
     </message>
     <message>
         <source>Overlap communication and computation</source>
@@ -14953,12 +14969,12 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Top-k</translation>
     </message>
     <message>
-        <source>Top-k compression</source>
-        <translation>Top-k-Kompression</translation>
-    </message>
-    <message>
         <source>Target accuracy</source>
         <translation>Zielgenauigkeit</translation>
+    </message>
+    <message>
+        <source>Top-k compression; not with overlap or 16 bits</source>
+        <translation>Top-k-Kompression; nicht mit Overlap oder 16 Bit</translation>
     </message>
 </context>
 <context>
@@ -14980,16 +14996,16 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Trainiert einige Punkte jeder Kurve mit fünf Seeds und zeigt die Zeit bis zur Zielgenauigkeit</translation>
     </message>
     <message>
-        <source>Plays the curves at the cursor, or the selected layout, in the Compare tab</source>
-        <translation>Spielt die Kurven am Cursor oder das gewählte Layout im Tab „Vergleich“ ab</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Train curve</source>
         <translation>Kurve trainieren</translation>
+    </message>
+    <message>
+        <source>Sends the curves at the cursor, or the selected layout, to the Compare tab</source>
+        <translation>Übergibt die Kurven am Cursor oder das gewählte Layout an den Tab „Vergleich“</translation>
     </message>
 </context>
 <context>

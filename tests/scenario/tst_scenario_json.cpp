@@ -112,6 +112,8 @@ TrainingSettings Drawn::training() {
     for (int i = whole(0, 3); i > 0; --i)
         out.decay.emplace_back(real(0, 20), real(0.01, 1));
     out.evaluateEveryEpochs = whole(1, 5);
+    if (out.evaluateEveryEpochs > 3)
+        out.evaluateEverySteps = out.evaluateEveryEpochs;
     return out;
 }
 
@@ -219,7 +221,7 @@ private slots:
         const auto json = scenarioToJson(Scenario{});
         QVERIFY(json["ringside"] == 1);
         QCOMPARE(json["cluster"].size(), std::size_t(18));
-        QCOMPARE(json["training"].size(), std::size_t(19));
+        QCOMPARE(json["training"].size(), std::size_t(20));
         QVERIFY(json["training"]["steps"].is_null());
         QCOMPARE(json.begin().key(), std::string("ringside"));
     }

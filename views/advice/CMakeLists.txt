@@ -1,3 +1,3 @@
-ringside_depends(engine/advice engine/scenario views/portable views/runs views/scenario views/session views/theme
+ringside_depends(engine/advice engine/scenario views/portable views/runs views/session
   views/widgets)
 ringside_room(LINK Qt6::Widgets)

@@ -151,7 +151,7 @@ void RemedyRow::fitColumns() {
     const int em = fontInfo().pixelSize();
     m_name->parentWidget()->setMaximumWidth(m_isBrief ? QWIDGETSIZE_MAX : 18 * em);
     m_seconds->parentWidget()->setFixedWidth(m_isBrief
-            ? widthOf(em + 1, {lessTimeText(0.123)})
+            ? widthOf(em, {lessTimeText(0.021)}) * 6 / 5
             : widthOf(em, {differenceText(1, 1), differenceText(1, 0.123)}));
     m_button->parentWidget()->setFixedSize(
         widthOf(em, {tr("Try it"), tr("Open")}) + 2 * em, 2 * em);
@@ -195,8 +195,10 @@ void RemedyRow::setRow(const Shown& shown, const Advice& advice, const Theme& th
     words.removeAll(QString());
     const bool underWay = trial && trial->error.isEmpty();
     const QString under = trial ? trialText(*trial)
-        : m_isBrief             ? QString()
-                                : words.join(QStringLiteral(", "));
+        : !m_isBrief            ? words.join(QStringLiteral(", "))
+        : runs                  ? reportedTimeText(m_scenario, runs->mean) + QStringLiteral(", ")
+            + runsText(*runs, m_scenario)
+               : QString();
     m_bar->setValues(
         {seconds, today, shown.longest, runs.has_value(), m_scenario.architecture.kind}, theme);
     m_seconds->setText(m_isBrief ? lessTimeText(1 - seconds / today) : durationText(seconds));

@@ -3,7 +3,6 @@
 
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/scenario/layout_table.h"
 #include "views/portable/words/number_text.h"
 #include "views/theme/fill_painter.h"
 #include "views/widgets/screen_reader.h"
@@ -17,11 +16,11 @@ namespace ringside {
 
 namespace {
 
-constexpr std::array cursorBarStates{NodeState::Compute, NodeState::Send, NodeState::Wait};
+constexpr std::array cursorBarStates{NodeState::Compute, NodeState::Send};
 constexpr std::size_t maxCursorBars = 4;
 constexpr double cursorBarPitch = 1.25; ///< in line heights
 
-double sumOfParts(const std::array<double, 3>& parts) {
+double sumOfParts(const std::array<double, 2>& parts) {
     return std::accumulate(parts.begin(), parts.end(), 0.0);
 }
 
@@ -44,9 +43,9 @@ CursorBars::Row CursorBars::rowOf(
         const theory::Corrected& epoch = point.estimate.epoch;
         const double seconds
             = perEpoch ? point.estimate.wholeEpochSeconds() : point.estimate.stepSeconds;
-        const double scale = seconds / epoch.epochSeconds;
-        row.parts = {scale * epoch.computeSeconds,
-            scale * (epoch.communicationSeconds + epoch.latencySeconds), scale * epoch.waitSeconds};
+        // Formulas and simulations divide the rest differently, so it stays one part.
+        const double computing = seconds * epoch.computeSeconds / epoch.epochSeconds;
+        row.parts = {computing, seconds - computing};
         texts << (point.estimate.source == EstimateSource::Approximation ? QStringLiteral("≈ ")
                                                                          : QString())
                 + durationText(seconds);
@@ -54,13 +53,18 @@ CursorBars::Row CursorBars::rowOf(
             texts << result;
     } else {
         row.parts[0] = point.value;
-        texts << result;
+        texts << (supports(scenario, Capability::GpuCosts)
+                ? tr("%1 to %2")
+                      .arg(result,
+                          resultText(cursor.result, scenario,
+                              peakMemory(TransformerCosts(scenario)).highBytes))
+                : result);
         if (const std::string_view verdict = memoryVerdictId(scenario);
             point.fits && !verdict.empty())
             texts << (verdict == memoryVerdictIds.front() ? tr("fits") : tr("tight"));
     }
     if (!point.fits)
-        texts << doesNotFitText();
+        texts << tr("does not fit");
     row.value = texts.join(QStringLiteral(" · "));
     return row;
 }
@@ -93,7 +97,7 @@ void CursorBars::setTheme(const Theme& theme) {
 }
 
 QStringList CursorBars::partNames() const {
-    return {tr("computing"), tr("network"), tr("waiting")};
+    return {tr("computing"), tr("communicating or waiting")};
 }
 
 QString CursorBars::text() const {

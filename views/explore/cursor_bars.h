@@ -30,7 +30,7 @@ protected:
 private:
     struct Row {
         QString name, value;
-        std::array<double, 3> parts{}; ///< computing, network and waiting; memory is the first
+        std::array<double, 2> parts{}; ///< computing and the rest; memory is the first
     };
     Row rowOf(const WhatIfCurves&, const Curve&, bool perEpoch) const;
     QStringList partNames() const;

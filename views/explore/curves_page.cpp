@@ -34,7 +34,7 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
     , m_breakdown(createBreakdown())
     , m_advice(advice) {
     m_conclusion->setLive(true);
-    auto* details = new QHBoxLayout;
+    QBoxLayout* details = m_details = new QHBoxLayout;
     details->addWidget(m_breakdown, 1);
     details->addWidget(m_advice, 1);
     m_column = new QVBoxLayout(new QWidget);
@@ -42,7 +42,6 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
     m_column->addWidget(m_conclusion);
     m_column->addWidget(m_chart, 1);
     m_column->addLayout(details);
-    m_chart->setMinimumHeight(200);
     auto* scroll = new QScrollArea; // for small screens and large fonts
     scroll->setWidget(m_column->parentWidget());
     scroll->setWidgetResizable(true);
@@ -100,6 +99,16 @@ void CurvesPage::arrangeDetails() {
     showWhy();
 }
 
+/// In a narrow window, the two panels would cut their names.
+void CurvesPage::resizeEvent(QResizeEvent*) {
+    constexpr int minWidthInEm = 66;
+    const int em = fontInfo().pixelSize();
+    const bool isNarrow = width() < minWidthInEm * em;
+    m_details->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_advice->setMinimumHeight(isNarrow ? 11 * em : 0);
+    m_chart->setMinimumHeight(isNarrow ? 22 * em : 200);
+}
+
 void CurvesPage::setTheme(const Theme& theme) {
     m_theme = theme;
     m_chart->setTheme(theme);
@@ -109,7 +118,10 @@ void CurvesPage::setTheme(const Theme& theme) {
 }
 
 void CurvesPage::showCurves() {
-    const std::optional<WhatIfCurves>&curves = m_model.curves(), &previous = m_model.previous();
+    const std::optional<WhatIfCurves>& previous = m_model.previous();
+    const std::optional<WhatIfCurves> curves = m_model.curves() && m_model.cursor()
+        ? withCursorPoints(*m_model.curves(), *m_model.cursor())
+        : m_model.curves();
     const WhatIfQuestion& question = m_model.question();
     const CurveAnalysis analysis = curves ? analyzeCurves(*curves) : CurveAnalysis();
     const bool isTrained = question.result == WhatIfResult::TimeToTarget;
@@ -124,8 +136,11 @@ void CurvesPage::showCurves() {
 
     if (!m_runs.empty() && !haveSameCurves(question, m_runsQuestion))
         m_runs.clear();
-    m_chart->setFigure(whatIfFigure({question, m_model.own().setup, curves ? &*curves : nullptr,
-        &analysis, previous ? &*previous : nullptr, m_runs, m_model.target()}));
+    Figure figure = whatIfFigure({question, m_model.own().setup, curves ? &*curves : nullptr,
+        &analysis, previous ? &*previous : nullptr, m_runs, m_model.target()});
+    m_chart->setWhole(figure); // a paper's column has no room for names beside the plot
+    figure.labelsAtEnds = true;
+    m_chart->setFigure(figure);
     m_bars->setCursorPoints(m_model.cursor());
     m_cursorTitle->setText(m_bars->title());
     showWhy();

@@ -38,6 +38,9 @@ signals:
     void compareWanted(const ringside::Scenario& scenario);
     void openWanted(const QString& record);
 
+protected:
+    void resizeEvent(QResizeEvent*) override;
+
 private:
     QWidget* createBreakdown();
     void showCurves();
@@ -61,7 +64,7 @@ private:
     MarkupView* m_why;
     QWidget* m_breakdown;
     AdvicePanel* m_advice;
-    QBoxLayout* m_column = nullptr;
+    QBoxLayout *m_column = nullptr, *m_details = nullptr;
 };
 
 } // namespace ringside

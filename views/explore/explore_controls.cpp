@@ -12,8 +12,10 @@
 #include <QAbstractItemView>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QEvent>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QStyle>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -58,8 +60,14 @@ QWidget* ExploreControls::createScrollArea() {
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    scroll->setMinimumWidth(250);
-    return scroll;
+    return m_scrollArea = scroll;
+}
+
+bool ExploreControls::event(QEvent* event) {
+    if (m_scrollArea && (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Polish))
+        m_scrollArea->setMinimumWidth(std::max(
+            250, minimumSizeHint().width() + style()->pixelMetric(QStyle::PM_ScrollBarExtent)));
+    return QWidget::event(event);
 }
 
 void ExploreControls::addSlider(const SliderInfo& info) {
@@ -146,7 +154,8 @@ void ExploreControls::addSwitches() {
         = add(tr("16 bits"), tr("16-bit gradients"), [](const WhatIfRequest& request, bool on) {
               return request.withGradientBits(on ? 16 : 32);
           });
-    m_topK = add(tr("Top-k"), tr("Top-k compression"), &WhatIfRequest::withTopK);
+    m_topK = add(tr("Top-k"), tr("Top-k compression; not with overlap or 16 bits"),
+        &WhatIfRequest::withTopK);
 }
 
 void ExploreControls::addTarget() {
@@ -189,15 +198,15 @@ void ExploreControls::showQuestion() {
     const ArchitectureSettings& architecture = own.scenario.architecture;
     const bool isTransformer = supports(own.scenario, Capability::GpuCosts);
     const bool isHalved = own.scenario.cluster.gradientBits == 16;
-    Scenario uncompressed = own.scenario;
-    uncompressed.architecture.compression = Compression::None;
     m_overlap->setChecked(architecture.overlap != Overlap::None);
-    m_overlap->setEnabled(setting("architecture.overlap")->acts(uncompressed));
+    m_overlap->setEnabled(setting("architecture.overlap")->acts(own.scenario)
+        && architecture.compression == Compression::None);
     m_halfPrecision->setChecked(isHalved);
     m_halfPrecision->setEnabled(isHalved
         || (architecture.compression == Compression::None && !splitsModel(architecture.kind)));
     m_topK->setChecked(architecture.compression == Compression::TopK);
-    m_topK->setEnabled(hasFeature(architecture.kind, Compresses) && !isHalved);
+    m_topK->setEnabled(
+        hasFeature(architecture.kind, Compresses) && !isHalved && !m_overlap->isChecked());
     for (QWidget* box : {m_halfPrecision, m_topK})
         box->setVisible(!isTransformer);
 }

@@ -35,6 +35,9 @@ public:
 signals:
     void exampleChosen();
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
     void addSlider(const SliderInfo& info);
     /// The first entry stands for values that match no choice.
@@ -47,6 +50,7 @@ private:
 
     WhatIfModel& m_model;
     bool m_isBesideChart = true;
+    QWidget* m_scrollArea = nullptr;
     ArchitectureBox* m_kind;
     QComboBox *m_workload{}, *m_network{}, *m_interconnect{}, *m_gpu{};
     QCheckBox *m_overlap{}, *m_halfPrecision{}, *m_topK{};

@@ -35,7 +35,7 @@ ExploreFooter::ExploreFooter()
     row->addWidget(m_train);
     auto* compare = new QPushButton(tr("Compare"));
     compare->setToolTip(
-        tr("Plays the curves at the cursor, or the selected layout, in the Compare tab"));
+        tr("Sends the curves at the cursor, or the selected layout, to the Compare tab"));
     connect(compare, &QPushButton::clicked, this, &ExploreFooter::compareWanted);
     row->addWidget(compare);
     auto* run = new QPushButton(tr("Run it"));

@@ -10,6 +10,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QSignalBlocker>
 #include <QSlider>
 #include <QStyle>
@@ -96,8 +97,13 @@ void QuantitySlider::reachNextValue(int action) {
 void QuantitySlider::takeText() {
     if (!m_text->isModified())
         return;
-    const auto typed
-        = valueOf(m_text->text().remove(m_prefix.trimmed()).remove(m_suffix.trimmed()), m_unit);
+    static const QRegularExpression number(QStringLiteral("^[0-9.,]+"));
+    QString entered
+        = m_text->text().remove(m_prefix.trimmed()).remove(m_suffix.trimmed()).trimmed();
+    if (m_unit != Unit::None
+        && number.match(entered).captured() == entered) // it keeps the unit shown
+        entered += text().remove(number);
+    const auto typed = valueOf(entered, m_unit);
     const double before = m_value;
     if (typed && *typed >= m_minTyped && *typed <= m_maxTyped) {
         setValue(m_whole ? std::round(*typed) : *typed);
@@ -106,6 +112,7 @@ void QuantitySlider::takeText() {
         m_error->setText(tr("Not changed. Enter a value from %1 to %2.")
                              .arg(unitText(m_minTyped, m_unit), unitText(m_maxTyped, m_unit)));
         m_error->show();
+        return;
     }
     m_value != before ? emit moved() : emit touched();
 }

@@ -202,7 +202,7 @@ void WhatIfFigureBuilder::fitX() {
         }
     if (const auto limit = limitOf(m_result, m_data.own.scenario); limit && m_data.curves)
         m_figure.series.push_back({.name = valueText(*limit),
-            .endLabel = valueText(*limit),
+            .endLabel = m_result == WhatIfResult::Memory ? valueText(*limit) : QString(),
             .line = Qt::DashLine,
             .width = 1.2,
             .points = {{low, *limit}, {high, *limit}}});
@@ -325,7 +325,6 @@ void WhatIfFigureBuilder::describe() {
 
 Figure WhatIfFigureBuilder::build() {
     m_figure.title = resultTitle(m_result, m_data.target);
-    m_figure.labelsAtEnds = true;
     if (m_data.previous)
         for (const Curve& curve : m_data.previous->curves)
             addCurve(*m_data.previous, curve, true);

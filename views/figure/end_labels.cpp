@@ -92,8 +92,12 @@ void spreadEndLabels(std::vector<EndLabel>& labels, const FigureChart& chart) {
     for (const EndLabel& label : labels)
         wanted.insert(wanted.end(), static_cast<std::size_t>(label.lines.size()), label.anchor.y());
     const double line = chart.textPixels(), pitch = endLabelPitch * line;
-    const std::vector<double> centres = spreadLabels(wanted, pitch, FigureFrame(chart).above(),
-        chart.size().height() - FigureFrame(chart).below() - 1.5 * line);
+    // They stay above the last tick's label if they fit there.
+    const double top = FigureFrame(chart).above();
+    const double bottom = std::min(chart.size().height() - FigureFrame(chart).below() - 1.5 * line,
+        std::max(chart.plotArea().bottom() + 0.5 * line,
+            top + pitch * static_cast<double>(wanted.size())));
+    const std::vector<double> centres = spreadLabels(wanted, pitch, top, bottom);
     for (std::size_t first = 0; EndLabel & label : labels) {
         label.top = centres[first] - pitch / 2;
         first += static_cast<std::size_t>(label.lines.size());

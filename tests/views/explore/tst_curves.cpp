@@ -116,7 +116,7 @@ private slots:
         const Crossing crossing = analyzeCurves(completeCurves(question)).crossings.front();
         QVERIFY(crossing.isExact() && std::abs(crossing.x / latency - 1) < 1e-3);
         QCOMPARE(conclusionFor(question),
-            "Fastest: Ring up to a latency of 1.71 ms; Peer to peer above that. "
+            "Fastest of these: Ring up to a latency of 1.71 ms; Peer to peer above that. "
             "Ring falls behind 1 server(s) at a latency of 4.86 ms.");
     }
 
@@ -130,7 +130,7 @@ private slots:
         QTest::newRow("Does a bigger batch") << "from batch size 128, a doubling gains under 5 %";
         QTest::newRow("How many workers") << "still gains 49 %";
         QTest::newRow("Does Llama")
-            << "(tight from 4 workers); Tensor from 4 workers; Ring nowhere";
+            << "(tight from 4 workers); Tensor from 8 workers; Ring nowhere";
     }
 
     void examplesGetTheirAnswers() {
@@ -219,7 +219,8 @@ private slots:
         QCOMPARE(analyzeCurves(curvesWith(first, second, 0.005)).crossings.size(), std::size_t(3));
         const WhatIfCurves noisy = curvesWith(first, second, 0.03);
         QCOMPARE(conclusionText(noisy, analyzeCurves(noisy)).whole(),
-            "Fastest: B at a slowdown of × 4. The curves do not cross. Elsewhere, no curve is "
+            "Fastest of these: B at a slowdown of × 4. The curves do not cross. Elsewhere, no "
+            "curve is "
             "clearly ahead.");
     }
 
@@ -231,6 +232,26 @@ private slots:
         const std::vector<Crossing> crossings = analyzeCurves(curves).crossings;
         QCOMPARE(crossings.size(), std::size_t(1));
         QVERIFY(!crossings[0].isExact() && curves.curves[0].points.begin()->second.noise > 0.01);
+    }
+
+    void theConclusionHoldsAtTheCursor() {
+        WhatIfCurves curves = curvesWith({1, 9, 1}, {2, 2, 2}, 0.005), cursor = curves;
+        curves.axis = cursor.axis = Slider::Servers;
+        curves.values.erase(2);
+        cursor.values = {2};
+        for (std::size_t index = 0; index < 2; ++index) {
+            curves.curves[index].rival.kind = cursor.curves[index].rival.kind
+                = ArchitectureKind(index);
+            cursor.curves[index].points = {{2, curves.curves[index].points.extract(2).mapped()}};
+        }
+        QVERIFY(analyzeCurves(curves).crossings.empty());
+        QCOMPARE(analyzeCurves(withCursorPoints(curves, cursor)).crossings.size(), std::size_t(2));
+    }
+
+    void aSecondNetworkDoesNotLeadOnTheAxisThatItIgnores() {
+        const QString conclusion = conclusionFor({WhatIfRequest(firstRun()), Slider::Bandwidth,
+            WhatIfResult::EpochTime, Kinds{ArchitectureKind::Ps}, &networkNamed("ethernet-10")});
+        QVERIFY2(conclusion.startsWith("Fastest of these: Ring up to"), qPrintable(conclusion));
     }
 
     void aStragglerBringsEagerSgdWhichIsMarked() {

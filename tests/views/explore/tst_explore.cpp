@@ -130,6 +130,8 @@ private slots:
         QCOMPARE(workers.findChild<QLineEdit*>()->text(), QString("× 5000"));
         QCOMPARE(type(rate, "2.5 Gbit/s"), 1);
         QCOMPARE(rate.value(), 2.5e9);
+        QCOMPARE(type(rate, "4"), 1);
+        QCOMPARE(rate.value(), 4e9);
     }
 
     /// Twice the samples take twice the time, so that no batch is faster for being stated per

@@ -131,6 +131,9 @@ private slots:
             QCOMPARE(atCursor(i).scalingEfficiency, compute / step);
             QCOMPARE(curve.points.rbegin()->first, 1024);
         }
+        emit page()->findChild<ExploreFooter*>()->compareWanted();
+        QCOMPARE(m_window.findChild<ComparePage*>()->comparison().entries().back().name,
+            "InfiniBand 100 Gbit/s");
     }
 
     void keepsLargeValues() {

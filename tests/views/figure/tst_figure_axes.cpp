@@ -97,7 +97,7 @@ private slots:
                               << "1 GB";
         QTest::newRow("small") << 10.0 << -5.0 << "%g s" << QString::fromUtf8("10 \u00b5s");
         QTest::newRow("milli") << 10.0 << -3.0 << "%g s"
-                               << "0.001 s";
+                               << "1 ms";
         QTest::newRow("percent") << 10.0 << 1.0 << "%g %%"
                                  << "10 %";
         QTest::newRow("pure") << 10.0 << -5.0 << "%g" << QString::fromUtf8("10\u207b\u2075");
@@ -126,7 +126,7 @@ private slots:
 
     void pictureShowsPowers() {
         const QByteArray svg = figureSvg(powers(), FigureStyle());
-        for (const char* label : {">1024<", ">512<", ">0.01 s<", ">1000 s<"})
+        for (const char* label : {">1024<", ">512<", ">10 ms<", ">1000 s<"})
             QVERIFY2(svg.contains(label), label);
         QVERIFY(!svg.contains(">-2 s<")); // no exponent
         QGraphicsScene scene;

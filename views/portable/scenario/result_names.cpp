@@ -345,9 +345,16 @@ ResultNames ResultNamer::name() {
     const bool hasOneWorkload = std::ranges::all_of(m_results,
         [this](const Phase& one) { return haveSameWorkload(one.scenario, scenario(0)); });
     const bool hasChosenModel = paths.erase("model.layers") > 0 || !hasOneWorkload;
+    const bool hasGpuNodes = std::ranges::all_of(m_results, [](const Phase& result) {
+        return result.scenario.cluster.gpusPerNode && rackCount(result.scenario.cluster) > 1;
+    });
+    const bool hasChosenUplink = hasGpuNodes // it is then the network
+        && paths.erase("cluster.between_racks.bandwidth_bits_per_s")
+                + paths.erase("cluster.between_racks.latency_s")
+            > 0;
     const bool hasChosenNetwork
         = paths.erase("cluster.bandwidth_bits_per_s") + paths.erase("cluster.latency_s") > 0
-        || !hasOneWorkload || m_options.onlyCaption
+        || hasChosenUplink || !hasOneWorkload || m_options.onlyCaption
         || std::ranges::any_of(paths, [](const std::string& path) {
                return path == "cluster.emulate" || path == "cluster.allreduce_table"
                    || path == "cluster.jitter_s" || path == "cluster.loss";

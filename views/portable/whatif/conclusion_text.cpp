@@ -84,7 +84,7 @@ QString ConclusionWriter::leadsSentence() const {
     return (result == WhatIfResult::Memory       ? tr("Least memory: %1.")
             : result == WhatIfResult::IdleShare  ? tr("Least idle: %1.")
             : result == WhatIfResult::Efficiency ? tr("Most efficient: %1.")
-                                                 : tr("Fastest: %1."))
+                                                 : tr("Fastest of these: %1."))
         .arg(parts.join(QStringLiteral("; ")));
 }
 
@@ -140,6 +140,10 @@ QString ConclusionWriter::limitsSentence() const {
     }
     if (parts.isEmpty())
         return {};
+    if (parts.size() > 1 && std::ranges::none_of(m_analysis.limits, [](const LimitRange& limit) {
+            return limit.range || limit.tight;
+        }))
+        parts = QStringList{tr("none of these")};
     return (m_curves.result == WhatIfResult::Memory      ? tr("Fits into %1: %2.")
             : m_curves.result == WhatIfResult::IdleShare ? tr("Idle under %1 of the time: %2.")
                                                          : tr("Efficiency over %1: %2."))
@@ -253,10 +257,10 @@ QString curvesNote(const WhatIfCurves& curves) {
     QStringList notes;
     if (isSpeed(curves.result) && infoOf(curves.axis).changesTraining)
         notes << (std::ranges::any_of(curves.curves, &Curve::changesTraining)
-                ? CurvesNoteText::tr("The slider and * change the training.")
-                : CurvesNoteText::tr("The slider changes the training."));
+                ? CurvesNoteText::tr("* and this slider change the weight updates.")
+                : CurvesNoteText::tr("This slider also changes the weight updates."));
     else if (isSpeed(curves.result) && std::ranges::any_of(curves.curves, &Curve::changesTraining))
-        notes << CurvesNoteText::tr("* changes the training.");
+        notes << CurvesNoteText::tr("* changes the weight updates.");
     if (isApproximate || isTooBig)
         notes << (!isTooBig      ? CurvesNoteText::tr("Dotted: approximate.")
                 : !isApproximate ? CurvesNoteText::tr("Dotted: out of memory.")

@@ -91,7 +91,11 @@ bool CurveAnalyzer::want(double low, double high, double wanted) {
 
 std::vector<std::vector<std::size_t>> CurveAnalyzer::equivalentCurves() const {
     std::vector<std::vector<std::size_t>> groups;
+    const bool variesNetwork
+        = m_curves.axis == Slider::Bandwidth || m_curves.axis == Slider::Latency;
     for (std::size_t curve = 0; curve < m_samples.size(); ++curve) {
+        if (variesNetwork && m_curves.curves[curve].rival.network)
+            continue; // it ignores the axis, so it is only a reference
         const auto group = std::ranges::find_if(groups, [&](const std::vector<std::size_t>& other) {
             return std::ranges::equal(
                 m_samples[curve], m_samples[other.front()], [&](const Sample& a, const Sample& b) {
@@ -107,10 +111,10 @@ void CurveAnalyzer::findLeads() {
     const std::vector<std::vector<std::size_t>> groups = equivalentCurves();
     bool isInterrupted = true;
     for (const double x : m_curves.values) {
-        const auto isPresent = [x](const std::vector<Sample>& samples) {
-            return std::ranges::count(samples, x, &Sample::x) > 0;
-        };
-        if (std::ranges::count_if(m_samples, isPresent) < 2)
+        std::size_t present = 0;
+        for (const std::vector<std::size_t>& group : groups)
+            present += at(group.front(), x) ? group.size() : 0;
+        if (present < 2)
             continue;
         m_analysis.compared = {m_analysis.compared ? m_analysis.compared->first : x, x};
         const auto leader = std::ranges::find_if(groups, [&](const auto& group) {
@@ -189,6 +193,12 @@ void CurveAnalyzer::extendLeads() {
                 right.first = crossing.where.last;
             }
         }
+    std::erase_if(leads, [this](const Lead& lead) { // nothing leads where the curves are equal
+        return std::ranges::any_of(m_analysis.crossings, [&](const Crossing& crossing) {
+            return crossing.isExact() && crossing.where.first == lead.range.first
+                && lead.range.first == lead.range.last;
+        });
+    });
     m_analysis.hasTies = std::ranges::any_of(m_curves.values, [&](double x) {
         const auto holds
             = [x](const ValueRange& range) { return x >= range.first && x <= range.last; };
@@ -253,8 +263,7 @@ std::optional<CurveShape> CurveAnalyzer::doublingShape(std::size_t curve) {
         const double gain = advantage(*next->point, *sample->point);
         const bool gainsLittle = gain + next->point->noise / 2 < minDoublingGain;
         if (next->x != twice && !gainsLittle) { // a larger step says nothing about this doubling
-            if (want(std::prev(next)->x, next->x, twice))
-                return shape;
+            want(std::prev(next)->x, next->x, twice);
             continue;
         }
         if (!gainsLittle) {

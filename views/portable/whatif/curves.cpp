@@ -15,6 +15,8 @@
 #include <cmath>
 #include <utility>
 
+#include <QCoreApplication>
+
 namespace ringside {
 
 namespace {
@@ -199,14 +201,21 @@ void CurveBuilder::name() {
     const ResultNames names = nameResults(scenarios,
         {.style = variesOption ? NameStyle::Full : NameStyle::Brief,
             .ignored = {infoOf(axis).path, "training.batch", "cluster.compute"}});
+    const bool hasOneKind = std::ranges::all_of(
+        curves, [&own](const Curve& curve) { return curve.rival.kind == own.architecture.kind; });
     const bool variesNetwork = axis == Slider::Bandwidth || axis == Slider::Latency;
     for (qsizetype index = 0; Curve & curve : curves) {
         const ArchitectureKind kind = curve.rival.kind;
-        const bool isPlain = scenarios.size() == 1 || supports(own, Capability::GpuCosts);
+        const bool isPlain = hasOneKind || supports(own, Capability::GpuCosts);
         curve.name = isPlain
             ? (isEager(kind) ? architectureName(kind) : capital(architectureShortName(kind)))
             : names.names.value(curve.rival.network ? 0 : index);
         index += curve.rival.network ? 0 : 1;
+        if (isPlain && own.architecture.compression != Compression::None)
+            curve.name = (curve.rival.isUncompressed
+                    ? QCoreApplication::translate("Conclusion", "%1, uncompressed")
+                    : QCoreApplication::translate("Conclusion", "%1, compressed"))
+                             .arg(curve.name);
         if (curve.rival.network)
             curve.name
                 += QStringLiteral(", ") + networkName(withNetwork(own, *curve.rival.network));
@@ -279,6 +288,26 @@ WhatIfCurves unevaluatedCurves(const WhatIfQuestion& question, const std::vector
     builder.place(values);
     builder.name();
     return std::move(builder.curves());
+}
+
+WhatIfCurves withCursorPoints(WhatIfCurves curves, const WhatIfCurves& cursor) {
+    const double x = *cursor.values.begin();
+    if (curves.isPending || cursor.isPending || cursor.result != curves.result
+        || !infoOf(curves.axis).isWhole || curves.values.contains(x))
+        return curves;
+    for (Curve& curve : curves.curves) {
+        const auto own = std::ranges::find(cursor.curves, curve.rival, &Curve::rival);
+        const auto next = curve.points.lower_bound(x);
+        if (own == cursor.curves.end() || own->points.empty() || next == curve.points.end())
+            continue;
+        WhatIfPoint point = own->points.begin()->second;
+        if (point.exceedsData && curves.result == WhatIfResult::EpochTime)
+            continue;
+        point.noise = std::max(point.noise, next->second.noise);
+        curve.points[x] = std::move(point);
+    }
+    curves.values.insert(x);
+    return curves;
 }
 
 bool haveSameCurves(const WhatIfQuestion& first, const WhatIfQuestion& second) {

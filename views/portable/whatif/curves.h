@@ -60,6 +60,10 @@ WhatIfCurves curvesAtCursor(
 /// Named curves whose points have their scenarios, but no values.
 WhatIfCurves unevaluatedCurves(const WhatIfQuestion&, const std::vector<double>& values);
 
+/// The curves with the points of the cursor, if its count lies between the evaluated ones. The
+/// conclusion then cannot contradict the values there.
+WhatIfCurves withCursorPoints(WhatIfCurves curves, const WhatIfCurves& cursor);
+
 /// Whether two questions differ at most in the cursor, so that their curves are the same.
 bool haveSameCurves(const WhatIfQuestion&, const WhatIfQuestion&);
 /// Whether a conclusion may rest on the point.

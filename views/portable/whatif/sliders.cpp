@@ -272,8 +272,11 @@ std::vector<double> sliderGrid(
         return stops;
     const double base = info.isWhole && slider != Slider::Samples ? 2 : 10;
     std::set<double> values{low, high};
-    for (int value = 1; info.isWhole && high <= fewValues && value < high; ++value)
-        values.insert(value);
+    // Small counts differ most, as they divide a model or a ring differently.
+    const double denseBelow = !coarse ? 16 : high <= fewValues ? high : 0;
+    for (int value = 1; info.isWhole && value < std::min(denseBelow, high); ++value)
+        if (value > low && (stops.empty() || std::ranges::count(stops, value) > 0))
+            values.insert(value);
     for (auto power = static_cast<int>(std::floor(std::log(low) / std::log(base)));
          std::pow(base, power) < high; ++power)
         for (const double factor : gridFactors(info, high / low, coarse)) {

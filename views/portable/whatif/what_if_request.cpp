@@ -110,7 +110,7 @@ WhatIfRequest WhatIfRequest::withTopK(bool on) const {
 }
 
 WhatIfRequest WhatIfRequest::withOverlap(bool on) const {
-    WhatIfRequest next = on ? withTopK(false) : *this;
+    WhatIfRequest next = *this;
     next.m_setup.scenario.architecture.overlap = on ? Overlap::WithinStep : Overlap::None;
     next.m_edited.insert("architecture.overlap");
     return next;

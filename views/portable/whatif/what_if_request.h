@@ -23,7 +23,7 @@ public:
     /// For presets and switches. Another model brings its own compute time.
     WhatIfRequest withEdit(const std::function<void(Scenario&)>& edit) const;
     WhatIfRequest withGradientBits(int bits) const;
-    /// Top-k and overlap exclude each other, so the later choice wins.
+    /// It takes precedence over overlap, with which it does not work.
     WhatIfRequest withTopK(bool on) const;
     WhatIfRequest withOverlap(bool on) const;
 
