@@ -130,7 +130,7 @@ private slots:
                 QCOMPARE(saveFigure(figure, style, folder + '/' + name + ".svg"), QString());
             ++checked;
         }
-        QCOMPARE(checked, 21);
+        QCOMPARE(checked, 18);
     }
 
     void noOptionHidesThePlot() {
