@@ -154,6 +154,10 @@
         <source>Adjusted: %1.</source>
         <translation>Angepasst: %1.</translation>
     </message>
+    <message>
+        <source>as many samples per epoch as synchronous SGD</source>
+        <translation>so viele Samples pro Epoche wie synchrones SGD</translation>
+    </message>
 </context>
 <context>
     <name>AdviceText</name>

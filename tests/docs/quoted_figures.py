@@ -108,7 +108,7 @@ def what_if(manual):
     rows = re.findall(r"allreduce +64 +(\S+) ms +\S+ +(\S+) %", manual.printed("guide/what-if.md"))
     steps, efficiencies = ([float(cell) for cell in column] for column in zip(*rows))
     yield "A step takes {} ms with 10 Gbit/s Ethernet and {} ms with InfiniBand", *steps
-    yield "independent GPUs, is {} % and {} %", *efficiencies
+    yield "Scaling efficiency is {} % and {} %", *efficiencies
 
 
 @quotes("guide/transformers.md")

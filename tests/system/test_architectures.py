@@ -259,8 +259,8 @@ class Sweeps(Case):
         command = "sweep first-run --simulate --train --set epochs=2 --vary learning_rate=1e-6,0.1 --out s --target "
         self.assertIn("0 of 1 reached", self.cli(command + "test_accuracy=50%").stdout)
         missed, reached = self.rows("s/sweep.csv")
-        self.assertEqual((missed["time_to_target_s"], reached["rounds_to_target"]), ("", "50"))
-        self.assertNear(float(reached["time_to_target_s"]), float(reached["epoch_s"]), 1e-3)
+        self.assertEqual((missed["time_to_target_s"], reached["rounds_to_target"]), ("", "10"))  # of 50 per epoch
+        self.assertNear(float(reached["time_to_target_s"]), float(reached["epoch_s"]) / 5, 1e-3)
         self.assertIn("test_accuracy", self.cli(command + "loss=1", 2).stderr)
         self.assertIn("only for eager-SGD", self.cli(command + "squared_gradient_norm=1", 2).stderr)
 

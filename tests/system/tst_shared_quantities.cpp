@@ -113,9 +113,12 @@ class SharedQuantities : public QObject {
                 {WhatIfResult::Throughput, "model throughput", "samples_per_s"}}) {
             question.result = result;
             const WhatIfCurves cursor = curvesAtCursor(question, Effort::Standard);
-            add("What if", {{model, cursor.curves[0].points.at(workers).value}});
-            // What if gives eager-SGD equal samples, so it has no point for a run that counts
-            // rounds.
+            const WhatIfPoint& point = cursor.curves[0].points.at(workers);
+            if (setupKey(point.setup.scenario) != setupKey(scenario)) { // for equal samples
+                QVERIFY(!isSynchronous(kind));
+                return;
+            }
+            add("What if", {{model, point.value}});
             for (const CurveRuns& dot : runsOnCurves(question, measurements))
                 if (dot.rival.kind == kind && dot.x == workers)
                     add("What if", {{run, dot.value}});

@@ -82,7 +82,9 @@ void WhatIfModel::setRequest(const WhatIfRequest& request) {
     const Scenario &scenario = own.setup.scenario, &before = m_own.setup.scenario;
     if (scenario.architecture.kind != before.architecture.kind || scenario.model != before.model)
         next.architectures.reset();
-    if (workloadIndex(scenario) != workloadIndex(before)) { // its times have another scale
+    // These curves do not become the new ones.
+    if (workloadIndex(scenario) != workloadIndex(before)
+        || scenario.architecture.kind != before.architecture.kind) {
         m_curves.reset();
         m_previous.reset();
     }
