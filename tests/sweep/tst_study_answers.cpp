@@ -50,7 +50,7 @@ SweepPlan typedPlan(SweepForm& form, const QString& field, const QString& values
     auto* list = form.findChild<QComboBox*>();
     list->setCurrentText(field);
     form.findChild<QLineEdit*>({}, Qt::FindDirectChildrenOnly)->setText(values);
-    return form.plan().value();
+    return form.plan().value_or(SweepPlan());
 }
 
 StudyAnswer lastAnswer(const SweepResults& results) {
@@ -116,7 +116,8 @@ private slots:
             form.setPlan(plan);
             QVERIFY2(form.plan(),
                 qPrintable(builtIn.name.data() + form.findChild<QLabel*>("fault")->text()));
-            QVERIFY2(!form.plan()->adapts && !form.plan()->evaluatesBySteps, builtIn.name.data());
+            const SweepPlan shown = form.plan().value_or(SweepPlan());
+            QVERIFY2(!shown.adapts && !shown.evaluatesBySteps, builtIn.name.data());
         }
     }
 
@@ -133,7 +134,8 @@ private slots:
         SweepForm form;
         for (const Architecture& row : catalog()) {
             SweepPlan plan = typedPlan(form, "Architecture", QString::fromUtf8(row.id));
-            plan.target = TrainingTarget{.value = 0.25};
+            const TrainingTarget target{.value = 0.25};
+            plan.target = target;
             const RunResult coarse = simulate(sweepPoints(plan)[0].scenario, {.train = true});
             plan.evaluatesBySteps = true;
             const RunResult fine = simulate(sweepPoints(plan)[0].scenario, {.train = true});
@@ -141,7 +143,7 @@ private slots:
             QCOMPARE(fine.end.cluster, coarse.end.cluster);
             QVERIFY2(coarse.evaluations.size() == 1 && fine.evaluations.size() == 5, row.id.data());
             QVERIFY2(std::abs(fine.evaluations[1].epochsTrained() - 0.4) < 0.03, row.id.data());
-            const TargetReached reached = whenReached(fine, *plan.target).value();
+            const TargetReached reached = whenReached(fine, target).value_or(TargetReached());
             QVERIFY2(reached.at < coarse.evaluations[0].at && reached.rounds > 0, row.id.data());
         }
     }

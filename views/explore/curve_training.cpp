@@ -43,6 +43,7 @@ std::vector<double> valuesToTrain(const WhatIfQuestion& question) {
     std::erase_if(grid, [&](double value) { return !possible.curves[0].points.contains(value); });
     std::vector<double> values;
     const std::size_t count = std::min(grid.size(), trainedValues);
+    values.reserve(count);
     for (std::size_t index = 0; index < count; ++index)
         values.push_back(
             grid[count == 1 ? 0 : (2 * index * (grid.size() - 1) + count - 1) / (2 * (count - 1))]);

@@ -14,7 +14,7 @@ struct WhatIfChartData {
     const WhatIfCurves* curves = nullptr;
     const CurveAnalysis* analysis = nullptr;
     const WhatIfCurves* previous = nullptr; ///< drawn faint
-    std::span<const CurveRuns> runs = {};
+    std::span<const CurveRuns> runs;
     double target = 0;
 };
 

@@ -200,7 +200,7 @@ private slots:
                 question.axis = axis;
                 const WhatIfCurves curves = formulaCurves(question);
                 const QByteArray name
-                    = QByteArray(row.id.data()) + ", " + sliderName(axis).toUtf8();
+                    = QString::fromUtf8(row.id).toUtf8() + ", " + sliderName(axis).toUtf8();
                 QVERIFY2(curves.curves[0].points.size() > 1, name);
                 const auto& [x, point] = *std::next(curves.curves[0].points.begin());
                 WhatIfQuestion dragged = question;

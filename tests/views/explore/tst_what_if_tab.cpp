@@ -64,8 +64,14 @@ class TestWhatIfTab : public QObject {
             }
     }
     void ask(const Scenario& scenario) { m_window.part<WhatIfTab>().advise(scenario); }
-    const EpochEstimate& atCursor(std::size_t curve) const {
-        return page()->model().cursor()->curves.at(curve).points.begin()->second.estimate;
+    EpochEstimate atCursor(std::size_t curve) const {
+        return page()
+            ->model()
+            .cursor()
+            .value_or(WhatIfCurves())
+            .curves.at(curve)
+            .points.begin()
+            ->second.estimate;
     }
     std::vector<Scenario> compared() const {
         return m_window.findChild<ComparePage*>()->comparison().scenarios();
@@ -125,7 +131,7 @@ private slots:
             = [&](double rate, double latency) { return 14 * (bits / 8 / rate + latency); };
         const std::array between{ringOf8(9.41e9, 44e-6), ringOf8(96e9, 4e-6)};
         for (std::size_t i = 0; i < between.size(); ++i) {
-            const Curve& curve = page()->model().curves()->curves[i];
+            const Curve curve = page()->model().curves().value_or(WhatIfCurves()).curves.at(i);
             const double step = compute + ringOf8(1840e9, 1.9e-6) + between[i];
             QCOMPARE(atCursor(i).stepSeconds, step);
             QCOMPARE(atCursor(i).scalingEfficiency, compute / step);

@@ -125,17 +125,21 @@ QStringList ConclusionWriter::crossingSentences() const {
 QString ConclusionWriter::limitsSentence() const {
     const Scenario& own = m_curves.own.scenario;
     QStringList parts;
-    for (const auto& [curve, range, tight] : m_analysis.limits) {
+    for (const LimitRange& limit : m_analysis.limits) {
+        const std::size_t curve = limit.curve;
         std::vector<double> known;
         for (const auto& [x, point] : m_curves.curves[curve].points)
             if (isComparable(point, m_curves.result))
                 known.push_back(x);
         const ValueRange whole{known.front(), known.back()};
-        const bool isWhole = range && range->first == whole.first && range->last == whole.last;
-        const QString where = isWhole ? tr("throughout")
-            : !tight                  ? (range ? rangeText(*range, whole) : tr("nowhere"))
-            : range ? tr("%1 (tight %2)").arg(rangeText(*range, whole), rangeText(*tight, whole))
-                    : tr("only tightly, %1").arg(rangeText(*tight, whole));
+        QString where = tr("nowhere");
+        if (const std::optional<ValueRange> range = limit.range)
+            where = range->first == whole.first && range->last == whole.last
+                ? tr("throughout")
+                : rangeText(*range, whole);
+        if (const std::optional<ValueRange> tight = limit.tight)
+            where = limit.range ? tr("%1 (tight %2)").arg(where, rangeText(*tight, whole))
+                                : tr("only tightly, %1").arg(rangeText(*tight, whole));
         parts << name(curve) + u' ' + where;
     }
     if (parts.isEmpty())
