@@ -3,6 +3,8 @@
 
 #include "views/figure/chart_panel.h"
 
+#include <QKeyEvent>
+
 class QComboBox;
 class QMenu;
 class QPushButton;
