@@ -77,7 +77,6 @@ Forecast forecast(const ModelInput& input, const ComputeDraws* draws) {
 Forecast forecastOf(const ModelInput& input, const EpochEstimate& estimate) {
     Forecast result{.stepSeconds = estimate.stepSeconds,
         .scalingEfficiency = estimate.scalingEfficiency,
-        .bytesPerStep = estimate.formula.bytesPerStepWorker,
         .input = input};
     const double whole = estimate.wholeFactor;
     result.computeSeconds = whole * estimate.epoch.computeSeconds;

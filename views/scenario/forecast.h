@@ -26,7 +26,6 @@ struct Forecast {
         = 0; ///< by which epochSeconds may be off either way, where t_c is calibrated
     std::optional<theory::Printed> printed; ///< the paper's equation; knows of no stragglers
     double samplesPerSecond = 0, stepSeconds = 0, scalingEfficiency = 0;
-    double bytesPerStep = 0; ///< sent by one worker
     EstimateSource source = EstimateSource::Formula;
     std::string_view formulaLimit; ///< see EpochEstimate
     bool simulating = false; ///< an approximation until BackgroundEstimates::changed()
