@@ -1474,14 +1474,6 @@
         <translation>unvollständig</translation>
     </message>
     <message>
-        <source>batch %1</source>
-        <translation>Batch %1</translation>
-    </message>
-    <message>
-        <source>seed %1</source>
-        <translation>Seed %1</translation>
-    </message>
-    <message>
         <source>Late streaks</source>
         <translation>Späte Serien</translation>
     </message>
@@ -1542,10 +1534,6 @@
         <translation>Bisher längste Folge von Runden, die ein Worker verpasst hat</translation>
     </message>
     <message>
-        <source>prediction and %1 runs</source>
-        <translation>Vorhersage und Läufe (%1)</translation>
-    </message>
-    <message>
         <source>Bytes that each node sent, compared with the theoretical amount</source>
         <translation>Gesendete Bytes pro Knoten im Vergleich zum theoretischen Wert</translation>
     </message>
@@ -1590,32 +1578,12 @@
         <translation>Wie sich der Speicherbedarf jedes Workers in einem Schritt ändert</translation>
     </message>
     <message>
-        <source>%1 batches per step</source>
-        <translation>%1 Batches pro Schritt</translation>
-    </message>
-    <message>
-        <source>ZeRO stage %1</source>
-        <translation>ZeRO-Stufe %1</translation>
-    </message>
-    <message>
         <source>Time per worker</source>
         <translation>Zeit pro Worker</translation>
     </message>
     <message>
         <source>How long each node computes, sends and waits, and why it waits</source>
         <translation>Wie lange jeder Knoten rechnet, sendet und wartet, und warum er wartet</translation>
-    </message>
-    <message>
-        <source>compute time %1 per batch</source>
-        <translation>Rechenzeit %1 pro Batch</translation>
-    </message>
-    <message>
-        <source>batch %1 per worker</source>
-        <translation>Batch %1 pro Worker</translation>
-    </message>
-    <message>
-        <source>activation recomputation</source>
-        <translation>Neuberechnung der Aktivierungen</translation>
     </message>
     <message>
         <source>How the time changes with the number of workers</source>
@@ -1644,6 +1612,14 @@
     <message>
         <source>all phases; %1</source>
         <translation>alle Phasen; %1</translation>
+    </message>
+    <message>
+        <source>the numbers in this caption cover the whole run</source>
+        <translation>die Zahlen in dieser Bildunterschrift gelten für den ganzen Lauf</translation>
+    </message>
+    <message>
+        <source>steps %L1 to %L2</source>
+        <translation>Schritte %L1 bis %L2</translation>
     </message>
 </context>
 <context>
@@ -1829,10 +1805,6 @@
     <message>
         <source>%1 %</source>
         <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
     </message>
     <message>
         <source>Traffic</source>
@@ -2313,6 +2285,34 @@
     <message>
         <source>The accuracy of a run that was changed while it trained belongs to no single setting.</source>
         <translation>Die Genauigkeit eines Laufs, der während des Trainings geändert wurde, gehört zu keiner einzelnen Einstellung.</translation>
+    </message>
+    <message>
+        <source>from %1: %2</source>
+        <translation>ab %1: %2</translation>
+    </message>
+    <message>
+        <source>the bar of a run is the mean over its workers</source>
+        <translation>der Balken eines Laufs ist das Mittel über seine Worker</translation>
+    </message>
+    <message>
+        <source>Elapsed time (ms)</source>
+        <translation>Vergangene Zeit (ms)</translation>
+    </message>
+    <message>
+        <source>Elapsed time (s)</source>
+        <translation>Vergangene Zeit (s)</translation>
+    </message>
+    <message>
+        <source>time 0 is %1 into the run</source>
+        <translation>Zeit 0 liegt %1 nach dem Start des Laufs</translation>
+    </message>
+    <message>
+        <source>the first %1 of %2 nodes</source>
+        <translation>die ersten %1 von %2 Knoten</translation>
+    </message>
+    <message>
+        <source>finished early</source>
+        <translation>früher fertig</translation>
     </message>
 </context>
 <context>
@@ -2977,6 +2977,26 @@
         <source>Lines: model. Each run adds a point.</source>
         <translation>Linien: Modell. Jeder Lauf ist ein Punkt.</translation>
     </message>
+    <message>
+        <source>hollow points are simulated runs</source>
+        <translation>hohle Punkte sind simulierte Läufe</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>filled points are %1 runs</source>
+        <translation>gefüllte Punkte sind Läufe (%1)</translation>
+    </message>
+    <message>
+        <source>points are %1 runs</source>
+        <translation>die Punkte sind Läufe (%1)</translation>
+    </message>
+    <message>
+        <source>lines are predictions</source>
+        <translation>die Linien sind Vorhersagen</translation>
+    </message>
 </context>
 <context>
     <name>EquationText</name>
@@ -3187,6 +3207,17 @@
     </message>
 </context>
 <context>
+    <name>FigureCaption</name>
+    <message>
+        <source>from top to bottom: %1</source>
+        <translation>von oben nach unten: %1</translation>
+    </message>
+    <message>
+        <source>Setup: %1</source>
+        <translation>Aufbau: %1</translation>
+    </message>
+</context>
+<context>
     <name>FigureExport</name>
     <message>
         <source>The figure could not be written to %1: %2.</source>
@@ -3227,6 +3258,10 @@
     <message>
         <source>To keep the plot readable, the text is %1 pt.</source>
         <translation>Damit das Diagramm lesbar bleibt, misst die Schrift %1 pt.</translation>
+    </message>
+    <message>
+        <source>%1: only the local minima and maxima are included</source>
+        <translation>%1: Nur die lokalen Minima und Maxima sind enthalten</translation>
     </message>
 </context>
 <context>
@@ -3272,6 +3307,10 @@
     <message>
         <source>half filled: %1</source>
         <translation>halb gefüllt: %1</translation>
+    </message>
+    <message>
+        <source>lines: %1</source>
+        <translation>Linien: %1</translation>
     </message>
 </context>
 <context>
@@ -4904,10 +4943,6 @@
         <translation>%1, Test-Loss</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
         <source> s</source>
         <translation> s</translation>
     </message>
@@ -4942,10 +4977,6 @@
     <message>
         <source>training loss per epoch</source>
         <translation>Trainings-Loss pro Epoche</translation>
-    </message>
-    <message>
-        <source>%1, saved run with %2</source>
-        <translation>%1, gespeicherter Lauf (%2)</translation>
     </message>
     <message>
         <source>This is a regression model, so it has a loss but no accuracy.</source>
@@ -5528,6 +5559,29 @@
     </message>
 </context>
 <context>
+    <name>LogAxis</name>
+    <message>
+        <source>This chart has no numeric y axis.</source>
+        <translation>Dieses Diagramm hat keine numerische y-Achse.</translation>
+    </message>
+    <message>
+        <source>The y axis of this chart is always logarithmic.</source>
+        <translation>Die y-Achse dieses Diagramms ist immer logarithmisch.</translation>
+    </message>
+    <message>
+        <source>This chart has no value above zero.</source>
+        <translation>Dieses Diagramm hat keinen Wert über null.</translation>
+    </message>
+    <message>
+        <source>the y axis is logarithmic, so values of zero are not shown</source>
+        <translation>die y-Achse ist logarithmisch, daher fehlen Werte von null</translation>
+    </message>
+    <message>
+        <source>the y axis is logarithmic</source>
+        <translation>die y-Achse ist logarithmisch</translation>
+    </message>
+</context>
+<context>
     <name>MarkText</name>
     <message>
         <source>stragglers changed</source>
@@ -5805,6 +5859,10 @@
         <source>stage %1</source>
         <translation>Stufe %1</translation>
     </message>
+    <message>
+        <source>each bar is the largest worker of a run</source>
+        <translation>jeder Balken ist der größte Worker eines Laufs</translation>
+    </message>
 </context>
 <context>
     <name>ModelCurve</name>
@@ -5813,12 +5871,12 @@
         <translation>%1, %2: %3 pro Epoche, %4. %5</translation>
     </message>
     <message>
-        <source>simulated where no formula applies: %1</source>
-        <translation>simuliert, wo keine Formel gilt: %1</translation>
-    </message>
-    <message>
         <source>approximate</source>
         <translation>genähert</translation>
+    </message>
+    <message>
+        <source>the prediction is simulated where no formula applies</source>
+        <translation>die Vorhersage ist simuliert, wo keine Formel gilt</translation>
     </message>
 </context>
 <context>
@@ -6293,10 +6351,6 @@
 </context>
 <context>
     <name>PanelFigures</name>
-    <message>
-        <source>steps %L1 to %L2</source>
-        <translation>Schritte %L1 bis %L2</translation>
-    </message>
     <message>
         <source>These steps are not available.</source>
         <translation>Diese Schritte sind nicht verfügbar.</translation>
@@ -6828,14 +6882,6 @@
     <message>
         <source>unexplained</source>
         <translation>unerklärt</translation>
-    </message>
-    <message>
-        <source>workers: %1</source>
-        <translation>Worker: %1</translation>
-    </message>
-    <message>
-        <source>batch %1</source>
-        <translation>Batch %1</translation>
     </message>
     <message>
         <source>epoch time</source>
@@ -9075,6 +9121,169 @@
     </message>
 </context>
 <context>
+    <name>SettingPhrases</name>
+    <message numerus="yes">
+        <source>%n entry(s)</source>
+        <translation>
+            <numerusform>%n Eintrag</numerusform>
+            <numerusform>%n Einträge</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>latency %1</source>
+        <translation>Latenz %1</translation>
+    </message>
+    <message>
+        <source>%1 within nodes</source>
+        <translation>%1 innerhalb der Knoten</translation>
+    </message>
+    <message>
+        <source>%1 between nodes</source>
+        <translation>%1 zwischen den Knoten</translation>
+    </message>
+    <message>
+        <source>%1 within racks</source>
+        <translation>%1 innerhalb der Racks</translation>
+    </message>
+    <message>
+        <source>%1 between racks</source>
+        <translation>%1 zwischen Racks</translation>
+    </message>
+    <message>
+        <source>no compression</source>
+        <translation>keine Kompression</translation>
+    </message>
+    <message>
+        <source>compression to %1</source>
+        <translation>Kompression auf %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bucket(s)</source>
+        <translation>
+            <numerusform>%n Bucket</numerusform>
+            <numerusform>%n Buckets</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>compute time %1 per batch</source>
+        <translation>Rechenzeit %1 pro Batch</translation>
+    </message>
+    <message>
+        <source>compute time %1 per sample</source>
+        <translation>Rechenzeit %1 pro Sample</translation>
+    </message>
+    <message>
+        <source>emulated network</source>
+        <translation>emuliertes Netz</translation>
+    </message>
+    <message>
+        <source>real network</source>
+        <translation>echtes Netz</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rack(s)</source>
+        <translation>
+            <numerusform>%n Rack</numerusform>
+            <numerusform>%n Racks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n GPU(s) per node</source>
+        <translation>
+            <numerusform>%n GPU pro Knoten</numerusform>
+            <numerusform>%n GPUs pro Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 samples</source>
+        <translation>%1 Samples</translation>
+    </message>
+    <message>
+        <source>batch size %1</source>
+        <translation>Batchgröße %1</translation>
+    </message>
+    <message>
+        <source>batch size %1 per worker</source>
+        <translation>Batchgröße %1 pro Worker</translation>
+    </message>
+    <message>
+        <source>equal samples</source>
+        <translation>gleich viele Samples</translation>
+    </message>
+    <message>
+        <source>equal steps</source>
+        <translation>gleich viele Schritte</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>Seed %1</translation>
+    </message>
+    <message>
+        <source>link</source>
+        <translation>Link</translation>
+    </message>
+    <message>
+        <source>fault</source>
+        <translation>Störung</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>straggler</source>
+        <translation>Straggler</translation>
+    </message>
+    <message>
+        <source>random stragglers</source>
+        <translation>zufällige Straggler</translation>
+    </message>
+    <message>
+        <source>occasional slow phases</source>
+        <translation>zeitweise langsam</translation>
+    </message>
+    <message>
+        <source>delay that grows with the rank</source>
+        <translation>Verzögerung, die mit dem Rang wächst</translation>
+    </message>
+    <message>
+        <source>rotating delays</source>
+        <translation>rotierende Verzögerungen</translation>
+    </message>
+    <message>
+        <source>compute times that vary like video lengths</source>
+        <translation>Rechenzeiten, die wie Videolängen streuen</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1× slowdown</source>
+        <translation>%1× langsamer</translation>
+    </message>
+    <message>
+        <source>measured compute times</source>
+        <translation>gemessene Rechenzeiten</translation>
+    </message>
+    <message>
+        <source>compute times: %1</source>
+        <translation>Rechenzeiten: %1</translation>
+    </message>
+    <message>
+        <source>no stragglers</source>
+        <translation>keine Straggler</translation>
+    </message>
+    <message>
+        <source>%1: none</source>
+        <translation>%1: keine</translation>
+    </message>
+    <message>
+        <source>%1 GPUs</source>
+        <translation>GPUs vom Typ %1</translation>
+    </message>
+</context>
+<context>
     <name>SettingText</name>
     <message>
         <source>eager %1</source>
@@ -9158,14 +9367,6 @@
     <message>
         <source>precision %1</source>
         <translation>Zahlenformat %1</translation>
-    </message>
-    <message>
-        <source>recomputation of %1 of the layers</source>
-        <translation>Neuberechnung von %1 der Schichten</translation>
-    </message>
-    <message>
-        <source>selective recomputation</source>
-        <translation>selektive Neuberechnung</translation>
     </message>
 </context>
 <context>
@@ -11192,6 +11393,26 @@
         <source>histogram without the first step; mean %1 ms</source>
         <translation>Histogramm ohne den ersten Schritt; Mittel %1 ms</translation>
     </message>
+    <message>
+        <source>with an asynchronous server, a step is the time for as many gradients as there are workers</source>
+        <translation>bei einem asynchronen Server ist ein Schritt die Zeit für so viele Gradienten, wie es Worker gibt</translation>
+    </message>
+    <message>
+        <source>histogram</source>
+        <translation>Histogramm</translation>
+    </message>
+    <message>
+        <source>mean %1 ms without the first step</source>
+        <translation>Mittel %1 ms ohne den ersten Schritt</translation>
+    </message>
+    <message>
+        <source>mean %1 ms</source>
+        <translation>Mittel %1 ms</translation>
+    </message>
+    <message>
+        <source>share of the steps (%)</source>
+        <translation>Anteil der Schritte (%)</translation>
+    </message>
 </context>
 <context>
     <name>Study</name>
@@ -11405,6 +11626,18 @@
         <source>%1 has no effect in this sweep, so its values repeat the same run.</source>
         <translation>%1 hat in diesem Sweep keine Wirkung; die Werte wiederholen denselben Lauf.</translation>
     </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Skipped because of invalid settings (%1): %2.</source>
+        <translation>Wegen ungültiger Einstellungen übersprungen (%1): %2.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 runs have finished.</source>
+        <translation>Nur %1 von %2 Läufen sind fertig.</translation>
+    </message>
 </context>
 <context>
     <name>SweepChart</name>
@@ -11507,26 +11740,39 @@
         <source>This sweep has no target.</source>
         <translation>Dieser Sweep hat kein Ziel.</translation>
     </message>
+    <message>
+        <source>ideal</source>
+        <translation>ideal</translation>
+    </message>
 </context>
 <context>
     <name>SweepFigure</name>
-    <message numerus="yes">
-        <source>%n run(s)</source>
-        <translation>
-            <numerusform>%n Lauf</numerusform>
-            <numerusform>%n Läufe</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n seed(s) each</source>
-        <translation>
-            <numerusform>je %n Seed</numerusform>
-            <numerusform>je %n Seeds</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The chart appears after the first run.</source>
         <translation>Das Diagramm erscheint nach dem ersten Lauf.</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>Seed %1</translation>
+    </message>
+    <message>
+        <source>seeds %1 to %2</source>
+        <translation>Seeds %1 bis %2</translation>
+    </message>
+</context>
+<context>
+    <name>SweepLearning</name>
+    <message>
+        <source>%1 vs. %2</source>
+        <translation>%1 gegen %2</translation>
+    </message>
+    <message>
+        <source>Learning curves need the run files of a sweep with training.</source>
+        <translation>Lernkurven brauchen die Laufdateien eines Sweeps mit Training.</translation>
+    </message>
+    <message>
+        <source>Only accuracy and loss have learning curves.</source>
+        <translation>Lernkurven gibt es nur für Genauigkeit und Loss.</translation>
     </message>
 </context>
 <context>
@@ -11536,36 +11782,12 @@
         <translation>vorhergesagt</translation>
     </message>
     <message>
-        <source>simulated</source>
-        <translation>simuliert</translation>
-    </message>
-    <message>
-        <source>predicted or simulated</source>
-        <translation>vorhergesagt oder simuliert</translation>
-    </message>
-    <message>
         <source>95 % CI, n = %1</source>
         <translation>95-%-KI, n = %1</translation>
     </message>
     <message>
-        <source>Lines: %1.</source>
-        <translation>Linien: %1.</translation>
-    </message>
-    <message>
         <source>point labels: %1</source>
         <translation>Beschriftung der Punkte: %1</translation>
-    </message>
-    <message>
-        <source>Each point is one run.</source>
-        <translation>Jeder Punkt ist ein Lauf.</translation>
-    </message>
-    <message>
-        <source>Points: means of %1 seeds; bars: 95 % confidence intervals (Student&apos;s t).</source>
-        <translation>Punkte: Mittel über %1 Seeds; Balken: 95-%-Konfidenzintervalle (Student-t).</translation>
-    </message>
-    <message>
-        <source>Points: means of %1 seeds.</source>
-        <translation>Punkte: Mittel über %1 Seeds.</translation>
     </message>
     <message>
         <source>equations of arXiv 1909.02061</source>
@@ -11584,20 +11806,8 @@
         <translation>korrigierte Gleichungen</translation>
     </message>
     <message>
-        <source>Bars: means of %1 seeds; error bars: 95 % confidence intervals (Student&apos;s t).</source>
-        <translation>Säulen: Mittel über %1 Seeds; Fehlerbalken: 95-%-Konfidenzintervalle (Student-t).</translation>
-    </message>
-    <message>
-        <source>Seeds per bar: %1.</source>
-        <translation>Seeds pro Säule: %1.</translation>
-    </message>
-    <message>
         <source>ideal</source>
         <translation>ideal</translation>
-    </message>
-    <message>
-        <source>Dashed lines: %1.</source>
-        <translation>Gestrichelte Linien: %1.</translation>
     </message>
     <message>
         <source>Solid lines: ideal scaling, without communication.</source>
@@ -11614,6 +11824,38 @@
     <message>
         <source>At equal steps, arXiv 1908.04207 reports speed-ups of 1.27 for majority and 1.64 for solo, which loses 9 points.</source>
         <translation>Bei gleicher Schrittzahl nennt arXiv 1908.04207 Speed-ups von 1,27 für Majority und 1,64 für Solo, das 9 Punkte verliert.</translation>
+    </message>
+    <message>
+        <source>dashed lines: corrected equations</source>
+        <translation>gestrichelte Linien: korrigierte Gleichungen</translation>
+    </message>
+    <message>
+        <source>lines: predicted by the performance model</source>
+        <translation>Linien: Vorhersage des Leistungsmodells</translation>
+    </message>
+    <message>
+        <source>lines: predicted by the performance model, which simulates where it has no formula</source>
+        <translation>Linien: Vorhersage des Leistungsmodells, das simuliert, wo es keine Formel hat</translation>
+    </message>
+    <message>
+        <source>does not fit</source>
+        <translation>passt nicht</translation>
+    </message>
+    <message>
+        <source>Ideal: linear scaling from the highest value with the fewest workers.</source>
+        <translation>Ideal: lineare Skalierung vom höchsten Wert bei den wenigsten Workern.</translation>
+    </message>
+    <message>
+        <source>Each value is one run.</source>
+        <translation>Jeder Wert ist ein Lauf.</translation>
+    </message>
+    <message>
+        <source>Values are means of %1 seeds, with 95 % confidence intervals (Student&apos;s t).</source>
+        <translation>Die Werte sind Mittel über %1 Seeds, mit 95-%-Konfidenzintervallen (Student-t).</translation>
+    </message>
+    <message>
+        <source>Values are means of %1 seeds.</source>
+        <translation>Die Werte sind Mittel über %1 Seeds.</translation>
     </message>
 </context>
 <context>
@@ -11669,13 +11911,6 @@
     <message>
         <source>Spread of compute times</source>
         <translation>Streuung der Rechenzeiten</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n worker(s)</source>
-        <translation>
-            <numerusform>%n Worker</numerusform>
-            <numerusform>%n Worker</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n architecture(s)</source>
@@ -11821,14 +12056,6 @@
         <translation>Trainingsdauer</translation>
     </message>
     <message>
-        <source>no overlap</source>
-        <translation>keine Überlappung</translation>
-    </message>
-    <message>
-        <source>overlap %1</source>
-        <translation>Überlappung %1</translation>
-    </message>
-    <message>
         <source>Token throughput</source>
         <translation>Token-Durchsatz</translation>
     </message>
@@ -11855,14 +12082,6 @@
     <message>
         <source>as released</source>
         <translation>wie im Code</translation>
-    </message>
-    <message>
-        <source>ring graph</source>
-        <translation>Ring-Graph</translation>
-    </message>
-    <message>
-        <source>gradient push</source>
-        <translation>Gradient Push</translation>
     </message>
     <message>
         <source>Do four servers help if they hold whole layers? (arXiv 1909.02061)</source>
@@ -11893,12 +12112,12 @@
         <translation>Verworfene Gradienten</translation>
     </message>
     <message>
-        <source>straggler × %L1</source>
-        <translation>Straggler × %L1</translation>
+        <source>Cluster time</source>
+        <translation>Clusterzeit</translation>
     </message>
     <message>
-        <source>straggler delay %1</source>
-        <translation>Straggler-Verzögerung %1</translation>
+        <source>Epochs trained</source>
+        <translation>Trainierte Epochen</translation>
     </message>
 </context>
 <context>
@@ -13123,14 +13342,6 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>Mikrosekunden</translation>
     </message>
     <message>
-        <source>%1 waited, whole run</source>
-        <translation>%1 gewartet, ganzer Lauf</translation>
-    </message>
-    <message>
-        <source>%1 waited, whole run so far</source>
-        <translation>%1 gewartet, ganzer Lauf bisher</translation>
-    </message>
-    <message>
         <source>%1 waited</source>
         <translation>%1 gewartet</translation>
     </message>
@@ -13172,14 +13383,6 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>theoretical</source>
         <translation>geschlossene Formel</translation>
-    </message>
-    <message>
-        <source>payload in %1, whole run</source>
-        <translation>%1 Nutzlast, ganzer Lauf</translation>
-    </message>
-    <message>
-        <source>payload in %1, whole run so far</source>
-        <translation>%1 Nutzlast, Lauf bis jetzt</translation>
     </message>
     <message>
         <source>W: gradient size; w: workers</source>
@@ -13268,6 +13471,18 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>Share of the time (%)</source>
         <translation>Anteil der Zeit (%)</translation>
+    </message>
+    <message>
+        <source>payload in %1</source>
+        <translation>Nutzdaten in %1</translation>
+    </message>
+    <message>
+        <source>, whole run</source>
+        <translation>, ganzer Lauf</translation>
+    </message>
+    <message>
+        <source>, whole run so far</source>
+        <translation>, bisheriger Lauf</translation>
     </message>
 </context>
 <context>
@@ -14127,6 +14342,22 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>To keep the text readable, a PNG has %1 dpi.</source>
         <translation>Damit die Schrift lesbar bleibt, hat ein PNG %1 dpi.</translation>
+    </message>
+    <message>
+        <source>Too many names: this chart has only %1.</source>
+        <translation>Zu viele Namen: Dieses Diagramm hat nur %1.</translation>
+    </message>
+    <message>
+        <source>Your own names for the series or bars, in their order. Separate them with commas, or with semicolons if a name has a comma.</source>
+        <translation>Eigene Namen für die Reihen oder Balken, in deren Reihenfolge. Trennzeichen ist das Komma, oder das Semikolon, wenn ein Name ein Komma enthält.</translation>
+    </message>
+    <message>
+        <source>Lo&amp;garithmic y axis</source>
+        <translation>Logarithmische &amp;y-Achse</translation>
+    </message>
+    <message>
+        <source>Na&amp;mes</source>
+        <translation>Na&amp;men</translation>
     </message>
 </context>
 <context>

@@ -152,6 +152,37 @@
     </message>
 </context>
 <context>
+    <name>SettingPhrases</name>
+    <message numerus="yes">
+        <source>%n entry(s)</source>
+        <translation>
+            <numerusform>%n entry</numerusform>
+            <numerusform>%n entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bucket(s)</source>
+        <translation>
+            <numerusform>%n bucket</numerusform>
+            <numerusform>%n buckets</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rack(s)</source>
+        <translation>
+            <numerusform>%n rack</numerusform>
+            <numerusform>%n racks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n GPU(s) per node</source>
+        <translation>
+            <numerusform>%n GPU per node</numerusform>
+            <numerusform>%n GPUs per node</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>SettingText</name>
     <message numerus="yes">
         <source>%n epoch(s)</source>
@@ -247,31 +278,7 @@
     </message>
 </context>
 <context>
-    <name>SweepFigure</name>
-    <message numerus="yes">
-        <source>%n run(s)</source>
-        <translation>
-            <numerusform>%n run</numerusform>
-            <numerusform>%n runs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n seed(s) each</source>
-        <translation>
-            <numerusform>%n seed each</numerusform>
-            <numerusform>%n seeds each</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>SweepText</name>
-    <message numerus="yes">
-        <source>%n worker(s)</source>
-        <translation>
-            <numerusform>%n worker</numerusform>
-            <numerusform>%n workers</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n architecture(s)</source>
         <translation>

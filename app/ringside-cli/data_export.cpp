@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/export_options.h"
 #include "app/ringside-cli/exports.h"
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/range_argument.h"
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
@@ -154,8 +156,8 @@ std::vector<std::string> dataNames() {
     return names;
 }
 
-void writeData(
-    const std::string& what, const std::vector<std::string>& runFiles, const std::string& path) {
+void writeData(const std::string& what, const std::vector<std::string>& runFiles,
+    const std::string& path, const std::optional<std::string>& rounds) {
     if (what == runsName)
         return writeRuns(runFiles, path);
     if (runFiles.size() != 1)
@@ -166,7 +168,9 @@ void writeData(
         return writeScenario(runFile, path);
     if (what == weightsName || what == testDataName)
         return writeTensors(what, runFile, path);
-    const ExportedData written = exportData(what, runFile, path);
+    const ExportedData written = exportData(what, runFile, path,
+        rounds && takesOption(what, "--rounds") ? std::optional(roundsFrom(*rounds))
+                                                : std::nullopt);
     if (!written.ended)
         say(runFile + " is incomplete: the run is still in progress or was interrupted. " + path
             + " has the " + std::to_string(written.rows) + " rows recorded so far.");

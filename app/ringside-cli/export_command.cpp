@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/commands.h"
+#include "app/ringside-cli/export_options.h"
 #include "app/ringside-cli/exports.h"
 #include "app/ringside-cli/host_calibration.h"
 #include "app/ringside-cli/messages.h"
@@ -28,6 +29,7 @@ struct ExportArguments {
     std::string to;
     ChartOptions chart;
     PageOptions page;
+    const CLI::App* command = nullptr;
 };
 
 constexpr std::string_view chartPrefix = "chart:", figurePrefix = "figure:",
@@ -84,12 +86,23 @@ std::string whatHelp() {
         + ". Use figure:NAME to draw a chart from settings saved with the run";
 }
 
-int exportRun(const ExportArguments& arguments) {
+void warnOfFurtherFiles(const std::vector<std::string>& files, const std::string& reason) {
+    for (std::size_t index = 1; index < files.size(); ++index)
+        say("warning: " + files[index] + " is not in the chart. " + reason);
+}
+
+int exportRun(const ExportArguments& parsed) {
+    ExportArguments arguments = parsed;
+    for (const CLI::Option* option : parsed.command->get_options())
+        if (const std::string name = option->get_name();
+            option->count() > 0 && option->nonpositional() && name != "--what" && name != "--to")
+            arguments.chart.given.push_back(name);
     if (arguments.what.empty()) {
         if (!isFigureName(arguments.files.front()))
             throw ScenarioError("--what", "is required: " + whatHelp());
         allowDocumentUpdate(arguments.files.front()); // restyling in place keeps all its data
         requireOtherFile(arguments);
+        warnOfFurtherFiles(arguments.files, "One figure is drawn again at a time.");
         exportFigureAgain(arguments.files.front(), arguments.to, arguments.chart);
         return exitCode::done;
     }
@@ -107,11 +120,19 @@ int exportRun(const ExportArguments& arguments) {
                 + nearestName(arguments.what, names)
                 + "\"? Available: " + CLI::detail::join(names, ", "));
     requireOtherFile(arguments);
+    const bool isSweep = arguments.what == std::string(chartPrefix) + studyChartName
+        || (arguments.what.starts_with(chartPrefix)
+            && std::filesystem::is_directory(arguments.files.front()));
+    if (isSweep)
+        warnOfFurtherFiles(arguments.files, "A chart shows one sweep.");
+    else
+        warnOfUnusedOptions(arguments.what, arguments.to, arguments.chart.given);
     if ((arguments.what.starts_with("chart:epoch-") || arguments.what == pageName)
         && isRunFile(arguments.files.front()))
         hostCalibrationOfRun(arguments.files.front()); // for the model's curve
-    if (arguments.what == std::string(chartPrefix) + studyChartName)
-        exportStudyChart(arguments.files.front(), arguments.to, arguments.chart);
+    if (isSweep)
+        exportStudyChart(arguments.what.substr(chartPrefix.size()), arguments.files.front(),
+            arguments.to, arguments.chart);
     else if (arguments.what.starts_with(chartPrefix))
         exportChart(arguments.what.substr(chartPrefix.size()), arguments.files, arguments.to,
             arguments.chart);
@@ -121,7 +142,7 @@ int exportRun(const ExportArguments& arguments) {
         return done(
             exportPage(arguments.files, arguments.to, arguments.chart, arguments.page), pageName);
     else
-        writeData(arguments.what, arguments.files, arguments.to);
+        writeData(arguments.what, arguments.files, arguments.to, arguments.chart.rounds);
     return exitCode::done;
 }
 
@@ -140,29 +161,27 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--title", chart.title,
         "Title of the chart or page. By default, only charts for slides have one", "TEXT");
     add("--caption", chart.caption, "Text below the chart", "TEXT");
-    add("--result", chart.result,
-        "Metric to plot on the y axis, such as \"epoch time\". Applies to sweep charts "
-        "(chart:study)",
-        "NAME");
-    add("--against", chart.against,
-        "Scenario field or metric to plot on the x axis. Applies to sweep charts (chart:study)",
-        "NAME");
+    add("--names", chart.names,
+        "Your own names for the series or bars, in their order. Separate them with commas, or with "
+        "semicolons if a name has a comma",
+        "NAMES");
+    command.add_flag("--log-y", chart.logY, "Use a logarithmic y axis; --log-y=false undoes it")
+        ->group("Charts and animations");
+    add("--lang", chart.language, "Language: en or de", "CODE");
+    add("--result", chart.result, "Metric on the y axis, such as \"epoch time\"", "NAME");
+    add("--against", chart.against, "Scenario field or metric on the x axis", "NAME");
     add("--clock", chart.clock, "X axis of learning curves: seconds or epochs", "CLOCK");
     add("--throughput", chart.throughput,
         "Whether the throughput chart counts samples or rounds per second", "UNIT");
-    add("--rounds", chart.rounds,
-        "Steps to show in an animation, page, timeline or contribution matrix, such as 3 or 3..5, "
-        "or the step of a "
-        "schedule or memory-over-time chart",
-        "ROUNDS");
+    add("--rounds", chart.rounds, "Steps to export, counted from 1, such as 3 or 3..5", "ROUNDS");
     add("--speed", chart.speed, "Playback speed of an animation; 2 is twice as fast (default: 1)",
         "X");
     add("--fps", chart.framesPerSecond, "Frames per second of an animation (default: 25)", "N");
     add("--recipe", chart.recipe, "Read the chart settings from a JSON file (a figure recipe)",
         "FILE");
     command
-        .add_flag("--equation", chart.equation,
-            "For chart:epoch-time, also plot the published equation (arXiv 1909.02061)")
+        .add_flag(
+            "--equation", chart.equation, "Also plot the published equation (arXiv 1909.02061)")
         ->group("Charts and animations");
     command.add_flag("--timeline", chart.timeline, "Draw the timeline below an animation")
         ->group("Charts and animations");
@@ -185,7 +204,6 @@ void addPageOptions(CLI::App& command, PageOptions& page) {
         "Add a bookmark as STEP@MILLISECONDS=TEXT, such as \"12@21.4=Look at W3\"; repeatable",
         "MOMENT")
         ->allow_extra_args(false);
-    add("--lang", page.language, "Language of the page: en or de", "CODE");
 }
 
 } // namespace
@@ -196,7 +214,8 @@ void addExportCommand(CLI::App& program, Chosen& chosen) {
     addValue(command, "FILE", arguments.files,
         "The run file to export. Charts and pages accept several files, and an animation shows up "
         "to four side by side. For --what runs, pass a "
-        "folder of run files. For --what chart:study, pass a sweep folder. To redraw an exported "
+        "folder of run files. For --what chart:study, pass a sweep folder, which also gives "
+        "chart:accuracy and chart:loss. To redraw an exported "
         "figure (.pdf, .svg), pass the figure and omit --what")
         ->required();
     addValue(command, "--what", arguments.what, whatHelp(), "NAME");
@@ -210,6 +229,8 @@ void addExportCommand(CLI::App& program, Chosen& chosen) {
         ->required();
     addChartOptions(command, arguments.chart);
     addPageOptions(command, arguments.page);
+    arguments.command = &command;
+    command.footer(exportOptionsText() + '\n' + command.get_footer());
 }
 
 } // namespace ringside

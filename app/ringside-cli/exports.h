@@ -17,6 +17,9 @@ struct ChartOptions {
     std::optional<std::string> look; ///< paper, slide, dark, transparent
     std::optional<std::string> title;
     std::optional<std::string> caption;
+    std::optional<std::string> names; ///< see namesFromText()
+    std::optional<bool> logY;
+    std::string language; ///< empty = English
     bool equation = false; ///< epoch-time: the paper's equation, too
     bool plain = false; ///< without title and set-up: a paper's caption has them
     std::optional<std::string> clock; ///< seconds, epochs
@@ -29,19 +32,21 @@ struct ChartOptions {
     std::optional<std::string> against; ///< chart:study: "Workers"
     std::string recipe; ///< a file with a recipe; empty = none
     bool keepRecipe = false; ///< beside the run, under the name of the written file
+    std::vector<std::string> given; ///< the options on the command line: "--size"
 };
 
 /// The chart of a sweep's folder, among the others.
 inline constexpr const char* studyChartName = "study";
 /// The charts that can be exported; none in a build without the window's parts.
 std::vector<std::string> chartNames();
-/// Draws a chart of the first run file, compared with the others, into a file whose ending chooses
-/// the format (.svg, .png, .pdf, .csv). Throws FileError; ScenarioError for a wrong option.
+/// Draws a chart of run files into a file whose ending chooses the
+/// format (.svg, .png, .pdf, .csv). Throws FileError; ScenarioError for a wrong option.
 void exportChart(const std::string& chart, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options);
 /// Draws any result of a sweep against any field, by the names that the window has for them.
-void exportStudyChart(
-    const std::string& folder, const std::string& path, const ChartOptions& options);
+/// The charts accuracy and loss are its learning curves.
+void exportStudyChart(const std::string& chart, const std::string& folder, const std::string& path,
+    const ChartOptions& options);
 /// Draws a figure again from its own .pdf or .svg: the same numbers, in its own style where no
 /// option says otherwise.
 void exportFigureAgain(
@@ -60,7 +65,6 @@ bool exportAnimation(
 struct PageOptions {
     std::string note;
     std::vector<std::string> moments; ///< "12@21.4=Look at W3": round, ms since its begin, words
-    std::string language; ///< of the page's words; empty = English
 };
 
 /// Writes runs as one web page; several stand side by side. False when it was interrupted: then
@@ -79,7 +83,7 @@ std::vector<std::string> dataNames();
 
 /// Writes one of them; says on standard error when the run file is unfinished. Throws ScenarioError
 /// when there are too many run files, or for another ending; FileError.
-void writeData(
-    const std::string& what, const std::vector<std::string>& runFiles, const std::string& path);
+void writeData(const std::string& what, const std::vector<std::string>& runFiles,
+    const std::string& path, const std::optional<std::string>& rounds);
 
 } // namespace ringside

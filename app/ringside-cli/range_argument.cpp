@@ -8,7 +8,7 @@
 
 namespace ringside {
 
-RoundRange roundsFrom(const std::string& text) {
+StepRange roundsFrom(const std::string& text) {
     const auto range = wholeRangeFrom(text);
     if (!range || range->first < 1)
         throw ScenarioError(

@@ -35,7 +35,8 @@ void exportKeptFigure(
     needsWindow();
 }
 
-void exportStudyChart(const std::string&, const std::string&, const ChartOptions&) {
+void exportStudyChart(
+    const std::string&, const std::string&, const std::string&, const ChartOptions&) {
     needsWindow();
 }
 

@@ -1,4 +1,4 @@
-ringside_depends(app/ringside-cli engine/base engine/export engine/record engine/sweep views/charts views/export
+ringside_depends(app/ringside-cli engine/base engine/export engine/record engine/sweep views/charts views/compare views/export
   views/figure views/lessonpage views/page views/portable views/report views/scenario views/session views/sweep
   views/words)
 ringside_program(LINK ringside-commands)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/exports.h"
 #include "app/ringside-cli/interruption.h"
+#include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
 #include "engine/base/error.h"
@@ -16,8 +17,8 @@ namespace {
 
 constexpr Step mostRounds = 1000;
 
-RoundRange filmFrom(const std::string& text) {
-    const RoundRange range = roundsFrom(text);
+StepRange filmFrom(const std::string& text) {
+    const StepRange range = roundsFrom(text);
     if (range.last - range.first >= mostRounds)
         throw ScenarioError("--rounds", "must span at most 1000 steps, got " + text);
     return range;
@@ -26,6 +27,8 @@ RoundRange filmFrom(const std::string& text) {
 AnimationStyle styleFrom(const ChartOptions& options) {
     AnimationStyle style;
     style.dark = options.look == "dark";
+    if (options.look && !style.dark && options.look != "paper")
+        say("warning: --look " + *options.look + " has no effect on animation; use paper or dark.");
     style.speed = options.speed.value_or(1);
     style.framesPerSecond = options.framesPerSecond.value_or(25);
     if (!(style.speed >= 0.01 && style.speed <= 100))
@@ -57,12 +60,13 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
         && ending != QStringLiteral("png") && ending != QStringLiteral("pdf"))
         throw ScenarioError(
             "--to", "must end with .mp4, .gif, .png or .pdf for an animation, got " + path);
-    const RoundRange range = filmFrom(options.rounds.value_or("1"));
+    const StepRange range = filmFrom(options.rounds.value_or("1"));
     AnimationStyle style = styleFrom(options);
     style.stopsOnly = ending == QStringLiteral("pdf");
     style.timeline = options.timeline;
     Interruption interruption; // before the first thread
     const Drawing drawing;
+    useLanguage(options.language);
     std::vector<AnimatedRun> runs;
     runs.reserve(runFiles.size());
     for (const std::string& file : runFiles)

@@ -1,172 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/export_options.h"
 #include "app/ringside-cli/exports.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
+#include "app/ringside-draw/figure_options.h"
 #include "app/ringside-draw/former_labels.h"
 #include "engine/base/error.h"
-#include "engine/base/file_text.h"
+#include "engine/export/export_data.h"
 #include "engine/export/figure_source.h"
-#include "views/charts/run_figures.h"
-#include "views/export/figure_recipe.h"
+#include "engine/sweep/sweep_figure.h"
+#include "views/compare/run_selection.h"
 #include "views/export/panel_figures.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/portable/moment/contribution_rows.h"
-#include "views/portable/moment/run_store.h"
-#include "views/session/measurements.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
+#include "views/words/window_language.h"
 
 #include <QFileInfo>
-#include <QJsonDocument>
 
 #include <algorithm>
-#include <deque>
-#include <iostream>
 
 namespace ringside {
 
 namespace {
 
-/// The runs that a chart is made of: the first one's rows, and what the others measured.
-struct Runs {
-    RunStore store;
-    std::deque<RunStore> others;
-    std::optional<RunTally> tally;
-    Measurements measurements;
-    std::optional<EpochBy> eagerEpochs; ///< of the first eager-SGD run
-};
-
-void warnOfOmittedRuns(const Figure& figure, const std::vector<std::string>& files) {
-    for (const std::string& file : std::span(files).subspan(1))
-        if (std::ranges::find(
-                figure.runs, QFileInfo(QString::fromStdString(file)).fileName(), &FigureRun::file)
-            == figure.runs.end())
-            say("warning: " + file
-                + " is not in the chart. The charts epoch-time, accuracy and loss combine runs "
-                  "that used real processes and matching settings, and Python code only in the "
-                  "first; memory, schedule and "
-                  "memory-over-time combine any runs that have such data. To compare other runs, "
-                  "use `ringside-cli report` or `sweep`.");
+bool isGiven(const ChartOptions& options, std::string_view option) {
+    return std::ranges::count(options.given, option) > 0;
 }
 
-void readRun(const std::string& path, RunStore& store, std::optional<RunTally>* tally) {
-    RunReader reader(path, tally ? RowsRead::All : RowsRead::AllButMessages);
-    store.begin(reader.scenario());
-    store.setHead(reader.scenario(), reader.host());
-    if (tally)
-        tally->emplace(reader.scenario());
-    readBatches(reader, [&](const RunBatch& batch) {
-        store.append(batch);
-        if (tally)
-            (*tally)->add(batch);
-    });
-}
-
-void readRuns(const std::vector<std::string>& files, Runs& runs) {
-    runs.measurements.markAsSelection();
-    for (std::size_t i = 0; i < files.size(); ++i) {
-        RunStore& store = i == 0 ? runs.store : runs.others.emplace_back();
-        readRun(files[i], store, i == 0 ? &runs.tally : nullptr);
-        if (!runs.eagerEpochs && isEager(store.scenario().architecture.kind))
-            runs.eagerEpochs = store.scenario().training.epochBy;
-        if (auto measurement = measurementOf(store.scenario(), store.run(), store.end(),
-                store.epochs(), store.evaluations(), store.changes(), store.times())) {
-            measurement->path = files[i];
-            runs.measurements.add(*measurement);
-        }
-        std::vector<Measurement> phases
-            = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.times());
-        for (Measurement& phase : phases)
-            phase.path = files[i];
-        runs.measurements.addPhases(phases);
+/// `combines`: whether the chart can show several runs.
+void warnOfOmittedRuns(const Figure& figure, const std::vector<std::string>& files,
+    const std::string& chart, bool combines) {
+    for (std::size_t index = combines && files.size() > 1 ? 0 : 1; index < files.size(); ++index) {
+        const QString name = QFileInfo(QString::fromStdString(files[index])).fileName();
+        if (!combines)
+            say("warning: " + files[index] + " is not in the chart. chart:" + chart
+                + " shows only one run.");
+        else if (std::ranges::count(figure.runs, name, &FigureRun::file) == 0)
+            say("warning: " + files[index]
+                + " is not in the chart. It has no data for chart:" + chart + '.');
     }
-}
-
-void requireKnownEnding(const QString& path) {
-    const QString ending = QFileInfo(path).suffix().toLower();
-    if (!figureEndings().contains(ending))
-        throw ScenarioError("--to",
-            "must end with .svg, .png, .pdf or .csv for a chart, got " + path.toStdString());
-}
-
-FigureRecipe recipeFrom(const std::string& path) {
-    QString fault;
-    QJsonParseError error;
-    const QByteArray text = QByteArray::fromStdString(fileText(path, 16 << 20));
-    const QJsonDocument document = QJsonDocument::fromJson(text, &error);
-    if (text.trimmed().isEmpty())
-        throw FileError(path + " is empty.");
-    if (error.error != QJsonParseError::NoError)
-        throw FileError(path + " is not valid JSON: " + error.errorString().toStdString()
-            + " at byte " + std::to_string(error.offset) + ".");
-    if (!document.isObject())
-        throw FileError(path
-            + " is not a figure recipe. The file must contain one JSON object with chart "
-              "settings.");
-    const FigureRecipe recipe = recipeFromJson(document.object(), &fault);
-    if (!fault.isEmpty())
-        throw ScenarioError(path, fault.toStdString());
-    return recipe;
-}
-
-void applySize(FigureStyle& style, const ChartOptions& options) {
-    if (!options.size)
-        return;
-    const auto size = sizeFromText(QString::fromStdString(*options.size));
-    if (!size)
-        throw ScenarioError("--size",
-            "must be a width such as 85mm, a size such as 175x105mm, 3.5x2.5in or 1280x720px, or "
-            "\"slide\". Each side must be 20 to 2000 mm; got "
-                + *options.size);
-    style.millimetres = *size;
-    style = withPreset(QString::fromStdString(*options.size), style);
-}
-
-void applyStyle(FigureStyle& style, const ChartOptions& options) {
-    applySize(style, options);
-    style.dotsPerInch = options.dotsPerInch.value_or(style.dotsPerInch);
-    style.fontPoints = options.fontPoints.value_or(style.fontPoints);
-    if (options.font)
-        style.fontFamily = QString::fromStdString(*options.font);
-    if (options.title)
-        style.title = QString::fromStdString(*options.title);
-    if (options.caption)
-        style.caption = QString::fromStdString(*options.caption);
-    style.titled = style.titled || options.title || options.look == "slide";
-    if (options.plain)
-        style.titled = style.stamped = false;
-    if (options.look) {
-        const auto look = lookFromId(QString::fromStdString(*options.look));
-        if (!look)
-            throw ScenarioError(
-                "--look", "must be paper, slide, dark or transparent, got " + *options.look);
-        style.look = *look;
-    }
-    if (const QString fault = faultOf(style); !fault.isEmpty())
-        throw ScenarioError("style", fault.toStdString());
-}
-
-bool isFirst(const std::optional<std::string>& value, const char* option, const char* first,
-    const char* second, bool otherwise) {
-    if (!value)
-        return otherwise;
-    if (*value != first && *value != second)
-        throw ScenarioError(
-            option, std::string("must be ") + first + " or " + second + ", got " + *value);
-    return *value == first;
-}
-
-void applyChoice(ChartChoice& choice, const ChartOptions& options) {
-    choice.clock = isFirst(options.clock, "--clock", "seconds", "epochs",
-                       choice.clock == LearningClock::Seconds)
-        ? LearningClock::Seconds
-        : LearningClock::Epochs;
-    choice.throughput = isFirst(options.throughput, "--throughput", "samples", "rounds",
-                            choice.throughput == ThroughputUnit::Samples)
-        ? ThroughputUnit::Samples
-        : ThroughputUnit::Rounds;
 }
 
 /// A field or result by its name on the screen or in the table; `usual` where nothing is said.
@@ -187,20 +63,10 @@ std::string columnNamed(const char* option, const std::optional<std::string>& na
         "must be one of " + known.join(QStringLiteral(", ")).toStdString() + "; got " + *name);
 }
 
-Step singleStep(const std::string& text, const RunStore& run) {
-    const RoundRange range = roundsFrom(text);
-    if (range.first != range.last || !run.indexOf(range.first) || !run.holds(range.first))
-        throw ScenarioError("--rounds",
-            "must be one step for this chart, from "
-                + std::to_string(run.oldestRound().value_or(0) + 1) + " to "
-                + std::to_string(run.rounds().size()) + ", got " + text);
-    return range.first;
-}
-
 StepRange stepsFrom(const std::optional<std::string>& text, Step usualCount, StepRange limits) {
     if (!text) // the last step of a run may be incomplete
         return stepsEndingAt(limits.last - 1, usualCount, limits);
-    const RoundRange range = roundsFrom(*text);
+    const StepRange range = roundsFrom(*text);
     if (limits.first <= limits.last && (range.first < limits.first || range.last > limits.last))
         throw ScenarioError("--rounds",
             "must be within " + std::to_string(limits.first + 1) + ".."
@@ -208,43 +74,23 @@ StepRange stepsFrom(const std::optional<std::string>& text, Step usualCount, Ste
     return {range.first, range.last};
 }
 
-bool statesHeight(const ChartOptions& options) {
-    return options.size && options.size->find('x') != std::string::npos;
-}
-
-/// Saves the figure and prints its caption. Returns the style with the page's final height.
-FigureStyle saveWithCaption(
-    const Figure& figure, FigureStyle style, const QString& path, bool fitHeight) {
-    const bool isTable = path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive);
-    if (fitHeight) {
-        const FigureStyle fitted = withFittedHeight(figure, style);
-        style = withReadablePlot(figure, fitted);
-        if (style != fitted && !isTable)
-            say("note: " + readabilityText(fitted, style).toStdString());
-    } else if (!isTable && !hasReadablePlot(figure, style)) {
-        say("warning: the plot is too small to be read. Give only a width as --size, or a smaller "
-            "font.");
-    }
-    if (const QString error = saveFigure(figure, style, path); !error.isEmpty())
-        throw FileError(error.toStdString());
-    if (!figure.isEmpty() && !isTable)
-        std::cout << figureCaption(figure).toStdString() << '\n';
-    return style;
-}
-
 void writePanelFigure(const std::string& chart, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options) {
-    const QString target = QString::fromStdString(path);
-    requireKnownEnding(target);
-    if (runFiles.size() > 1)
+    const bool isTimeline = chart == timelineChartId;
+    if (runFiles.size() > 1 && !isTimeline)
         throw ScenarioError("FILE", "must be a single run file for chart:" + chart);
     if (options.keepRecipe)
         throw ScenarioError("--keep-recipe", "is not available for chart:" + chart + '.');
-    FigureStyle style
-        = options.recipe.empty() ? FigureRecipe().style : recipeFrom(options.recipe).style;
-    applyStyle(style, options);
+    const FigureStyle style = styleFrom(options, {});
     const Drawing drawing;
-    const bool isTimeline = chart == timelineChartId;
+    if (runFiles.size() > 1) {
+        RunSelection runs(runFiles);
+        const StepRange steps = stepsFrom(
+            options.rounds, usualTimelineSteps, {0, std::ssize(runs.first().rounds()) - 1});
+        saveWithCaption(inLanguage(options.language, path, [&] { return runs.timelines(steps); }),
+            style, path, options);
+        return;
+    }
     RunReader reader(runFiles.front(), isTimeline ? RowsRead::All : RowsRead::AllButMessages);
     RunStore store;
     store.begin(reader.scenario());
@@ -257,55 +103,72 @@ void writePanelFigure(const std::string& chart, const std::vector<std::string>& 
     });
     const Measurements noMeasurements;
     const ChartData data{store.scenario(), store, noMeasurements};
-    const Figure figure = isTimeline
-        ? timelineFigure(data, stepsFrom(options.rounds, usualTimelineSteps, timelineSteps(store)))
-        : contributionFigure(
-            data, rows, stepsFrom(options.rounds, usualContributionRounds, {0, rows.rounds() - 1}));
+    const Figure figure = inLanguage(options.language, path, [&] {
+        return isTimeline
+            ? timelineFigure(
+                data, stepsFrom(options.rounds, usualTimelineSteps, timelineSteps(store)))
+            : contributionFigure(data, rows,
+                stepsFrom(options.rounds, usualContributionRounds, {0, rows.rounds() - 1}));
+    });
     if (figure.isEmpty())
         throw ScenarioError("FILE", runFiles.front() + ": " + figure.emptyText.toStdString());
-    saveWithCaption(figure, style, target, !statesHeight(options));
+    saveWithCaption(figure, style, path, options);
 }
 
 void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options) {
-    const QString target = QString::fromStdString(path);
-    requireKnownEnding(target);
-    applyChoice(recipe.choice, options);
-    applyStyle(recipe.style, options);
+    const std::string chart = chartInfo(recipe.chart).id;
+    recipe.choice = choiceFrom(options, recipe.choice);
+    recipe.style = styleFrom(options, recipe.style);
+    if (options.rounds)
+        recipe.steps = roundsFrom(*options.rounds);
+    if (!takesOption("chart:" + chart, "--rounds"))
+        recipe.steps.reset();
+    if (!options.language.empty())
+        recipe.language = QString::fromStdString(options.language);
     const Drawing drawing;
-    Runs runs;
-    readRuns(runFiles, runs);
-    Scenario scenario = runs.store.scenario();
-    if (!isEager(scenario.architecture.kind)) // it has no effect on the first run
-        scenario.training.epochBy = runs.eagerEpochs.value_or(scenario.training.epochBy);
-    if (!recipe.choice.architectures)
-        recipe.choice.architectures = measuredArchitectures(scenario, runs.measurements);
-    const RunTotals totals = runs.tally->totals();
-    ChartData data{scenario, runs.store, runs.measurements, &totals};
-    for (const RunStore& other : runs.others)
-        data.otherRuns.push_back(&other);
-    if (options.rounds
-        && (recipe.chart == ChartKind::Schedule || recipe.chart == ChartKind::MemoryOverTime))
-        data.step = singleStep(*options.rounds, runs.store);
-    const Figure figure = makeFigure(recipe.chart, data, recipe.choice);
+    RunSelection runs(runFiles);
+    const Figure figure = inLanguage(recipe.language.toStdString(), path,
+        [&] { return runs.figure(recipe.chart, recipe.choice, recipe.steps); });
     if (figure.isEmpty()) {
-        const std::string noData
-            = "this run has no data for the chart " + std::string(chartInfo(recipe.chart).id);
-        if (QFileInfo(target).isFile())
+        const std::string noData = "this run has no data for the chart " + chart
+            + (recipe.steps ? " in these steps" : "");
+        if (QFileInfo(QString::fromStdString(path)).isFile())
             throw ScenarioError("--what", noData + ", so " + path + " was not replaced.");
         say("warning: " + noData + '.');
+    } else {
+        warnOfOmittedRuns(figure, runFiles, chart, runs.combines(recipe.chart));
     }
-    if (recipe.chart != ChartKind::Memory
-        && figure.bars.headings.size() - figure.bars.headings.count(QString())
-            < std::ssize(runFiles))
-        warnOfOmittedRuns(figure, runFiles);
-    recipe.style = saveWithCaption(figure, recipe.style, target, !statesHeight(options));
+    if (options.equation && recipe.chart == ChartKind::EpochTime
+        && std::ranges::all_of(
+            figure.series, [](const FigureSeries& one) { return one.architecture.has_value(); }))
+        say("warning: --equation has no effect. The paper has no equation for the first run.");
+    recipe.style = saveWithCaption(figure, recipe.style, path, options);
     if (!options.keepRecipe)
         return;
-    recipe.name = QFileInfo(target).completeBaseName();
+    recipe.name = QFileInfo(QString::fromStdString(path)).completeBaseName();
     if (const QString error = keepRecipe(QString::fromStdString(runFiles.front()), recipe);
         !error.isEmpty())
         throw FileError(error.toStdString());
+}
+
+/// `result` and `against` hold where no option names others.
+Figure sweepFigure(const SweepResults& results, const std::string& source, const std::string& path,
+    const ChartOptions& options, std::string result, std::string against) {
+    std::vector<std::string> fields;
+    for (const SweepAxis& axis : results.plan.axes)
+        fields.push_back(axis.path);
+    fields.insert(fields.end(), sweepResultColumns().begin(), sweepResultColumns().end());
+    fields.insert(fields.end(), {clusterTimeColumn, epochsColumn});
+    result = columnNamed("--result", options.result, sweepResultColumns(),
+        result.empty() ? usualResult(results.plan) : result);
+    against = columnNamed(
+        "--against", options.against, fields, against.empty() ? usualField(results.plan) : against);
+    Figure figure
+        = inLanguage(options.language, path, [&] { return sweepChart(results, result, against); });
+    if (figure.isEmpty())
+        throw ScenarioError("FILE", source + ": " + figure.emptyText.toStdString());
+    return figure;
 }
 
 } // namespace
@@ -318,52 +181,75 @@ std::vector<std::string> chartNames() {
     return names;
 }
 
-void exportStudyChart(
-    const std::string& folder, const std::string& path, const ChartOptions& options) {
-    const QString target = QString::fromStdString(path);
-    requireKnownEnding(target);
-    FigureStyle style = options.plain ? withPreset(QStringLiteral("85mm")) : FigureStyle();
-    applyStyle(style, options);
+void exportStudyChart(const std::string& chart, const std::string& folder, const std::string& path,
+    const ChartOptions& given) {
+    requireFigureEnding(path);
+    const bool isLearning = chart == "accuracy" || chart == "loss";
+    if (!isLearning && chart != studyChartName)
+        throw FileError(folder + " is a folder. A sweep gives chart:study, chart:accuracy and "
+            + "chart:loss; for chart:" + chart + ", pass its run files.");
+    ChartOptions options = given;
+    if (isLearning)
+        std::erase(options.given, "--clock");
+    warnOfUnusedOptions("chart:study", path, options.given);
+    const bool overTime = choiceFrom(options, {}).clock == LearningClock::Seconds;
+    const FigureStyle style
+        = styleFrom(options, options.plain ? withPreset(QStringLiteral("85mm")) : FigureStyle());
     const Drawing drawing;
-    const SweepResults results = sweepResults(QString::fromStdString(folder));
-    std::vector<std::string> fields;
-    for (const SweepAxis& axis : results.plan.axes)
-        fields.push_back(axis.path);
-    const std::string result
-        = columnNamed("--result", options.result, sweepResultColumns(), usualResult(results.plan));
-    fields.insert(fields.end(), sweepResultColumns().begin(), sweepResultColumns().end());
-    const std::string against
-        = columnNamed("--against", options.against, fields, usualField(results.plan));
-    const Figure figure = sweepChart(results, result, against);
-    if (figure.isEmpty())
-        throw ScenarioError("FILE", folder + ": " + figure.emptyText.toStdString());
-    saveWithCaption(figure, style, target, !statesHeight(options));
+    saveWithCaption(sweepFigure(sweepResults(QString::fromStdString(folder)), folder, path, options,
+                        isLearning ? "test_" + chart : "",
+                        isLearning ? (overTime ? clusterTimeColumn : epochsColumn) : ""),
+        style, path, options);
 }
 
 void exportFigureAgain(
-    const std::string& figure, const std::string& path, const ChartOptions& options) {
-    const QString target = QString::fromStdString(path);
-    requireKnownEnding(target);
+    const std::string& figure, const std::string& path, const ChartOptions& given) {
+    requireFigureEnding(path);
     const Drawing drawing;
     QString fault;
     FigureStyle style;
-    const Figure kept
-        = figureFromSource(QByteArray::fromStdString(figureSource(figure)), &style, &fault);
+    Figure kept = figureFromSource(QByteArray::fromStdString(figureSource(figure)), &style, &fault);
     if (!fault.isEmpty())
         throw FileError(figure + ": " + fault.toStdString());
-    applyStyle(style, options);
-    saveWithCaption(kept, style, target, options.size && !statesHeight(options));
+    const auto fact = [&kept](const char* name) {
+        return kept.source.value(QLatin1String(name)).toStdString();
+    };
+    const bool hasTable = !fact(keptTableName).empty() && kept.matrix.rows.isEmpty()
+        && fact("against") != clusterTimeColumn && fact("against") != epochsColumn;
+    warnOfUnusedOptions(hasTable ? "chart:study" : redrawnFigure, path, given.given);
+    ChartOptions options = given;
+    const std::string own = languages().contains(kept.source.value(QStringLiteral("language")))
+        ? fact("language")
+        : "";
+    if (options.language.empty())
+        options.language = own;
+    const bool isRebuilt = hasTable
+        && (options.result || options.against
+            || (isGiven(options, "--lang") && endingOf(path) != ".csv"));
+    if (isRebuilt) {
+        const QStringList labels = figureLabels(kept);
+        kept = sweepFigure(
+            sweepResultsOfFigure(figure), figure, path, options, fact("result"), fact("against"));
+        if (options.against && figureLabels(kept) != labels) // they named other series
+            style.names.clear();
+    } else {
+        useLanguage(own);
+    }
+    saveWithCaption(kept, styleFrom(options, style), path, options, !options.size && !isRebuilt);
 }
 
 void exportChart(const std::string& chart, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options) {
+    requireFigureEnding(path);
     if (chart == timelineChartId || chart == contributionChartId)
         return writePanelFigure(chart, runFiles, path, options);
     FigureRecipe recipe;
-    recipe.choice.equation = options.equation;
+    recipe.choice.equation = false;
     if (!options.recipe.empty())
         recipe = recipeFrom(options.recipe);
-    recipe.chart = chartFromId(QString::fromStdString(chart)).value();
+    if (const ChartKind kind = chartFromId(QString::fromStdString(chart)).value_or(recipe.chart);
+        std::exchange(recipe.chart, kind) != kind)
+        recipe.steps.reset();
     writeFigure(recipe, runFiles, path, options);
 }
 
@@ -376,8 +262,12 @@ void exportKeptFigure(const std::string& name, const std::vector<std::string>& r
         throw FileError(fault.toStdString());
     std::string known;
     for (const FigureRecipe& recipe : recipes) {
-        if (recipe.name.toStdString() == name)
+        if (recipe.name.toStdString() == name) {
+            requireFigureEnding(path);
+            warnOfUnusedOptions(
+                std::string("chart:") + chartInfo(recipe.chart).id, path, options.given);
             return writeFigure(recipe, runFiles, path, options);
+        }
         known += (known.empty() ? "" : ", ") + recipe.name.toStdString();
     }
     throw ScenarioError("--what",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-draw/drawing.h"
 
+#include "engine/base/error.h"
 #include "views/scenario/background_estimates.h"
 #include "views/words/window_language.h"
 
@@ -28,6 +29,16 @@ Drawing::Drawing()
     QApplication::setApplicationVersion(QStringLiteral(RINGSIDE_VERSION));
     BackgroundEstimates::instance().setBlocking(true);
     loadLanguage(QStringLiteral("en")); // as all words of this program; it has the plurals
+}
+
+void useLanguage(const std::string& code) {
+    const QString wanted = QString::fromStdString(code);
+    if (!wanted.isEmpty() && !languages().contains(wanted))
+        throw ScenarioError("--lang",
+            "must be one of " + languages().join(QStringLiteral(", ")).toStdString() + ", not "
+                + code);
+    if (!wanted.isEmpty())
+        loadLanguage(wanted);
 }
 
 } // namespace ringside

@@ -21,4 +21,7 @@ private:
     QApplication m_application;
 };
 
+/// Loads the texts for --lang into a Drawing; empty = English. Throws ScenarioError.
+void useLanguage(const std::string& code);
+
 } // namespace ringside

@@ -10,7 +10,6 @@
 #include "engine/base/input_guard.h"
 #include "views/lessonpage/lesson_page.h"
 #include "views/page/page_writer.h"
-#include "views/words/window_language.h"
 
 namespace ringside {
 
@@ -42,20 +41,10 @@ PageRequest requestFrom(const std::vector<std::string>& runFiles, const ChartOpt
     for (const std::string& text : options.moments)
         request.moments.push_back(momentFrom(text));
     if (chart.rounds) {
-        const RoundRange range = roundsFrom(*chart.rounds);
+        const StepRange range = roundsFrom(*chart.rounds);
         request.rounds = {range.first, range.last};
     }
     return request;
-}
-
-void takeLanguage(const std::string& code) {
-    const QString wanted = QString::fromStdString(code);
-    if (!wanted.isEmpty() && !languages().contains(wanted))
-        throw ScenarioError("--lang",
-            "must be one of " + languages().join(QStringLiteral(", ")).toStdString() + ", not "
-                + code);
-    if (!wanted.isEmpty())
-        loadLanguage(wanted);
 }
 
 void requirePageName(const std::string& path) {
@@ -89,7 +78,7 @@ bool exportPage(const std::vector<std::string>& runFiles, const std::string& pat
     PageRequest request = requestFrom(runFiles, chart, options);
     Interruption interruption; // before the first thread
     const Drawing drawing;
-    takeLanguage(options.language);
+    useLanguage(chart.language);
     return written(interruption, [&](const auto& goesOn) {
         request.goesOn = goesOn;
         writePage(request, path);
@@ -103,7 +92,7 @@ bool exportLessonPage(
     requireWritable(path);
     Interruption interruption; // before the first thread
     const Drawing drawing;
-    takeLanguage(language);
+    useLanguage(language);
     return written(interruption, [&](const auto& goesOn) { writeLessonPage(read, path, goesOn); });
 }
 

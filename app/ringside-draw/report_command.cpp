@@ -21,6 +21,10 @@ int report(const ReportRequest& asked) {
     ReportRequest request = asked;
     request.version = RINGSIDE_VERSION;
     if (request.runs.size() == 1 && std::filesystem::is_directory(request.runs.front())) {
+        if (!request.calibration.empty())
+            say("warning: --calibration has no effect on the report of a sweep.");
+        if (!request.sweep.empty())
+            say("warning: --sweep has no effect on the report of a sweep.");
         request.sweep = request.runs.front();
         request.runs.clear();
     }

@@ -32,13 +32,14 @@ TableFormat formatOf(const std::string& what, const std::string& path) {
         "--to", what + " can be written as .csv or .json; " + path + " has a different extension");
 }
 
-ExportedData exportTrace(const std::string& runFile, const std::string& path) {
+ExportedData exportTrace(
+    const std::string& runFile, const std::string& path, std::optional<StepRange> steps) {
     if (endingOf(path) != ".json")
         throw ScenarioError(
             "--to", "a trace can be written as .json only; " + path + " has a different extension");
     RunReader reader(runFile);
     ExportFile file(path);
-    const ExportedData written = writeTrace(reader, file);
+    const ExportedData written = writeTrace(reader, file, steps);
     file.commit();
     return written;
 }
@@ -52,12 +53,13 @@ std::vector<ConstantColumn> originOf(const std::string& runFile) {
         {"version", reader.host().version}};
 }
 
-ExportedData exportRows(const RowSet& rows, const std::string& runFile, const std::string& path) {
+ExportedData exportRows(const RowSet& rows, const std::string& runFile, const std::string& path,
+    const StepFilter& filter) {
     const TableFormat format = formatOf(std::string(rows.name), path);
     const std::vector<ConstantColumn> origin = originOf(runFile);
     ExportFile file(path);
     ExportTable table(file, format, rows.columns, origin);
-    const RowCount count = rows.write(runFile, table);
+    const RowCount count = rows.write(runFile, table, filter);
     table.end();
     file.commit();
     return {count.rows, count.ended};
@@ -81,17 +83,18 @@ std::vector<std::string> exportDataNames() {
     return names;
 }
 
-ExportedData exportData(
-    const std::string& what, const std::string& runFile, const std::string& path) {
+ExportedData exportData(const std::string& what, const std::string& runFile,
+    const std::string& path, std::optional<StepRange> steps) {
+    const StepFilter filter = steps ? StepFilter(stepWindow(runFile, *steps)) : std::nullopt;
     if (what == traceName)
-        return exportTrace(runFile, path);
+        return exportTrace(runFile, path, steps);
     const auto sets = rowSets();
     const auto found = std::find_if(
         sets.begin(), sets.end(), [&](const RowSet& rows) { return rows.name == what; });
     if (found == sets.end())
         throw ScenarioError(
             "--what", "unknown export \"" + what + "\"; available: " + listed(exportDataNames()));
-    return exportRows(*found, runFile, path);
+    return exportRows(*found, runFile, path, filter);
 }
 
 } // namespace ringside

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/record/step_window.h"
+
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -18,9 +20,10 @@ struct ExportedData {
 
 /// Writes rows of a run file, holding no more than a batch of its events in memory, to a file that
 /// appears whole or not at all. Header names carry units; times are cluster times. Throws
-/// ScenarioError for an unknown name or ending, FileError for either file.
-ExportedData exportData(
-    const std::string& what, const std::string& runFile, const std::string& path);
+/// ScenarioError for an unknown name or ending, FileError for either file. `steps` limits the
+/// tables that have steps: rounds, waits, changes, events and trace.
+ExportedData exportData(const std::string& what, const std::string& runFile,
+    const std::string& path, std::optional<StepRange> steps = {});
 
 /// The ending of a file's name in lower case, with its dot; empty without one.
 std::string endingOf(const std::string& path);

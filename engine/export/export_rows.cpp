@@ -7,6 +7,7 @@
 #include "engine/trace/change_text.h"
 #include "engine/trace/waits.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <optional>
@@ -17,6 +18,10 @@ namespace {
 
 Cell name(Rank rank, int workers) {
     return rank == noRank ? Cell() : Cell(nodeName(rank, workers));
+}
+
+bool isWanted(const StepFilter& filter, Step step) {
+    return !filter || filter->steps.contains(step);
 }
 
 template <std::size_t size>
@@ -33,7 +38,7 @@ std::vector<std::string> withLaterNodeColumns(std::vector<std::string> columns) 
     return columns;
 }
 
-RowCount writeNodes(const std::string& runFile, ExportTable& table) {
+RowCount writeNodes(const std::string& runFile, ExportTable& table, const StepFilter&) {
     const RunResult result = resultFromRecord(runFile);
     const int workers = result.scenario.cluster.workers;
     const V1Timing timing = readV1Timing(runFile);
@@ -81,7 +86,7 @@ void writeEpoch(
         tested ? Cell(tested->testAccuracy) : Cell()});
 }
 
-RowCount writeEpochs(const std::string& runFile, ExportTable& table) {
+RowCount writeEpochs(const std::string& runFile, ExportTable& table, const StepFilter&) {
     RunReader reader(runFile, RowsRead::AllButMessages);
     std::map<Epoch, EpochPair> epochs;
     const bool ended = readBatches(reader, [&](const RunBatch& batch) {
@@ -95,16 +100,19 @@ RowCount writeEpochs(const std::string& runFile, ExportTable& table) {
     return {static_cast<std::int64_t>(epochs.size()), ended};
 }
 
-RowCount writeRounds(const std::string& runFile, ExportTable& table) {
+RowCount writeRounds(const std::string& runFile, ExportTable& table, const StepFilter& filter) {
     RunReader reader(runFile, RowsRead::AllButMessages);
     const int workers = reader.scenario().cluster.workers;
     RowCount count;
     count.ended = readBatches(reader, [&](const RunBatch& batch) {
-        for (const RoundRow& row : batch.rounds)
+        for (const RoundRow& row : batch.rounds) {
+            if (!isWanted(filter, row.step))
+                continue;
             table.row({reader.scenario().name, row.step, row.begin, row.end, row.lastArrival,
                 name(row.lastWorker, workers), row.tie, lossCell(row.meanLoss),
                 row.meanLoss == 0 ? Cell() : Cell(row.identical)});
-        count.rows += static_cast<std::int64_t>(batch.rounds.size());
+            ++count.rows;
+        }
     });
     return count;
 }
@@ -126,7 +134,7 @@ void writeWait(ExportTable& table, const WaitInterval& wait, bool causeHolds, in
 }
 
 /// With stragglers, only the totals have causes: no single wait is the time that would disappear.
-RowCount writeWaits(const std::string& runFile, ExportTable& table) {
+RowCount writeWaits(const std::string& runFile, ExportTable& table, const StepFilter& filter) {
     RunReader reader(runFile);
     WaitCauses causes(reader.scenario());
     PhaseList phases(reader.scenario());
@@ -137,6 +145,8 @@ RowCount writeWaits(const std::string& runFile, ExportTable& table) {
         for (std::size_t phase = 0; phase < phases.size(); ++phase)
             causesHold.push_back(tracedCausesHold(phases[phase], kind));
         for (const WaitInterval& wait : causes.settle(all)) {
+            if (filter && !filter->contains(wait.end))
+                continue;
             writeWait(table, wait,
                 causesHold[phases.indexAt(wait.begin)] && wait.cause != WaitCause::Straggler,
                 reader.scenario().cluster.workers);
@@ -154,7 +164,7 @@ RowCount writeWaits(const std::string& runFile, ExportTable& table) {
     return count;
 }
 
-RowCount writeBlame(const std::string& runFile, ExportTable& table) {
+RowCount writeBlame(const std::string& runFile, ExportTable& table, const StepFilter&) {
     const RunResult result = resultFromRecord(runFile);
     const int workers = result.scenario.cluster.workers;
     const double all = result.blame.total().seconds();
@@ -169,9 +179,14 @@ RowCount writeBlame(const std::string& runFile, ExportTable& table) {
     return count;
 }
 
-RowCount writeChanges(const std::string& runFile, ExportTable& table) {
-    const RunResult result = resultFromRecord(runFile);
+RowCount writeChanges(const std::string& runFile, ExportTable& table, const StepFilter& filter) {
+    RunResult result = resultFromRecord(runFile);
     const int workers = result.scenario.cluster.workers;
+    if (filter)
+        std::erase_if(result.changes, [&](const ChangeEvent& change) {
+            return change.step >= 0 ? !filter->steps.contains(change.step)
+                                    : change.at < filter->begin || change.at >= filter->end;
+        });
     for (const ChangeEvent& change : result.changes)
         table.row({result.scenario.name, change.at, word(changeActionIds, change.action),
             name(change.node, workers), name(change.peer, workers),
@@ -194,22 +209,30 @@ void writeState(ExportTable& table, const StateEvent& state, int workers) {
         Cell()});
 }
 
-RowCount writeEvents(const std::string& runFile, ExportTable& table) {
+RowCount writeEvents(const std::string& runFile, ExportTable& table, const StepFilter& filter) {
     RunReader reader(runFile);
     const int workers = reader.scenario().cluster.workers;
     RowCount count;
     const std::vector<bool> lateFlags = readV1LateFlags(runFile);
     auto late = lateFlags.begin();
+    const auto addState = [&](const StateEvent& state) {
+        if (!isWanted(filter, state.step))
+            return;
+        writeState(table, state, workers);
+        ++count.rows;
+    };
     count.ended = readBatches(reader, [&](const RunBatch& batch) {
         auto state = batch.states.begin();
         for (const MessageEvent& message : batch.messages) {
             for (; state != batch.states.end() && state->at < message.delivered; ++state)
-                writeState(table, *state, workers);
-            writeMessage(table, message, workers, late != lateFlags.end() && *late++);
+                addState(*state);
+            const bool isLate = late != lateFlags.end() && *late++;
+            if (!isWanted(filter, message.step))
+                continue;
+            writeMessage(table, message, workers, isLate);
+            ++count.rows;
         }
-        for (; state != batch.states.end(); ++state)
-            writeState(table, *state, workers);
-        count.rows += static_cast<std::int64_t>(batch.messages.size() + batch.states.size());
+        std::for_each(state, batch.states.end(), addState);
     });
     return count;
 }

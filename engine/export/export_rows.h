@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/export/export_table.h"
+#include "engine/record/step_window.h"
 
 #include <functional>
 #include <span>
@@ -10,6 +11,9 @@
 #include <vector>
 
 namespace ringside {
+
+/// The steps whose rows are written; none = all.
+using StepFilter = std::optional<StepWindow>;
 
 struct RowCount {
     std::int64_t rows = 0;
@@ -21,7 +25,7 @@ struct RowSet {
     std::string_view name;
     std::vector<std::string> columns; ///< with units
     /// Goes through the record once and writes its rows; throws FileError.
-    std::function<RowCount(const std::string& runFile, ExportTable&)> write;
+    std::function<RowCount(const std::string& runFile, ExportTable&, const StepFilter&)> write;
 };
 
 /// nodes, epochs, rounds, waits, blame, changes, events.

@@ -48,7 +48,7 @@ struct Place {
 
 class TraceWriter {
 public:
-    TraceWriter(const Scenario& scenario, ExportFile& file);
+    TraceWriter(const Scenario& scenario, ExportFile& file, std::optional<StepRange> steps);
     void message(const MessageEvent&);
     void state(const StateEvent&);
     /// A state that has no next row lasts as long as the record.
@@ -66,8 +66,10 @@ private:
         Rank, ExportLanes&, Time begin, Time end, std::int64_t first, const std::string& name);
     void slice(Place, Time end, std::string_view name, const std::string& arguments);
     void endState(const StateEvent&, Time end);
+    bool isWanted(Step step) const { return !m_steps || m_steps->contains(step); }
 
     ExportFile& m_file;
+    std::optional<StepRange> m_steps;
     int m_workers;
     std::vector<Node> m_nodes;
     std::int64_t m_rows = 0;
@@ -76,8 +78,9 @@ private:
     bool m_first = true;
 };
 
-TraceWriter::TraceWriter(const Scenario& scenario, ExportFile& file)
+TraceWriter::TraceWriter(const Scenario& scenario, ExportFile& file, std::optional<StepRange> steps)
     : m_file(file)
+    , m_steps(steps)
     , m_workers(scenario.cluster.workers)
     , m_nodes(static_cast<std::size_t>(m_workers + serverCount(scenario))) {
     m_file.write("{\"displayTimeUnit\":\"ms\",\"otherData\":{\"scenario\":"
@@ -122,8 +125,10 @@ void TraceWriter::slice(
 }
 
 void TraceWriter::message(const MessageEvent& message) {
-    ++m_rows;
     m_latest = std::max(m_latest, roundedToNanoseconds(message.delivered));
+    if (!isWanted(message.step))
+        return;
+    ++m_rows;
     // Rows of a damaged file may have their times in any order; a slice has its end after its
     // begin.
     const Time latency = std::max(Time{}, message.firstBit - message.start);
@@ -153,7 +158,7 @@ void TraceWriter::message(const MessageEvent& message) {
 }
 
 void TraceWriter::state(const StateEvent& event) {
-    ++m_rows;
+    m_rows += isWanted(event.step) ? 1 : 0;
     std::optional<StateEvent>& lasting = m_nodes.at(static_cast<std::size_t>(event.node)).state;
     StateEvent next = event;
     next.at = roundedToNanoseconds(event.at);
@@ -166,7 +171,7 @@ void TraceWriter::state(const StateEvent& event) {
 }
 
 void TraceWriter::endState(const StateEvent& state, Time end) {
-    if (state.state == NodeState::Finished || end <= state.at)
+    if (state.state == NodeState::Finished || end <= state.at || !isWanted(state.step))
         return;
     slice({state.node, stateTrack, state.at}, end,
         nodeStateIds[static_cast<std::size_t>(state.state)],
@@ -182,8 +187,8 @@ void TraceWriter::end() {
 
 } // namespace
 
-ExportedData writeTrace(RunReader& reader, ExportFile& file) {
-    TraceWriter writer(reader.scenario(), file);
+ExportedData writeTrace(RunReader& reader, ExportFile& file, std::optional<StepRange> steps) {
+    TraceWriter writer(reader.scenario(), file, steps);
     const bool ended = readBatches(reader, [&](const RunBatch& batch) {
         for (const MessageEvent& message : batch.messages)
             writer.message(message);

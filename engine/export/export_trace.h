@@ -39,6 +39,6 @@ private:
 ///
 /// A record does not tell when a message's last bit left its sender: a sending ends one latency
 /// (first bit's travel) before the delivery, which is the latest that it can have been.
-ExportedData writeTrace(RunReader&, ExportFile&);
+ExportedData writeTrace(RunReader&, ExportFile&, std::optional<StepRange> = {});
 
 } // namespace ringside

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the manual against the programs in RINGSIDE_BIN."""
 import csv
+import importlib.util
 import json
 import os
 import re
@@ -171,6 +172,21 @@ class Manual(unittest.TestCase):
         for page in scripts():
             with self.subTest(page.name):
                 self.outputs.printed(os.path.relpath(page, DOCS))
+
+    @unittest.skipUnless(importlib.util.find_spec("matplotlib") or os.environ.get("RINGSIDE_REQUIRE_TOOLS"),
+                         "needs matplotlib")
+    def test_the_matplotlib_examples_draw_their_figures(self):
+        code = "".join(re.findall(r"(?ms)^```python\n(.*?)^```", self.outputs.text("guide/figures.md")))
+        code += """
+assert ringside.sweep("first-run", {"latency": "1ms,2ms"}, steps=2, out="kept").rows == ringside.sweep("kept").rows
+assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 8]
+"""
+        folder = self.outputs.folder("guide/figures.md")
+        (folder / "plots.py").write_text(code)
+        shell(f"MPLBACKEND=pdf PYTHONPATH={ROOT}/resources/python/package RINGSIDE_CLI={BIN}/ringside-cli "
+              f"{sys.executable} -B plots.py", folder)
+        for name in ("cdf", "winner", "panels"):
+            self.assertNotIn(b"/Type3", (folder / f"{name}.pdf").read_bytes())
 
     def test_each_course_topic_has_a_command_that_succeeds(self):
         text = self.outputs.text("guide/lecturers.md")

@@ -3,6 +3,7 @@
 #include "engine/scenario/adaptation/variant.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "views/figure/figure_caption.h"
 #include "views/sweep/study_answers.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_form.h"
@@ -125,8 +126,8 @@ private slots:
         SweepForm form;
         SweepResults results;
         results.setPlan(typedPlan(form, "Straggler delay", "0, 10 ms"));
-        QVERIFY2(studyConditions(results).contains("straggler × 4"),
-            qPrintable(studyConditions(results)));
+        QVERIFY2(
+            studyConditions(results).contains("4× slowdown"), qPrintable(studyConditions(results)));
     }
 
     /// Evaluation changes neither the weights nor the time, under any architecture.
@@ -153,7 +154,7 @@ private slots:
             const SweepResults results = studyOf("ring,eager-solo", epochBy);
             for (const QString& text :
                 {studySummary(results), studyConditions(results), lastAnswer(results).caveat,
-                    sweepChart(results, "whole_epoch_s", "architecture.kind").caption})
+                    figureCaption(sweepChart(results, "whole_epoch_s", "architecture.kind"))})
                 QCOMPARE(text.contains("different numbers of samples"), epochBy == EpochBy::Rounds);
         }
     }

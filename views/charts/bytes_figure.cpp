@@ -77,8 +77,12 @@ void addFormulaLegend(Figure& figure, const Scenario& scenario) {
 /// gradient, and a server answers the pushes of all workers.
 double stepsSentBy(Rank rank, const RunStore& store, const RunTotals& totals) {
     const int workers = store.scenario().cluster.workers;
-    if (isEager(store.scenario().architecture.kind))
-        return double(store.rounds().size()) * localStepCount(store.scenario().architecture);
+    const ArchitectureSettings& own = store.scenario().architecture;
+    if (isEager(own.kind))
+        return double(totals.steps ? totals.steps->count() : std::ssize(store.rounds()))
+            * localStepCount(own);
+    if (totals.steps && isSynchronous(own.kind))
+        return double(totals.steps->count());
     if (rank < workers)
         return double(totals.accounts[std::size_t(rank)].gradients);
     double gradients = 0;
@@ -124,9 +128,8 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
         most = std::max(most, double(account.bytesSent.value));
     const bool large = most >= 1e9;
     const double unit = large ? 1e9 : 1e6;
-    figure.subtitle = (store.end() ? BytesFigureText::tr("payload in %1, whole run")
-                                   : BytesFigureText::tr("payload in %1, whole run so far"))
-                          .arg(large ? QStringLiteral("GB") : QStringLiteral("MB"));
+    figure.subtitle = BytesFigureText::tr("payload in %1").arg(QLatin1String(large ? "GB" : "MB"))
+        + wholeRunText(store, *totals);
     FigureBars& bars = figure.bars;
     bars.rowTitle = BytesFigureText::tr("node");
     bars.markName = BytesFigureText::tr("theoretical");

@@ -16,6 +16,16 @@ double epochsAt(const RunStore& store, Time moment) {
     return store.epochIndex().epochsAfter(next - rounds.begin());
 }
 
+std::pair<double, double> positionsOf(const RunStore& store, StepRange steps, LearningClock clock) {
+    const StepWindow window = stepWindow(store.rounds(), steps);
+    if (clock == LearningClock::Epochs) {
+        const EpochIndex index = store.epochIndex();
+        return {index.epochsAfter(steps.first), index.epochsAfter(steps.last + 1)};
+    }
+    const bool isLast = steps.last == store.rounds().back().step;
+    return {window.begin.seconds(), std::max(window.end, isLast ? store.now() : Time{}).seconds()};
+}
+
 std::vector<FigureMark> changeMarks(const RunStore& store, LearningClock clock) {
     std::vector<FigureMark> marks;
     const PhaseList& phases = store.phases();

@@ -3,7 +3,6 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/live_epoch.h"
@@ -13,9 +12,9 @@
 #include "views/charts/step_figures.h"
 #include "views/charts/tried_figure.h"
 #include "views/charts/tried_log.h"
+#include "views/figure/figure_fit.h"
 #include "views/figure/figure_groups.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/moment/split_text.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/layout_table.h"
@@ -103,6 +102,17 @@ Figure drawMemory(const ChartData& data, const ChartChoice&) {
                                   : memoryPurposeFigure(allRunsOf(data));
 }
 
+Figure drawStepTimes(const ChartData& data, const ChartChoice&) {
+    if (data.otherRuns.empty())
+        return stepTimeFigure(data.store, data.steps);
+    Figure figure = stepTimeFigure(allRunsOf(data), data.steps);
+    std::vector<const Scenario*> scenarios;
+    for (const RunStore* run : allRunsOf(data))
+        scenarios.push_back(&run->scenario());
+    assignShades(figure.series, orderOfSettings(scenarios));
+    return figure;
+}
+
 template <Figure (*figureOf)(const RunStore&, const RunTotals*)>
 Figure drawTotals(const ChartData& data, const ChartChoice&) {
     return figureOf(data.store, data.totals);
@@ -173,8 +183,7 @@ constexpr std::array<ChartInfo, 19> rows{{
         drawTotals<stalenessFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
         [](ArchitectureKind kind) { return isEager(kind) || updatesOnArrival(kind); }},
     {ChartKind::StepTimes, "step-times", QT_TRANSLATE_NOOP("ChartCatalog", "Step times"),
-        QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times"),
-        [](const ChartData& data, const ChartChoice&) { return stepTimeFigure(data.store); },
+        QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times"), drawStepTimes,
         ChartScope::Total, OnTotals},
     {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
         QT_TRANSLATE_NOOP("ChartCatalog",
@@ -214,70 +223,17 @@ QStringList trustStamps(const RunStore& store) {
     return stamps;
 }
 
-/// The settings that decide a run's memory; plain SGD on single batches needs no mention.
-QStringList optimizerStamps(const Scenario& scenario, bool isOneRun) {
-    const TrainingSettings& training = scenario.training;
-    QStringList stamps;
-    if (training.accumulationSteps > 1)
-        stamps << ChartCatalogText::tr("%1 batches per step").arg(training.accumulationSteps);
-    if (training.optimizer != Optimizer::Sgd)
-        stamps << QLatin1String(training.optimizer == Optimizer::Adam ? "Adam" : "AdamW");
-    if (zeroStageOf(scenario) > 0 && isOneRun)
-        stamps << ChartCatalogText::tr("ZeRO stage %1").arg(scenario.architecture.zeroStage);
-    if (training.recompute != Recompute::None && isOneRun)
-        stamps << ChartCatalogText::tr("activation recomputation");
-    if (supports(scenario, Capability::GpuCosts))
-        stamps << sequenceText(scenario) << gpusText(scenario.cluster) << precisionText(scenario);
-    return stamps;
-}
-
-QStringList predictionStamps(const Scenario& scenario, const Measurements& measurements) {
-    QStringList stamps{wholeEpochText(),
-        ChartCatalogText::tr("prediction and %1 runs").arg(runKindText(kindOfProcesses(scenario)))};
+QStringList predictionNotes(const Scenario& scenario, const Measurements& measurements) {
+    if (!supports(scenario, Capability::Epochs))
+        return {};
+    QStringList notes{wholeEpochText()};
     if (scenario.cluster.compute.kind == ComputeKind::Measured
         && measurements.calibratedSeconds(scenario))
-        stamps << (measurements.isCalibratedAlone(scenario)
+        notes << (measurements.isCalibratedAlone(scenario)
                 ? ChartCatalogText::tr("calibrated on one worker")
                 : ChartCatalogText::tr(
                     "not an independent check: the prediction was calibrated on a plotted run"));
-    return stamps;
-}
-
-/// `settings`: the network and stragglers of a run; none for a chart of the scenario.
-QStringList linesOf(const ChartData& data, const std::optional<QString>& settings) {
-    const bool ofRun = settings.has_value();
-    const bool shown = ofRun && !data.store.empty();
-    const Scenario& scenario = shown ? data.store.scenario() : scenarioOfCurves(data);
-    QStringList stamps;
-    if (ofRun) {
-        stamps << architectureName(scenario) << workersText(scenario.cluster.workers);
-        const ParallelGrid grid = gridOf(scenario);
-        if (splitsModel(scenario.architecture.kind))
-            stamps << splitText(grid);
-        if (grid.stages > 1 && data.otherRuns.empty()
-            && supports(scenario, Capability::BuiltInMessages))
-            stamps << scheduleName(grid.schedule);
-    }
-    stamps << (shown ? settings->split(QStringLiteral("; "))
-                     : QStringList{networkText(scenario), stragglerText(scenario)});
-    if (workloadOf(scenario) == Workload::Script)
-        return stamps << deviceFact(scenario) << trustStamps(data.store);
-    if (scenario.cluster.compute.kind == ComputeKind::Fixed)
-        stamps << ChartCatalogText::tr("compute time %1 per batch")
-                      .arg(durationText(scenario.cluster.compute.seconds));
-    stamps << modelText(scenario)
-           << (splitsModel(scenario.architecture.kind)
-                      ? ChartCatalogText::tr("batch %1")
-                      : ChartCatalogText::tr("batch %1 per worker"))
-                  .arg(scenario.training.batch)
-           << optimizerStamps(scenario, data.otherRuns.empty()) << dataText(scenario);
-    if (memoryExcess(scenario))
-        stamps << doesNotFitText();
-    if (shown)
-        stamps << ChartCatalogText::tr("seed %1").arg(scenario.seed) << trustStamps(data.store);
-    else if (!ofRun && supports(scenario, Capability::Epochs))
-        stamps << predictionStamps(scenario, data.measurements);
-    return stamps;
+    return notes;
 }
 
 QMap<QString, QString> sourceOf(const ChartData& data, const char* id, bool ofRun) {
@@ -310,11 +266,79 @@ FigureRun ownRun(const ChartData& data) {
         known == all.end() ? "" : known->path, data.store.scenario(), startedAt, weights);
 }
 
-void describe(Figure& figure, const ChartData& data, const char* chartId, const QString& settings) {
-    figure.stamps = linesOf(data, settings);
+using PhaseRange = std::pair<std::size_t, std::size_t>;
+
+/// A run at the begin of a phase. Planned changes count only when they take effect.
+FigureSubject subjectOf(const RunStore& store, std::size_t index, const QString& label) {
+    const Phase& phase = store.phases()[index];
+    FigureSubject subject{label, {phase.scenario}};
+    clearPlans(subject.scenarios.front());
+    for (const Disruption& fault : phase.disruptions)
+        subject.remarks << disruptionText(fault, true, phase.scenario.cluster.workers);
+    if (memoryExcess(phase.scenario))
+        subject.remarks << doesNotFitText();
+    subject.remarks << trustStamps(store);
+    return subject;
+}
+
+void describe(Figure& figure, const ChartData& data, const char* chartId, PhaseRange phases) {
     figure.source = sourceOf(data, chartId, true);
-    if (!data.store.empty())
-        figure.runs.insert(figure.runs.begin(), ownRun(data));
+    if (data.store.empty())
+        return;
+    figure.runs.insert(figure.runs.begin(), ownRun(data));
+    figure.subjects.insert(figure.subjects.begin(),
+        subjectOf(data.store, phases.first, architectureShortName(data.store.scenario())));
+    for (const QString& clause : changeClauses(data.store, phases.first, phases.second))
+        figure.legend.push_back({clause});
+}
+
+PhaseRange shownPhases(const ChartInfo& info, const ChartData& data, const RunStore& store) {
+    const std::optional<Step> step = data.step ? data.step : store.newestRound();
+    if (info.scope == ChartScope::OneStep && step)
+        return phasesOfSteps(store, *step, *step);
+    if (info.scope == ChartScope::OnePhase && data.onScreen)
+        return {store.phaseOf(data.step), store.phaseOf(data.step)};
+    return data.steps ? phasesOfSteps(store, data.steps->first, data.steps->last)
+                      : PhaseRange{0, store.phases().size() - 1};
+}
+
+/// The charts of one step have headings of their own in place of labels.
+void describeSeveral(Figure& figure, const ChartInfo& info, const ChartData& data) {
+    const std::vector<const RunStore*> runs = allRunsOf(data);
+    const bool isOneStep = info.scope == ChartScope::OneStep;
+    const QStringList labels = isOneStep ? QStringList() : runLabels(runs);
+    for (std::size_t index = 0; index < runs.size(); ++index) {
+        const RunStore& run = *runs[index];
+        if (isOneStep && !hasStepDiagram(run))
+            continue;
+        const auto [first, last] = shownPhases(info, data, run);
+        figure.subjects.push_back(subjectOf(run, first, labels.value(qsizetype(index))));
+        figure.subjects.back().remarks << changeClauses(run, first, last);
+    }
+    figure.source = sourceOf(data, info.id, true);
+}
+
+/// The charts over time; those that add up steps have got the totals of these steps.
+void limitToSteps(
+    Figure& figure, const ChartInfo& info, const ChartData& data, const ChartChoice& choice) {
+    const StepRange steps = data.steps.value_or(StepRange());
+    if (info.scope == ChartScope::History || info.kind == ChartKind::Drift) {
+        auto [low, high] = positionsOf(data.store, steps,
+            info.kind == ChartKind::EpochHistory     ? LearningClock::Epochs
+                : info.kind == ChartKind::Throughput ? LearningClock::Seconds
+                                                     : choice.clock);
+        if (info.kind == ChartKind::Drift)
+            std::tie(low, high) = std::pair(double(steps.first), double(steps.last + 1));
+        for (FigureSeries& series : figure.series)
+            cropSeries(series, low, high);
+        refitAxes(figure);
+        if (info.kind == ChartKind::Throughput) // its means are those of the whole run
+            figure.subtitle.clear();
+        if (info.kind == ChartKind::Drift || info.kind == ChartKind::EpochHistory)
+            figure.legend.push_back(
+                {ChartCatalogText::tr("the numbers in this caption cover the whole run")});
+    }
+    addStepsToSubtitle(figure, steps);
 }
 
 } // namespace
@@ -370,37 +394,37 @@ Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choi
     const RunStore& store = data.store;
     if (!store.empty())
         groupManyRows(figure, store.scenario().cluster.workers);
-    const std::size_t phase = store.phaseOf(data.step);
-    const std::optional<Step> step = data.step ? data.step : store.newestRound();
     if (info.scope == ChartScope::Settings) {
-        figure.stamps = choice.curves.empty()
-            ? linesOf(data, std::nullopt)
-            : curveNames(choice.curves,
-                  {"model.layers", "training.batch", "cluster.compute", "data.source"})
-                    .caption
-                + predictionStamps(scenarioOfCurves(data), data.measurements);
+        for (const QString& note : predictionNotes(scenarioOfCurves(data), data.measurements))
+            figure.legend.push_back({note});
         figure.source = sourceOf(data, info.id, false);
-    } else if (info.scope == ChartScope::OneStep && step) {
-        describeRun(figure, data, info.id, *step, *step);
-    } else if (info.scope == ChartScope::OnePhase && data.onScreen) {
-        describe(figure, data, info.id, phasesCaption(store, phase, phase));
+    } else if (data.otherRuns.empty()) {
+        describe(figure, data, info.id, shownPhases(info, data, store));
     } else {
-        describeRun(figure, data, info.id);
+        describeSeveral(figure, info, data);
     }
-    if (info.scope == ChartScope::Total && store.phases().size() > 1 && !figure.isEmpty())
+    if (data.steps && !figure.isEmpty())
+        limitToSteps(figure, info, data, choice);
+    else if (info.scope == ChartScope::Total && store.phases().size() > 1 && !figure.isEmpty())
         figure.subtitle = figure.subtitle.isEmpty()
             ? ChartCatalogText::tr("all phases")
             : ChartCatalogText::tr("all phases; %1").arg(figure.subtitle);
     return figure;
 }
 
-void describeRun(Figure& figure, const ChartData& data, const char* chartId) {
-    describe(figure, data, chartId, phasesCaption(data.store, 0, data.store.phases().size() - 1));
+void describeRun(Figure& figure, const ChartData& data, const char* chartId, StepRange steps) {
+    describe(figure, data, chartId, phasesOfSteps(data.store, steps.first, steps.last));
 }
 
-void describeRun(
-    Figure& figure, const ChartData& data, const char* chartId, Step first, Step last) {
-    describe(figure, data, chartId, settingsCaption(data.store, first, last));
+void addStepsToSubtitle(Figure& figure, StepRange steps) {
+    const QString text = steps.count() == 1
+        ? roundText(steps.first)
+        : ChartCatalogText::tr("steps %L1 to %L2").arg(steps.first + 1).arg(steps.last + 1);
+    figure.subtitle = figure.subtitle.isEmpty() || figure.subtitle == figure.y.title
+        ? text
+        : QStringLiteral("%1; %2").arg(text, figure.subtitle);
+    figure.source[QStringLiteral("rounds")]
+        = QStringLiteral("%1..%2").arg(steps.first + 1).arg(steps.last + 1);
 }
 
 } // namespace ringside

@@ -98,6 +98,8 @@ struct ChartData {
     /// The axes leave space for runs to come, and totals are those of the step's phase.
     bool onScreen = false;
     const TriedLog* tried = nullptr;
+    /// Limits a chart to these steps. One that adds up steps needs the totals of only those.
+    std::optional<StepRange> steps;
 };
 
 /// The scenario whose curves the chart of epoch times shows: that of the phase on screen, if the
@@ -116,11 +118,11 @@ struct ChartChoice {
     bool equation = true; ///< the paper's equation beside the epoch times
 };
 
-/// Draws up a chart, with stamps and source for its export.
+/// Draws up a chart, with the subjects and the source for its export.
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice);
-/// Adds the stamps and the source of the run on screen to a figure that is not in the list.
-void describeRun(Figure&, const ChartData&, const char* chartId);
-/// The same for a figure of these steps.
-void describeRun(Figure&, const ChartData&, const char* chartId, Step first, Step last);
+/// Adds those of the run on screen, during these steps, to a figure that is not in the list.
+void describeRun(Figure&, const ChartData&, const char* chartId, StepRange);
+/// "steps 5 to 20"
+void addStepsToSubtitle(Figure&, StepRange);
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/trace/drift.h"
 #include "views/charts/run_figures.h"
+#include "views/figure/log_axis.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
@@ -71,11 +72,10 @@ struct Bound {
 /// What is measured, put into lines: by worker, or one for all.
 class DriftLines {
 public:
-    DriftLines(const std::vector<DriftEvent>& events, double least)
-        : m_least(least) {
+    explicit DriftLines(const std::vector<DriftEvent>& events) {
         for (const DriftEvent& event : events) {
             m_lines[event.worker] << QPointF(
-                double(event.round + 1), std::log10(std::max(event.squaredDistance, least)));
+                double(event.round + 1), logPosition(event.squaredDistance));
             double& largest = m_largest[event.round];
             largest = std::max(largest, event.squaredDistance);
         }
@@ -88,7 +88,6 @@ public:
     }
 
 private:
-    double m_least;
     std::map<Rank, QList<QPointF>> m_lines;
     std::map<Step, double> m_largest; ///< over workers
 };
@@ -128,7 +127,7 @@ Figure driftFigure(const RunStore& store, const RunTotals* totals) {
     const EagerBook& book = *totals->eager;
     const double largest = largestDrift(totals->drift);
     const double least = std::max(largest * std::pow(10, -decadesShown), 1e-30);
-    const DriftLines lines(totals->drift, least);
+    const DriftLines lines(totals->drift);
     const DriftBounds run = driftBounds(scenario, book);
     const DriftGap gap = driftGap(book);
     figure.subtitle = gap == DriftGap::None
@@ -182,7 +181,7 @@ Figure driftFigure(const RunStore& store, const RunTotals* totals) {
     double lowestShown = high;
     for (const auto& [worker, points] : lines.lines())
         for (const QPointF& point : points)
-            lowestShown = std::min(lowestShown, std::pow(10, point.y()));
+            lowestShown = std::max(least, std::min(lowestShown, std::pow(10, point.y())));
     figure.x = niceAxis(0, rounds, 5);
     figure.x.title = DriftFigureText::tr("round");
     figure.y = powerAxis(std::min(lowestShown, low), high > 0 ? high : 1, 10, 5);

@@ -205,7 +205,11 @@ Figure longestStreakFigure(const RunStore& store, const RunTotals* totals) {
         ceiling.endLabel = ceiling.name;
         figure.series.push_back(std::move(ceiling));
     }
-    figure.x = niceAxis(0, std::max(rounds, 1.0), 5);
+    const double first = totals->steps ? double(totals->steps->first) : 0;
+    for (FigureSeries& series : figure.series)
+        for (QPointF& point : series.points)
+            point.rx() += first;
+    figure.x = niceAxis(first, first + std::max(rounds, 1.0), 5);
     figure.x.title = EagerFiguresText::tr("round");
     figure.y = niceAxis(0, std::max(high, 1.0), 4);
     figure.y.title = EagerFiguresText::tr("rounds in a row");

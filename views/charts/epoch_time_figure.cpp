@@ -141,12 +141,16 @@ void addSimulatedPoints(
             series.points << QPointF(point.workers, point.mean);
             series.halfIntervals << point.halfInterval;
         }
+        if (std::ranges::count(figure.series, drawn.name, &FigureSeries::endLabel) == 0)
+            series.endLabel = drawn.name;
         if (!series.points.isEmpty())
             figure.series.push_back(std::move(series));
     }
-    if (figure.series.size() > before)
-        figure.legend.push_back(
-            {.word = word, .marker = figure.series.back().marker, .filling = MarkerFilling::None});
+    if (figure.series.size() == before)
+        return;
+    figure.legend.push_back(
+        {.word = word, .marker = figure.series.back().marker, .filling = MarkerFilling::None});
+    figure.legend.push_back({EpochTimeFigureText::tr("hollow points are simulated runs")});
 }
 
 /// The runs of a curve. A result that is not saved as a measurement fills in where there is none.
@@ -192,10 +196,18 @@ void addRunPoints(Figure& figure, const std::vector<DrawnCurve>& curves,
             series.endLabel = drawn.name;
         if (entry.word.isEmpty())
             entry = {.word = word, .marker = drawn.marker, .whisker = entry.whisker};
+        else if (!entry.word.contains(word))
+            entry.word = EpochTimeFigureText::tr("%1 or %2").arg(entry.word, word);
         figure.series.push_back(std::move(series));
         for (const Measurement* kept : measurements.runs(drawn.curve))
             figure.runs.push_back(figureRun(*kept));
     }
+    if (!entry.word.isEmpty())
+        figure.legend.push_back(
+            {(std::ranges::count(figure.series, MarkerFilling::None, &FigureSeries::filling) > 0
+                    ? EpochTimeFigureText::tr("filled points are %1 runs")
+                    : EpochTimeFigureText::tr("points are %1 runs"))
+                    .arg(entry.word)});
     if (entry.whisker)
         entry.word += EpochTimeFigureText::tr(", mean of %1 runs")
                           .arg(fewest == most ? QString::number(most)
@@ -273,6 +285,23 @@ void fitAxes(Figure& figure, int workers) {
     figure.y.format += QStringLiteral(" s");
 }
 
+/// The settings that do not set curves apart.
+PathSet pathsOfPoints() {
+    return {"cluster.workers", "seed", "training.epochs", "training.steps",
+        "training.evaluate_every_epochs", "training.evaluate_every_steps"};
+}
+
+/// Some of a curve's points show which of its settings change with the workers.
+FigureSubject subjectOf(const DrawnCurve& drawn, int workers) {
+    FigureSubject subject{.label = drawn.name};
+    for (int count = 2; count < 2 * workers; count += count < fewestWorkersShown ? 1 : count)
+        if (const std::optional<Scenario>& scenario = drawn.curve.at(std::min(count, workers)))
+            subject.scenarios.push_back(*scenario);
+    if (subject.scenarios.empty())
+        subject.scenarios.push_back(drawn.curve.base());
+    return subject;
+}
+
 Figure drawnCurvesFigure(const Scenario& scenario, std::vector<DrawnCurve> curves,
     const Measurements& measurements, bool equation, const std::vector<CurveResult>& results) {
     assignStyles(curves);
@@ -286,6 +315,8 @@ Figure drawnCurvesFigure(const Scenario& scenario, std::vector<DrawnCurve> curve
         figure.legend.push_back({modelLegend(model), Qt::DashLine});
     addModelCurves(figure, curves, measurements, workers, equation);
     const std::size_t lines = figure.series.size();
+    if (lines > 0)
+        figure.legend.push_back({EpochTimeFigureText::tr("lines are predictions")});
     addSimulatedPoints(figure, curves, measurements);
     addRunPoints(figure, curves, measurements, results);
     const auto displayed = std::ranges::find(results, true, &CurveResult::isDisplayed);
@@ -300,6 +331,10 @@ Figure drawnCurvesFigure(const Scenario& scenario, std::vector<DrawnCurve> curve
     else if (figure.series.size() == lines && supports(scenario, Capability::Training))
         figure.emptyText = EpochTimeFigureText::tr("Lines: model. Each run adds a point.");
     fitAxes(figure, workers);
+    figure.naming.ignored = pathsOfPoints();
+    for (const DrawnCurve& drawn : curves)
+        if (std::ranges::count(figure.series, drawn.name, &FigureSeries::endLabel) > 0)
+            figure.subjects.push_back(subjectOf(drawn, workers));
     return figure;
 }
 
@@ -339,16 +374,12 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     return drawnCurvesFigure(scenario, std::move(curves), measurements, equation, results);
 }
 
-ResultNames curveNames(const std::vector<WorkerCurve>& curves, const PathSet& stated) {
+ResultNames curveNames(const std::vector<WorkerCurve>& curves) {
     std::vector<Scenario> scenarios;
     scenarios.reserve(curves.size());
     for (const WorkerCurve& curve : curves)
         scenarios.push_back(curve.base());
-    return nameResults(scenarios,
-        {.style = NameStyle::Brief,
-            .ignored = {"cluster.workers", "seed", "training.epochs", "training.steps",
-                "training.evaluate_every_epochs", "training.evaluate_every_steps"},
-            .stated = stated});
+    return nameResults(scenarios, {.style = NameStyle::Brief, .ignored = pathsOfPoints()});
 }
 
 Figure curvesFigure(const Scenario& displayed, const std::vector<WorkerCurve>& curves,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "views/charts/run_figures.h"
+#include "views/portable/moment/run_store.h"
 #include "views/session/measurements.h"
 
 #include <QFileInfo>
@@ -13,6 +14,14 @@ FigureRun figureRun(const std::string& path, const Scenario& scenario, const std
     return {QFileInfo(QString::fromStdString(path)).fileName(),
         QString::fromUtf8(kind.data(), qsizetype(kind.size())), scenario.cluster.workers,
         scenario.seed, QString::fromStdString(startedAt), QString::fromStdString(weightsSha256)};
+}
+
+QStringList runLabels(std::span<const RunStore* const> runs) {
+    std::vector<Scenario> scenarios;
+    scenarios.reserve(runs.size());
+    for (const RunStore* run : runs)
+        scenarios.push_back(run->scenario());
+    return nameResults(scenarios).names;
 }
 
 FigureRun figureRun(const Measurement& run) {

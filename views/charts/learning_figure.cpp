@@ -59,14 +59,27 @@ FigureSeries roundLossSeries(const RunStore& store, LearningClock clock) {
     series.width = 1;
     series.strength = 0.45;
     const EpochIndex index = store.epochIndex();
-    QList<QPointF> points;
-    points.reserve(qsizetype(store.rounds().size()));
+    series.points.reserve(qsizetype(store.rounds().size()));
     for (const RoundRow& round : store.rounds())
-        points << QPointF(clock == LearningClock::Seconds ? round.end.seconds()
-                                                          : index.epochsAfter(round.step + 1),
+        series.points << QPointF(clock == LearningClock::Seconds
+                ? round.end.seconds()
+                : index.epochsAfter(round.step + 1),
             round.meanLoss);
-    series.points = decimated(points, 600);
     return series;
+}
+
+/// A saved run has the displayed run's settings, as its own architecture adapts them.
+void addSavedRun(Figure& figure, const RunStore& store, const Measurements& measurements,
+    const Measurement& run, const QString& label) {
+    const Scenario& shown = store.scenario();
+    Scenario scenario = WorkerCurve(shown, run.architecture, measurements.scopeFor(shown))
+                            .at(run.workers)
+                            .value_or(shown);
+    scenario.seed = run.seed;
+    scenario.training.steps.reset();
+    scenario.training.epochs = std::max(1, int(std::ceil(run.evaluations.back().epochsTrained())));
+    figure.subjects.push_back({label, {scenario}, {runKindText(kindOfProcesses(scenario))}});
+    figure.runs.push_back(figureRun(run));
 }
 
 void addOthers(Figure& figure, const RunStore& store, const Measurements& measurements,
@@ -83,7 +96,7 @@ void addOthers(Figure& figure, const RunStore& store, const Measurements& measur
             kind.kind, architectureShortName(kind.kind), other->evaluations, quantity, clock);
         series.width = 1.5;
         figure.series.push_back(std::move(series));
-        figure.runs.push_back(figureRun(*other));
+        addSavedRun(figure, store, measurements, *other, architectureShortName(kind.kind));
     }
 }
 
@@ -112,16 +125,14 @@ void addCompared(Figure& figure, const RunStore& store, const Measurements& meas
         const Measurement* kept = measurements.newest(scenario, run.architecture);
         if (automatic || !kept || kept->evaluations.empty())
             continue;
-        FigureSeries series = testSeries(run.architecture, architectureShortName(run.architecture),
-            kept->evaluations, quantity, clock);
-        series.name = LearningFigureText::tr("%1, saved run with %2")
-                          .arg(series.name, workersText(run.workers));
-        series.endLabel
-            = LearningFigureText::tr("%1, %2").arg(series.endLabel, workersText(run.workers));
+        const QString label = QStringLiteral("%1, %2").arg(
+            architectureShortName(run.architecture), workersText(run.workers));
+        FigureSeries series
+            = testSeries(run.architecture, label, kept->evaluations, quantity, clock);
         series.width = 1.3;
         series.strength = 0.7;
         figure.series.push_back(std::move(series));
-        figure.runs.push_back(figureRun(*kept));
+        addSavedRun(figure, store, measurements, *kept, label);
     }
 }
 
@@ -187,6 +198,7 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
     Figure figure;
     figure.title
         = accuracy ? LearningFigureText::tr("Test accuracy") : LearningFigureText::tr("Loss");
+    figure.naming.showsLearning = true;
     if (!store.empty()) {
         if (!accuracy && !store.rounds().empty())
             figure.series.push_back(roundLossSeries(store, clock));

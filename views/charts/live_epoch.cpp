@@ -163,12 +163,10 @@ Figure epochHistoryFigure(const ShownPhase& shown, const Measurements& measureme
         .marker = markerOf(kind)};
     for (const EpochRow& epoch : store.epochs())
         epochs.points << QPointF(epoch.epoch + 1, phases.front().seconds(epoch));
-    constexpr int maxPoints = 200;
-    epochs.points = decimated(epochs.points, maxPoints);
-    for (const QPointF& point : epochs.points)
-        epochs.notes << epochNote(store, *run, phases,
-            *std::ranges::lower_bound(
-                store.epochs(), static_cast<Epoch>(point.x()) - 1, {}, &EpochRow::epoch));
+    constexpr std::size_t maxNotes = 400; // with more, no single point can be pointed at
+    if (store.epochs().size() <= maxNotes)
+        for (const EpochRow& epoch : store.epochs())
+            epochs.notes << epochNote(store, *run, phases, epoch);
     const int planned = store.end() ? 0 : store.scenario().training.epochs;
     figure.x
         = niceAxis(0, std::max({5, planned, static_cast<int>(store.epochs().back().epoch + 1)}), 5);

@@ -107,17 +107,6 @@ MemoryFootprint footprintInRun(const RunStore& store, Rank rank) {
     return footprint;
 }
 
-QString memoryRowName(const Scenario& scenario) {
-    const ArchitectureSettings& settings = scenario.architecture;
-    if (supports(scenario, Capability::GpuCosts) || scenario.training.recompute != Recompute::None)
-        return layoutLabel(scenario);
-    if (shardsState(settings.kind))
-        return QStringLiteral("ZeRO-%1").arg(settings.zeroStage);
-    return gridOf(scenario).stages > 1 && supports(scenario, Capability::BuiltInMessages)
-        ? scheduleName(settings.schedule)
-        : architectureShortName(scenario);
-}
-
 } // namespace
 
 Figure memoryPurposeFigure(const RunStore& store) {
@@ -149,18 +138,17 @@ Figure memoryPurposeFigure(const RunStore& store) {
 }
 
 Figure memoryPurposeFigure(std::span<const RunStore* const> runs) {
-    QStringList names;
     std::vector<MemoryFootprint> largest(runs.size());
     for (std::size_t i = 0; i < runs.size(); ++i) {
         const Scenario& scenario = runs[i]->scenario();
-        names << QStringLiteral("%1, %2").arg(
-            memoryRowName(scenario), workersText(scenario.cluster.workers));
         for (Rank rank = 0; rank < scenario.cluster.workers; ++rank)
             largest[i] = std::ranges::max(
                 largest[i], footprintInRun(*runs[i], rank), {}, &MemoryFootprint::total);
     }
-    return stackedMemory(runs.front()->scenario(),
-        MemoryPurposeText::tr("largest worker of the run"), names, largest);
+    Figure figure = stackedMemory(runs.front()->scenario(),
+        MemoryPurposeText::tr("largest worker of the run"), runLabels(runs), largest);
+    figure.legend.push_back({MemoryPurposeText::tr("each bar is the largest worker of a run")});
+    return figure;
 }
 
 } // namespace ringside

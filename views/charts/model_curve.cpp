@@ -78,9 +78,9 @@ void explainModelCurves(Figure& figure) {
             && series.name.endsWith(sourceText(EstimateSource::Simulation)))
             simulated << series.endLabel;
     if (!simulated.isEmpty())
-        figure.legend.push_back(
-            {QCoreApplication::translate("ModelCurve", "simulated where no formula applies: %1")
-                    .arg(simulated.join(QStringLiteral("; ")))});
+        figure.details.push_back({simulated,
+            QCoreApplication::translate(
+                "ModelCurve", "the prediction is simulated where no formula applies")});
     if (std::ranges::any_of(figure.series, [](const FigureSeries& series) {
             return series.architecture && series.line == Qt::DotLine;
         }))

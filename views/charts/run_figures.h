@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/record/step_window.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/trace/events.h"
 #include "views/charts/live_epoch.h"
@@ -10,6 +11,7 @@
 #include "views/session/worker_curve.h"
 
 #include <optional>
+#include <span>
 
 namespace ringside {
 
@@ -56,8 +58,7 @@ struct CurveResult {
 /// `displayed` is emphasized.
 Figure curvesFigure(const Scenario& displayed, const std::vector<WorkerCurve>&, const Measurements&,
     bool equation, const std::vector<CurveResult>& = {});
-/// `stated`: see NamingOptions.
-ResultNames curveNames(const std::vector<WorkerCurve>&, const PathSet& stated = {});
+ResultNames curveNames(const std::vector<WorkerCurve>&);
 
 /// Ends the axis of that figure at its last run, if its runs cover at least three worker counts.
 void endAtLastRun(Figure& epochTimes);
@@ -76,9 +77,13 @@ Figure throughputFigure(const RunStore& store, const RunTotals* totals, Throughp
 /// Rate of each round: (end of the round in s, rounds a second since the end of the one before).
 QList<QPointF> roundRates(const std::vector<RoundRow>& rounds);
 
-/// Rounds by how long they took: from the end of the round before (of the first: from its begin) to
-/// its own end, cluster time. An empty figure says what will appear.
-Figure stepTimeFigure(const RunStore& store);
+/// A histogram of step times, whose mean is RunMetrics::stepSeconds. An empty figure says what will
+/// appear.
+Figure stepTimeFigure(const RunStore& store, std::optional<StepRange> steps = {});
+/// The same for several runs, with a series each that is named by runLabels().
+Figure stepTimeFigure(std::span<const RunStore* const> runs, std::optional<StepRange> steps);
+/// Different names for runs that are drawn together.
+QStringList runLabels(std::span<const RunStore* const> runs);
 
 /// Figures of what a run adds up to. `totals` null = nothing has been recorded yet: an empty figure
 /// that says what will appear.
@@ -139,6 +144,12 @@ Figure stalenessFigure(const RunStore& store, const RunTotals* totals);
 
 /// Epochs that the rounds before a moment make.
 double epochsAt(const RunStore& store, Time moment);
+
+/// Where these steps begin and end on the x axis. Throws ScenarioError if the run lacks them.
+std::pair<double, double> positionsOf(const RunStore& store, StepRange steps, LearningClock clock);
+/// For the end of a subtitle: ", whole run" or ", whole run so far". Empty for the totals of some
+/// steps.
+QString wholeRunText(const RunStore& store, const RunTotals& totals);
 
 /// The faults and live changes of the run on screen as marks of a chart over seconds of cluster
 /// time or over epochs, each in a few words: "W3 frozen". A pause changes nothing and has no mark.

@@ -47,22 +47,32 @@ QString changeClause(const RunStore& store, std::size_t index, const QStringList
 
 } // namespace
 
-QString phasesCaption(const RunStore& store, std::size_t first, std::size_t last) {
+QStringList changeClauses(const RunStore& store, std::size_t first, std::size_t last) {
     const PhaseList& phases = store.phases();
-    QStringList parts = phaseValues(phases, first);
+    QStringList parts;
     if (last > first + maxNamedChanges)
         parts << SettingsCaptionText::tr("then %1 changes").arg(last - first - 1)
               << changeClause(store, last, phaseValues(phases, last));
     else
         for (std::size_t index = first + 1; index <= last; ++index)
             parts << changeClause(store, index, phaseDifferences(phases[index - 1], phases[index]));
-    return parts.join(QStringLiteral("; "));
+    return parts;
+}
+
+std::pair<std::size_t, std::size_t> phasesOfSteps(const RunStore& store, Step first, Step last) {
+    const std::optional<std::size_t> index = store.indexOf(first);
+    const std::size_t begin = index ? store.phases().indexAt(store.rounds()[*index].begin) : 0;
+    return {begin, std::max(begin, store.phaseOf(last))};
+}
+
+QString phasesCaption(const RunStore& store, std::size_t first, std::size_t last) {
+    return (phaseValues(store.phases(), first) + changeClauses(store, first, last))
+        .join(QStringLiteral("; "));
 }
 
 QString settingsCaption(const RunStore& store, Step first, Step last) {
-    const std::optional<std::size_t> index = store.indexOf(first);
-    const std::size_t begin = index ? store.phases().indexAt(store.rounds()[*index].begin) : 0;
-    return phasesCaption(store, begin, std::max(begin, store.phaseOf(last)));
+    const auto [begin, end] = phasesOfSteps(store, first, last);
+    return phasesCaption(store, begin, end);
 }
 
 } // namespace ringside

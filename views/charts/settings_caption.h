@@ -3,13 +3,19 @@
 
 #include "engine/trace/events.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <cstddef>
+#include <utility>
 
 namespace ringside {
 
 class RunStore;
+
+/// What changed after the first of these phases: "from 3 s (step 112): W3 slow × 4".
+QStringList changeClauses(const RunStore& store, std::size_t first, std::size_t last);
+/// The first and the last phase that these steps touch.
+std::pair<std::size_t, std::size_t> phasesOfSteps(const RunStore& store, Step first, Step last);
 
 /// The values in effect during these phases of a run: its network and stragglers, and whatever else
 /// changed in it. "100 Mbit/s, 100 µs; no stragglers; from 3 s (step 112): one straggler × 4".

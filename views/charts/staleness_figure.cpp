@@ -53,7 +53,8 @@ Figure stalenessFigure(const RunStore& store, const RunTotals* totals) {
     }
     const GradientLedger ledger = totals->eager ? totals->eager->ledger() : GradientLedger();
     const bool isUnbounded = totals->eager && !totals->eager->delayBound();
-    const auto unapplied = static_cast<double>(ledger.dropped + (store.end() ? ledger.pending : 0));
+    const auto unapplied = static_cast<double>(
+        ledger.dropped + (store.end() && !totals->steps ? ledger.pending : 0));
     const double produced = all + (isUnbounded ? unapplied : 0);
     FigureBars& bars = figure.bars;
     for (qsizetype row = 0; row < part.values.size(); ++row) {

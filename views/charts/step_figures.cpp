@@ -28,9 +28,8 @@ std::vector<LaneDiagram> diagramsOf(
     std::span<const RunStore* const> runs, std::optional<Step> wanted, MakeDiagram make) {
     std::vector<LaneDiagram> diagrams;
     for (const RunStore* run : runs) {
-        const ArchitectureKind kind = executedKind(run->scenario());
         const std::optional<Step> step = drawnStep(*run, wanted);
-        if (!step || !(splitsModel(kind) || shardsState(kind)))
+        if (!step || !hasStepDiagram(*run))
             continue;
         if (LaneDiagram diagram = make(run->scenario(), run->sliceWithoutMessages(*step));
             !diagram.lanes.empty())
@@ -129,6 +128,11 @@ Figure laneFigure(
 }
 
 } // namespace
+
+bool hasStepDiagram(const RunStore& run) {
+    const ArchitectureKind kind = executedKind(run.scenario());
+    return run.newestRound() && (splitsModel(kind) || shardsState(kind));
+}
 
 Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step> step) {
     const Scenario& first = runs.front()->scenario();

@@ -14,5 +14,7 @@ class RunStore;
 Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step> step = {});
 /// The same for memory per worker during that step, on one scale.
 Figure memoryOverTimeFigure(std::span<const RunStore* const> runs, std::optional<Step> step = {});
+/// Whether those charts can show the run.
+bool hasStepDiagram(const RunStore&);
 
 } // namespace ringside

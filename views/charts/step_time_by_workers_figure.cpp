@@ -28,11 +28,13 @@ Figure stepTimeByWorkersFigure(const Scenario& scenario, const Measurements& mea
         .line = Qt::DashLine,
         .marker = markerOf(kind),
         .filling = MarkerFilling::None};
+    FigureSubject subject{.label = series.name};
     double highest = 0;
     for (int workers = 1; workers < 2 * most; workers *= 2)
         if (const std::optional<Forecast> known = forecast(model, kind, std::min(workers, most));
             known && !memoryExcess(known->input.scenario)) {
             series.points << QPointF(std::min(workers, most), known->stepSeconds);
+            subject.scenarios.push_back(known->input.scenario);
             highest = std::max(highest, known->stepSeconds);
         }
     Figure figure{.title = StepTimeByWorkersText::tr("Step time vs. workers")};
@@ -42,6 +44,8 @@ Figure stepTimeByWorkersFigure(const Scenario& scenario, const Measurements& mea
         return figure;
     }
     figure.series = {series};
+    figure.subjects = {subject};
+    figure.naming.ignored = {"cluster.workers", "seed", "training.steps"};
     figure.legend = {{StepTimeByWorkersText::tr("estimated, where the layout fits"), Qt::DashLine}};
     figure.x = niceAxis(0, most, 6);
     figure.x.title = StepTimeByWorkersText::tr("workers");

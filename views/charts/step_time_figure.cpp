@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
@@ -14,69 +15,167 @@ namespace ringside {
 
 namespace {
 
-constexpr int mostRows = 12;
-
 struct StepTimeFigureText {
     Q_DECLARE_TR_FUNCTIONS(StepTimeFigure)
 };
 
-QList<double> durations(const std::vector<RoundRow>& rounds) {
-    QList<double> milliseconds;
-    for (std::size_t i = 0; i < rounds.size(); ++i) {
-        const Time begin = i > 0 ? rounds[i - 1].end : rounds[i].begin;
-        milliseconds << std::max(0.0, (rounds[i].end - begin).seconds() * 1e3);
+/// Workers that do not wait for each other have no common steps. As in runMetrics(), a step then
+/// consists of as many gradients as there are workers.
+bool countsGradients(const Scenario& scenario) {
+    return updatesOnArrival(scenario.architecture.kind);
+}
+
+std::vector<Time> stepEnds(const RunStore& store) {
+    std::vector<Time> ends;
+    if (countsGradients(store.scenario())) {
+        std::vector<Time> gradients = store.gradientEnds();
+        std::ranges::sort(gradients);
+        const auto workers = std::size_t(store.scenario().cluster.workers);
+        for (std::size_t count = workers; count <= gradients.size(); count += workers)
+            ends.push_back(gradients[count - 1]);
+    } else {
+        std::ranges::transform(store.rounds(), std::back_inserter(ends), &RoundRow::end);
     }
-    return milliseconds;
+    if (const std::optional<EndRow>& end = store.end(); end && end->outcome == Outcome::Finished
+        && !ends.empty() && workloadOf(store.scenario()) != Workload::Script)
+        ends.back() = std::max(ends.back(), end->cluster);
+    return ends;
+}
+
+/// The times of a run's steps, in milliseconds.
+struct StepTimes {
+    QList<double> values;
+    bool omitsFirst = false; ///< it includes the setup of a script
+
+    StepTimes(const RunStore& store, std::optional<StepRange> steps) {
+        const std::vector<Time> ends = stepEnds(store);
+        const std::optional<StepWindow> window
+            = steps ? std::optional(stepWindow(store.rounds(), *steps)) : std::nullopt;
+        omitsFirst = !window && workloadOf(store.scenario()) == Workload::Script && ends.size() > 1;
+        for (std::size_t i = omitsFirst ? 1 : 0; i < ends.size(); ++i)
+            if (!window
+                || (countsGradients(store.scenario())
+                        ? window->contains(ends[i])
+                        : window->steps.contains(store.rounds()[i].step)))
+                values << std::max(0.0, (ends[i] - (i > 0 ? ends[i - 1] : Time{})).seconds() * 1e3);
+    }
+    QString meanText() const {
+        return QLocale().toString(
+            std::reduce(values.begin(), values.end()) / double(values.size()), 'g', 4);
+    }
+};
+
+class TimeBins {
+public:
+    TimeBins(const QList<double>& times, int maxBins) {
+        const auto [least, most] = std::ranges::minmax(times);
+        m_axis = niceAxis(least, std::max(most, least + std::max(1e-6, 1e-3 * least)), maxBins - 1);
+    }
+    int count() const {
+        return std::max(1, int(std::lround((m_axis.high - m_axis.low) / m_axis.step)));
+    }
+    QString name(int bin, const QString& dash) const {
+        const int digits = std::max(0, int(std::ceil(-std::log10(m_axis.step) - 1e-9)));
+        const double low = m_axis.low + bin * m_axis.step;
+        return QLocale().toString(low, 'f', digits) + dash
+            + QLocale().toString(low + m_axis.step, 'f', digits);
+    }
+    QList<double> counts(const QList<double>& times) const {
+        QList<double> result(count(), 0);
+        for (const double time : times)
+            ++result[std::clamp(int((time - m_axis.low) / m_axis.step), 0, count() - 1)];
+        return result;
+    }
+
+private:
+    FigureAxis m_axis;
+};
+
+FigureLegend gradientStepNote() {
+    return {StepTimeFigureText::tr("with an asynchronous server, a step is the time for as many "
+                                   "gradients as there are workers")};
 }
 
 } // namespace
 
-Figure stepTimeFigure(const RunStore& store) {
-    Figure figure;
-    figure.title = StepTimeFigureText::tr("Step times");
-    if (store.rounds().empty()) {
+Figure stepTimeFigure(const RunStore& store, std::optional<StepRange> steps) {
+    constexpr int maxRows = 12;
+    Figure figure{.title = StepTimeFigureText::tr("Step times")};
+    const StepTimes times(store, steps);
+    if (times.values.isEmpty()) {
         figure.emptyText = StepTimeFigureText::tr("Start a run to see a histogram of step times.");
         return figure;
     }
-    const bool hasSetup
-        = workloadOf(store.scenario()) == Workload::Script && store.rounds().size() > 1;
-    const QList<double> times = durations(store.rounds()).mid(hasSetup ? 1 : 0);
-    const auto [least, most] = std::minmax_element(times.begin(), times.end());
-    const double mean = std::accumulate(times.begin(), times.end(), 0.0) / double(times.size());
-    const FigureAxis classes
-        = niceAxis(*least, std::max(*most, *least + std::max(1e-6, 1e-3 * mean)), mostRows - 1);
-    const auto rows = std::max(1, int(std::lround((classes.high - classes.low) / classes.step)));
-    const int digits = std::max(0, int(std::ceil(-std::log10(classes.step) - 1e-9)));
+    const TimeBins bins(times.values, maxRows);
     FigureBars& bars = figure.bars;
     bars.rowTitle = StepTimeFigureText::tr("step time (ms)");
     bars.architecture = store.scenario().architecture.kind;
-    FigureBarPart rounds{StepTimeFigureText::tr("steps"), {}, BarFill::Hue, {}};
-    rounds.values = QList<double>(rows, 0);
-    for (const double time : times) {
-        const int row = int((time - classes.low) / classes.step);
-        ++rounds.values[std::clamp(row, 0, rows - 1)];
+    const FigureBarPart part{
+        StepTimeFigureText::tr("steps"), {}, BarFill::Hue, bins.counts(times.values)};
+    for (int row = 0; row < bins.count(); ++row) {
+        bars.rows << bins.name(row, QStringLiteral(" – ")) + QStringLiteral(" ms");
+        const double share = 100 * part.values[row] / double(times.values.size());
+        bars.endTexts << (share > 0 ? QStringLiteral("%1 %").arg(QLocale().toString(share, 'f', 1))
+                                    : QString());
     }
-    for (int row = 0; row < rows; ++row) {
-        const double low = classes.low + row * classes.step;
-        bars.rows << QStringLiteral("%1 – %2 ms")
-                         .arg(QLocale().toString(low, 'f', digits))
-                         .arg(QLocale().toString(low + classes.step, 'f', digits));
-        const double share = 100 * rounds.values[row] / double(times.size());
-        bars.endTexts << (rounds.values[row] > 0
-                ? QStringLiteral("%1 %").arg(QLocale().toString(share, 'f', 1))
-                : QString());
-    }
-    bars.parts.push_back(rounds);
+    bars.parts.push_back(part);
     figure.subtitle
-        = (hasSetup ? StepTimeFigureText::tr("histogram without the first step; mean %1 ms")
-                    : StepTimeFigureText::tr("histogram; mean %1 ms"))
-              .arg(QLocale().toString(mean, 'g', 4));
-    figure.legend.push_back(
-        {StepTimeFigureText::tr("steps"), Qt::NoPen, Marker::None, BarFill::Hue});
-    figure.x = niceAxis(0, *std::max_element(rounds.values.begin(), rounds.values.end()), 5);
-    figure.x.title = StepTimeFigureText::tr("steps");
+        = (times.omitsFirst ? StepTimeFigureText::tr("histogram without the first step; mean %1 ms")
+                            : StepTimeFigureText::tr("histogram; mean %1 ms"))
+              .arg(times.meanText());
+    figure.legend.push_back({part.name, Qt::NoPen, Marker::None, BarFill::Hue});
+    if (countsGradients(store.scenario()))
+        figure.legend.push_back(gradientStepNote());
+    figure.x = niceAxis(0, std::ranges::max(part.values), 5);
+    figure.x.title = part.name;
     figure.y.title = bars.rowTitle;
     figure.y.label = StepTimeFigureText::tr("Step time");
+    return figure;
+}
+
+Figure stepTimeFigure(std::span<const RunStore* const> runs, std::optional<StepRange> steps) {
+    constexpr int maxBins = 10;
+    Figure figure{.title = StepTimeFigureText::tr("Step times"),
+        .subtitle = StepTimeFigureText::tr("histogram"),
+        .columns = true};
+    std::vector<StepTimes> times;
+    QList<double> all;
+    for (const RunStore* run : runs)
+        all << times.emplace_back(*run, steps).values;
+    if (all.isEmpty())
+        return {.title = figure.title};
+    const TimeBins bins(all, maxBins);
+    const QStringList labels = runLabels(runs);
+    double highest = 0;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        const QString& label = labels[qsizetype(i)];
+        FigureSeries& series = figure.series.emplace_back(FigureSeries{.name = label,
+            .endLabel = label,
+            .architecture = runs[i]->scenario().architecture.kind,
+            .line = Qt::NoPen,
+            .marker = Marker::Square,
+            .filling = MarkerFilling(i % 3)}); // for greyscale
+        if (times[i].values.isEmpty())
+            continue;
+        for (const double count : bins.counts(times[i].values)) {
+            series.points << QPointF(
+                double(series.points.size()), 100 * count / double(times[i].values.size()));
+            highest = std::max(highest, series.points.back().y());
+        }
+        figure.details.push_back({{label},
+            (times[i].omitsFirst ? StepTimeFigureText::tr("mean %1 ms without the first step")
+                                 : StepTimeFigureText::tr("mean %1 ms"))
+                .arg(times[i].meanText())});
+    }
+    if (std::ranges::any_of(runs, countsGradients, &RunStore::scenario))
+        figure.legend.push_back(gradientStepNote());
+    QStringList names;
+    for (int bin = 0; bin < bins.count(); ++bin)
+        names << bins.name(bin, QStringLiteral("–"));
+    figure.x = namedAxis(names);
+    figure.x.title = StepTimeFigureText::tr("step time (ms)");
+    figure.y = niceAxis(0, highest, 5);
+    figure.y.title = StepTimeFigureText::tr("share of the steps (%)");
     return figure;
 }
 

@@ -15,7 +15,6 @@ namespace ringside {
 namespace {
 
 constexpr int windows = 60; ///< sliding means of a 60th of the run
-constexpr int pointsShown = 600;
 
 struct ThroughputFigureText {
     Q_DECLARE_TR_FUNCTIONS(ThroughputFigure)
@@ -74,7 +73,7 @@ QString bothRates(const RunStore& store, const RunTotals& totals) {
 QList<QPointF> scaled(QList<QPointF> points, double factor) {
     for (QPointF& point : points)
         point.ry() *= factor;
-    return decimated(points, pointsShown);
+    return points;
 }
 
 } // namespace

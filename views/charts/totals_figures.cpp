@@ -48,6 +48,12 @@ bool knowsTotals(const RunTotals* totals) {
     return totals && !totals->waits.empty();
 }
 
+QString wholeRunText(const RunStore& store, const RunTotals& totals) {
+    return totals.steps ? QString()
+        : store.end()   ? TotalsFiguresText::tr(", whole run")
+                        : TotalsFiguresText::tr(", whole run so far");
+}
+
 Figure blameFigure(const RunStore& store, const RunTotals* totals) {
     Figure figure;
     figure.title = TotalsFiguresText::tr("Who waits for whom");
@@ -57,9 +63,8 @@ Figure blameFigure(const RunStore& store, const RunTotals* totals) {
         return figure;
     }
     const WaitUnit unit = unitFor(totals->waitedFor);
-    figure.subtitle = (store.end() ? TotalsFiguresText::tr("%1 waited, whole run")
-                                   : TotalsFiguresText::tr("%1 waited, whole run so far"))
-                          .arg(unit.word);
+    figure.subtitle
+        = TotalsFiguresText::tr("%1 waited").arg(unit.word) + wholeRunText(store, *totals);
     FigureMatrix& matrix = figure.matrix;
     matrix.rowTitle = TotalsFiguresText::tr("rows: who waited");
     matrix.columnTitle = TotalsFiguresText::tr("columns: for whom");

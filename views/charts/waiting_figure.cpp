@@ -85,6 +85,8 @@ void addReceivingTexts(FigureBars& bars, std::span<const PhaseSummary> phases) {
 }
 
 QString periodText(const RunStore& store, const RunTotals& run, std::optional<std::size_t> phase) {
+    if (run.steps)
+        return {};
     if (!phase) // the totals of a large run lag behind its end
         return store.end() && run.elapsed >= store.end()->cluster
             ? WaitingFigureText::tr("whole run")
@@ -148,8 +150,8 @@ Figure waitingFigure(
                                      .arg(stragglers.join(QStringLiteral(", ")))});
     figure.x = niceAxis(0, 100, 5);
     figure.x.title = WaitingFigureText::tr("seconds");
-    figure.x.label = phase ? WaitingFigureText::tr("Share of the time (%)")
-                           : WaitingFigureText::tr("Share of the run (%)");
+    figure.x.label = phase || run->steps ? WaitingFigureText::tr("Share of the time (%)")
+                                         : WaitingFigureText::tr("Share of the run (%)");
     return figure;
 }
 

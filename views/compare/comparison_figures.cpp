@@ -3,15 +3,18 @@
 
 #include "engine/scenario/partition/memory_footprint.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
 #include "views/compare/comparison_words.h"
 #include "views/figure/figure_markers.h"
+#include "views/library/library_words.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/layout_table.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/session/run_totals.h"
 #include "views/timeline/lanes.h"
 
 #include <QCoreApplication>
@@ -35,32 +38,62 @@ void addSeries(Figure& figure, const NamedRun& named, const QList<QPointF>& poin
         .line = Qt::PenStyle(Qt::SolidLine + figure.series.size() % 5),
         .marker = points.size() > 24 ? Marker::None : markerOf(kind),
         .points = points};
-    const auto used = [&](std::optional<ArchitectureKind> hue) {
-        return std::ranges::count(figure.series, hue, &FigureSeries::architecture);
-    };
-    if (used(kind) > used(std::nullopt))
-        series.architecture.reset(); // grey
-    series.strength = used(series.architecture) > 0 ? 0.55 : 1;
     figure.series.push_back(std::move(series));
     figure.keyed = true;
 }
 
-void addStamps(Figure& figure, const NamedRuns& runs, const char* id) {
+/// Learning curves and chosen steps belong to a whole run, and the other charts to a phase.
+FigureSubject subjectOf(const NamedRun& named, bool isWholeRun) {
+    const ComparedRun& run = *named.run;
+    const ComparedPhase* phase = isWholeRun ? nullptr : run.phase();
+    FigureSubject subject{.label = named.name,
+        .scenarios = {phase ? run.settings() : run.result.scenario},
+        .period = phase ? phaseWords(*phase) : QString()};
+    clearPlans(subject.scenarios.front());
+    Phase before{.scenario = subject.scenarios.front()};
+    for (const ComparedPhase& next :
+        std::span(run.phases).first(isWholeRun ? run.phases.size() : 0)) {
+        Phase after{.scenario = next.scenario, .disruptions = next.disruptions};
+        clearPlans(after.scenario);
+        if (next.begin > Time{})
+            subject.remarks << ComparisonText::tr("from %1: %2")
+                                   .arg(durationText(next.begin.seconds()),
+                                       phaseDifferences(before, after).join(QStringLiteral(", ")));
+        before = std::move(after);
+    }
+    if (memoryExcess(run.result.scenario))
+        subject.remarks << doesNotFitText();
+    subject.remarks << runKindText(run.result.run.kind);
+    if (run.standing != RunStanding::Finished)
+        subject.remarks << standingWord(run.standing);
+    return subject;
+}
+
+/// Call it before series are added that are no runs.
+void describeRuns(Figure& figure, const NamedRuns& runs, const char* id, bool isWholeRun = false) {
+    std::vector<const Scenario*> scenarios;
     for (const NamedRun& named : runs) {
         const RunResult& result = named.run->result;
-        const Scenario settings = named.run->settings();
-        QStringList words{longRunText(*named.run), networkText(settings), stragglerText(settings)};
-        words.removeAll(QString());
-        figure.stamps << named.name + QStringLiteral(": ") + words.join(QStringLiteral(", "));
-        const QString side
-            = QStringList{"first ", "second ", "third ", "fourth "}.value(&named - runs.data());
+        if (std::ranges::count(figure.series, named.name, &FigureSeries::name) > 0)
+            scenarios.push_back(&result.scenario);
+        else if (!figure.bars.rows.contains(named.name)
+            && !figure.bars.headings.contains(named.name))
+            continue;
+        figure.subjects.push_back(subjectOf(named, isWholeRun || named.totals));
+        const qsizetype index = &named - runs.data();
+        const QString side = QStringList{"first ", "second ", "third ", "fourth "}.value(
+            index, QStringLiteral("run %1 ").arg(index + 1));
         figure.runs.push_back(figureRun(
             named.run->path, result.scenario, result.run.startedAt, result.end.weightsSha256));
-        figure.source[side + "scenario"] = QString::fromStdString(scenarioToText(result.scenario));
+        if (workloadOf(result.scenario) != Workload::Script) // its trace may take megabytes
+            figure.source[side + "scenario"]
+                = QString::fromStdString(scenarioToText(result.scenario));
         figure.source[side + "run"] = QString::fromStdString(named.run->title);
         figure.source[side + "started"] = QString::fromStdString(result.run.startedAt);
         figure.source[side + "trust"] = QString::fromStdString(stampText(result.run));
     }
+    if (scenarios.size() == figure.series.size())
+        assignShades(figure.series, orderOfSettings(scenarios));
     figure.source[QStringLiteral("chart")] = QLatin1String(id);
     figure.source[QStringLiteral("version")] = QCoreApplication::applicationVersion();
 }
@@ -120,6 +153,8 @@ Figure learningCurves(
         if (shift > 0 && !overEpochs)
             figure.subtitle = ComparisonText::tr("seconds since the parent run started");
     }
+    describeRuns(figure, runs, loss ? "compare-loss" : "compare-accuracy", true);
+    figure.naming.showsLearning = true;
     const QString label = loss ? figure.title : ComparisonText::tr("Test accuracy (%)");
     fitAxes(figure, overEpochs, loss, label);
     if (span.target > 0 && !figure.series.empty()
@@ -131,7 +166,6 @@ Figure learningCurves(
         fitAxes(figure, overEpochs, loss, label);
     }
     figure.y.format += QLatin1String(loss ? "" : " %%");
-    addStamps(figure, runs, loss ? "compare-loss" : "compare-accuracy");
     return figure;
 }
 
@@ -152,7 +186,7 @@ Figure epochTimes(const NamedRuns& runs) {
         addSeries(figure, named, points);
     }
     fitAxes(figure, true, true, ComparisonText::tr("Epoch time (s)"));
-    addStamps(figure, runs, "compare-epochs");
+    describeRuns(figure, runs, "compare-epochs");
     return figure;
 }
 
@@ -198,8 +232,7 @@ Figure waitingTimes(const NamedRuns& runs, double seconds) {
     figure.x.title = ComparisonText::tr("worker");
     figure.y.format += QStringLiteral(" %%");
     figure.subtitle = ComparisonText::tr("in the same %1").arg(clusterTimeText(seconds));
-    addStamps(figure, runs, "compare-waiting");
-    figure.stamps << figure.subtitle;
+    describeRuns(figure, runs, "compare-waiting");
     return figure;
 }
 
@@ -236,22 +269,26 @@ double accountedSeconds(const ComparedPhase& phase) {
 }
 
 /// The mean over workers `first` to `last` - 1, in milliseconds per step.
-void addStepRow(FigureBars& bars, const QString& name, const ComparedRun& run, std::size_t first,
+void addStepRow(FigureBars& bars, const QString& name, const NamedRun& named, std::size_t first,
     std::size_t last) {
-    const RunResult& result = run.result;
-    const ComparedPhase* phase = run.phase();
+    const RunResult& result = named.run->result;
+    const RunTotals* chosen = named.totals.get();
+    const ComparedPhase* phase = chosen ? nullptr : named.run->phase();
     if (phase && phase->metrics.steps == 0)
         return;
     const auto& steady = result.steadyState;
-    const std::vector<NodeAccount>& accounts = phase ? phase->accounts
-        : steady                                     ? steady->accounts()
-                                                     : result.accounts;
-    const std::vector<WaitSums>& waits = phase ? phase->waits
-        : steady                               ? steady->waits()
-                                               : result.waits;
-    const double steps = phase ? accountedSeconds(*phase) / phase->metrics.stepSeconds
-        : steady               ? double(steady->steps())
-                               : std::max(roundsDone(result), 1.0);
+    const std::vector<NodeAccount>& accounts = chosen ? chosen->accounts
+        : phase                                       ? phase->accounts
+        : steady                                      ? steady->accounts()
+                                                      : result.accounts;
+    const std::vector<WaitSums>& waits = chosen ? chosen->waits
+        : phase                                 ? phase->waits
+        : steady                                ? steady->waits()
+                                                : result.waits;
+    const double steps = chosen ? double(chosen->steps.value_or(StepRange()).count())
+        : phase                 ? accountedSeconds(*phase) / phase->metrics.stepSeconds
+        : steady                ? double(steady->steps())
+                                : std::max(roundsDone(result), 1.0);
     const double scale = 1e3 / steps / double(last - first);
     std::vector<double> parts(bars.parts.size());
     for (std::size_t rank = first; rank < last; ++rank) {
@@ -260,7 +297,17 @@ void addStepRow(FigureBars& bars, const QString& name, const ComparedRun& run, s
         for (std::size_t cause = 0; rank < waits.size() && cause < waitCauseCount; ++cause)
             parts[2 + cause] += scale * waits[rank][cause].seconds();
     }
+    if (chosen || phase || steady || !result.ended
+        || last - first < std::size_t(result.scenario.cluster.workers))
+        return appendStepRow(bars, name, parts);
+    // Workers that finish before the run does would make its steps look shorter than they are.
+    constexpr double notableShare = 0.01;
+    const double stepSeconds = runMetrics(result).stepSeconds;
+    if (const double idle = 1e3 * stepSeconds - std::reduce(parts.begin(), parts.end());
+        idle > notableShare * 1e3 * stepSeconds)
+        parts[parts.size() - 2] = idle;
     appendStepRow(bars, name, parts);
+    bars.endTexts.back() = durationText(stepSeconds);
 }
 
 /// Of a run in progress, whose waits have no causes yet.
@@ -286,6 +333,7 @@ Figure stepTimes(const NamedRuns& runs, bool perWorker) {
     for (std::size_t cause = 0; cause < waitCauseCount; ++cause)
         bars.parts.push_back(
             {.name = causeWord(WaitCause(cause)), .fill = causeFill(WaitCause(cause))});
+    bars.parts.push_back({.name = ComparisonText::tr("finished early"), .fill = BarFill::Pale});
     bars.parts.push_back({.name = ComparisonText::tr("waiting so far"), .fill = BarFill::Waiting});
     for (const NamedRun& named : runs) {
         const RunResult& result = named.run->result;
@@ -296,7 +344,7 @@ Figure stepTimes(const NamedRuns& runs, bool perWorker) {
             if (isPartial)
                 addStepRowSoFar(bars, name, named, first, last);
             else
-                addStepRow(bars, name, *named.run, std::size_t(first), std::size_t(last));
+                addStepRow(bars, name, named, std::size_t(first), std::size_t(last));
         };
         if (workers > 0)
             add(named.name, 0, workers);
@@ -304,7 +352,8 @@ Figure stepTimes(const NamedRuns& runs, bool perWorker) {
             add(QStringLiteral("W%1").arg(rank), rank, rank + 1);
     }
     finishBars(figure, ComparisonText::tr("Time per step (ms)"));
-    addStamps(figure, runs, "compare-time");
+    figure.legend.push_back({ComparisonText::tr("the bar of a run is the mean over its workers")});
+    describeRuns(figure, runs, "compare-time");
     return figure;
 }
 
@@ -336,18 +385,11 @@ Figure peakMemory(const NamedRuns& runs) {
         bars.endTexts << bytesText(largest.total());
     }
     finishBars(figure, ComparisonText::tr("Memory (MB)"));
-    addStamps(figure, runs, "compare-memory");
+    describeRuns(figure, runs, "compare-memory");
     return figure;
 }
 
 } // namespace
-
-NamedRuns namedRuns(const RunComparison& comparison) {
-    return {{"A: " + shortRunText(comparison.first),
-                std::make_shared<const ComparedRun>(comparison.first)},
-        {"B: " + shortRunText(comparison.second),
-            std::make_shared<const ComparedRun>(comparison.second)}};
-}
 
 double forkSeconds(const NamedRuns& runs, const NamedRun& named) {
     const bool related = std::ranges::any_of(runs, [&](const NamedRun& other) {
@@ -390,11 +432,11 @@ Figure comparedTimelines(const NamedRuns& runs, double from, double to) {
         BarFill::Waiting, BarFill::Computing, BarFill::Sending, BarFill::Computing};
     const QStringList words{activityWord(Activity::Waiting), activityWord(Activity::Computing),
         activityWord(Activity::Sending), activityWord(Activity::Computing)};
-    const double unit = to - from < 2 ? 1e3 : 1;
+    const double unit = to < 2 ? 1e3 : 1;
     FigureBars& bars = figure.bars;
     for (const NamedRun& named : runs) {
         bars.headings.resize(bars.rows.size());
-        bars.headings << capital(named.name);
+        bars.headings << named.name;
         bars.rows << QString();
         const Time begin = Time::fromSeconds(named.origin + from),
                    end = Time::fromSeconds(named.origin + to);
@@ -404,8 +446,8 @@ Figure comparedTimelines(const NamedRuns& runs, double from, double to) {
                 if (const LaneInterval interval = named.lanes->at(rank, index);
                     interval.state != NodeState::Finished)
                     bars.spans.push_back({.row = double(bars.rows.size()),
-                        .begin = unit * (std::max(interval.begin, begin) - begin).seconds(),
-                        .end = unit * (std::min(interval.end, end) - begin).seconds(),
+                        .begin = unit * (std::max(interval.begin, begin).seconds() - named.origin),
+                        .end = unit * (std::min(interval.end, end).seconds() - named.origin),
                         .fill = fills[std::size_t(interval.state)],
                         .name = words[qsizetype(interval.state)]});
             bars.rows << shortName(rank, named.lanes->workers());
@@ -415,11 +457,27 @@ Figure comparedTimelines(const NamedRuns& runs, double from, double to) {
         figure.legend.push_back(
             {.word = words[qsizetype(state)], .fill = fills[std::size_t(state)]});
     bars.rowTitle = ComparisonText::tr("worker");
-    figure.x = niceAxis(0, unit * (to - from), 6);
-    figure.x.high = unit * (to - from);
+    figure.x = niceAxis(unit * from, unit * to, 6);
+    figure.x.room = std::ceil(unit * from / figure.x.step - 1e-9) * figure.x.step - unit * from;
+    figure.x.room = std::max(0.0, figure.x.room);
+    figure.x.low = unit * from;
+    figure.x.high = unit * to;
     figure.x.title = figure.x.label = unit > 1 ? ComparisonText::tr("Cluster time (ms)")
                                                : ComparisonText::tr("Cluster time (s)");
-    addStamps(figure, runs, "compare-timelines");
+    for (const NamedRun& named : runs) {
+        if (named.origin > 0) {
+            figure.x.label = unit > 1 ? ComparisonText::tr("Elapsed time (ms)")
+                                      : ComparisonText::tr("Elapsed time (s)");
+            figure.details.push_back({{named.name},
+                ComparisonText::tr("time 0 is %1 into the run").arg(durationText(named.origin))});
+        }
+        if (named.lanes->nodes() > mostWorkersShown + 1)
+            figure.details.push_back({{named.name},
+                ComparisonText::tr("the first %1 of %2 nodes")
+                    .arg(mostWorkersShown + 1)
+                    .arg(named.lanes->nodes())});
+    }
+    describeRuns(figure, runs, "compare-timelines");
     return figure;
 }
 

@@ -10,6 +10,7 @@
 namespace ringside {
 
 class Lanes;
+struct RunTotals;
 
 struct NamedRun {
     QString name;
@@ -18,11 +19,11 @@ struct NamedRun {
     double origin = 0; ///< its own time at which the shared clock is at 0
     std::size_t steps = 0; ///< that `lanes` has so far, and their end
     Time stepsEnd = {};
+    /// Of some of its steps; the breakdowns then show these.
+    std::shared_ptr<const RunTotals> totals;
 };
 using NamedRuns = std::vector<NamedRun>;
 
-/// Both runs, as "A: ring, 4 workers" and "B: ...".
-NamedRuns namedRuns(const RunComparison& comparison);
 /// When a fork left its original, if another of the runs shares that original; else 0.
 double forkSeconds(const NamedRuns& runs, const NamedRun& named);
 

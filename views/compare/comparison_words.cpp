@@ -87,20 +87,6 @@ QString nameWithPhase(const QString& name, const ComparedRun& run) {
     return run.phase() ? QStringLiteral("%1 (%2)").arg(name, phaseWords(*run.phase())) : name;
 }
 
-QString shortRunText(const ComparedRun& run) {
-    const Scenario& scenario = run.result.scenario;
-    return nameWithPhase(ComparisonText::tr("%1, %2").arg(architectureShortName(scenario),
-                             workersText(scenario.cluster.workers)),
-        run);
-}
-
-QString longRunText(const ComparedRun& run) {
-    const Scenario& scenario = run.result.scenario;
-    return QStringList{architectureName(scenario), workersText(scenario.cluster.workers),
-        runKindText(run.result.run.kind), standingWord(run.standing)}
-        .join(QStringLiteral(", "));
-}
-
 QString quantityName(const ComparedQuantity& row, const std::optional<double>& target) {
     const QString accuracy = target ? percent(*target) : QString();
     if (row.id == "accuracy_s")

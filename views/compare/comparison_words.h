@@ -19,10 +19,6 @@ struct ComparisonText {
 QString phaseWords(const ComparedPhase& phase);
 /// A name with the phase that the run stands for, if it has several: "Ring (from 4.3 s)".
 QString nameWithPhase(const QString& name, const ComparedRun& run);
-/// "ring, 4 workers".
-QString shortRunText(const ComparedRun& run);
-/// "Ring allreduce, 4 workers, emulated, finished".
-QString longRunText(const ComparedRun& run);
 /// "time of an epoch"; `target`: the accuracy whose time is compared.
 QString quantityName(const ComparedQuantity& row, const std::optional<double>& target);
 QString groupName(ComparedGroup group);

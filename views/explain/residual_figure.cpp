@@ -175,10 +175,8 @@ Figure residualFigure(const Residuals& found) {
     for (const FigureBarPart& part : figure.bars.parts)
         figure.legend.push_back(
             {part.name, Qt::NoPen, Marker::None, part.fill, part.letter, false});
-    figure.stamps = {architectureName(found.scenario),
-        ResidualText::tr("workers: %1").arg(found.scenario.cluster.workers),
-        ResidualText::tr("batch %1").arg(found.scenario.training.batch), word,
-        sourceText(found.modelSource)};
+    figure.subjects = {{.scenarios = {found.scenario}, .remarks = {word}}};
+    figure.legend.push_back({sourceText(found.modelSource)});
     return figure;
 }
 

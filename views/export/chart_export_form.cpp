@@ -3,6 +3,7 @@
 
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
+#include "views/figure/log_axis.h"
 #include "views/widgets/background.h"
 
 #include <QCheckBox>
@@ -42,9 +43,11 @@ ChartExportForm::ChartExportForm(
     QFormLayout* form = createLayout(m_preview);
     form->addRow(tr("Ch&art"), m_chart);
     makeStepRows(form);
+    makeSeriesRows(form);
     makeSizeRows(form);
     makeTextRows(form);
     makeCopyRows(form);
+    connect(m_chart, &QComboBox::currentIndexChanged, m_names, &QLineEdit::clear);
     connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::showSteps);
     connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::showChart);
     m_timer.setSingleShot(true);
@@ -106,7 +109,15 @@ void ChartExportForm::chooseSteps() {
 }
 
 void ChartExportForm::showChart() {
-    m_description->setPlainText(figureCaption(chart().figure));
+    ExportableChart& shown = m_charts[std::size_t(m_chart->currentIndex())];
+    shown.figure = withFullNames(shown.figure);
+    const QStringList labels = figureLabels(shown.figure);
+    m_names->setPlaceholderText(labels.join(QStringLiteral("; ")));
+    m_names->setEnabled(!labels.isEmpty());
+    const QString whyLinear = whyNoLogY(shown.figure);
+    m_logY->setEnabled(whyLinear.isEmpty());
+    m_logY->setToolTip(whyLinear);
+    m_logY->setChecked(m_logY->isChecked() && whyLinear.isEmpty());
     fitHeight();
     changed();
 }
@@ -177,6 +188,8 @@ FigureStyle ChartExportForm::figureStyle() const {
     style.stamped = m_stamped->isChecked();
     style.title = m_title->text();
     style.caption = m_caption->text();
+    style.names = namesFromText(m_names->text());
+    style.logY = m_logY->isChecked();
     return style;
 }
 
@@ -192,7 +205,12 @@ void ChartExportForm::changed() {
             fitting = int(i);
     m_preset->setCurrentIndex(fitting);
     m_title->setPlaceholderText(chart().figure.title);
-    const QString error = faultOf(figureStyle());
+    Figure& named = m_charts[std::size_t(m_chart->currentIndex())].figure;
+    named = withFullNames(named);
+    m_description->setPlainText(figureCaption(withStyle(named, figureStyle())));
+    QString error = faultOf(figureStyle());
+    if (const qsizetype count = figureLabels(named).size(); figureStyle().names.size() > count)
+        error = tr("Too many names: this chart has only %1.").arg(count);
     setStatus(error, error.isEmpty());
     m_timer.start();
 }
@@ -288,6 +306,17 @@ void ChartExportForm::makeSizeRows(QFormLayout* form) {
         m_heightIsTyped = m_heightIsTyped || !m_filling;
         changed();
     });
+}
+
+void ChartExportForm::makeSeriesRows(QFormLayout* form) {
+    m_names = new QLineEdit(this);
+    m_names->setToolTip(tr("Your own names for the series or bars, in their order. Separate them "
+                           "with commas, or with semicolons if a name has a comma."));
+    m_logY = new QCheckBox(tr("Lo&garithmic y axis"), this);
+    form->addRow(tr("Na&mes"), m_names);
+    form->addRow(m_logY);
+    connect(m_names, &QLineEdit::textChanged, this, &ChartExportForm::changed);
+    connect(m_logY, &QCheckBox::toggled, this, &ChartExportForm::changed);
 }
 
 void ChartExportForm::makeCopyRows(QFormLayout* form) {

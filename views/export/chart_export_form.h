@@ -50,6 +50,7 @@ protected:
 private:
     void makeSizeRows(QFormLayout* form);
     void makeTextRows(QFormLayout* form);
+    void makeSeriesRows(QFormLayout* form);
     void makeCopyRows(QFormLayout* form);
     void makeStepRows(QFormLayout* form);
     void showSteps();
@@ -84,6 +85,8 @@ private:
     QCheckBox* m_stamped = nullptr;
     QLineEdit* m_title = nullptr;
     QLineEdit* m_caption = nullptr;
+    QLineEdit* m_names = nullptr;
+    QCheckBox* m_logY = nullptr;
     QPlainTextEdit* m_description = nullptr;
     QTimer m_timer;
     int m_previewRequests = 0; ///< only the newest preview is shown

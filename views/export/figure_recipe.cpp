@@ -102,6 +102,11 @@ QJsonObject recipeToJson(const FigureRecipe& recipe) {
         {QStringLiteral("architectures"), architecturesToJson(choice.architectures)},
         {QStringLiteral("curves"), curvesToJson(choice.curves)},
         {QStringLiteral("equation"), choice.equation},
+        {QStringLiteral("steps"),
+            recipe.steps
+                ? QJsonArray{qint64(recipe.steps->first + 1), qint64(recipe.steps->last + 1)}
+                : QJsonArray()},
+        {QStringLiteral("language"), recipe.language},
         {QStringLiteral("style"), styleToJson(recipe.style)}};
 }
 
@@ -131,6 +136,11 @@ FigureRecipe recipeFromJson(const QJsonObject& json, QString* fault) {
         if (fault->isEmpty())
             *fault = QStringLiteral("curves: ") + QString::fromUtf8(error.what());
     }
+    const QJsonValue steps = json[QStringLiteral("steps")];
+    if (const Step first = steps[0].toInteger(), last = steps[1].toInteger();
+        first > 0 && last >= first)
+        recipe.steps = {first - 1, last - 1};
+    recipe.language = json[QStringLiteral("language")].toString();
     QString styleFault;
     recipe.style = styleFromJson(json[QStringLiteral("style")].toObject(), &styleFault);
     if (fault->isEmpty() && !styleFault.isEmpty())

@@ -14,10 +14,13 @@ struct FigureRecipe {
     ChartKind chart = ChartKind::EpochTime;
     ChartChoice choice;
     FigureStyle style;
+    std::optional<StepRange> steps; ///< none = the whole run
+    QString language; ///< empty = that of the program
 };
 
 /// JSON: ringside_figure 1, name, chart, clock, throughput, compared, architectures ("relevant",
-/// or a list of ids; [] = all), curves (the text of each ScenarioRequest), style.
+/// or a list of ids; [] = all), curves (the text of each ScenarioRequest), style, steps
+/// (the first and last, from 1; [] = all), language.
 QJsonObject recipeToJson(const FigureRecipe& recipe);
 /// `fault` names the field that is wrong; empty when all is well.
 FigureRecipe recipeFromJson(const QJsonObject& json, QString* fault);

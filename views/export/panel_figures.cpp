@@ -106,12 +106,10 @@ private:
 };
 
 void describePanel(Figure& figure, const ChartData& data, const char* id, StepRange steps) {
-    describeRun(figure, data, id, steps.first, steps.last);
+    describeRun(figure, data, id, steps);
     figure.source[QStringLiteral("steps")]
         = QStringLiteral("%1..%2").arg(steps.first + 1).arg(steps.last + 1);
-    figure.subtitle = steps.first == steps.last
-        ? roundText(steps.first)
-        : PanelFigureText::tr("steps %L1 to %L2").arg(steps.first + 1).arg(steps.last + 1);
+    addStepsToSubtitle(figure, steps);
     figure.emptyText.clear();
 }
 

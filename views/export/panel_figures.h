@@ -9,11 +9,6 @@ class ContributionRows;
 
 inline constexpr const char *timelineChartId = "timeline", *contributionChartId = "contributions";
 
-/// The first and the last step of a figure, from 0.
-struct StepRange {
-    Step first = 0, last = 0;
-};
-
 /// The steps of a run that a timeline can show: those whose messages are in memory.
 StepRange timelineSteps(const RunStore&);
 /// At most `count` steps within `limits` that end at `step` if they can.

@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numeric>
+#include <set>
 
 namespace ringside {
 
@@ -53,6 +55,18 @@ Marker markerOf(ArchitectureKind kind) {
 QList<qreal> dashesOf(ArchitectureKind kind) {
     const auto& dashes = architecture(kind).style.dashes;
     return {dashes.begin(), std::ranges::find(dashes, 0.0)};
+}
+
+void assignShades(std::vector<FigureSeries>& series, const std::vector<int>& order) {
+    std::map<std::optional<ArchitectureKind>, std::set<int>> used;
+    for (std::size_t i = 0; i < series.size(); ++i)
+        used[series[i].architecture].insert(order[i]);
+    for (std::size_t i = 0; i < series.size(); ++i)
+        if (const std::set<int>& all = used[series[i].architecture];
+            series[i].architecture && all.size() > 1) {
+            series[i].shade = int(std::distance(all.begin(), all.find(order[i])));
+            series[i].shades = int(all.size());
+        }
 }
 
 QList<QPointF> decimated(const QList<QPointF>& points, int limit) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "views/figure/series_names.h"
 #include "views/portable/figure/figure_axis.h"
 
 #include <QByteArray>
@@ -48,6 +49,10 @@ struct FigureSeries {
     MarkerFilling filling = MarkerFilling::Full;
     QList<QPointF> singles; ///< what a mean is made of: small dots, on screen only
     int variant = 0; ///< series of one architecture get another hue for each value
+    /// Series of one architecture that differ in a setting: its place among so many colours.
+    int shade = 0, shades = 0;
+    QList<double> crossed; ///< the indices of points that have a cross in place of their marker
+    QList<double> intervalsBelow; ///< the lower whiskers if they differ; only for painting
     bool operator==(const FigureSeries&) const = default;
 };
 
@@ -173,8 +178,13 @@ struct Figure {
     QString title;
     QString subtitle; ///< unit and how it was measured, at the right of the title
     QString emptyText; ///< what will appear here; shown while there are no points to show
-    QStringList stamps; ///< scenario and kind of run, for the caption
-    QString caption; ///< empty = figureCaption() composes one
+    /// The results that it shows. withFullNames() turns them into stamps and details.
+    std::vector<FigureSubject> subjects;
+    SubjectNaming naming;
+    QStringList stamps; ///< for the caption: what holds for all series
+    std::vector<SeriesDetail> details; ///< the same for only some of them
+    QString caption; ///< text below the plot; files of earlier releases have their caption here
+    QStringList tableColumns; ///< the English names, if the figure is in another language
     QString note; ///< one line below the plot, on screen only
     QString headline; ///< on screen, a low chart shows this value and its curves without axes
     FigureAxis x, y;
@@ -199,6 +209,9 @@ struct Figure {
     bool operator==(const Figure&) const = default;
 };
 
+/// Gives series of one architecture different colours. `order` has a number per series: equal ones
+/// share a colour, and colours follow their order.
+void assignShades(std::vector<FigureSeries>& series, const std::vector<int>& order);
 /// At most `limit` points: the smallest and largest y of each column, in order. Keeps every spike.
 QList<QPointF> decimated(const QList<QPointF>& points, int limit);
 /// The parts of a polyline inside the axes' box, one list a part.

@@ -11,6 +11,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <utility>
 
@@ -292,7 +293,50 @@ void paintMatrixTitles(QPainter& painter, const FigureChart& chart) {
         drawTextAt(painter, {chart.textPixels(), y}, matrix.rowTitle);
 }
 
+QColor cellColour(const Theme& theme, double share) {
+    return theme.soft(theme.ink, 0.06 + 0.94 * share);
+}
+
+double highestCell(const FigureMatrix& matrix) {
+    double highest = 0;
+    for (const double value : matrix.values)
+        highest = std::isfinite(value) ? std::max(highest, value) : highest;
+    return highest;
+}
+
+void paintColourScale(QPainter& painter, const FigureChart& chart, double highest) {
+    constexpr int steps = 24;
+    const QRectF area = chart.plotArea();
+    const double line = chart.textPixels(), left = area.right() + 0.7 * line;
+    const double height = (area.height() - line) / steps, top = area.top() + 0.5 * line;
+    for (int step = 0; step < steps; ++step)
+        painter.fillRect(QRectF(left, top + step * height, 0.8 * line, height + 0.3),
+            cellColour(chart.theme(), 1 - double(step) / (steps - 1)));
+    painter.setPen(chart.axisColour());
+    for (const double share : {0.0, 0.5, 1.0})
+        drawTextAt(painter, {left + 1.2 * line, top + (1 - share) * steps * height},
+            shortNumber(share * highest, 3));
+}
+
+/// 1, 2, 4, 8 and so on, so that labels stand at regular ranks.
+qsizetype labelStride(double needed, double available) {
+    return qsizetype(std::bit_ceil(std::size_t(std::ceil(needed / std::max(available, 0.01)))));
+}
+
 } // namespace
+
+double colourScaleWidth(const FigureChart& chart) {
+    constexpr qsizetype maxColumnsWithNumbers = 8;
+    const FigureMatrix& matrix = chart.figure().matrix;
+    if (matrix.columns.size() <= maxColumnsWithNumbers
+        && matrix.rows.size() <= 2 * maxColumnsWithNumbers)
+        return 0;
+    const QFontMetricsF metrics(chart.textFont());
+    const double highest = highestCell(matrix);
+    return 2 * chart.textPixels()
+        + std::max(metrics.horizontalAdvance(shortNumber(highest, 3)),
+            metrics.horizontalAdvance(shortNumber(highest / 2, 3)));
+}
 
 void paintMatrix(QPainter& painter, const FigureChart& chart) {
     const FigureMatrix& matrix = chart.figure().matrix;
@@ -302,13 +346,11 @@ void paintMatrix(QPainter& painter, const FigureChart& chart) {
     const QRectF area = chart.plotArea();
     const QSizeF cell(
         area.width() / double(matrix.columns.size()), area.height() / double(matrix.rows.size()));
-    double highest = 0;
-    for (const double value : matrix.values)
-        highest = std::isfinite(value) ? std::max(highest, value) : highest;
+    const double highest = highestCell(matrix);
+    const double gap = std::min(cell.width(), cell.height()) >= 8 ? 1 : 0;
     painter.setFont(chart.textFont());
     const QFontMetricsF metrics(painter.font());
-    const auto every
-        = std::max<qsizetype>(1, qsizetype(std::ceil(0.99 * chart.textPixels() / cell.height())));
+    const qsizetype every = labelStride(0.99 * chart.textPixels(), cell.height());
     const CellText cells = fittedCells(chart, cell);
     for (qsizetype row = 0; row < matrix.rows.size(); ++row) {
         if (row % every == 0)
@@ -316,11 +358,13 @@ void paintMatrix(QPainter& painter, const FigureChart& chart) {
                 painter, chart, area.top() + (double(row) + 0.5) * cell.height(), matrix.rows[row]);
         for (qsizetype column = 0; column < matrix.columns.size(); ++column) {
             const double value = matrix.values.value(row * matrix.columns.size() + column, NAN);
-            const QRectF box(area.left() + double(column) * cell.width() + 1,
-                area.top() + double(row) * cell.height() + 1, cell.width() - 2, cell.height() - 2);
-            const double share = highest > 0 && std::isfinite(value) ? value / highest : 0;
-            const QColor ground
-                = theme.soft(theme.ink, std::isfinite(value) ? 0.06 + 0.94 * share : 0);
+            const QRectF box = QRectF(area.topLeft()
+                    + QPointF(double(column) * cell.width(), double(row) * cell.height()),
+                cell)
+                                   .adjusted(gap, gap, gap > 0 ? -gap : 0.3, gap > 0 ? -gap : 0.3);
+            const QColor ground = std::isfinite(value)
+                ? cellColour(theme, highest > 0 ? value / highest : 0)
+                : theme.panel;
             painter.fillRect(box, ground);
             if (cells.digits == 0)
                 continue;
@@ -332,17 +376,19 @@ void paintMatrix(QPainter& painter, const FigureChart& chart) {
         }
     }
     painter.setPen(theme.text);
-    double shownUntil = -1e9;
-    for (qsizetype column = 0; column < matrix.columns.size(); ++column) {
+    double widest = 0;
+    for (const QString& head : matrix.columns)
+        widest = std::max(widest, metrics.horizontalAdvance(head));
+    const qsizetype stride = labelStride(widest + 0.3 * chart.textPixels(), cell.width());
+    for (qsizetype column = 0; column < matrix.columns.size(); column += stride) {
         const QString& head = matrix.columns[column];
         const double x = area.left() + (double(column) + 0.5) * cell.width()
             - metrics.horizontalAdvance(head) / 2;
-        if (x < shownUntil)
-            continue;
         painter.drawText(
             QPointF(x, area.bottom() + 0.5 * chart.textPixels() + metrics.capHeight()), head);
-        shownUntil = x + metrics.horizontalAdvance(head) + 0.5 * chart.textPixels();
     }
+    if (colourScaleWidth(chart) > 0)
+        paintColourScale(painter, chart, highest);
     paintMatrixTitles(painter, chart);
 }
 

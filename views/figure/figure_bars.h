@@ -23,5 +23,7 @@ void paintBars(QPainter& painter, const FigureChart& chart);
 void paintMatrix(QPainter& painter, const FigureChart& chart);
 /// "12.3", "0.041": three digits that count.
 QString shortNumber(double value, int digits = 3);
+/// The margin right of a matrix that is too large for numbers in its cells; otherwise 0.
+double colourScaleWidth(const FigureChart& chart);
 
 } // namespace ringside

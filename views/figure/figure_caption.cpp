@@ -2,9 +2,118 @@
 #include "views/figure/figure_caption.h"
 
 #include "views/figure/figure_redaction.h"
-#include "views/figure/figure_result.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <algorithm>
 
 namespace ringside {
+
+namespace {
+
+struct CaptionText {
+    Q_DECLARE_TR_FUNCTIONS(FigureCaption)
+};
+
+/// Replaces names wherever a figure shows them, also at the beginning of "Ring, predicted".
+void rename(Figure& figure, const QStringList& from, const QStringList& to) {
+    const auto replace = [&](QString& text) {
+        qsizetype best = -1;
+        for (qsizetype index = 0; index < std::min(from.size(), to.size()); ++index)
+            if (const QString& old = from[index]; !old.isEmpty()
+                && (text == old || text.startsWith(old + QStringLiteral(", ")))
+                && old.size() > from.value(best).size())
+                best = index;
+        if (best >= 0 && !to[best].isEmpty())
+            text = to[best] + text.mid(from[best].size());
+    };
+    for (FigureSeries& series : figure.series) {
+        replace(series.name);
+        replace(series.endLabel);
+    }
+    for (QStringList* texts :
+        {&figure.bars.rows, &figure.bars.headings, &figure.x.names, &figure.x.panels})
+        std::ranges::for_each(*texts, replace);
+    for (SeriesDetail& detail : figure.details)
+        for (QString& name : detail.names)
+            if (from.contains(name))
+                replace(name);
+}
+
+QString asSentence(QString text) {
+    const QString word = text.section(u' ', 0, 0);
+    if ((word.size() > 2 || word == u"a") && word == word.toLower()
+        && !word.contains(u".py")) // not "w:", "arXiv" or a file name
+        text[0] = text[0].toUpper();
+    return text.isEmpty() || text.endsWith(u'.') ? text : text + u'.';
+}
+
+QString joinedSentences(QStringList parts) {
+    parts.removeAll(QString());
+    std::ranges::transform(parts, parts.begin(), asSentence);
+    return parts.join(u' ');
+}
+
+} // namespace
+
+Figure withFullNames(Figure figure) {
+    if (figure.subjects.empty())
+        return figure;
+    const SeriesNames names = nameSeries(figure.subjects, figure.naming);
+    QStringList labels;
+    for (const FigureSubject& subject : figure.subjects)
+        labels << subject.label;
+    rename(figure, labels, names.names);
+    if (labels.size() > 1 && labels.join(QString()).isEmpty())
+        figure.legend.push_back({CaptionText::tr("from top to bottom: %1")
+                                     .arg(names.names.join(QStringLiteral("; ")))});
+    constexpr qsizetype maxEndLabel = 16; // characters; longer ones would crowd out the plot
+    figure.labelsAtEnds = figure.labelsAtEnds
+        && std::ranges::max(names.names, {}, &QString::size).size() <= maxEndLabel;
+    figure.stamps = names.shared + figure.stamps;
+    figure.details.insert(figure.details.begin(), names.details.begin(), names.details.end());
+    figure.subjects.clear();
+    figure.naming = {};
+    return figure;
+}
+
+QStringList figureLabels(const Figure& figure) {
+    QStringList labels;
+    for (const FigureSeries& series : figure.series)
+        if (!series.points.isEmpty())
+            labels << series.endLabel;
+    for (const QStringList& texts :
+        {figure.x.panels, figure.x.names, figure.bars.headings, figure.bars.rows}) {
+        labels.removeAll(QString());
+        if (labels.isEmpty())
+            labels = texts;
+    }
+    labels.removeAll(QString());
+    labels.removeDuplicates();
+    return labels;
+}
+
+Figure withOwnNames(const Figure& original, const QStringList& names) {
+    Figure figure = withFullNames(original);
+    const QStringList labels = figureLabels(figure);
+    rename(figure, labels, names);
+    std::vector<SeriesDetail> meanings;
+    for (qsizetype index = 0; index < std::min(labels.size(), names.size()); ++index)
+        if (!names[index].isEmpty() && names[index] != labels[index])
+            meanings.push_back({{names[index]}, labels[index]});
+    figure.details.insert(figure.details.begin(), meanings.begin(), meanings.end());
+    return figure;
+}
+
+QStringList namesFromText(const QString& text) {
+    QStringList names = text.split(text.contains(u';') ? u';' : u',');
+    for (QString& name : names)
+        name = name.simplified();
+    while (!names.isEmpty() && names.back().isEmpty())
+        names.removeLast();
+    return names;
+}
 
 QStringList figureNotes(const Figure& figure) {
     QStringList notes;
@@ -14,26 +123,40 @@ QStringList figureNotes(const Figure& figure) {
     return notes;
 }
 
-QString figureCaption(const Figure& figure) {
-    const Figure shown = withoutFolderNames(figure);
-    const QString separator = QStringLiteral("; ");
-    QStringList parts{shown.caption};
-    if (shown.caption.isEmpty()) {
-        const bool hasSubtitle = !shown.subtitle.isEmpty() && shown.subtitle != shown.y.title;
-        parts = {
-            hasSubtitle ? QStringLiteral("%1 (%2)").arg(shown.title, shown.subtitle) : shown.title,
-            shown.stamps.join(separator)};
+QString figureConditions(const Figure& original) {
+    const Figure figure = withFullNames(original);
+    QStringList parts;
+    if (!figure.stamps.isEmpty())
+        parts << CaptionText::tr("Setup: %1").arg(figure.stamps.join(QStringLiteral(", ")));
+    std::vector<SeriesDetail> merged;
+    for (const SeriesDetail& detail : figure.details)
+        if (const auto same = std::ranges::find(merged, detail.names, &SeriesDetail::names);
+            same != merged.end())
+            same->text += QStringLiteral(", ") + detail.text;
+        else
+            merged.push_back(detail);
+    QStringList details;
+    for (const SeriesDetail& detail : merged) {
+        const bool hasCommas = detail.names.join(QString()).contains(u',');
+        const QString names = hasCommas ? detail.names.join(QStringLiteral(" / "))
+                                        : QLocale().createSeparatedList(detail.names);
+        details << QStringLiteral("%1: %2.").arg(names, detail.text);
     }
-    parts << figureResult(shown) << figureNotes(shown).join(separator);
+    parts = {joinedSentences(parts), details.join(u' '), joinedSentences(figureNotes(figure))};
     parts.removeAll(QString());
-    for (QString& part : parts) {
-        if (const QString word = part.section(u' ', 0, 0); (word.size() > 2 || word == u"a")
-            && !word.endsWith(u".py")) // not "w:", nor a file name
-            part[0] = part[0].toUpper();
-        if (!part.endsWith(u'.'))
-            part += u'.';
-    }
     return parts.join(u' ');
+}
+
+QString figureCaption(const Figure& figure) {
+    Figure shown = withoutFolderNames(withFullNames(figure));
+    const bool hasSubtitle = !shown.subtitle.isEmpty() && shown.subtitle != shown.y.title;
+    QString first
+        = hasSubtitle ? QStringLiteral("%1 (%2)").arg(shown.title, shown.subtitle) : shown.title;
+    if (!shown.caption.isEmpty()) { // from the file of an earlier release; it includes the setup
+        first = shown.caption;
+        shown.stamps.clear();
+    }
+    return (asSentence(first) + u' ' + figureConditions(shown)).trimmed();
 }
 
 } // namespace ringside

@@ -11,6 +11,7 @@
 #include <QValueAxis>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace ringside {
@@ -52,6 +53,21 @@ auto distinctHues(const Figure& figure, const Theme& theme) {
         earlier << hue;
     }
     return hues;
+}
+
+QColor mixed(const QColor& from, const QColor& to, double amount) {
+    const auto channel = [amount](float a, float b) { return a + (b - a) * float(amount); };
+    return QColor::fromRgbF(channel(from.redF(), to.redF()), channel(from.greenF(), to.greenF()),
+        channel(from.blueF(), to.blueF()));
+}
+
+/// From dark blue over red to orange, in steps of rising lightness. The stops are those of
+/// matplotlib's colour map plasma (CC0).
+QColor sequentialColour(double position) {
+    constexpr std::array<QRgb, 5> stops{0x0D0887, 0x6A00A8, 0xB12A90, 0xE16462, 0xFCA636};
+    const double scaled = position * (stops.size() - 1);
+    const auto first = std::min(std::size_t(scaled), stops.size() - 2);
+    return mixed(stops[first], stops[first + 1], scaled - double(first));
 }
 
 } // namespace
@@ -257,7 +273,12 @@ QColor FigureChart::axisColour() const {
 QColor FigureChart::colourOf(const FigureSeries& series) const {
     const auto hue
         = series.architecture ? m_hues.find({*series.architecture, series.variant}) : m_hues.end();
-    const QColor full = hue != m_hues.end() ? hue->second : QColor(m_theme.secondary);
+    QColor full = hue != m_hues.end() ? hue->second : QColor(m_theme.secondary);
+    if (series.shades > 1) { // beside other architectures, it keeps its hue
+        const double position = std::min(1.0, double(series.shade) / (series.shades - 1));
+        full = m_hues.size() > 1 ? mixed(full, m_theme.dark ? Qt::white : Qt::black, 0.7 * position)
+                                 : m_theme.legible(sequentialColour(position), 3);
+    }
     return series.strength < 1 ? m_theme.soft(full, series.strength) : full;
 }
 

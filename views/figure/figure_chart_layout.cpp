@@ -3,6 +3,7 @@
 #include "views/figure/figure_chart.h"
 
 #include "views/figure/end_labels.h"
+#include "views/figure/figure_bars.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_marks.h"
@@ -145,9 +146,9 @@ double FigureChart::rightMargin() const {
     const FigureAxis& x = m_figure.x;
     const FigureBars& bars = m_figure.bars;
     const double width = size().width() - leftMargin() - edge;
-    double margin = showsAxis(Qt::Horizontal) && x.names.isEmpty()
-        ? labelWidth(Qt::Horizontal) / 2 - width * x.room / (x.high - x.low)
-        : 0;
+    double margin = showsAxis(Qt::Horizontal) && x.names.isEmpty() ? labelWidth(Qt::Horizontal) / 2
+            - (bars.spans.empty() ? width * x.room / (x.high - x.low) : 0)
+                                                                   : 0;
     const QFontMetricsF metrics(textFont());
     for (qsizetype row = 0; row < bars.endTexts.size(); ++row) {
         // A short bar leaves space for its text within the plot.
@@ -157,7 +158,8 @@ double FigureChart::rightMargin() const {
         if (text > 0 && filled > 0)
             margin = std::max(margin, width - (width - text - 0.6 * line) / std::min(filled, 1.0));
     }
-    return std::max(endLabelWidth(*this), edge + std::clamp(margin, 0.0, std::max(0.0, width / 2)));
+    return std::max({endLabelWidth(*this), edge + colourScaleWidth(*this),
+        edge + std::clamp(margin, 0.0, std::max(0.0, width / 2))});
 }
 
 double FigureChart::belowPlot() const {

@@ -9,7 +9,9 @@
 #include "views/figure/figure_json.h"
 #include "views/figure/figure_picture.h"
 #include "views/figure/figure_redaction.h"
+#include "views/figure/figure_result.h"
 #include "views/figure/figure_style.h"
+#include "views/figure/log_axis.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -52,7 +54,7 @@ QSizeF unitsOf(const FigureStyle& style) {
 }
 
 Figure styled(const Figure& figure, const FigureStyle& style) {
-    Figure paper = figure;
+    Figure paper = withStyle(figure, style);
     if (!paper.isEmpty())
         paper.emptyText.clear();
     if (!style.title.isEmpty())
@@ -63,6 +65,7 @@ Figure styled(const Figure& figure, const FigureStyle& style) {
         paper.subtitle.clear();
     if (!style.stamped) {
         paper.stamps.clear();
+        paper.details.clear();
         std::erase_if(paper.legend, [](const FigureLegend& entry) { return entry.isNote(); });
     }
     fitAxesToData(paper);
@@ -101,10 +104,11 @@ void dress(FigureChart& chart, const Figure& figure, const FigureStyle& style) {
 
 /// The height at which a plot looks right, in the drawing's pixels.
 double preferredPlotHeight(const Figure& figure) {
-    constexpr qsizetype maxNamedBars = 40;
+    constexpr qsizetype maxNamedBars = 40, maxMatrixHeight = 16; // in rows of text
     if (figure.picture)
         return figure.picture->preferredHeight();
-    const qsizetype rows = std::max(figure.bars.rows.size(), figure.matrix.rows.size());
+    const qsizetype rows
+        = std::max(figure.bars.rows.size(), std::min(figure.matrix.rows.size(), maxMatrixHeight));
     if (rows == 0)
         return 10 * drawnTextPixels;
     return 1.3 * drawnTextPixels
@@ -156,7 +160,27 @@ QImage paintedImage(const FigureStyle& style, const std::function<void(QPainter&
 }
 
 QString descriptionOf(const Figure& figure, const FigureStyle& style) {
-    return QStringLiteral("%1 %2").arg(style.caption, figureCaption(figure)).trimmed();
+    return QStringLiteral("%1 %2 %3")
+        .arg(style.caption, figureCaption(withStyle(figure, style)),
+            figureResult(withOwnNames(figure, style.names)))
+        .trimmed();
+}
+
+/// A file must stay small enough to be read again.
+Figure embeddedFigure(Figure figure) {
+    constexpr int maxPoints = 100'000;
+    for (FigureSeries& series : figure.series)
+        if (series.points.size() > maxPoints && series.marker == Marker::None) {
+            series.points = decimated(series.points, maxPoints);
+            figure.legend.push_back({QCoreApplication::translate(
+                "FigureExport", "%1: only the local minima and maxima are included")
+                                         .arg(series.name)});
+        }
+    return figure;
+}
+
+Figure publishedFigure(const Figure& figure) {
+    return withoutFolderNames(withFullNames(figure));
 }
 
 QByteArray sourceJson(const Figure& figure, const FigureStyle& style) {
@@ -172,10 +196,12 @@ QByteArray sourceJson(const Figure& figure, const FigureStyle& style) {
             {QStringLiteral("started"), run.startedAt},
             {QStringLiteral("weights_sha256"), run.weights}};
     json[QStringLiteral("runs")] = runs;
+    if (!json.contains(QStringLiteral("language")))
+        json[QStringLiteral("language")] = QLocale().name().left(2);
     json[QStringLiteral("stamps")] = figure.stamps.join(QStringLiteral("; "));
     json[QStringLiteral("style")] = styleToJson(style);
     if (!figure.picture)
-        json[QStringLiteral("figure")] = figureToJson(figure);
+        json[QStringLiteral("figure")] = figureToJson(embeddedFigure(figure));
     return QJsonDocument(json).toJson(QJsonDocument::Compact);
 }
 
@@ -244,8 +270,8 @@ QByteArray withFontFallbacks(const QByteArray& svg, const FigureStyle& style) {
 }
 
 /// The table with the seeds of its runs and the version in every row: a CSV has no other place.
-FigureTable withSource(const Figure& figure) {
-    FigureTable table = figureTable(withoutFolderNames(figure));
+FigureTable withSource(const Figure& figure, const FigureStyle& style) {
+    FigureTable table = figureTable(withOwnNames(publishedFigure(figure), style.names));
     QStringList seeds;
     for (const FigureRun& run : figure.runs)
         if (const QString seed = QString::number(run.seed); !seeds.contains(seed))
@@ -259,6 +285,11 @@ FigureTable withSource(const Figure& figure) {
 }
 
 } // namespace
+
+Figure withStyle(const Figure& figure, const FigureStyle& style) {
+    const Figure named = withOwnNames(figure, style.names);
+    return style.logY ? withLogY(named) : named;
+}
 
 QByteArray withSvgWords(QByteArray svg, const SvgWords& words) {
     const qsizetype root = svg.indexOf("<svg");
@@ -276,7 +307,7 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words) {
 QPicture recordFigure(const Figure& figure, const FigureStyle& style) {
     QPicture picture;
     QPainter painter(&picture);
-    paintFigure(painter, withoutFolderNames(figure), style);
+    paintFigure(painter, publishedFigure(figure), style);
     painter.end();
     return picture;
 }
@@ -286,7 +317,7 @@ QImage rasterizeFigure(const QPicture& picture, const FigureStyle& style) {
 }
 
 QImage figureImage(const Figure& original, const FigureStyle& style) {
-    const Figure figure = withoutFolderNames(original);
+    const Figure figure = publishedFigure(original);
     QImage image
         = paintedImage(style, [&](QPainter& painter) { paintFigure(painter, figure, style); });
     if (image.isNull())
@@ -385,7 +416,7 @@ QByteArray figurePng(const Figure& figure, const FigureStyle& style) {
 }
 
 QByteArray figureSvg(const Figure& original, const FigureStyle& style) {
-    const Figure figure = withoutFolderNames(original);
+    const Figure figure = publishedFigure(original);
     QByteArray bytes;
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
@@ -409,7 +440,7 @@ QByteArray figureSvg(const Figure& original, const FigureStyle& style) {
 }
 
 QByteArray figurePdf(const Figure& original, const FigureStyle& style) {
-    const Figure figure = withoutFolderNames(original);
+    const Figure figure = publishedFigure(original);
     QByteArray bytes;
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
@@ -450,7 +481,8 @@ Figure figureFromSource(const QByteArray& source, FigureStyle* style, QString* f
 
 std::unique_ptr<QMimeData> figureMimeData(const Figure& figure, const FigureStyle& style) {
     auto data = std::make_unique<QMimeData>();
-    const QByteArray table = tableText(figureTable(withoutFolderNames(figure)));
+    const QByteArray table
+        = tableText(figureTable(withOwnNames(publishedFigure(figure), style.names)));
     data->setImageData(figureImage(figure, style));
     data->setData(QStringLiteral("image/svg+xml"), figureSvg(figure, style));
     data->setData(QStringLiteral("text/csv"), table);
@@ -478,7 +510,7 @@ QString saveFigure(const Figure& figure, const FigureStyle& style, const QString
             .arg(path);
     const QByteArray bytes = ending == QStringLiteral("svg") ? figureSvg(figure, style)
         : ending == QStringLiteral("pdf")                    ? figurePdf(figure, style)
-        : ending == QStringLiteral("csv")                    ? tableText(withSource(figure))
+        : ending == QStringLiteral("csv")                    ? tableText(withSource(figure, style))
                                                              : figurePng(figure, style);
     if (bytes.isEmpty())
         return QCoreApplication::translate(

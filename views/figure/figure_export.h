@@ -27,6 +27,8 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words);
 /// A figure for other programs: drawn off screen in the given style, whatever the window looks
 /// like. All of them need a QApplication and its thread.
 
+/// With the names and the y axis that the style asks for. Every function below applies this.
+Figure withStyle(const Figure& figure, const FigureStyle& style);
 /// The style with a taller page if the figure's rows, a long legend or the texts around the plot
 /// need it. A slide keeps its size.
 FigureStyle withFittedHeight(const Figure& figure, FigureStyle style);

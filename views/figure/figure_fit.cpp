@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include <QPolygonF>
+
 namespace ringside {
 
 namespace {
@@ -29,7 +31,45 @@ void endAxisAt(FigureAxis& axis, double limit) {
         axis.high = std::min(axis.high, limit + axis.room);
 }
 
+/// Keeps the titles and the unit of the ticks.
+void setRange(FigureAxis& axis, double low, double high, int ticks) {
+    const FigureAxis fitted = niceAxis(low, high, ticks);
+    axis.low = fitted.low;
+    axis.high = fitted.high;
+    axis.step = fitted.step;
+    axis.format = fitted.format + axis.format.mid(axis.format.indexOf(u'f') + 1);
+}
+
 } // namespace
+
+void cropSeries(FigureSeries& series, double low, double high) {
+    if (series.marker == Marker::None && series.line != Qt::SolidLine) {
+        constexpr double unlimited = 1e100;
+        const auto parts = clippedToBox(
+            series.points, {.low = low, .high = high}, {.low = -unlimited, .high = unlimited});
+        series.points = parts.value(0);
+        return;
+    }
+    const auto indexAfter = [&](double x) {
+        return std::ranges::upper_bound(series.points, x, {}, &QPointF::x) - series.points.begin();
+    };
+    const qsizetype first = indexAfter(low), count = indexAfter(high) - first;
+    series.points = series.points.mid(first, count);
+    series.notes = series.notes.mid(first, count);
+}
+
+void refitAxes(Figure& figure) {
+    std::erase_if(figure.series, [](const FigureSeries& one) { return one.points.isEmpty(); });
+    QPolygonF all;
+    for (const FigureSeries& series : figure.series)
+        all << series.points;
+    const QRectF bounds = all.boundingRect();
+    setRange(figure.x, bounds.left(), bounds.right(), 6);
+    if (!(figure.y.base > 1))
+        setRange(figure.y, figure.y.low == 0 ? 0 : bounds.top(), bounds.bottom(), 4);
+    std::erase_if(figure.marks,
+        [&](const FigureMark& mark) { return mark.x < bounds.left() || mark.x > bounds.right(); });
+}
 
 double piecesEnd(const FigureBars& bars, qsizetype row) {
     double end = bars.starts.value(row, 0);

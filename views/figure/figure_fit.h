@@ -12,5 +12,10 @@ double barEnd(const FigureBars& bars, qsizetype row);
 /// Shortens the axes to the data, with a margin for markers. Files use this; on screen, round
 /// limits keep a growing chart steady.
 void fitAxesToData(Figure& figure);
+/// Keeps the points with `low` < x <= `high`. A line that is no data, such as a bound, is cut
+/// there.
+void cropSeries(FigureSeries& series, double low, double high);
+/// After that: removes empty series and the marks outside the data, and fits both axes to the rest.
+void refitAxes(Figure& figure);
 
 } // namespace ringside

@@ -60,8 +60,7 @@ FigureFrame::FigureFrame(const FigureChart& chart)
     m_subtitle = m_subtitleBeside ? QStringList{figure.subtitle}
                                   : brokenLines(small, figure.subtitle, m_width, space);
     m_caption = brokenLines(small, figure.caption, m_width, space);
-    m_stamps = brokenLines(
-        small, (figure.stamps + figureNotes(figure)).join(QStringLiteral("; ")), m_width, space);
+    m_stamps = brokenLines(small, figureConditions(figure), m_width, space);
 }
 
 double FigureFrame::above() const {

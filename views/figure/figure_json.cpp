@@ -139,6 +139,7 @@ void describe(Io& io, FigureAxis& axis) {
     io("names", axis.names);
     io("label", axis.label);
     io("panels", axis.panels);
+    io("prefixed", axis.prefixed);
 }
 
 template <typename Io>
@@ -159,6 +160,15 @@ void describe(Io& io, FigureSeries& series) {
     io("point_labels", series.pointLabels);
     io("notes", series.notes);
     io.choice("variant", series.variant, std::numeric_limits<int>::max());
+    io.choice("shade", series.shade, std::numeric_limits<int>::max());
+    io.choice("shades", series.shades, std::numeric_limits<int>::max());
+    io("crossed", series.crossed);
+}
+
+template <typename Io>
+void describe(Io& io, SeriesDetail& detail) {
+    io("names", detail.names);
+    io("text", detail.text);
 }
 
 template <typename Io>
@@ -241,7 +251,9 @@ void describe(Io& io, Figure& figure) {
     io("title", figure.title);
     io("subtitle", figure.subtitle);
     io("stamps", figure.stamps);
+    io.list("details", figure.details);
     io("caption", figure.caption);
+    io("table_columns", figure.tableColumns);
     io.member("x", figure.x);
     io.member("y", figure.y);
     io.list("series", figure.series);

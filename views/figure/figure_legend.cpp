@@ -28,7 +28,8 @@ LegendItem seriesItem(const FigureChart& chart, std::size_t index) {
     const std::vector<FigureSeries>& all = chart.figure().series;
     const FigureSeries& named = all[index];
     const auto isPartner = [&named](const FigureSeries& other) {
-        return other.endLabel.isEmpty() && other.architecture == named.architecture;
+        return other.endLabel.isEmpty() && other.architecture == named.architecture
+            && other.shade == named.shade;
     };
     const FigureSeries *line = &named, *marks = &named;
     if (named.line == Qt::NoPen && index > 0 && isPartner(all[index - 1]))
@@ -37,7 +38,10 @@ LegendItem seriesItem(const FigureChart& chart, std::size_t index) {
         for (const FigureSeries& other : all)
             if (isPartner(other) && other.line == Qt::NoPen && other.filling == MarkerFilling::Full)
                 marks = &other;
-    return {.entry = {.word = named.endLabel, .marker = marks->marker, .filling = marks->filling},
+    const bool isCrossed = marks->crossed.size() == marks->points.size();
+    return {.entry = {.word = named.endLabel,
+                .marker = isCrossed ? Marker::Saltire : marks->marker,
+                .filling = marks->filling},
         .colour = chart.colourOf(named),
         .pen = chart.linePen(*line),
         .architecture = named.architecture};
@@ -66,12 +70,17 @@ std::vector<const FigureSeries*> seriesInStyle(const Figure& figure, const Figur
     return found;
 }
 
+bool hasCrosses(const Figure& figure) {
+    return std::ranges::any_of(
+        figure.series, [](const FigureSeries& series) { return !series.crossed.isEmpty(); });
+}
+
 /// A grey symbol would look like one more series. A style that one series has is shown as that
 /// series draws it; one that several share is named in words.
 LegendItem drawnStyleItem(const FigureChart& chart, const FigureLegend& entry) {
     const Figure& figure = chart.figure();
     const std::vector<const FigureSeries*> series = seriesInStyle(figure, entry);
-    if (series.empty() || figure.columns)
+    if (series.empty() || figure.columns || (entry.marker == Marker::Saltire && hasCrosses(figure)))
         return styleItem(chart, entry);
     const bool isMarker = entry.marker != Marker::None;
     if (series.size() == 1) {
@@ -90,7 +99,10 @@ LegendItem drawnStyleItem(const FigureChart& chart, const FigureLegend& entry) {
     QString pattern = FigureLegendText::tr("points: %1");
     if (!isMarker)
         pattern = entry.line == Qt::DotLine ? FigureLegendText::tr("dotted: %1")
-                                            : FigureLegendText::tr("dashed: %1");
+            : std::ranges::all_of(
+                  series, [](const FigureSeries* one) { return one->line == Qt::DashLine; })
+            ? FigureLegendText::tr("dashed: %1")
+            : FigureLegendText::tr("lines: %1");
     else if (entry.filling == MarkerFilling::Half)
         pattern = FigureLegendText::tr("half filled: %1");
     else if (mixesFillings)
@@ -122,6 +134,8 @@ void paintLegendSymbol(QPainter& painter, const FigureChart& chart, const Legend
     }
     if (entry.marker != Marker::None && chart.figure().columns)
         paintColumn(painter, box, item.colour, entry.filling);
+    else if (entry.marker == Marker::Saltire && hasCrosses(chart.figure()))
+        painter.fillPath(markerPath(entry.marker, centre, 1.2 * markerRadius(chart)), item.colour);
     else if (entry.marker != Marker::None)
         paintMarker(painter, chart, markerPath(entry.marker, centre, markerRadius(chart)),
             entry.filling, item.colour);
@@ -144,8 +158,9 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
             items.push_back(seriesItem(chart, i));
     const bool hasOneColour = figure.bars.parts.size() == 1 && !(figure.bars.whole > 0);
     // The styles of a single architecture name it themselves.
-    const auto isOfOneSeries
-        = [&](const FigureLegend& entry) { return seriesInStyle(figure, entry).size() == 1; };
+    const auto isOfOneSeries = [&](const FigureLegend& entry) {
+        return entry.marker != Marker::Saltire && seriesInStyle(figure, entry).size() == 1;
+    };
     const auto named = std::ranges::find_if(
         items, [](const LegendItem& item) { return item.architecture.has_value(); });
     QString name;

@@ -109,12 +109,17 @@ void paintWhiskers(QPainter& painter, const FigureChart& chart, const PlacedMark
     painter.setPen(QPen(chart.figure().columns ? theme.text : ink, 0.08 * chart.textPixels(),
         Qt::SolidLine, Qt::FlatCap));
     const QPointF& point = series.points[marker.point];
-    for (const QPointF& half : {QPointF(0, series.halfIntervals.value(marker.point, 0)),
-             QPointF(series.halfWidths.value(marker.point, 0), 0)})
-        if (const QPointF reach = chart.toScene(point + half) - chart.toScene(point);
-            !half.isNull())
-            paintWhisker(painter, marker.centre - reach, marker.centre + reach, boxOf(chart),
-                0.8 * marker.radius);
+    const double above = series.halfIntervals.value(marker.point, 0),
+                 across = series.halfWidths.value(marker.point, 0);
+    const auto end = [&](const QPointF& offset) {
+        return marker.centre + chart.toScene(point + offset) - chart.toScene(point);
+    };
+    if (above > 0)
+        paintWhisker(painter, end({0, -series.intervalsBelow.value(marker.point, above)}),
+            end({0, above}), boxOf(chart), 0.8 * marker.radius);
+    if (across > 0)
+        paintWhisker(
+            painter, end({-across, 0}), end({across, 0}), boxOf(chart), 0.8 * marker.radius);
 }
 
 } // namespace
@@ -166,6 +171,9 @@ void paintPoints(QPainter& painter, const FigureChart& chart) {
         if (chart.figure().columns)
             paintColumn(painter, columnRect(chart, series, marker.point), chart.colourOf(series),
                 series.filling);
+        else if (series.crossed.contains(double(marker.point)))
+            painter.fillPath(markerPath(Marker::Saltire, marker.centre, 1.2 * marker.radius),
+                chart.colourOf(series));
         else
             paintMarker(painter, chart, markerPath(series.marker, marker.centre, marker.radius),
                 series.filling, chart.colourOf(series));

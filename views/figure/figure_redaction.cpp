@@ -22,6 +22,7 @@ Figure withoutFolderNames(const Figure& figure) {
         result = figureFromJson(
             QJsonDocument::fromJson(QByteArray::fromStdString(redacted)).object(), &ignored);
         result.runs = figure.runs;
+        result.picture = figure.picture;
         result.source = figure.source;
     }
     for (QString& value : result.source)

@@ -43,7 +43,8 @@ QString axisValueText(const FigureAxis& axis, double value) {
 
 QString positionText(const FigureAxis& axis, double position) {
     constexpr double leastWithPrefix = 1e6;
-    const bool hasPrefix = axis.base > 1 && axis.valueAt(position) >= leastWithPrefix;
+    const bool hasPrefix
+        = axis.prefixed || (axis.base > 1 && axis.valueAt(position) >= leastWithPrefix);
     return axis.names.isEmpty() && !hasPrefix ? axisValueText(axis, axis.valueAt(position))
                                               : axis.labelAt(position);
 }
@@ -220,7 +221,7 @@ QString lanesText(const Figure& figure, qsizetype first, qsizetype end) {
             peaks.push_back({bars.rows[row], peakOf(bars.spans, row)});
         return spreadText(peaks, bytesText);
     }
-    const double length = bars.laneEnds.value(first, figure.x.high);
+    const double length = bars.laneEnds.value(first, figure.x.high) - figure.x.low;
     QList<NamedValue> kinds;
     for (const FigureSpan& span : bars.spans) {
         if (span.row < double(first) || span.row >= double(end))

@@ -119,7 +119,9 @@ QJsonObject styleToJson(const FigureStyle& style) {
         {QStringLiteral("dpi"), style.dotsPerInch}, {QStringLiteral("font"), style.fontFamily},
         {QStringLiteral("font_pt"), style.fontPoints}, {QStringLiteral("look"), lookId(style.look)},
         {QStringLiteral("titled"), style.titled}, {QStringLiteral("stamped"), style.stamped},
-        {QStringLiteral("title"), style.title}, {QStringLiteral("caption"), style.caption}};
+        {QStringLiteral("title"), style.title}, {QStringLiteral("caption"), style.caption},
+        {QStringLiteral("names"), QJsonArray::fromStringList(style.names)},
+        {QStringLiteral("log_y"), style.logY}};
 }
 
 FigureStyle styleFromJson(const QJsonObject& json, QString* fault) {
@@ -136,6 +138,8 @@ FigureStyle styleFromJson(const QJsonObject& json, QString* fault) {
     style.stamped = json[QStringLiteral("stamped")].toBool();
     style.title = json[QStringLiteral("title")].toString();
     style.caption = json[QStringLiteral("caption")].toString();
+    style.names = json[QStringLiteral("names")].toVariant().toStringList();
+    style.logY = json[QStringLiteral("log_y")].toBool();
     const QString look = json[QStringLiteral("look")].toString(QStringLiteral("paper"));
     if (const auto known = lookFromId(look))
         style.look = *known;

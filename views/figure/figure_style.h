@@ -6,6 +6,7 @@
 #include <QJsonObject>
 #include <QSizeF>
 #include <QString>
+#include <QStringList>
 
 #include <optional>
 #include <span>
@@ -28,6 +29,8 @@ struct FigureStyle {
     bool stamped = false; ///< the scenario and the notes stand below the plot
     QString title; ///< instead of the figure's own; empty = that
     QString caption;
+    QStringList names; ///< in place of the figure's own; see withOwnNames()
+    bool logY = false;
     bool operator==(const FigureStyle&) const = default;
 
     Theme theme() const;
@@ -55,7 +58,8 @@ std::optional<FigureLook> lookFromId(const QString& id);
 /// range.
 std::optional<QSizeF> sizeFromText(const QString& text);
 
-/// JSON of a style: size_mm, dpi, font, font_pt, look, titled, stamped, title, caption.
+/// JSON of a style: size_mm, dpi, font, font_pt, look, titled, stamped, title, caption, names,
+/// log_y.
 QJsonObject styleToJson(const FigureStyle& style);
 /// Missing fields keep their defaults; `fault` says what is wrong, with the field's name, and is
 /// empty when all is well.

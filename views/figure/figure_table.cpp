@@ -49,7 +49,7 @@ FigureTable seriesTable(const Figure& figure) {
     for (const FigureSeries& series : figure.series)
         for (qsizetype i = 0; i < series.points.size(); ++i) {
             table.rows.push_back({series.name, cellAt(figure.x, series.points[i].x()),
-                number(figure.y.valueAt(series.points[i].y())),
+                cellAt(figure.y, series.points[i].y()),
                 halfCell(figure.y, series.halfIntervals.value(i, 0))});
             if (across)
                 table.rows.back() << halfCell(figure.x, series.halfWidths.value(i, 0));
@@ -106,9 +106,7 @@ QByteArray cellText(const QVariant& cell) {
     return '"' + text.toUtf8() + '"';
 }
 
-} // namespace
-
-FigureTable figureTable(const Figure& figure) {
+FigureTable translatedTable(const Figure& figure) {
     if (figure.picture)
         return figure.picture->table();
     if (!figure.matrix.rows.isEmpty())
@@ -118,6 +116,15 @@ FigureTable figureTable(const Figure& figure) {
     if (!figure.bars.rows.isEmpty())
         return barTable(figure);
     return seriesTable(figure);
+}
+
+} // namespace
+
+FigureTable figureTable(const Figure& figure) {
+    FigureTable table = translatedTable(figure);
+    if (figure.tableColumns.size() == table.columns.size())
+        table.columns = figure.tableColumns;
+    return table;
 }
 
 QByteArray tableText(const FigureTable& table) {

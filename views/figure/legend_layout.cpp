@@ -37,7 +37,7 @@ void addLineRects(
 void addPointRects(
     std::vector<QRectF>& rects, const FigureChart& chart, const FigureSeries& series) {
     const double radius = 1.3 * markerRadius(chart);
-    for (qsizetype i = 0; i < series.points.size(); ++i) {
+    for (qsizetype i = 0; i < series.points.size(); i += 1 + series.points.size() / 400) {
         const QPointF point = series.points[i], centre = chart.placeOf(series, i);
         rects.emplace_back(centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius));
         if (chart.figure().columns)

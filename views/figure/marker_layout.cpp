@@ -52,7 +52,8 @@ std::vector<PlacedMarker> layOutMarkers(const FigureChart& chart) {
         if (series.marker == Marker::None && series.halfIntervals.isEmpty()
             && series.halfWidths.isEmpty())
             continue;
-        for (qsizetype i = 0; i < series.points.size(); ++i)
+        constexpr qsizetype maxMarkers = 400; // more would only cover each other
+        for (qsizetype i = 0; i < series.points.size(); i += 1 + series.points.size() / maxMarkers)
             if (const QPointF centre = chart.placeOf(series, i); plot.contains(centre))
                 markers.push_back({&series, i, centre, markerRadius(chart)});
     }

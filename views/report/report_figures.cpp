@@ -2,12 +2,11 @@
 // What a report draws and copies.
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
-#include "engine/compare/run_comparison.h"
 #include "engine/export/export_data.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/charts/run_figures.h"
-#include "views/compare/comparison_figures.h"
+#include "views/compare/run_selection.h"
 #include "views/explain/residual_figure.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
@@ -15,10 +14,9 @@
 #include "views/report/report_page.h"
 
 #include <QDir>
+#include <QFile>
 #include <QFileInfo>
 #include <QTextDocumentFragment>
-
-#include <set>
 
 namespace ringside {
 
@@ -26,10 +24,6 @@ namespace {
 
 FigureStyle styleOf(const char* preset, FigureLook look) {
     return withPreset(QLatin1String(preset), {.dotsPerInch = 150, .look = look}); // for slides
-}
-
-QString captionOf(const ChartInfo& info, const Figure& figure) {
-    return QStringLiteral("%1. %2").arg(QString::fromUtf8(info.summary), figureCaption(figure));
 }
 
 } // namespace
@@ -46,12 +40,13 @@ void ReportFolder::writeText(const QString& name, const QByteArray& text) const 
 }
 
 /// `name`: from the report's folder.
-void ReportFolder::addFigure(ReportPage& page, const QString& name, const Figure& figure,
-    const QString& caption, bool forPapers) {
+void ReportFolder::addFigure(ReportPage& page, const QString& name, const Figure& drawn,
+    bool forPapers, const QString& text) {
     static const FigureStyle paper = styleOf("175mm", FigureLook::Paper),
                              slide = styleOf("slide", FigureLook::Slide);
-    if (figure.isEmpty())
+    if (drawn.isEmpty())
         return;
+    const Figure figure = withFullNames(drawn);
     QStringList endings{QStringLiteral("svg")};
     if (forPapers)
         endings << QStringLiteral("pdf") << QStringLiteral("png") << QStringLiteral("csv");
@@ -63,8 +58,8 @@ void ReportFolder::addFigure(ReportPage& page, const QString& name, const Figure
         if (const QString fault = saveFigure(figure, style, file); !fault.isEmpty())
             throw FileError(fault.toStdString());
     }
-    page.figure(
-        forPapers ? name : QFileInfo(name).fileName(), figure.title, caption, endings.mid(1));
+    page.figure(forPapers ? name : QFileInfo(name).fileName(), figure.title,
+        (figureCaption(figure) + u' ' + text).trimmed(), endings.mid(1));
     m_names << name;
 }
 
@@ -76,48 +71,36 @@ void ReportFolder::addCharts(ReportPage& page, const Run& run, std::span<const C
         const Figure figure
             = makeFigure(info.kind, {run.scenario(), run.store, m_measurements, &totals}, choice);
         addFigure(page, run.placeOf(single() ? "figures/" : "") + QLatin1String(info.id), figure,
-            captionOf(info, figure), single());
+            single());
     }
+}
+
+void ReportFolder::copyFigure(const QString& from, const QString& to) const {
+    for (const QString& ending : figureEndings())
+        if (m_names.contains(from)
+            && !QFile::copy(path(from + u'.' + ending), path(to + u'.' + ending)))
+            throw FileError(path(to + u'.' + ending).toStdString() + " cannot be written.");
 }
 
 /// What shows several runs in one picture.
 void ReportFolder::addJointCharts(ReportPage& page) {
-    const Run& first = *m_runs.front();
-    ChartChoice choice;
-    choice.architectures = measuredArchitectures(first.scenario(), m_measurements);
-    std::set<std::pair<ArchitectureKind, int>> compared;
-    for (const auto& run : m_runs) // of repeats one curve, the newest
-        if (const auto key
-            = std::pair(run->scenario().architecture.kind, run->scenario().cluster.workers);
-            compared.insert(key).second && run != m_runs.front())
-            choice.compared.push_back({key.first, key.second});
-    for (const ChartKind kind : {ChartKind::EpochTime, ChartKind::Accuracy, ChartKind::Loss}) {
-        const Figure figure
-            = makeFigure(kind, {first.scenario(), first.store, m_measurements}, choice);
-        if (figure.runs.size() > 1)
-            addFigure(page, QStringLiteral("figures/") + QLatin1String(chartInfo(kind).id), figure,
-                captionOf(chartInfo(kind), figure));
+    RunSelection runs(m_request.runs);
+    const auto nameOf
+        = [](const char* name) { return QStringLiteral("figures/") + QLatin1String(name); };
+    for (const ChartKind kind : {ChartKind::EpochTime, ChartKind::Accuracy, ChartKind::Loss,
+             ChartKind::Waiting, ChartKind::StepTimes, ChartKind::EpochHistory}) {
+        requireGoing();
+        if (const Figure figure = runs.combines(kind) ? runs.figure(kind, {}) : Figure();
+            figure.runs.size() > 1)
+            addFigure(page, nameOf(chartInfo(kind).id), figure);
     }
-}
-
-/// Of two runs; more are compared by the table.
-void ReportFolder::addComparison(ReportPage& page) {
     if (m_runs.size() != 2)
         return;
-    requireGoing();
-    const RunComparison both
-        = compareRuns(readComparedRun(m_runs[0]->file), readComparedRun(m_runs[1]->file));
-    const auto add = [&](const char* name, const Figure& figure) {
-        addFigure(page, QStringLiteral("figures/compared-") + QLatin1String(name), figure,
-            QStringLiteral("%1 (A) and %2 (B). Scenario: %3.")
-                .arg(m_runs[0]->fileName(), m_runs[1]->fileName(),
-                    figure.stamps.join(QStringLiteral("; "))));
-    };
-    const NamedRuns runs = namedRuns(both);
-    add("accuracy", comparisonFigure(ComparisonChart::Quality, runs));
-    add("loss", comparisonFigure(ComparisonChart::Loss, runs));
-    add("time", comparisonFigure(ComparisonChart::StepTimePerWorker, runs));
-    add("epochs", comparisonFigure(ComparisonChart::EpochTime, runs));
+    addFigure(page, nameOf("compared-time"), runs.comparison(ComparisonChart::StepTimePerWorker));
+    // Documents may include the figures of two runs under these names.
+    copyFigure(nameOf("accuracy"), nameOf("compared-accuracy"));
+    copyFigure(nameOf("loss"), nameOf("compared-loss"));
+    copyFigure(nameOf("epoch-history"), nameOf("compared-epochs"));
 }
 
 /// One batch time is fitted to all runs, as the example of how not to validate.
@@ -138,9 +121,8 @@ void ReportFolder::explainRuns() {
 void ReportFolder::addGap(ReportPage& page, const Run& run) {
     if (run.gap)
         addFigure(page, run.placeOf(single() ? "figures/residuals" : "residuals"),
-            residualFigure(*run.gap),
-            QTextDocumentFragment::fromHtml(residualText(*run.gap)).toPlainText().simplified(),
-            single());
+            residualFigure(*run.gap), single(),
+            QTextDocumentFragment::fromHtml(residualText(*run.gap)).toPlainText().simplified());
 }
 
 void ReportFolder::addSweep(ReportPage& page) {
@@ -154,14 +136,8 @@ void ReportFolder::addSweep(ReportPage& page) {
         throw FileError(m_request.sweep + " contains no finished run yet.");
     m_redactor.addPathsIn(sweepText(results.plan));
     page.heading(QStringLiteral("Sweep"));
-    const QString repeats
-        = QStringLiteral("%1 of %2 runs have finished (%3 planned per configuration). The figures "
-                         "show 95 % confidence intervals (Student's t).")
-              .arg(results.rows.size())
-              .arg(results.runs)
-              .arg(results.plan.repeats);
     const auto add = [&](const char* name, const Figure& figure) {
-        addFigure(page, QStringLiteral("figures/sweep-") + QLatin1String(name), figure, repeats);
+        addFigure(page, QStringLiteral("figures/sweep-") + QLatin1String(name), figure);
     };
     const char* const time = leadingTimeColumn(results.plan.base);
     if (!results.plan.axes.empty())

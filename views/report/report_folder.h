@@ -49,11 +49,12 @@ private:
     void addIntroduction(ReportPage& page) const;
     void addRunTable(ReportPage& page) const;
     void addRunPage(const Run& run);
+    /// `text` follows the caption.
     void addFigure(ReportPage& page, const QString& name, const Figure& figure,
-        const QString& caption, bool forPapers = true);
+        bool forPapers = true, const QString& text = {});
+    void copyFigure(const QString& from, const QString& to) const;
     void addCharts(ReportPage& page, const Run& run, std::span<const ChartInfo> kinds);
     void addJointCharts(ReportPage& page);
-    void addComparison(ReportPage& page);
     void explainRuns();
     void addGap(ReportPage& page, const Run& run);
     void addSweep(ReportPage& page);

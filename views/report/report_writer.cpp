@@ -234,7 +234,6 @@ void ReportFolder::writePages() {
         addData(page, first);
     } else {
         addJointCharts(page);
-        addComparison(page);
     }
     addSweep(page);
     addCommands(page);

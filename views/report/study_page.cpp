@@ -74,11 +74,14 @@ QList<QList<ReportCell>> setupRows(const SweepResults& results) {
 void ReportFolder::addStudyFigures(ReportPage& page, const SweepResults& results) {
     const std::string field = usualField(results.plan);
     const auto add = [&](const char* name, const Figure& figure) {
-        addFigure(page, QStringLiteral("figures/") + QLatin1String(name), figure, figure.caption);
+        addFigure(page, QStringLiteral("figures/") + QLatin1String(name), figure);
     };
     add("epoch-time", sweepChart(results, leadingTimeColumn(results.plan.base), field));
     add("accuracy", sweepChart(results, "test_accuracy", field));
     add("accuracy-against-time", speedAccuracyFigure(results));
+    add("learning-curves",
+        sweepChart(results, isRegression(results.plan.base) ? "test_loss" : "test_accuracy",
+            clusterTimeColumn));
 }
 
 void ReportFolder::writeStudyPage() {

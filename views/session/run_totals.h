@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/record/step_window.h"
 #include "engine/results/run_verdict.h"
 #include "engine/trace/eager_accounts.h"
 #include "engine/trace/waits.h"
@@ -44,6 +45,7 @@ struct RunTotals : TimeTotals {
     std::map<std::int64_t, std::int64_t> staleUpdates; ///< of an asynchronous server, by staleness
     std::optional<EagerBook> eager; ///< eager kinds: quorums, streaks
     std::vector<DriftEvent> drift; ///< eager kinds that measure it: some 240 rounds
+    std::optional<StepRange> steps; ///< that these totals cover; none = the whole run
 };
 
 } // namespace ringside

@@ -52,7 +52,9 @@ FigureAxis FieldScale::axis() const {
     if (m_numbers.empty()) {
         QStringList names;
         for (const std::string& value : m_field.values) {
-            names << sweepValueText(m_field.path, value);
+            const bool isJson = value.starts_with('[') || value.starts_with('{');
+            names << (isJson || m_field.path == kindPath ? sweepValueLabel(m_field.path, value)
+                                                         : sweepValueText(m_field.path, value));
             bool isNumber = false;
             names.back().toDouble(&isNumber);
             if (isNumber)
@@ -64,8 +66,18 @@ FigureAxis FieldScale::axis() const {
     const auto [least, most] = std::ranges::minmax(m_numbers);
     FigureAxis axis
         = m_base > 1 ? powerAxis(least, most, m_base, ticks) : niceAxis(least, most, ticks);
-    if (m_base <= 1 && most >= 1e5)
-        axis.format = QStringLiteral("%g");
+    const bool areWhole
+        = std::ranges::all_of(m_numbers, [](double one) { return one == std::round(one); });
+    if (const QString unit = sweepFieldUnit(m_field.path); !unit.isEmpty()) {
+        if (m_base <= 1) // the labels are wide
+            axis = niceAxis(least, most, 4);
+        axis.format = QStringLiteral("%g ") + unit;
+        axis.prefixed = true;
+    } else if (m_base <= 1 && areWhole && axis.step < 1) {
+        axis = {.low = least, .high = std::max(most, least + 1), .format = QStringLiteral("%.0f")};
+    } else if (m_base > 1 && areWhole && most < 1e4) {
+        axis.format = QStringLiteral("%.0f");
+    }
     // No mark lies on the plot's edge.
     axis.room = 0.05 * (axis.high - axis.low);
     axis.low -= axis.room;

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/unused_settings.h"
+#include "views/figure/series_names.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
 #include "views/sweep/sweep_words.h"
@@ -11,6 +12,7 @@
 
 #include <cmath>
 #include <ranges>
+#include <set>
 
 namespace ringside {
 
@@ -19,6 +21,54 @@ namespace {
 struct StudyConditionsText {
     Q_DECLARE_TR_FUNCTIONS(StudyConditions)
 };
+
+using GridPoints = std::set<std::vector<std::string>>;
+
+/// Names a value in place of its grid points where all of them are meant.
+QString pointsPhrase(const SweepPlan& plan, const GridPoints& points) {
+    constexpr qsizetype maxNamed = 6;
+    GridPoints rest = points;
+    QStringList phrases;
+    for (std::size_t axis = 0; axis < plan.axes.size(); ++axis)
+        for (const std::string& value : plan.axes[axis].values) {
+            const auto hasValue = [&](const auto& point) { return point[axis] == value; };
+            if (std::size_t(std::ranges::count_if(points, hasValue))
+                    == placesOf(plan) / plan.axes[axis].values.size()
+                && std::erase_if(rest, hasValue) > 0)
+                phrases << sweepValueLabel(plan.axes[axis].path, value);
+        }
+    for (std::size_t place = 0; place < placesOf(plan) && !rest.empty(); ++place)
+        if (const std::vector<std::string> values = valuesAt(plan, place); rest.erase(values) > 0)
+            phrases << setupPhrase(plan, values);
+    if (const qsizetype more = phrases.size() - maxNamed; more > 1)
+        phrases = phrases.mid(0, maxNamed) << StudyConditionsText::tr("and %1 more").arg(more);
+    return phrases.join(QStringLiteral("; "));
+}
+
+QString skippedNote(const SweepResults& results) {
+    GridPoints points;
+    QStringList fields;
+    for (const SkippedPoint& point : results.skipped) {
+        points.insert(point.values);
+        fields << nameInSentence(sweepFieldName(point.reason.path));
+    }
+    fields.removeDuplicates();
+    fields.removeAll(QString());
+    return points.empty()
+        ? QString()
+        : StudyConditionsText::tr("Skipped because of invalid settings (%1): %2.")
+              .arg(fields.join(QStringLiteral(", ")), pointsPhrase(results.plan, points));
+}
+
+QString missingRunsNote(const SweepResults& results) {
+    std::size_t finished = 0;
+    for (const SweepMean& mean : results.means)
+        finished += mean.repeats.size();
+    return finished >= results.runs ? QString()
+                                    : StudyConditionsText::tr("Only %1 of %2 runs have finished.")
+                                          .arg(finished)
+                                          .arg(results.runs);
+}
 
 } // namespace
 
@@ -72,37 +122,52 @@ static QString targetNote(const SweepResults& results) {
     QString text = target->kind == TrainingTarget::Kind::TestAccuracy
         ? StudyConditionsText::tr("Target: a test accuracy of %1.").arg(shareText(target->value))
         : StudyConditionsText::tr("Target: a squared gradient norm of %L1.").arg(target->value);
-    QStringList missed;
+    GridPoints missed;
     for (const SweepMean& mean : results.means)
         if (!mean.estimates.contains(targetTimeColumn))
-            missed << setupPhrase(results.plan, mean.values);
-    if (!missed.isEmpty())
+            missed.insert(mean.values);
+    if (!missed.empty())
         text += QLatin1Char(' ')
             + StudyConditionsText::tr("Not reached with every seed: %1.")
-                  .arg(missed.join(QStringLiteral("; ")));
+                  .arg(pointsPhrase(results.plan, missed));
     return text;
 }
 
-QString studyConditions(const SweepResults& results) {
-    QStringList sentences{idleFieldsText(results.plan)};
-    if (const QString common = commonSetup(results.plan); !common.isEmpty())
-        sentences << StudyConditionsText::tr("Common to all runs: %1.").arg(common);
+QStringList studyCaveats(const SweepResults& results) {
+    QStringList sentences{
+        idleFieldsText(results.plan), skippedNote(results), missingRunsNote(results)};
     if (variesBatchAtFixedTime(results.plan))
         sentences << StudyConditionsText::tr(
             "Every batch size has the same compute time per batch.");
-    QStringList tooBig;
+    GridPoints tooBig;
     for (const SweepMean& mean : results.means)
         if (mean.exceedsMemory)
-            tooBig << setupPhrase(results.plan, mean.values);
-    if (!tooBig.isEmpty())
-        sentences << (tooBig.size() == std::ssize(results.means)
+            tooBig.insert(mean.values);
+    if (!tooBig.empty())
+        sentences << (tooBig.size() == results.means.size()
                 ? StudyConditionsText::tr("No configuration fits into GPU memory.")
                 : StudyConditionsText::tr("Does not fit into GPU memory: %1.")
-                      .arg(tooBig.join(QStringLiteral("; "))));
+                      .arg(pointsPhrase(results.plan, tooBig)));
     sentences << unequalSamplesNote(results.means);
     sentences << unappliedNote(results) << targetNote(results);
     sentences.removeAll(QString());
-    return sentences.join(QLatin1Char(' ')).trimmed();
+    return sentences;
+}
+
+QString studyConditions(const SweepResults& results) {
+    std::map<ArchitectureKind, FigureSubject> byKind; // a setting may act for only some of them
+    for (const SweepMean& mean : results.means)
+        if (const Scenario* scenario = results.scenarioOf(mean.values))
+            byKind[scenario->architecture.kind].scenarios.push_back(*scenario);
+    const auto subjects = byKind | std::views::values;
+    const QStringList common = nameSeries({subjects.begin(), subjects.end()},
+        {.ignored = {"seed"}, .inLabels = {std::string(kindPath)}})
+                                   .shared;
+    QStringList sentences = studyCaveats(results);
+    if (!common.isEmpty())
+        sentences << StudyConditionsText::tr("Common to all runs: %1.")
+                         .arg(common.join(QStringLiteral(", ")));
+    return sentences.join(u' ');
 }
 
 } // namespace ringside

@@ -7,7 +7,9 @@ namespace ringside {
 
 /// A sentence if these scenarios processed unequal numbers of samples; otherwise empty.
 QString unequalSamplesNote(const std::vector<SweepMean>& means);
-/// The settings that all runs share, followed by that sentence.
+/// Sentences about what a reader must know: skipped configurations, unequal work and the like.
+QStringList studyCaveats(const SweepResults& results);
+/// The settings that all runs share, followed by those sentences.
 QString studyConditions(const SweepResults& results);
 
 /// One line per grid point that cannot run, with the reason; at most five.

@@ -73,16 +73,6 @@ std::vector<std::size_t> groupedBy(const SweepPlan& plan, const std::string& aga
     return fields;
 }
 
-QString groupName(
-    const SweepPlan& plan, const SweepMean& mean, const std::vector<std::size_t>& fields) {
-    QStringList words;
-    for (const std::size_t field : fields)
-        if (!isIdleAxis(plan, mean.values, field))
-            words << sweepValuePhrase(plan.axes[field].path, mean.values[field]);
-    return words.isEmpty() ? architectureShortName(kindOf(plan, mean))
-                           : words.join(QStringLiteral(", "));
-}
-
 void tellKind(SweepLine& line, const SweepPlan& plan, const SweepMean& mean) {
     const std::size_t place = placeOf(plan, runKindPath);
     if (place == plan.axes.size())
@@ -97,16 +87,16 @@ void tellKind(SweepLine& line, const SweepPlan& plan, const SweepMean& mean) {
 std::vector<SweepLine> linesOf(
     const SweepResults& results, const std::string& against, const std::string* setup = nullptr) {
     const auto fields = groupedBy(results.plan, against);
+    PathSet omitted;
+    for (std::size_t field = 0; field < results.plan.axes.size(); ++field)
+        if (std::ranges::count(fields, field) == 0)
+            omitted.insert(results.plan.axes[field].path);
     std::vector<SweepLine> lines;
     for (const SweepMean& mean : results.means) {
-        const auto repeatsAnother = [&](std::size_t field) {
-            return mean.values[field] != results.plan.axes[field].values.front()
-                && isIdleAxis(results.plan, mean.values, field);
-        };
-        if (std::ranges::any_of(fields, repeatsAnother)
+        if (repeatsAnotherPoint(results.plan, mean.values, omitted)
             || (setup && mean.values[placeOf(results.plan, setupPath)] != *setup))
             continue;
-        SweepLine next{groupName(results.plan, mean, fields), kindOf(results.plan, mean)};
+        SweepLine next{seriesLabel(results.plan, mean.values, omitted), kindOf(results.plan, mean)};
         tellKind(next, results.plan, mean);
         auto line = std::ranges::find_if(lines, [&](const SweepLine& known) {
             return known.name == next.name && known.filling == next.filling;
@@ -176,7 +166,6 @@ public:
         if (dots.line == Qt::DotLine && showsPublishedValues(m_results.plan))
             dots.line = Qt::DashDotLine; // dots stand for published values
         FigureSeries published = publishedOf(line);
-        published.strength = model.strength = dots.strength = strengthOf(figure, line);
         if (!published.points.isEmpty())
             figure.series.push_back(std::move(published));
         if (!model.points.isEmpty() && line.named)
@@ -211,6 +200,48 @@ public:
         return series;
     }
 
+    /// For each line, its place in the order of the varied values. Its kinds of run share it.
+    std::vector<int> orderOf(const std::vector<SweepLine>& lines) const {
+        const auto keyOf = [this](const SweepLine& line) {
+            std::vector<double> key;
+            for (const std::size_t field : groupedBy(m_results.plan, m_against))
+                key.push_back(FieldScale(m_results.plan.axes[field])
+                                  .positionOf(line.points.front()->values[field]));
+            return key;
+        };
+        std::vector<std::vector<double>> keys(lines.size());
+        std::ranges::transform(lines, keys.begin(), keyOf);
+        std::vector<int> order(lines.size());
+        std::ranges::transform(keys, order.begin(), [&keys](const std::vector<double>& key) {
+            return int(std::ranges::count_if(keys, [&](const auto& other) { return other < key; }));
+        });
+        return order;
+    }
+
+    /// Linear scaling from the highest value with the fewest workers; empty for other charts.
+    FigureSeries linearScaling(const std::vector<FigureSeries>& all) const {
+        FigureSeries series{.name = SweepChartText::tr("ideal"), .width = 1, .strength = 0.7};
+        if (!m_scale || m_against != "cluster.workers"
+            || (!m_baselineWorkers && !m_result.ends_with("_per_s")))
+            return series;
+        QPolygonF runs;
+        for (const FigureSeries& one : all)
+            if (one.marker != Marker::None)
+                runs << one.points;
+        const QPointF first = std::ranges::min(
+            runs, {}, [](const QPointF& point) { return std::pair(point.x(), -point.y()); });
+        const FigureAxis axis = m_scale->axis();
+        const double fewest = std::round(axis.valueAt(first.x())),
+                     most = std::round(axis.valueAt(runs.boundingRect().right()));
+        for (double workers = fewest; most > fewest;) {
+            series.points << QPointF(m_scale->positionOf(workers), first.y() * workers / fewest);
+            if (workers == most)
+                break;
+            workers = std::min(most, std::ceil(1.1 * workers));
+        }
+        return series;
+    }
+
     bool isCategorical() const { return m_scale && m_scale->isNamed(); }
 
     std::optional<FigureAxis> axis() const {
@@ -240,18 +271,6 @@ private:
                 * std::ssize(m_results.plan.axes[m_along].values));
     }
 
-    /// Where the dashes tell published from corrected, and in bars, series of one architecture
-    /// differ in shade.
-    double strengthOf(const Figure& figure, const SweepLine& line) const {
-        if ((!showsPublishedEquations(m_results.plan) && !isCategorical()) || hasPanelPerLine())
-            return 1;
-        const auto earlier = std::ranges::count_if(figure.series, [&](const FigureSeries& series) {
-            return series.marker != Marker::None && series.architecture == line.kind
-                && (!isCategorical() || series.name != line.name);
-        });
-        return std::max(0.4, 1 - 0.3 * double(earlier));
-    }
-
     void addPoint(FigureSeries& dots, const SweepMean& mean) const {
         const auto y = mean.estimates.find(m_result), x = mean.estimates.find(m_against);
         if (y == mean.estimates.end() || (!m_scale && x == mean.estimates.end()))
@@ -266,11 +285,16 @@ private:
         if (!m_scale) {
             dots.halfWidths.insert(place, across * drawnHalfWidth(x->second));
         }
-        if (!m_scale || std::ranges::any_of(m_results.means, &SweepMean::exceedsMemory))
+        for (double& index : dots.crossed)
+            index += index >= double(place) ? 1 : 0;
+        if (mean.exceedsMemory && !isCategorical())
+            dots.crossed << double(place);
+        if (!m_scale
+            || (isCategorical() && std::ranges::any_of(m_results.means, &SweepMean::exceedsMemory)))
             dots.pointLabels.insert(place,
-                mean.exceedsMemory ? SweepChartText::tr("does not fit")
-                    : m_scale      ? QString()
-                                   : variedValue(mean));
+                !m_scale                 ? variedValue(mean)
+                    : mean.exceedsMemory ? SweepChartText::tr("does not fit")
+                                         : QString());
         if (m_scale && mean.runs() > 1)
             for (const double single : mean.samples.at(m_result))
                 dots.singles << QPointF(left, factor * single);
@@ -436,10 +460,14 @@ void addPanels(Figure& figure, std::vector<Panel> panels, const FigureAxis& axis
 std::vector<FigureSeries> seriesOf(const LineSeries& series, const std::vector<SweepLine>& lines) {
     Figure figure;
     std::size_t named = 0;
+    const std::vector<int> ofLines = series.orderOf(lines);
+    std::vector<int> order;
     for (const SweepLine& line : lines) {
         series.add(figure, line, named);
         named += line.named;
+        order.resize(figure.series.size(), ofLines[std::size_t(&line - lines.data())]);
     }
+    assignShades(figure.series, order);
     separateMarkers(figure.series);
     return figure.series;
 }
@@ -498,6 +526,16 @@ std::vector<Panel> streakPanels(const SweepResults& results, const std::string& 
                           .arg(panel.title, QLocale().toString(largest, 'f', 1)));
     }
     return panels;
+}
+
+/// Where it is far above the runs, it leaves the plot.
+void addIdealScaling(Figure& figure, const LineSeries& series) {
+    FigureSeries ideal = series.linearScaling(figure.series);
+    if (ideal.points.isEmpty())
+        return;
+    const double top = std::min(1.05 * ideal.points.back().y(), 1.5 * figure.y.high);
+    figure.y = niceAxis(0, std::max(top, figure.y.high), 6);
+    figure.series.insert(figure.series.begin(), std::move(ideal));
 }
 
 /// The built-in sweep that a plan was made from, or null.
@@ -581,6 +619,8 @@ static QString whySweepChartIsEmpty(
 
 Figure sweepChart(
     const SweepResults& results, const std::string& result, const std::string& against) {
+    if (against == clusterTimeColumn || against == epochsColumn)
+        return sweepLearningCurves(results, result, against);
     Figure figure;
     const std::optional<int> baseline = baselineWorkers(results.plan, results.means, result);
     const QString what = baseline
@@ -620,7 +660,11 @@ Figure sweepChart(
         for (FigureSeries& only : figure.series)
             only.endLabel.clear(); // the axis or the caption names it
     figure.y = fittedAxis(figure, Qt::Vertical, !isQuality(result) || figure.columns);
+    if (figure.x.panels.isEmpty())
+        addIdealScaling(figure, series);
     figure.x.title = sweepColumnTitle(against);
+    if (figure.x.prefixed)
+        figure.x.label = sweepColumnName(against);
     figure.y.title = baseline ? what : sweepColumnTitle(result);
     if (showsStreaks) {
         figure.y.title = SweepChartText::tr("Rounds");
@@ -633,7 +677,7 @@ Figure sweepChart(
                              .arg(sweepValueText(std::string(kindPath),
                                  plan.axes[placeOf(plan, kindPath)].values.front()));
     explainMarks(figure, results);
-    tellSource(figure, results);
+    describeSweep(figure, results, result, against);
     return figure;
 }
 

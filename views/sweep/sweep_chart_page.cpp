@@ -79,6 +79,8 @@ void SweepChartPage::offerFields() {
         std::max(0, m_against->findData(QString::fromStdString(usualField(m_results.plan)))));
     for (const std::string& column : sweepResultColumns())
         add(column);
+    add(clusterTimeColumn);
+    add(epochsColumn);
     const SweepPlan& plan = m_results.plan;
     m_result->setCurrentIndex(std::max(0,
         m_result->findData(QString::fromStdString(

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/sweep_results.h"
 
-#include "engine/scenario/workload.h"
+#include "engine/catalog/catalog.h"
 #include "engine/sweep/sweep_figure.h"
-#include "views/portable/scenario/choices.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/sweep/field_scale.h"
+#include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <set>
 
 namespace ringside {
 
@@ -40,24 +43,45 @@ std::optional<Estimate> estimateIn(const SweepMean& mean, const std::string& col
     return found == mean.estimates.end() ? std::nullopt : std::optional(found->second);
 }
 
-} // namespace
+/// A field with distances between its values stands along a line. Any other makes series of its
+/// own.
+std::vector<FigureSubject> subjectsOf(const SweepResults& results, const std::string& against) {
+    const SweepPlan& plan = results.plan;
+    const auto along = std::ranges::find(plan.axes, against, &SweepAxis::path);
+    const bool isLine = along != plan.axes.end() && !FieldScale(*along).isNamed();
+    std::vector<FigureSubject> subjects;
+    for (const SweepMean& mean : results.means) {
+        const Scenario* scenario = results.scenarioOf(mean.values);
+        if (!scenario)
+            continue;
+        const QString label = seriesLabel(plan, mean.values, {isLine ? against : std::string()});
+        auto subject = std::ranges::find(subjects, label, &FigureSubject::label);
+        if (subject == subjects.end())
+            subject = subjects.insert(subjects.end(), {.label = label});
+        subject->scenarios.push_back(*scenario);
+    }
+    return subjects;
+}
 
-QStringList sweepStamps(const SweepResults& results) {
-    QStringList kinds;
-    for (const auto& [number, row] : results.rows)
-        for (std::size_t i = 0; i < runKindIds.size(); ++i)
-            if (runKindIds[i] == results.cell(row, "kind"))
-                if (const QString kind = runKindText(RunKind(i)); !kinds.contains(kind))
-                    kinds << kind;
-    QStringList stamps{kinds.join(QStringLiteral(", ")),
-        SweepFigureText::tr("%n run(s)", nullptr, int(results.rows.size())),
-        SweepFigureText::tr("%n seed(s) each", nullptr, results.plan.repeats),
-        supports(results.plan.base, Capability::Epochs) ? wholeEpochText() : QString()};
-    if (!results.plan.base.name.empty())
-        stamps << QString::fromStdString(results.plan.base.name);
-    stamps.removeAll(QString());
+QStringList runStamps(const SweepResults& results) {
+    std::set<quint64> seeds;
+    QStringList stamps;
+    for (const auto& [number, row] : results.rows) {
+        seeds.insert(QString::fromStdString(results.cell(row, "seed")).toULongLong());
+        stamps << sweepValueText(std::string(runKindPath), results.cell(row, "kind"));
+    }
+    stamps.removeDuplicates();
+    if (stamps.size() > 1) // the legend tells them apart
+        stamps.clear();
+    const bool variesSeed = std::ranges::count(results.plan.axes, "seed", &SweepAxis::path) > 0;
+    if (!seeds.empty() && !variesSeed)
+        stamps.prepend(seeds.size() == 1
+                ? SweepFigureText::tr("seed %1").arg(*seeds.begin())
+                : SweepFigureText::tr("seeds %1 to %2").arg(*seeds.begin()).arg(*seeds.rbegin()));
     return stamps;
 }
+
+} // namespace
 
 std::vector<FigureRun> sweepRuns(const SweepResults& results) {
     std::vector<FigureRun> runs;
@@ -71,9 +95,22 @@ std::vector<FigureRun> sweepRuns(const SweepResults& results) {
     return runs;
 }
 
-void tellSource(Figure& figure, const SweepResults& results) {
+void describeSweep(Figure& figure, const SweepResults& results, const std::string& result,
+    const std::string& against) {
     constexpr std::size_t longest = 4 << 20; // bytes; a figure that nobody can mail helps nobody
-    figure.stamps = sweepStamps(results);
+    figure.subjects = subjectsOf(results, against);
+    figure.naming = {.ignored = {"seed"},
+        .showsLearning = std::ranges::any_of(std::array{result, against}, [](const auto& column) {
+            return column.starts_with("test_") || column.starts_with("train_")
+                || column.find("_target") != std::string::npos;
+        })};
+    for (const SweepAxis& axis : results.plan.axes)
+        figure.naming.inLabels.insert(axis.path);
+    figure.stamps = runStamps(results);
+    for (const QString& caveat : studyCaveats(results))
+        figure.legend.push_back({caveat});
+    figure.source[QStringLiteral("result")] = QString::fromStdString(result);
+    figure.source[QStringLiteral("against")] = QString::fromStdString(against);
     figure.runs = sweepRuns(results);
     figure.source[QLatin1String(keptPlanName)] = QString::fromStdString(sweepText(results.plan));
     if (const std::string table = sweepTableText(results.plan, results.rows);
@@ -111,7 +148,14 @@ Figure sweepMap(const SweepResults& results, const std::string& column) {
         figure.emptyText.clear();
     else
         matrix = {};
-    tellSource(figure, results);
+    figure.tableColumns = figureTable(figure).columns; // with the short names that scripts know
+    for (QStringList* names : {&matrix.rows, &matrix.columns})
+        for (QString& name : *names)
+            for (const Architecture& row : catalog())
+                if (name == architectureShortName(row.kind))
+                    name = architectureName(row.kind);
+    explainSeeds(figure, results);
+    describeSweep(figure, results, column, {});
     return figure;
 }
 

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the marks of a study's chart mean: in its legend, and in words for the text around it.
 #include "engine/sweep/paper_sweeps.h"
-#include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <algorithm>
 #include <ranges>
@@ -37,7 +35,8 @@ bool hasIdeal(const Figure& figure) {
 
 bool hasModel(const Figure& figure, const SweepResults& results) {
     return std::ranges::any_of(figure.series, [&](const FigureSeries& series) {
-        return series.marker == Marker::None && !isPublished(series, results);
+        return series.architecture && series.marker == Marker::None
+            && !isPublished(series, results);
     });
 }
 
@@ -63,12 +62,11 @@ QString runsText(const SweepResults& results) {
 /// Curves that no formula covers come from the simulator.
 QString modelSourceText(const SweepResults& results) {
     if (showsPublishedEquations(results.plan))
-        return SweepLegendText::tr("corrected equations");
-    const auto simulated
-        = std::ranges::count_if(*results.model | std::views::values, &ModelCurve::simulated);
-    return simulated == 0                         ? SweepLegendText::tr("predicted")
-        : simulated == std::ssize(*results.model) ? SweepLegendText::tr("simulated")
-                                                  : SweepLegendText::tr("predicted or simulated");
+        return SweepLegendText::tr("dashed lines: corrected equations");
+    return std::ranges::none_of(*results.model | std::views::values, &ModelCurve::simulated)
+        ? SweepLegendText::tr("lines: predicted by the performance model")
+        : SweepLegendText::tr(
+            "lines: predicted by the performance model, which simulates where it has no formula");
 }
 
 /// How the marks came about, what their whiskers are, and what the lines are.
@@ -77,16 +75,23 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
     const auto axis = std::ranges::find(results.plan.axes, path, &SweepAxis::path);
     std::vector<FigureLegend> legend;
     const bool variesKind = axis != results.plan.axes.end();
-    for (const std::string& kind :
-        variesKind ? axis->values : std::vector{results.cell(results.rows.begin()->second, "kind")})
-        legend.push_back({.word = sweepValueText(path, kind),
-            .marker = figure.columns && !variesKind ? Marker::None : Marker::Circle,
-            .filling = variesKind ? fillingOfKind(kind) : MarkerFilling::Full});
-    if (hasWhiskers(figure))
-        legend.push_back({.word = SweepLegendText::tr("95 % CI, n = %1").arg(runsText(results)),
-            .whisker = true});
+    if (variesKind)
+        for (const std::string& kind : axis->values)
+            legend.push_back({.word = sweepValueText(path, kind),
+                .marker = Marker::Circle,
+                .filling = fillingOfKind(kind)});
+    else if (!figure.columns)
+        legend.push_back(
+            {.word = sweepValueText(path, results.cell(results.rows.begin()->second, "kind")),
+                .marker = Marker::Circle});
+    if (std::ranges::any_of(
+            figure.series, [](const FigureSeries& series) { return !series.crossed.isEmpty(); }))
+        legend.push_back({.word = SweepLegendText::tr("does not fit"), .marker = Marker::Saltire});
     if (hasModel(figure, results))
-        legend.push_back({.word = modelSourceText(results), .line = Qt::DashLine});
+        legend.push_back({.word = showsPublishedEquations(results.plan)
+                ? SweepLegendText::tr("corrected equations")
+                : SweepLegendText::tr("predicted"),
+            .line = Qt::DashLine});
     if (const QString published = publishedText(figure, results); !published.isEmpty())
         legend.push_back({.word = published, .line = Qt::DotLine});
     if (hasIdeal(figure))
@@ -100,48 +105,26 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
     return legend;
 }
 
-QString captionOf(const Figure& figure, const SweepResults& results) {
-    QStringList names;
-    for (const FigureSeries& series : figure.series)
-        if (const QString name = figure.x.panels.isEmpty() ? series.name : series.endLabel;
-            series.marker != Marker::None && !name.isEmpty() && !names.contains(name))
-            names << name;
-    if (names.isEmpty())
-        names = figure.x.panels;
-    QStringList sentences{
-        QStringLiteral("%1: %2.").arg(figure.title, QLocale().createSeparatedList(names))};
-    const QString runs = runsText(results);
-    if (figure.columns)
-        sentences << (hasWhiskers(figure)
-                ? SweepLegendText::tr(
-                    "Bars: means of %1 seeds; error bars: 95 % confidence intervals (Student's t).")
-                      .arg(runs)
-                : SweepLegendText::tr("Seeds per bar: %1.").arg(runs));
-    else
-        sentences << (runs == QStringLiteral("1") ? SweepLegendText::tr("Each point is one run.")
-                : hasWhiskers(figure)
-                ? SweepLegendText::tr(
-                    "Points: means of %1 seeds; bars: 95 % confidence intervals (Student's t).")
-                      .arg(runs)
-                : SweepLegendText::tr("Points: means of %1 seeds.").arg(runs));
+QStringList lineNotes(const Figure& figure, const SweepResults& results) {
+    QStringList notes;
     if (hasModel(figure, results))
-        sentences << (showsPublishedEquations(results.plan)
-                ? SweepLegendText::tr("Dashed lines: %1.")
-                : SweepLegendText::tr("Lines: %1."))
-                         .arg(modelSourceText(results));
-    if (const QString published = publishedText(figure, results); !published.isEmpty())
-        sentences << SweepLegendText::tr("Dotted lines: %1.").arg(published);
-    if (results.plan.base.name == baselinePaperSweep && !publishedText(figure, results).isEmpty())
-        sentences << SweepLegendText::tr(
+        notes << modelSourceText(results);
+    const QString published = publishedText(figure, results);
+    if (!published.isEmpty())
+        notes << SweepLegendText::tr("Dotted lines: %1.").arg(published);
+    if (results.plan.base.name == baselinePaperSweep && !published.isEmpty())
+        notes << SweepLegendText::tr(
             "The paper measured on one network, whose bandwidth it does not state.");
     if (results.plan.base.name == accuracyPaperSweep)
-        sentences << SweepLegendText::tr(
+        notes << SweepLegendText::tr(
             "At equal steps, arXiv 1908.04207 reports speed-ups of 1.27 for majority and 1.64 for "
             "solo, which loses 9 points.");
     if (hasIdeal(figure))
-        sentences << SweepLegendText::tr("Solid lines: ideal scaling, without communication.");
-    sentences << studyConditions(results);
-    return sentences.join(QLatin1Char(' '));
+        notes << (figure.x.panels.isEmpty()
+                ? SweepLegendText::tr(
+                    "Ideal: linear scaling from the highest value with the fewest workers.")
+                : SweepLegendText::tr("Solid lines: ideal scaling, without communication."));
+    return notes;
 }
 
 } // namespace
@@ -152,9 +135,26 @@ MarkerFilling fillingOfKind(std::string_view kind) {
                                : MarkerFilling::Full;
 }
 
+void explainSeeds(Figure& figure, const SweepResults& results) {
+    if (results.means.empty())
+        return;
+    const QString runs = runsText(results);
+    if (hasWhiskers(figure))
+        figure.legend.push_back(
+            {.word = SweepLegendText::tr("95 % CI, n = %1").arg(runs), .whisker = true});
+    figure.legend.push_back({runs == u"1" ? SweepLegendText::tr("Each value is one run.")
+            : hasWhiskers(figure)
+            ? SweepLegendText::tr("Values are means of %1 seeds, with 95 % confidence intervals "
+                                  "(Student's t).")
+                  .arg(runs)
+            : SweepLegendText::tr("Values are means of %1 seeds.").arg(runs)});
+}
+
 void explainMarks(Figure& figure, const SweepResults& results) {
     figure.legend = legendOf(figure, results);
-    figure.caption = captionOf(figure, results);
+    explainSeeds(figure, results);
+    for (const QString& note : lineNotes(figure, results))
+        figure.legend.push_back({note});
 }
 
 } // namespace ringside

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/sweep_results.h"
 
+#include "engine/base/error.h"
 #include "engine/base/file_text.h"
+#include "engine/record/overview_reader.h"
+#include "engine/sweep/sweep_figure.h"
 #include "engine/sweep/sweep_time.h"
 
 #include <QDir>
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -31,9 +35,17 @@ void SweepResults::setPlan(const SweepPlan& wanted) {
     runs = points.size();
     columns = sweepColumns(plan);
     rough.assign(placesOf(plan), 0);
+    auto valid = std::make_shared<std::map<std::vector<std::string>, Scenario>>();
     for (const SweepPoint& point : points)
-        if (point.repeat == 1)
+        if (point.repeat == 1) {
             rough[std::size_t(point.number - 1)] = roughWallSeconds(point);
+            valid->emplace(point.values, point.scenario);
+        }
+    scenarios = std::move(valid);
+}
+
+const Scenario* SweepResults::scenarioOf(const std::vector<std::string>& values) const {
+    return scenarios && scenarios->contains(values) ? &scenarios->at(values) : nullptr;
 }
 
 namespace {
@@ -53,7 +65,34 @@ SweepResults readSweepFolder(const QString& folder, bool readRunFiles) {
     return found;
 }
 
+/// Empty if the run file is missing or damaged; the table still has the run's results.
+std::vector<EvaluationRow> readEvaluations(const QString& folder, const std::string& file) {
+    std::vector<EvaluationRow> all;
+    try {
+        const std::string path = QDir(folder)
+                                     .filePath(QFileInfo(QString::fromStdString(file)).fileName())
+                                     .toStdString();
+        OverviewReader reader(path, RunReader(path).scenario());
+        readBatches(reader, [&](const RunBatch& batch) {
+            all.insert(all.end(), batch.evaluations.begin(), batch.evaluations.end());
+        });
+    } catch (const Error&) {
+        all.clear();
+    }
+    return all;
+}
+
 } // namespace
+
+SweepResults sweepResultsOfFigure(const std::string& path) {
+    const KeptSweep kept = sweepOfFigure(path);
+    SweepResults found;
+    found.setPlan(kept.plan);
+    found.rows = kept.rows;
+    found.means = sweepMeans(kept.plan, kept.rows);
+    found.model = std::make_shared<const SweepModel>(sweepModel(kept.plan));
+    return found;
+}
 
 SweepResults sweepPreview(const QString& folder) {
     return readSweepFolder(folder, false);
@@ -61,9 +100,14 @@ SweepResults sweepPreview(const QString& folder) {
 
 SweepResults sweepResults(const QString& folder, const SweepResults& before) {
     SweepResults found = readSweepFolder(folder, true);
-    found.model = before.model && sweepText(before.plan) == sweepText(found.plan)
-        ? before.model
-        : std::make_shared<const SweepModel>(sweepModel(found.plan));
+    const bool isSameSweep = before.model && sweepText(before.plan) == sweepText(found.plan);
+    found.model
+        = isSameSweep ? before.model : std::make_shared<const SweepModel>(sweepModel(found.plan));
+    for (const auto& [number, row] : found.rows)
+        if (isSameSweep && before.evaluations.contains(number) && before.rows.at(number) == row)
+            found.evaluations[number] = before.evaluations.at(number);
+        else if (!found.cell(row, "test_loss").empty())
+            found.evaluations[number] = readEvaluations(folder, found.cell(row, "record"));
     return found;
 }
 

@@ -21,11 +21,16 @@ struct SweepResults {
     std::vector<SweepMean> means;
     std::vector<double> rough; ///< roughWallSeconds() of a run, by place in the grid
     std::shared_ptr<const SweepModel> model; ///< of this plan; null: not asked for yet
+    /// With the first seed, by the values of their grid points.
+    std::shared_ptr<const std::map<std::vector<std::string>, Scenario>> scenarios;
+    std::map<int, std::vector<EvaluationRow>> evaluations; ///< of the runs that trained, by number
     QString notes; ///< in its author's words
     std::string fault; ///< a sentence about the first row that no sweep wrote; empty: all are sound
 
     /// Of results without rows: what follows from the plan. Throws ScenarioError.
     void setPlan(const SweepPlan& wanted);
+    /// Null for a grid point that is skipped.
+    const Scenario* scenarioOf(const std::vector<std::string>& values) const;
     /// The cell of a row, empty where the column is not known.
     std::string cell(const std::vector<std::string>& row, const std::string& column) const;
     /// The sum of `rough` over the runs that are there, or over those that are missing; `more`
@@ -42,6 +47,8 @@ SweepResults sweepResults(const QString& folder, const SweepResults& before = {}
 /// The part of that which is quick enough for the GUI thread: it computes no model curves, and
 /// reads no run files to complete the table of an earlier release.
 SweepResults sweepPreview(const QString& folder);
+/// The sweep that an exported figure embeds, with its model. Throws FileError and ScenarioError.
+SweepResults sweepResultsOfFigure(const std::string& path);
 
 /// Means of one column by the first varied field (rows) and all others (columns): the map of a
 /// grid.
@@ -54,8 +61,14 @@ const std::vector<std::string>& sweepResultColumns();
 /// Times of epochs have the model's curve. A field that is not numeric gets bars.
 Figure sweepChart(
     const SweepResults& results, const std::string& result, const std::string& against);
-/// Its legend, and a caption for a paper.
+/// With one of these for `against`, sweepChart() gives learning curves.
+inline constexpr const char *clusterTimeColumn = "cluster_time", *epochsColumn = "epochs_trained";
+Figure sweepLearningCurves(
+    const SweepResults& results, const std::string& result, const std::string& against);
+/// Adds the legend of sweepChart(), and notes on what its points and lines are.
 void explainMarks(Figure& figure, const SweepResults& results);
+/// The part of that which says over how many seeds a point is the mean.
+void explainSeeds(Figure& figure, const SweepResults& results);
 /// How the marks of simulated, emulated and measured runs are filled.
 MarkerFilling fillingOfKind(std::string_view kind);
 /// What a chart shows until somebody chooses: along x workers, else the last number; upwards the
@@ -66,9 +79,9 @@ std::string usualResult(const SweepPlan& plan);
 Figure speedAccuracyFigure(const SweepResults& results);
 /// The finished runs, for a figure's file.
 std::vector<FigureRun> sweepRuns(const SweepResults& results);
-/// Puts the sweep into a figure, so that it can be run again from the figure alone; and its stamps.
-void tellSource(Figure& figure, const SweepResults& results);
-/// Kind of runs, how many, the set-up's name.
-QStringList sweepStamps(const SweepResults& results);
+/// Adds what the caption says about the runs, and embeds the sweep, so that it can be drawn and run
+/// again from the figure alone.
+void describeSweep(Figure& figure, const SweepResults& results, const std::string& result,
+    const std::string& against);
 
 } // namespace ringside

@@ -4,6 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/results/metric_table.h"
 #include "views/figure/chart_panel.h"
+#include "views/figure/figure_caption.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/runs/result_table.h"
 #include "views/sweep/study_chance.h"
@@ -126,7 +127,7 @@ void SweepView::addChartButtons() {
                 {scenarioAt(results.plan, m_first), scenarioAt(results.plan, m_second)});
     });
     menu->addAction(tr("Copy the &caption"), this,
-        [this] { QGuiApplication::clipboard()->setText(m_chart->figure().caption); });
+        [this] { QGuiApplication::clipboard()->setText(figureCaption(m_chart->figure())); });
     menu->addAction(tr("Save &runs.csv …"), this, &SweepView::saveTable);
     m_saveReport = menu->addAction(tr("Save rep&ort …"), this, &SweepView::saveReport);
     more->setMenu(menu);

@@ -5,7 +5,6 @@
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/result_names.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -20,6 +19,7 @@
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"
+#include "views/sweep/sweep_results.h"
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -48,7 +48,9 @@ struct ResultColumn {
     double factor = 1;
 };
 /// The results that charts and tables show.
-constexpr std::array<ResultColumn, 18> resultColumns{{
+constexpr std::array<ResultColumn, 20> resultColumns{{
+    {clusterTimeColumn, QT_TRANSLATE_NOOP("SweepText", "Cluster time"), "s"},
+    {epochsColumn, QT_TRANSLATE_NOOP("SweepText", "Epochs trained"), ""},
     {"whole_epoch_s", QT_TRANSLATE_NOOP("SweepText", "Epoch time"), "s"},
     {"samples_per_s", QT_TRANSLATE_NOOP("SweepText", "Throughput"),
         QT_TRANSLATE_NOOP("SweepText", "samples/s")},
@@ -189,10 +191,14 @@ QString sweepFieldName(const std::string& path) {
         .replace(QLatin1Char('_'), QLatin1Char(' '));
 }
 
-QString nameInSentence(const QString& name) {
-    const bool english = SweepText::tr("Epoch time") == QStringLiteral("Epoch time");
-    const bool isAcronym = name.size() > 1 && name[1].isUpper();
-    return english && !isAcronym ? name.left(1).toLower() + name.mid(1) : name;
+QString sweepFieldUnit(const std::string& path) {
+    if (path.ends_with("bits_per_s"))
+        return fileUnit(Unit::BitsPerSecond);
+    if (path.ends_with("_bytes"))
+        return fileUnit(Unit::Bytes);
+    const bool isTime
+        = path.ends_with(".seconds") || (path.ends_with("_s") && !path.ends_with("per_s"));
+    return isTime ? fileUnit(Unit::Seconds) : QString();
 }
 
 QString sweepFieldTitle(const std::string& path) {
@@ -305,24 +311,41 @@ QString sweepHalfText(const std::string& column, const Estimate& estimate) {
 }
 
 QString sweepValuePhrase(const std::string& path, const std::string& value) {
-    const QString text = sweepValueText(path, value);
-    if (path == workersPath)
-        return SweepText::tr("%n worker(s)", nullptr, text.toInt());
-    if (path == "architecture.overlap")
-        return value == "none" ? SweepText::tr("no overlap")
-                               : SweepText::tr("overlap %1").arg(text);
-    if (path == "architecture.graph")
-        return value == "ring" ? SweepText::tr("ring graph") : SweepText::tr("gradient push");
-    const bool speaks = path == "data.deal" || path == "training.steps"
-        || path == "architecture.placement" || path == kindPath || path == runKindPath
-        || path == setupPath || path == epochByPath;
-    return speaks ? text : QStringLiteral("%1 %2").arg(nameInSentence(sweepFieldName(path)), text);
+    return path == kindPath || path == runKindPath || path == setupPath
+        ? sweepValueText(path, value)
+        : settingPhrase(path, value);
+}
+
+QString sweepValueLabel(const std::string& path, const std::string& value) {
+    const Architecture* named = path == kindPath ? architectureNamed(value) : nullptr;
+    return named ? architectureName(named->kind) : sweepValuePhrase(path, value);
+}
+
+QString seriesLabel(
+    const SweepPlan& plan, const std::vector<std::string>& values, const PathSet& omitted) {
+    QStringList words;
+    for (std::size_t i = 0; i < values.size(); ++i)
+        if (const SweepAxis& axis = plan.axes[i];
+            axis.values.size() > 1 && !omitted.contains(axis.path) && !isIdleAxis(plan, values, i))
+            words.insert(
+                axis.path == kindPath ? 0 : words.size(), sweepValueLabel(axis.path, values[i]));
+    return words.isEmpty() ? architectureName(scenarioAt(plan, values))
+                           : capital(words.join(QStringLiteral(", ")));
+}
+
+bool repeatsAnotherPoint(
+    const SweepPlan& plan, const std::vector<std::string>& values, const PathSet& omitted) {
+    for (std::size_t i = 0; i < values.size(); ++i)
+        if (const SweepAxis& axis = plan.axes[i]; !omitted.contains(axis.path)
+            && values[i] != axis.values.front() && isIdleAxis(plan, values, i))
+            return true;
+    return false;
 }
 
 QString setupPhrase(const SweepPlan& plan, const std::vector<std::string>& values) {
     QStringList words;
     for (std::size_t i = 0; i < values.size(); ++i)
-        words << sweepValuePhrase(plan.axes[i].path, values[i]);
+        words << sweepValueLabel(plan.axes[i].path, values[i]);
     return words.join(QStringLiteral(", "));
 }
 
@@ -344,39 +367,6 @@ QString howItRuns(const SweepPlan& plan) {
     if (std::ranges::find(plan.axes, runKindPath, &SweepAxis::path) != plan.axes.end())
         return SweepText::tr("processes and simulator");
     return plan.simulate ? SweepText::tr("simulated") : SweepText::tr("real processes");
-}
-
-QString commonSetup(const SweepPlan& plan) {
-    std::vector<Scenario> scenarios;
-    for (std::size_t place = 0; place < placesOf(plan); ++place)
-        try {
-            scenarios.push_back(scenarioAt(plan, valuesAt(plan, place)));
-        } catch (const ScenarioError&) {
-            continue; // the sweep skips it too
-        }
-    QStringList words = nameResults(scenarios,
-        {.stated = {"model.layers", "training.batch", "cluster.compute", "cluster.gpu.flops",
-             "model.transformer.sequence", "model.transformer.precision", "training.epochs",
-             "training.recompute"},
-            .onlyCaption = true})
-                            .caption;
-    // A straggler has a delay and a factor, and the one that is not varied still acts.
-    for (const SweepAxis& axis : plan.axes)
-        if (axis.path.starts_with("cluster.stragglers[0].")
-            && plan.base.cluster.stragglers.size() == 1 && axis.values.size() > 1) {
-            const Straggler& straggler = plan.base.cluster.stragglers.front();
-            const auto varies = [&plan](std::string_view field) {
-                return std::ranges::count(plan.axes, "cluster.stragglers[0]." + std::string(field),
-                           &SweepAxis::path)
-                    > 0;
-            };
-            if (straggler.factor != 1 && !varies("factor"))
-                words << SweepText::tr("straggler × %L1").arg(straggler.factor);
-            if (straggler.delayS > 0 && !varies("delay_s"))
-                words << SweepText::tr("straggler delay %1").arg(durationText(straggler.delayS));
-        }
-    words.removeDuplicates();
-    return words.join(QStringLiteral(", "));
 }
 
 QString questionText(const std::string& name) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/sweep/sweep_table.h"
+#include "views/figure/setting_phrases.h"
 
 #include <QString>
 
@@ -13,8 +15,8 @@ namespace ringside {
 QString sweepFieldTitle(const std::string& path);
 /// The same without its unit.
 QString sweepFieldName(const std::string& path);
-/// A name as it stands within a sentence: English begins it with a small letter.
-QString nameInSentence(const QString& name);
+/// The unit that the ticks of its axis have: "bit/s", "B" or "s". Empty for any other field.
+QString sweepFieldUnit(const std::string& path);
 /// "server" for the architecture ps, "100 Mbit/s".
 QString sweepValueText(const std::string& path, const std::string& value);
 /// Example values that sweepAxisOf() accepts for the field; empty if there are none.
@@ -34,14 +36,20 @@ QString sweepMeanText(const std::string& column, const Estimate& estimate);
 QString sweepHalfText(const std::string& column, const Estimate& estimate);
 /// "8 workers", "ring": a value where nobody says which field it is of.
 QString sweepValuePhrase(const std::string& path, const std::string& value);
-/// All values of a grid point: "ring, 8 workers".
+/// The same for a figure, where an architecture has its full name.
+QString sweepValueLabel(const std::string& path, const std::string& value);
+/// The name of a grid point's series. It leaves out these fields and those without an effect there.
+QString seriesLabel(
+    const SweepPlan& plan, const std::vector<std::string>& values, const PathSet& omitted = {});
+/// Whether a field without an effect at this grid point has another value than its first.
+bool repeatsAnotherPoint(
+    const SweepPlan& plan, const std::vector<std::string>& values, const PathSet& omitted = {});
+/// All values of a grid point: "Ring allreduce, 8 workers".
 QString setupPhrase(const SweepPlan& plan, const std::vector<std::string>& values);
 /// "2 architectures × 4 numbers of workers × 5 runs of each".
 QString gridPhrase(const SweepPlan& plan);
 /// "real processes", "simulated".
 QString howItRuns(const SweepPlan& plan);
-/// Network, compute times, model and batch, as far as they are not varied.
-QString commonSetup(const SweepPlan& plan);
 /// The question of a ready-made study; empty: it is none.
 QString questionText(const std::string& name);
 

@@ -4,6 +4,8 @@
 #include "views/portable/moment/change_words.h"
 
 #include <algorithm>
+#include <bit>
+#include <cmath>
 #include <iterator>
 #include <set>
 #include <tuple>
@@ -61,7 +63,11 @@ double TimelinePicture::preferredHeight() const {
 void TimelinePicture::paint(QPainter& painter, const QRectF& area, const Theme& theme,
     const QFont& font, std::size_t first, std::size_t last, std::optional<Time> playhead) const {
     constexpr double minStepWidth = 60; // in which messages can be told apart
-    const TimelineLayout layout = layoutTimeline(area + panelFrame, m_lanes.nodes());
+    TimelineLayout layout = layoutTimeline(area + panelFrame, m_lanes.nodes());
+    if (layout.nameColumns > 1) { // a picture has no margin for further columns of names
+        constexpr double nameHeight = 12;
+        layout.labelEvery = int(std::bit_ceil(unsigned(std::ceil(nameHeight / layout.pitch))));
+    }
     const std::vector<WaitInterval> noWaits;
     TimelineScene scene{.lanes = m_lanes,
         .axis = m_axis,

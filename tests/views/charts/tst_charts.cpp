@@ -5,6 +5,7 @@
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/chart_panel.h"
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_export.h"
 #include "views/portable/moment/run_store.h"
@@ -145,13 +146,15 @@ private slots:
         const RunStore store;
         Measurements measurements;
         measurements.add(measured(scenario, ArchitectureKind::Ring, 4, 2.0));
-        const auto stamps = [&] {
-            return makeFigure(ChartKind::EpochTime, {scenario, store, measurements}, {}).stamps;
+        const auto caption = [&] {
+            return figureCaption(
+                makeFigure(ChartKind::EpochTime, {scenario, store, measurements}, {}));
         };
-        QVERIFY2(stamps().contains("prediction and emulated runs"), qPrintable(stamps().join('|')));
+        QVERIFY2(caption().contains("Lines are predictions. Points are emulated runs."),
+            qPrintable(caption()));
         scenario.cluster.emulate = false;
-        scenario.cluster.compute.kind = ComputeKind::Measured;
-        QVERIFY2(stamps().contains("prediction and measured runs"), qPrintable(stamps().join('|')));
+        measurements.add(measured(scenario, ArchitectureKind::Ring, 4, 3.0));
+        QVERIFY2(caption().contains("Points are measured runs."), qPrintable(caption()));
     }
 
     void epochTimesStateTheSettingsAfterAChange() {
@@ -160,8 +163,9 @@ private slots:
         store.begin(scenario);
         const Measurements measurements;
         const auto deniesStragglers = [&] {
-            return makeFigure(ChartKind::EpochTime, {scenario, store, measurements}, {})
-                .stamps.contains("no stragglers");
+            return figureCaption(
+                makeFigure(ChartKind::EpochTime, {scenario, store, measurements}, {}))
+                .contains("no stragglers");
         };
         QVERIFY(deniesStragglers());
         RunBatch slowed;

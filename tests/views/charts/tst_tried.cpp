@@ -7,6 +7,7 @@
 #include "views/charts/chart_catalog.h"
 #include "views/charts/settings_caption.h"
 #include "views/charts/tried_panel.h"
+#include "views/figure/figure_caption.h"
 #include "views/library/library_words.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/scenario/background_estimates.h"
@@ -204,8 +205,8 @@ private slots:
         QCOMPARE(settingsCaption(m_store, 60, 75),
             "100 Mbit/s, 100 µs; no stragglers; from 2 s (step 70): one straggler × 4");
         const ChartData data{scenario, m_store, m_measurements, &m_totals, {}, {}, 149, true};
-        const QStringList stamps = makeFigure(ChartKind::Waiting, data, {}).stamps;
-        QVERIFY(stamps.contains("1 Gbit/s, 100 µs") && !stamps.contains("no stragglers"));
+        const QStringList stamps = withFullNames(makeFigure(ChartKind::Waiting, data, {})).stamps;
+        QVERIFY(stamps.contains("1 Gbit/s") && !stamps.contains("no stragglers"));
         QVERIFY(makeFigure(ChartKind::Blame, data, {}).subtitle.startsWith("all phases"));
     }
 

@@ -2,6 +2,7 @@
 // Two runs side by side in their window: recorded in virtual time, so that every number is known.
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/named_runs.h"
 #include "tests/support/timing_report.h"
 #include "tests/views/compare/first_chart.h"
 #include "tests/views/session/recorded_run.h"
@@ -11,6 +12,7 @@
 #include "views/compare/comparison_words.h"
 #include "views/compare/race_clock.h"
 #include "views/figure/chart_panel.h"
+#include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
@@ -149,9 +151,9 @@ private slots:
         const Figure bars
             = comparisonFigure(ComparisonChart::StepTime, namedRuns(results.pairs[0]));
         QVERIFY2(bars.bars.endTexts[0].startsWith("88."), qPrintable(bars.bars.endTexts[0]));
-        QVERIFY2(
-            bars.stamps[0].contains("from 1.5 s") && bars.stamps[0].contains("one straggler × 4"),
-            qPrintable(bars.stamps[0]));
+        const Figure named = withFullNames(bars);
+        const QString text = named.bars.rows.join(u' ') + figureCaption(named);
+        QVERIFY2(text.contains("from 1.5 s") && text.contains("4× slowdown"), qPrintable(text));
 
         QTRY_VERIFY(window.displayed()[0].step > 0);
         QCOMPARE(window.displayed()[0].phase(), std::size_t(1));
@@ -189,7 +191,7 @@ private slots:
         ComparePage window(m_none, {}, {});
         show(window);
         QTRY_VERIFY(!window.timelineFigure().bars.spans.empty());
-        QTRY_VERIFY(!firstComparisonChart(window).stamps.isEmpty());
+        QTRY_VERIFY(!firstComparisonChart(window).subjects.empty());
         for (const char* name : {"t.svg", "t.pdf", "t.png"}) {
             QCOMPARE(
                 saveFigure(window.timelineFigure(), {}, m_folder.filePath(QLatin1String(name))),

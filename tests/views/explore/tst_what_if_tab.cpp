@@ -19,6 +19,7 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/worksheet_view.h"
 #include "views/figure/chart_panel.h"
+#include "views/figure/figure_caption.h"
 #include "views/portable/stage/stage_layout.h"
 #include "views/portable/words/number_text.h"
 #include "views/runs/result_table.h"
@@ -195,8 +196,8 @@ private slots:
         QVERIFY(std::abs(session.store().now().seconds() / 5 / step - 1) < 1e-3);
         const Figure loss = makeFigure(ChartKind::Loss,
             {session.scenario(), session.store(), m_window.bench().measurements}, {});
-        QVERIFY(loss.isEmpty() && loss.stamps.contains("ResNet-50"));
-        QVERIFY(!loss.stamps.join(' ').contains("Fashion"));
+        QVERIFY(loss.isEmpty() && figureCaption(loss).contains("ResNet-50"));
+        QVERIFY(!figureCaption(loss).contains("Fashion"));
         m_window.tabs().select(Tab::WhatIf);
         QCOMPARE(networkSpeed(page()->scenario().cluster).bandwidthBitsPerS, 9.41e9);
     }

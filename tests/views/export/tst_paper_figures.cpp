@@ -3,6 +3,7 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/named_runs.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_figures.h"

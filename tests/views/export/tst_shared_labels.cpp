@@ -11,6 +11,7 @@
 #include "views/export/panel_figures.h"
 #include "views/export/stage_animation.h"
 #include "views/export/video_export_form.h"
+#include "views/figure/figure_caption.h"
 #include "views/page/page_facts.h"
 #include "views/portable/moment/epoch_starts.h"
 #include "views/portable/page/page_rounds.h"
@@ -154,7 +155,7 @@ private slots:
             PageRequest request{.runs = {runs[0].file}, .rounds = std::pair(step, step)};
             for (const QString& caption : {animationOf(runs, {}).title(),
                      pageSetup(readPageRun(runs[0].file, [] { return true; }), request),
-                     timelineFigure({scenario, run.store, none}, {step, step}).stamps.join(u' ')}) {
+                     figureCaption(timelineFigure({scenario, run.store, none}, {step, step}))}) {
                 QVERIFY2(caption.contains("100 Mbit/s") == (step == 0), qPrintable(caption));
                 QVERIFY2(caption.contains("1 Gbit/s") == (step == last), qPrintable(caption));
             }

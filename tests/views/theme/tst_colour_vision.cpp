@@ -4,6 +4,7 @@
 // the pictures of every view as they are seen.
 #include "engine/catalog/catalog.h"
 #include "tests/support/colour_vision.h"
+#include "tests/support/named_runs.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_catalog.h"
 #include "views/compare/compare_page.h"

@@ -43,6 +43,22 @@ QString powerOfTen(int exponent) {
     return label;
 }
 
+/// `isBinary`: the ticks are powers of two, so bytes are counted in KiB and MiB.
+QString prefixedText(double value, const QString& unit, bool isBinary) {
+    if (isBinary && unit == u"B" && value >= 1024) {
+        const int power = std::min(4, int(std::log2(value) / 10 + 1e-9));
+        return printed(QStringLiteral("%.4g "), value / std::exp2(10 * power))
+            + QLatin1Char("KMGT"[power - 1]) + QStringLiteral("iB");
+    }
+    const auto prefix = std::ranges::find_if(
+        prefixes, [&](const Prefix& row) { return value >= row.factor * (1 - 1e-9); });
+    if (prefix == prefixes.end())
+        return QStringLiteral("0");
+    const bool isPlain = value >= 1 - 1e-9 && (prefix->factor < 1 || unit == u"s");
+    return printed(QStringLiteral("%.4g "), isPlain ? value : value / prefix->factor)
+        + QString::fromUtf8(isPlain ? "" : prefix->letters) + unit;
+}
+
 } // namespace
 
 QString FigureAxis::displayTitle() const {
@@ -53,7 +69,7 @@ QString FigureAxis::displayTitle() const {
 }
 
 QString FigureAxis::numberAt(double position) const {
-    return label.isEmpty() || base > 1 || !names.isEmpty()
+    return label.isEmpty() || base > 1 || prefixed || !names.isEmpty()
         ? labelAt(position)
         : printed(format.left(conversionEnd(format)), valueAt(position));
 }
@@ -86,6 +102,8 @@ QString FigureAxis::labelAt(double position) const {
         return names.value(qsizetype(std::lround(position)));
     const double value = valueAt(position);
     const QString tail = format.mid(conversionEnd(format));
+    if (prefixed)
+        return prefixedText(value, tail.trimmed(), base == 2);
     const bool isSize = tail == u" B" || tail == u" bit/s";
     if (!(base > 1) || (value >= (tail == u" s" ? 0.999 : 1e-3) && value < (isSize ? 999 : 1e4)))
         return printed(format, value);

@@ -20,6 +20,7 @@ struct FigureAxis {
     /// to high covers all of them.
     // NOLINTNEXTLINE(readability-redundant-member-init): lets initializer lists omit it
     QStringList panels = {};
+    bool prefixed = false; ///< every tick has the format's unit with an SI prefix: "2 Gbit/s"
 
     /// The length of one panel; of the whole axis if it has none.
     double panelLength() const;

@@ -95,6 +95,9 @@ void RunStore::append(const RunBatch& batch) {
     appendStates(batch);
     appendMessages(batch);
     m_gradients += std::ssize(batch.steps);
+    if (updatesOnArrival(m_scenario.architecture.kind))
+        for (const StepEvent& step : batch.steps)
+            m_gradientEnds.push_back(step.done);
     forgetOldRounds();
 }
 

@@ -74,6 +74,9 @@ public:
     EpochIndex epochIndex() const;
     /// Rows of the step table so far: one per finished gradient.
     std::int64_t gradients() const { return m_gradients; }
+    /// With an asynchronous server: when each of those gradients was done, in the order of the
+    /// rows.
+    const std::vector<Time>& gradientEnds() const { return m_gradientEnds; }
     /// Latest cluster time of any row.
     Time now() const { return m_now; }
     /// Newest complete round whose messages are here; none while the rounds are ahead.
@@ -150,6 +153,7 @@ private:
     std::size_t m_kept = 0;
     std::int64_t m_forgotten = 0;
     std::int64_t m_gradients = 0;
+    std::vector<Time> m_gradientEnds;
     Time m_now;
     std::optional<Time> m_blockedUntil;
 };

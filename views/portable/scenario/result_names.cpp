@@ -342,6 +342,7 @@ ResultNames ResultNamer::name() {
     PathSet paths{"cluster.stragglers"};
     for (std::size_t index = 0; index < (m_options.onlyCaption ? 1 : m_results.size()); ++index)
         paths.merge(chosenPaths(starts.emplace_back(startOf(index)), scenario(index)));
+    m_names.chosen = paths;
     const bool hasOneWorkload = std::ranges::all_of(m_results,
         [this](const Phase& one) { return haveSameWorkload(one.scenario, scenario(0)); });
     const bool hasChosenModel = paths.erase("model.layers") > 0 || !hasOneWorkload;
@@ -367,12 +368,6 @@ ResultNames ResultNamer::name() {
     for (const std::string& path : inNamingOrder(paths))
         path == "cluster.emulate" ? addNetwork(starts, hasChosenNetwork) : addSetting(path);
     addModel(starts, hasChosenModel);
-    for (const std::string& path : inNamingOrder(m_options.stated))
-        appendOnce(m_names.caption, sharedText([&](const Scenario& one) {
-            return path == "model.layers" || path == "training.epochs" || counts(path, one)
-                ? statedSettingText(path, one, m_options.style)
-                : QString();
-        }));
     addDisruptions();
     if (m_options.onlyCaption)
         return {.caption = m_names.caption};

@@ -14,7 +14,6 @@ namespace ringside {
 struct NamingOptions {
     NameStyle style = NameStyle::Full;
     PathSet ignored; ///< settings that the caller shows itself, such as the one on an axis
-    PathSet stated; ///< further settings for the caption, if the results share them
     bool onlyCaption = false; ///< saves time with many results
 };
 
@@ -26,6 +25,8 @@ struct ResultNames {
     /// By result, and all different: "Ring, batch 100". Identical results are numbered, and a
     /// long name ends in "and 3 more".
     QStringList names;
+    /// The settings that the user chose for any of the results.
+    PathSet chosen;
 };
 
 /// Names results that are shown together. It names what the user chose, but neither what adapt()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/setting_text.h"
 
+#include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/presets/cluster_links.h"
@@ -133,15 +134,22 @@ QString specialText(const std::string& path, const Scenario& scenario, NameStyle
         return deviceFact(scenario);
     if (startsWithAny(path, {"cluster.jitter_s", "cluster.loss"}))
         return networkPlaceName(scenario);
-    if (path != "architecture.overlap")
-        return mainOptionText(path, scenario);
-    Scenario ring; // whose list names it, so that all architectures say the same
-    ring.architecture.kind = ArchitectureKind::Ring;
-    ring.architecture.overlap = scenario.architecture.overlap;
-    return mainOptionText(path, ring);
+    return path == "architecture.overlap" ? optionText(path, scenario)
+                                          : mainOptionText(path, scenario);
 }
 
 } // namespace
+
+QString optionText(const std::string& path, const Scenario& scenario) {
+    Scenario probe;
+    probe.architecture = scenario.architecture;
+    for (const Architecture& row : catalog()) {
+        probe.architecture.kind = row.kind;
+        if (const QString text = mainOptionText(path, probe); !text.isEmpty())
+            return text;
+    }
+    return {};
+}
 
 QString settingText(const std::string& path, const Scenario& scenario, NameStyle style) {
     QString text = supports(scenario, Capability::GpuCosts) ? transformerSettingText(path, scenario)
@@ -149,18 +157,6 @@ QString settingText(const std::string& path, const Scenario& scenario, NameStyle
     if (text.isEmpty())
         text = specialText(path, scenario, style);
     return text.isEmpty() ? labelledSettingText(path, scenario, false) : text;
-}
-
-QString statedSettingText(const std::string& path, const Scenario& scenario, NameStyle style) {
-    const Recompute recompute = scenario.training.recompute;
-    if (path == "training.recompute") // otherwise part of a layout's name
-        return recompute == Recompute::None ? QString()
-            : recompute == Recompute::Full  ? SettingText::tr("recomputation of %1 of the layers")
-                                                 .arg(shareText(recomputedLayerFraction(scenario)))
-                                           : SettingText::tr("selective recomputation");
-    return path == "training.epochs" && workloadOf(scenario) == Workload::Script
-        ? QString()
-        : settingText(path, scenario, style);
 }
 
 QString labelledSettingText(const std::string& path, const Scenario& scenario, bool exact) {

@@ -20,11 +20,12 @@ enum class NameStyle : std::uint8_t {
 /// Settings that form one choice, such as those of a model, share their text. The path is one of
 /// changedPaths().
 QString settingText(const std::string& path, const Scenario&, NameStyle);
-/// For a caption that states it whether or not the user chose it. Empty if it does not apply.
-QString statedSettingText(const std::string& path, const Scenario&, NameStyle);
 /// With its label, for values that settingText() cannot tell apart. `exact` gives the
 /// value as the scenario file has it.
 QString labelledSettingText(const std::string& path, const Scenario&, bool exact);
+/// As the setup bar lists it for the architectures that have it as a main option: "2 servers".
+/// Empty for other settings.
+QString optionText(const std::string& path, const Scenario&);
 /// The network's two main values, in one text if they are those of a named preset.
 QString bandwidthText(const Scenario&);
 QString latencyText(const Scenario&);

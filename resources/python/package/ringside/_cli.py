@@ -49,7 +49,8 @@ def environment() -> dict[str, str]:
 class ErrorStream:
     """Splits standard error into the program's messages, which it keeps, and the script's output, which it prints."""
 
-    def __init__(self) -> None:
+    def __init__(self, echo: bool = True) -> None:
+        self.echo = echo
         self.messages: list[str] = []
         self.last_output = ""
         self._decoder = codecs.getincrementaldecoder("utf-8")("replace")
@@ -72,7 +73,8 @@ class ErrorStream:
 
     def _print(self, text: str) -> None:
         self.last_output = (self.last_output + text)[-1000:]
-        print(text, end="", flush=True)
+        if self.echo:
+            print(text, end="", flush=True)
 
 
 def follow(process: "subprocess.Popen[bytes]", stream: ErrorStream) -> None:
@@ -113,9 +115,9 @@ def error_for(code: int, stream: ErrorStream) -> RingsideError:
     return {USAGE_ERROR: UsageError, FILE_ERROR: FileError}.get(code, RingsideError)(text)
 
 
-def call(arguments: Sequence[str]) -> tuple[bytes, list[str]]:
-    """Returns the standard output and the messages."""
-    stream = ErrorStream()
+def call(arguments: Sequence[str], echo: bool = True) -> tuple[bytes, list[str]]:
+    """Returns the standard output and the messages. `echo` prints the rest of standard error."""
+    stream = ErrorStream(echo)
     with tempfile.TemporaryFile() as output:
         try:
             process = subprocess.Popen([program(), *arguments], stdin=subprocess.DEVNULL, stdout=output,

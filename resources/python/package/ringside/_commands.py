@@ -2,12 +2,16 @@
 """One function per command of ringside-cli. The command line validates all values."""
 import json
 import os
+import tempfile
+import warnings
 from collections.abc import Iterable, Mapping
+from pathlib import Path
 from typing import Any
 
 from . import _cli
 from ._reports import Check, Prediction
 from ._run import Run, RunFile
+from ._table import Table
 
 FileName = str | os.PathLike[str]
 
@@ -91,6 +95,52 @@ def predict(scenario: FileName | Run, *, workers: int | str | Iterable[int] | No
         file_argument(scenario), *(f"--kind={kind}" for kind in ([kinds] if isinstance(kinds, str) else kinds)),
         *options(settings, fields, workers=counts, architecture=architecture, workload=workload, network=network,
                  interconnect=interconnect, gpus_per_node=gpus_per_node)]))
+
+
+def vary_options(vary: Mapping[str, Iterable[Any] | str]) -> list[str]:
+    def values_text(path: str, values: Iterable[Any] | str) -> str:
+        if isinstance(values, str):
+            return values
+        if not isinstance(values, Iterable) or isinstance(values, Mapping):
+            raise _cli.UsageError(f"vary needs a list of values for {path}, such as [{values!r}].")
+        return ",".join(map(value_text, values))
+
+    if not isinstance(vary, Mapping):
+        raise _cli.UsageError('vary is a dictionary, such as {"workers": [2, 4, 8]}.')
+    return [f"--vary={path}={values_text(path, values)}" for path, values in vary.items()]
+
+
+def sweep_table(folder: str, scratch: str) -> Table:
+    lines = Path(scratch, "runs.jsonl")
+    _cli.call(["export", file_argument(folder), "--what=runs", f"--to={lines}"])
+    return Table(map(json.loads, lines.read_text(encoding="utf-8").splitlines()))
+
+
+def sweep(scenario: FileName | Run, vary: Mapping[str, Iterable[Any] | str] | None = None, *, repeat: int | None = None,
+          train: bool = False, processes: bool = False, target: str | None = None, out: FileName | None = None,
+          architecture: str | None = None, workload: str | None = None, network: str | None = None,
+          interconnect: str | None = None, gpus_per_node: int | None = None,
+          settings: Mapping[str, Any] | None = None, **fields: Any) -> Table:
+    """Simulates every combination of the values in `vary` with `repeat` seeds, and returns one row per run.
+
+    `processes` trains with real processes instead. `out` keeps the sweep's folder, and such a folder in place of the
+    scenario is only read. Skipped combinations give a warning. The other arguments are those of simulate().
+    """
+    arguments = [*vary_options(vary or {}), *(["--train"] if train and not processes else []),
+                 *options(settings, fields, repeat=repeat, target=target, architecture=architecture, workload=workload,
+                          network=network, interconnect=interconnect, gpus_per_node=gpus_per_node)]
+    source = file_argument(scenario)
+    with tempfile.TemporaryDirectory() as scratch:
+        if Path(source, "sweep.json").is_file():
+            if arguments or processes or out:
+                raise _cli.UsageError(f"{source} is a finished sweep, which takes no other arguments.")
+            return sweep_table(source, scratch)
+        folder = os.fsdecode(out or Path(scratch, "sweep"))
+        _, messages = _cli.call(["sweep", source, f"--out={folder}", *([] if processes else ["--simulate"]), *arguments],
+                                echo=False)
+        for message in messages:
+            warnings.warn(message, stacklevel=2)
+        return sweep_table(folder, scratch)
 
 
 def check(file: FileName) -> Check:

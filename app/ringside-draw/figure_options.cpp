@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-draw/figure_options.h"
+
+#include "app/ringside-cli/messages.h"
+#include "app/ringside-draw/drawing.h"
+#include "engine/base/error.h"
+#include "engine/base/file_text.h"
+#include "engine/export/export_data.h"
+#include "views/figure/figure_caption.h"
+#include "views/figure/figure_export.h"
+#include "views/figure/log_axis.h"
+
+#include <QFileInfo>
+#include <QFontDatabase>
+#include <QFontInfo>
+#include <QJsonDocument>
+
+#include <iostream>
+
+namespace ringside {
+
+namespace {
+
+void applySize(FigureStyle& style, const ChartOptions& options) {
+    if (!options.size)
+        return;
+    const auto size = sizeFromText(QString::fromStdString(*options.size));
+    if (!size)
+        throw ScenarioError("--size",
+            "must be a width such as 85mm, a size such as 175x105mm, 3.5x2.5in or 1280x720px, or "
+            "\"slide\". Each side must be 20 to 2000 mm; got "
+                + *options.size);
+    style.millimetres = *size;
+    style = withPreset(QString::fromStdString(*options.size), style);
+}
+
+bool isFirst(const std::optional<std::string>& value, const char* option, const char* first,
+    const char* second, bool otherwise) {
+    if (!value)
+        return otherwise;
+    if (*value != first && *value != second)
+        throw ScenarioError(
+            option, std::string("must be ") + first + " or " + second + ", got " + *value);
+    return *value == first;
+}
+
+bool isTable(const std::string& path) {
+    return endingOf(path) == ".csv";
+}
+
+void warnOfMissingFont(const QString& family) {
+    const QString used = QFontInfo(QFont(family)).family();
+    const QStringList generic{"", "sans", "sans serif", "sans-serif", "serif", "monospace"};
+    if (!generic.contains(family.toLower()) && !QFontDatabase::hasFamily(family)
+        && used.compare(family, Qt::CaseInsensitive) != 0)
+        say("warning: the font " + family.toStdString() + " is not installed; " + used.toStdString()
+            + " is used instead.");
+}
+
+void checkNamesAndAxis(
+    const Figure& figure, const FigureStyle& style, const ChartOptions& options) {
+    const QStringList labels = figureLabels(figure);
+    if (!style.names.isEmpty() && labels.isEmpty())
+        say("warning: --names has no effect. This chart has no series or bars to name.");
+    else if (options.names && style.names.size() > labels.size())
+        throw ScenarioError("--names",
+            "has " + std::to_string(style.names.size()) + " names, but the chart has only these: "
+                + labels.join(QStringLiteral("; ")).toStdString());
+    if (const QString reason = whyNoLogY(figure); options.logY == true && !reason.isEmpty())
+        say("warning: --log-y has no effect. " + reason.toStdString());
+}
+
+} // namespace
+
+void requireFigureEnding(const std::string& path) {
+    if (!figureEndings().contains(QFileInfo(QString::fromStdString(path)).suffix().toLower()))
+        throw ScenarioError(
+            "--to", "must end with .svg, .png, .pdf or .csv for a chart, got " + path);
+}
+
+FigureRecipe recipeFrom(const std::string& path) {
+    QString fault;
+    QJsonParseError error;
+    const QByteArray text = QByteArray::fromStdString(fileText(path, 16 << 20));
+    const QJsonDocument document = QJsonDocument::fromJson(text, &error);
+    if (text.trimmed().isEmpty())
+        throw FileError(path + " is empty.");
+    if (error.error != QJsonParseError::NoError)
+        throw FileError(path + " is not valid JSON: " + error.errorString().toStdString()
+            + " at byte " + std::to_string(error.offset) + ".");
+    if (!document.isObject())
+        throw FileError(path
+            + " is not a figure recipe. The file must contain one JSON object with chart "
+              "settings.");
+    const FigureRecipe recipe = recipeFromJson(document.object(), &fault);
+    if (!fault.isEmpty())
+        throw ScenarioError(path, fault.toStdString());
+    return recipe;
+}
+
+FigureStyle styleFrom(const ChartOptions& options, FigureStyle style) {
+    if (!options.recipe.empty())
+        style = recipeFrom(options.recipe).style;
+    applySize(style, options);
+    style.dotsPerInch = options.dotsPerInch.value_or(style.dotsPerInch);
+    style.fontPoints = options.fontPoints.value_or(style.fontPoints);
+    if (options.font)
+        style.fontFamily = QString::fromStdString(*options.font);
+    if (options.title)
+        style.title = QString::fromStdString(*options.title);
+    if (options.caption)
+        style.caption = QString::fromStdString(*options.caption);
+    if (options.names)
+        style.names = namesFromText(QString::fromStdString(*options.names));
+    style.logY = options.logY.value_or(style.logY);
+    if (options.plain && options.title)
+        say("warning: --title has no effect with --plain.");
+    style.titled = style.titled || options.title || options.look == "slide";
+    if (options.plain)
+        style.titled = style.stamped = false;
+    if (options.look) {
+        const auto look = lookFromId(QString::fromStdString(*options.look));
+        if (!look)
+            throw ScenarioError(
+                "--look", "must be paper, slide, dark or transparent, got " + *options.look);
+        style.look = *look;
+    }
+    if (const QString fault = faultOf(style); !fault.isEmpty())
+        throw ScenarioError("style", fault.toStdString());
+    return style;
+}
+
+ChartChoice choiceFrom(const ChartOptions& options, ChartChoice choice) {
+    choice.equation = choice.equation || options.equation;
+    choice.clock = isFirst(options.clock, "--clock", "seconds", "epochs",
+                       choice.clock == LearningClock::Seconds)
+        ? LearningClock::Seconds
+        : LearningClock::Epochs;
+    choice.throughput = isFirst(options.throughput, "--throughput", "samples", "rounds",
+                            choice.throughput == ThroughputUnit::Samples)
+        ? ThroughputUnit::Samples
+        : ThroughputUnit::Rounds;
+    return choice;
+}
+
+Figure inLanguage(
+    const std::string& language, const std::string& path, const std::function<Figure()>& draw) {
+    Figure english = withFullNames(draw());
+    if (isTable(path) || language.empty() || language == "en" || english.isEmpty())
+        return english;
+    const QStringList columns = figureTable(english).columns;
+    useLanguage(language);
+    Figure figure = withFullNames(draw());
+    figure.tableColumns = columns;
+    return figure;
+}
+
+FigureStyle saveWithCaption(const Figure& figure, FigureStyle style, const std::string& path,
+    const ChartOptions& options, bool keepsHeight) {
+    if (!figure.isEmpty())
+        checkNamesAndAxis(figure, style, options);
+    const bool statesHeight = options.size && options.size->find('x') != std::string::npos;
+    if (!isTable(path))
+        warnOfMissingFont(style.fontFamily);
+    if (!statesHeight && !keepsHeight) {
+        const FigureStyle fitted = withFittedHeight(figure, style);
+        style = withReadablePlot(figure, fitted);
+        if (style != fitted && !isTable(path))
+            say("note: " + readabilityText(fitted, style).toStdString());
+    } else if (!isTable(path) && !hasReadablePlot(figure, style)) {
+        say("warning: the plot is too small to be read. Give only a width as --size, or a smaller "
+            "font.");
+    }
+    if (const QString error = saveFigure(figure, style, QString::fromStdString(path));
+        !error.isEmpty())
+        throw FileError(error.toStdString());
+    if (!figure.isEmpty() && !isTable(path))
+        std::cout << figureCaption(withStyle(figure, style)).toStdString() << '\n';
+    return style;
+}
+
+} // namespace ringside

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/charts/chart_catalog.h"
+#include "views/compare/comparison_figures.h"
+#include "views/portable/moment/run_store.h"
+#include "views/session/measurements.h"
+
+#include <deque>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// Run files that are charted together, for the command line and for reports. Reading and drawing
+/// block, and throw FileError.
+class RunSelection {
+public:
+    explicit RunSelection(std::vector<std::string> files);
+
+    /// Whether the chart can show several runs. Any other shows the first.
+    bool combines(ChartKind) const;
+    /// Figure::runs lists the runs that it shows. Throws ScenarioError for steps that a run lacks.
+    Figure figure(ChartKind, ChartChoice, std::optional<StepRange> = {});
+    /// One of the charts of Compare.
+    Figure comparison(ComparisonChart, std::optional<StepRange> = {});
+    /// All runs during these steps of the first.
+    Figure timelines(StepRange);
+    const RunStore& first() const { return m_stores.front(); }
+
+private:
+    std::vector<const RunStore*> stores() const;
+    RunTotals totalsOf(std::size_t run, std::optional<StepRange>) const;
+    const NamedRuns& namedRuns();
+    void addMeasurements(std::size_t run);
+    std::vector<WorkerCurve> curvesOfRuns() const;
+    Figure epochTimes(ChartChoice);
+    Figure learningCurves(ChartKind, LearningClock, std::optional<StepRange>);
+    void listRuns(Figure&, const std::vector<bool>& isShown) const;
+
+    std::vector<std::string> m_files;
+    std::deque<RunStore> m_stores; ///< without messages
+    std::vector<bool> m_hasEpochTime;
+    Measurements m_measurements;
+    NamedRuns m_named; ///< read when first needed
+};
+
+} // namespace ringside

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/figure/log_axis.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+namespace ringside {
+
+namespace {
+
+struct LogAxisText {
+    Q_DECLARE_TR_FUNCTIONS(LogAxis)
+};
+
+struct PositiveRange {
+    double low = std::numeric_limits<double>::max(), high = 0;
+    bool hasOthers = false;
+};
+
+/// Lines without an architecture, such as ideal scaling, may leave the plot as they did before.
+PositiveRange positiveRange(const Figure& figure) {
+    PositiveRange range;
+    for (const FigureSeries& series : figure.series)
+        for (qsizetype i = 0; i < series.points.size(); ++i) {
+            const double y = series.points[i].y();
+            range.hasOthers = range.hasOthers || y <= 0;
+            if (y > 0) {
+                range.low = std::min(range.low, y);
+                range.high = std::max(
+                    range.high, std::min(y + series.halfIntervals.value(i, 0), figure.y.high));
+            }
+        }
+    return range;
+}
+
+/// Powers of two where powers of ten would give only two or three ticks.
+FigureAxis logAxisFor(const PositiveRange& range, const FigureAxis& linear) {
+    const bool isNarrow = range.low >= 0.25 && range.high < 64 * range.low && range.high <= 4096;
+    FigureAxis axis = powerAxis(range.low, range.high, isNarrow ? 2 : 10, 8);
+    axis.high = std::clamp(logPosition(range.high, axis.base), axis.low + axis.step, axis.high);
+    axis.room = 0.04 * (axis.high - axis.low); // for markers on the first and last tick
+    axis.low -= axis.room;
+    axis.high += axis.room;
+    axis.title = linear.title;
+    axis.label = linear.displayTitle();
+    return axis;
+}
+
+} // namespace
+
+double logPosition(double value, double base) {
+    constexpr double belowAll = -2000;
+    return value > 0 ? std::log(value) / std::log(base) : belowAll;
+}
+
+QString whyNoLogY(const Figure& figure) {
+    if (figure.series.empty())
+        return LogAxisText::tr("This chart has no numeric y axis.");
+    if (figure.y.base > 1)
+        return LogAxisText::tr("The y axis of this chart is always logarithmic.");
+    return positiveRange(figure).high > 0 ? QString()
+                                          : LogAxisText::tr("This chart has no value above zero.");
+}
+
+Figure withLogY(Figure figure) {
+    if (!whyNoLogY(figure).isEmpty())
+        return figure;
+    const PositiveRange range = positiveRange(figure);
+    figure.y = logAxisFor(range, figure.y);
+    const auto position = [&](double value) { return logPosition(value, figure.y.base); };
+    for (FigureSeries& series : figure.series) {
+        for (qsizetype i = 0; i < std::min(series.points.size(), series.halfIntervals.size());
+             ++i) {
+            const double y = series.points[i].y(), half = series.halfIntervals[i];
+            series.halfIntervals[i] = position(y + half) - position(y);
+            series.intervalsBelow << position(y) - position(y - half);
+        }
+        for (QList<QPointF>* points : {&series.points, &series.singles})
+            for (QPointF& point : *points)
+                point.setY(position(point.y()));
+        for (QList<double>* edge : {&series.bandLow, &series.bandHigh})
+            std::ranges::transform(*edge, edge->begin(), position);
+    }
+    figure.legend.push_back({range.hasOthers
+            ? LogAxisText::tr("the y axis is logarithmic, so values of zero are not shown")
+            : LogAxisText::tr("the y axis is logarithmic")});
+    return figure;
+}
+
+} // namespace ringside

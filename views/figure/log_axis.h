@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/figure/figure.h"
+
+namespace ringside {
+
+/// The position of a value on a logarithmic axis. Zero lies far below every axis, and reads back as
+/// zero.
+double logPosition(double value, double base = 10);
+
+/// Why withLogY() would change nothing, as a sentence; empty if it would.
+QString whyNoLogY(const Figure&);
+/// With a logarithmic y axis, for painting. A note says if values of zero or less are left out.
+Figure withLogY(Figure);
+
+} // namespace ringside

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The learning curves of a sweep.
+#include "engine/base/chance.h"
+#include "views/figure/figure_markers.h"
+#include "views/figure/series_names.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/sweep/sweep_results.h"
+#include "views/sweep/sweep_words.h"
+
+#include <QCoreApplication>
+#include <QPolygonF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+struct SweepLearningText {
+    Q_DECLARE_TR_FUNCTIONS(SweepLearning)
+};
+
+using Evaluations = std::vector<EvaluationRow>;
+
+std::vector<const Evaluations*> evaluationsOf(const SweepResults& results, const SweepMean& mean) {
+    const std::size_t place = placeOf(results.plan, mean.values).value_or(0);
+    std::vector<const Evaluations*> seeds;
+    for (const std::uint64_t repeat : mean.repeats)
+        if (const auto found
+            = results.evaluations.find(int((repeat - 1) * placesOf(results.plan) + place + 1));
+            found != results.evaluations.end() && !found->second.empty())
+            seeds.push_back(&found->second);
+    return seeds;
+}
+
+double learningValue(const EvaluationRow& row, const std::string& result) {
+    return result == "test_accuracy" ? 100 * row.testAccuracy
+        : result == "test_loss"      ? row.testLoss
+                                     : row.trainLoss;
+}
+
+/// The kth point is the mean over the seeds of their kth evaluations.
+FigureSeries meanCurve(
+    const std::vector<const Evaluations*>& seeds, const std::string& result, bool overTime) {
+    FigureSeries series{.width = 1.5};
+    const auto count = std::ranges::min(seeds, {}, &Evaluations::size)->size();
+    for (std::size_t index = 0; index < count; ++index) {
+        std::vector<double> positions, values;
+        for (const Evaluations* rows : seeds) {
+            const EvaluationRow& row = (*rows)[index];
+            positions.push_back(overTime ? row.at.seconds() : row.epochsTrained());
+            values.push_back(learningValue(row, result));
+        }
+        if (const Estimate value = estimateOf(values); std::isfinite(value.mean)) {
+            series.points << QPointF(estimateOf(positions).mean, value.mean);
+            series.halfIntervals << value.halfWidth.value_or(0);
+        }
+    }
+    return series;
+}
+
+void fitLearningAxes(Figure& figure, bool overTime, bool fromZero) {
+    QPolygonF all;
+    for (const FigureSeries& series : figure.series)
+        all << series.points;
+    const QRectF bounds = all.boundingRect();
+    figure.x = niceAxis(0, bounds.right(), overTime ? 6 : std::clamp(int(bounds.right()), 1, 6));
+    double margin = 0.05 * bounds.height();
+    for (const FigureSeries& series : figure.series) // a longer interval leaves the plot
+        margin = std::clamp(std::ranges::max(series.halfIntervals), margin,
+            std::max(margin, 0.3 * bounds.height()));
+    figure.y = niceAxis(
+        fromZero ? 0 : std::max(0.0, bounds.top() - margin), bounds.bottom() + margin, 5);
+}
+
+} // namespace
+
+Figure sweepLearningCurves(
+    const SweepResults& results, const std::string& result, const std::string& against) {
+    constexpr qsizetype maxMarkers = 24;
+    const bool overTime = against == clusterTimeColumn;
+    const bool isLearned = result == "test_accuracy" || result.ends_with("_loss");
+    Figure figure{
+        .title = SweepLearningText::tr("%1 vs. %2")
+                     .arg(sweepColumnName(result), nameInSentence(sweepColumnName(against))),
+        .emptyText = isLearned
+            ? SweepLearningText::tr("Learning curves need the run files of a sweep with training.")
+            : SweepLearningText::tr("Only accuracy and loss have learning curves.")};
+    std::vector<const Scenario*> scenarios;
+    for (const SweepMean& mean : results.means) {
+        const std::vector<const Evaluations*> seeds = evaluationsOf(results, mean);
+        const Scenario* scenario = results.scenarioOf(mean.values);
+        if (!isLearned || seeds.empty() || !scenario
+            || repeatsAnotherPoint(results.plan, mean.values))
+            continue;
+        FigureSeries series = meanCurve(seeds, result, overTime);
+        if (series.points.isEmpty())
+            continue;
+        series.name = series.endLabel = seriesLabel(results.plan, mean.values);
+        series.architecture = scenario->architecture.kind;
+        series.line = Qt::PenStyle(Qt::SolidLine + figure.series.size() % 5);
+        series.marker = series.points.size() > maxMarkers ? Marker::None
+                                                          : markerOf(scenario->architecture.kind);
+        figure.series.push_back(std::move(series));
+        scenarios.push_back(scenario);
+    }
+    if (figure.series.empty())
+        return figure;
+    figure.emptyText.clear();
+    figure.keyed = figure.marksApart = true;
+    separateMarkers(figure.series);
+    assignShades(figure.series, orderOfSettings(scenarios));
+    fitLearningAxes(figure, overTime, result != "test_accuracy");
+    if (result == "test_accuracy")
+        figure.y.high = std::min(figure.y.high, 100.0);
+    figure.x.title = sweepColumnTitle(against);
+    figure.y.title = sweepColumnTitle(result);
+    explainSeeds(figure, results);
+    describeSweep(figure, results, result, against);
+    return figure;
+}
+
+} // namespace ringside
