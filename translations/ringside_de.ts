@@ -417,6 +417,29 @@
     </message>
 </context>
 <context>
+    <name>AnswerFigure</name>
+    <message>
+        <source>run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>simulated</source>
+        <translation>simuliert</translation>
+    </message>
+    <message>
+        <source>your answer</source>
+        <translation>Ihre Antwort</translation>
+    </message>
+    <message>
+        <source>result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>From the lesson &quot;%1&quot;.</source>
+        <translation>Aus der Lektion „%1“.</translation>
+    </message>
+</context>
+<context>
     <name>ArchitectureOptions</name>
     <message>
         <source>no overlap</source>

@@ -165,7 +165,10 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
         "Your own names for the series or bars, in their order. Separate them with commas, or with "
         "semicolons if a name has a comma",
         "NAMES");
-    command.add_flag("--log-y", chart.logY, "Use a logarithmic y axis; --log-y=false undoes it")
+    command
+        .add_flag_function(
+            "--log-y", [&chart](std::int64_t count) { chart.logY = count > 0; },
+            "Use a logarithmic y axis; --log-y=false undoes it")
         ->group("Charts and animations");
     add("--lang", chart.language, "Language: en or de", "CODE");
     add("--result", chart.result, "Metric on the y axis, such as \"epoch time\"", "NAME");

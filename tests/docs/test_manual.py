@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the manual against the programs in RINGSIDE_BIN."""
 import csv
-import importlib.util
 import json
 import os
 import re
@@ -173,9 +172,11 @@ class Manual(unittest.TestCase):
             with self.subTest(page.name):
                 self.outputs.printed(os.path.relpath(page, DOCS))
 
-    @unittest.skipUnless(importlib.util.find_spec("matplotlib") or os.environ.get("RINGSIDE_REQUIRE_TOOLS"),
-                         "needs matplotlib")
     def test_the_matplotlib_examples_draw_their_figures(self):
+        python = next((one for one in (sys.executable, "/usr/bin/python3") if shutil.which(one)
+                       and not subprocess.run([one, "-c", "import matplotlib"], capture_output=True).returncode), None)
+        if not python and not os.environ.get("RINGSIDE_REQUIRE_TOOLS"):
+            self.skipTest("needs matplotlib")
         code = "".join(re.findall(r"(?ms)^```python\n(.*?)^```", self.outputs.text("guide/figures.md")))
         code += """
 assert ringside.sweep("first-run", {"latency": "1ms,2ms"}, steps=2, out="kept").rows == ringside.sweep("kept").rows
@@ -184,7 +185,7 @@ assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 
         folder = self.outputs.folder("guide/figures.md")
         (folder / "plots.py").write_text(code)
         shell(f"MPLBACKEND=pdf PYTHONPATH={ROOT}/resources/python/package RINGSIDE_CLI={BIN}/ringside-cli "
-              f"{sys.executable} -B plots.py", folder)
+              f"{python} -B plots.py", folder)
         for name in ("cdf", "winner", "panels"):
             self.assertNotIn(b"/Type3", (folder / f"{name}.pdf").read_bytes())
 

@@ -26,8 +26,9 @@ private slots:
             "page_writer playground_controls presenters python_arguments python_presenter "
             "python_runs report_writer run_command run_page run_queue scenario_argument "
             "scenario_command script_advice_page "
-            "script_runs script_summary session session_process setup_edits "
-            "setup_summary simulate_command sliders stage_key stage_view summary tried_log "
+            "script_runs script_summary session session_process setting_phrases setup_edits "
+            "setup_summary simulate_command sliders stage_key stage_view summary "
+            "tried_log "
             "variant_bar "
             "what_if_request what_if_result");
     }

@@ -186,7 +186,7 @@ private slots:
         std::erase_if(
             results.means, [](const SweepMean& mean) { return mean.values[0] == "ring"; });
         QCOMPARE(sweepChart(results, "whole_epoch_s", "architecture.kind").x.names,
-            QStringList({"ring (no result)", "parameter server"}));
+            QStringList({"Ring allreduce (no result)", "Parameter server"}));
     }
 
     void chartHasTrueCoordinatesAndLegendSymbols() {

@@ -29,8 +29,8 @@ FIELDS = {
     "cluster.latency_s": ("", {170e-6: "170 µs", 0.0013: "1.3 ms"}),
     "cluster.jitter_s": ("", {210e-6: "210 µs", 0.0027: "2.7 ms"}),
     "cluster.sharing": ("", {"fifo": "first come", "fair": "round robin"}),
-    "cluster.between_racks.bandwidth_bits_per_s": ("cluster.racks=2", {43e6: "43 mbit/s", 71e6: "71 mbit/s"}),
-    "cluster.nodes[0].latency_s": ('cluster.nodes=[{"node":"w1","latency_s":0.001}]', {0.0041: "4.1 ms", 0.0067: "6.7 ms"}),
+    "cluster.between_racks.bandwidth_bits_per_s": ("architecture.kind=ring cluster.racks=2", {43e6: "43 mbit/s", 71e6: "71 mbit/s"}),
+    "cluster.nodes[0].latency_s": ('cluster.nodes=[{"node":"worker-1","latency_s":0.001}]', {0.0041: "4.1 ms", 0.0067: "6.7 ms"}),
     "cluster.compute.seconds": ("", {0.0698: "69.8 ms", 0.0314: "31.4 ms"}),
     "cluster.compute.cv": ('cluster.compute={"kind":"lognormal","mean_s":0.02,"cv":0.1}', {0.35: "0.35", 0.65: "0.65"}),
     "cluster.stragglers[0].factor": (STRAGGLER, {2.5: "2.5×", 4.5: "4.5×"}),
@@ -137,7 +137,7 @@ class Values(Case):
                                 1000 * self.json(f"inspect {kind}.ringside")["mean_step_s"], 5e-4)
 
     def test_steps_limit_sums_and_tables(self):
-        self.cli('simulate first-run --set steps=20 --set faults=[{"node":"w1","action":"slow","factor":3,"round":10}] '
+        self.cli('simulate first-run --set steps=20 --set faults=[{"node":"worker-1","action":"slow","factor":3,"at":{"step":10}}] '
                  "--record a.ringside")
         for rounds, compute in (("2..6", 0.02), ("14..18", 0.06)):
             self.cli(f"export a.ringside --what chart:waiting --rounds {rounds} --to waiting.csv")
@@ -230,7 +230,7 @@ class Options(Case):
 
     def test_an_option_changes_the_result_or_is_reported(self):
         settings = f"--set epochs=2 --set batch=100 --set {RANDOM} --train"
-        self.cli(f'simulate first-run {settings} --set changes=[{{"round":9,"set":{{"cluster.latency_s":0.001}}}}] '
+        self.cli(f'simulate first-run {settings} --set changes=[{{"at":{{"cluster_s":0.3}},"path":"cluster.latency_s","value":0.001}}] '
                  "--record ring.ringside")
         self.cli(f"simulate first-run {settings} --architecture eager-solo --record eager.ringside")
         self.cli(f"simulate first-run {settings} --architecture pipeline --record pipeline.ringside")
@@ -238,7 +238,8 @@ class Options(Case):
                  "--out sweep")
         self.cli("export sweep --what chart:study --to figure.svg")
         self.cli("export ring.ringside --what chart:loss --to loss.svg")
-        (self.folder / "recipe.json").write_text('{"ringside_figure": 1, "chart": "loss", "style": {"font_pt": 13}}')
+        (self.folder / "recipe.json").write_text(
+            '{"ringside_figure": 1, "chart": "loss", "style": {"font_pt": 13, "names": ["R"]}}')
         pairs = [(*export, option) for export in EXPORTS for option in OPTIONS]
         if not os.environ.get("RINGSIDE_ALL_OPTIONS"):
             pairs = random.Random(1).sample(pairs, 48)

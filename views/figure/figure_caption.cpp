@@ -29,8 +29,11 @@ void rename(Figure& figure, const QStringList& from, const QStringList& to) {
             text = to[best] + text.mid(from[best].size());
     };
     for (FigureSeries& series : figure.series) {
+        const QString name = series.name, label = series.endLabel;
         replace(series.name);
         replace(series.endLabel);
+        if (series.name == name && series.endLabel != label && !name.startsWith(series.endLabel))
+            series.name = series.endLabel; // the table had another name than the legend
     }
     for (QStringList* texts :
         {&figure.bars.rows, &figure.bars.headings, &figure.x.names, &figure.x.panels})

@@ -196,8 +196,9 @@ QByteArray sourceJson(const Figure& figure, const FigureStyle& style) {
             {QStringLiteral("started"), run.startedAt},
             {QStringLiteral("weights_sha256"), run.weights}};
     json[QStringLiteral("runs")] = runs;
-    if (!json.contains(QStringLiteral("language")))
-        json[QStringLiteral("language")] = QLocale().name().left(2);
+    if (const QLocale::Language language = QLocale().language(); language != QLocale::C
+        && language != QLocale::English && !json.contains(QStringLiteral("language")))
+        json[QStringLiteral("language")] = QLocale::languageToCode(language);
     json[QStringLiteral("stamps")] = figure.stamps.join(QStringLiteral("; "));
     json[QStringLiteral("style")] = styleToJson(style);
     if (!figure.picture)

@@ -44,6 +44,7 @@ AnswerChart::AnswerChart(QWidget* parent)
 }
 
 void AnswerChart::setTheme(const Theme& theme, ArchitectureKind kind) {
+    m_kind = kind;
     m_picture.theme = theme;
     m_picture.hue = theme.hue(kind);
     update();

@@ -18,6 +18,7 @@ public:
     void setTheme(const Theme& theme, ArchitectureKind kind);
     void setPicture(AnswerPicture picture);
     const AnswerPicture& picture() const { return m_picture; }
+    ArchitectureKind kind() const { return m_kind; }
     void setOwn(std::size_t column, double value);
     void setResult(std::size_t column, double value);
     void setLocked(bool locked);
@@ -47,6 +48,7 @@ private:
     void showColumn();
 
     AnswerPicture m_picture;
+    ArchitectureKind m_kind = ArchitectureKind::Ring;
     std::size_t m_column = 0; ///< the one that the arrow keys move
     bool m_locked = false;
     bool m_still = false;

@@ -4,6 +4,7 @@
 #include "views/lesson/act_bars.h"
 #include "views/lesson/answer_book.h"
 #include "views/lesson/answer_box.h"
+#include "views/lesson/answer_figure.h"
 #include "views/lesson/run_panels.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
@@ -194,6 +195,12 @@ void LessonWindow::setTheme(const Theme& theme) {
     m_controller.moveTo(place()); // its letters are drawn
     if (draft && m_answer)
         m_answer->setAnswer(*draft);
+}
+
+Figure LessonWindow::visibleChart() const {
+    return lesson() && m_chart->isVisible() ? answerFigure(m_chart->picture(), m_chart->kind(),
+               QString::fromStdString(lesson()->lesson().title))
+                                            : Figure();
 }
 
 void LessonWindow::setReducedMotion(bool reduced) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/figure/figure.h"
 #include "views/lesson/answer_chart.h"
 #include "views/lesson/lesson_controller.h"
 #include "views/lesson/page_narration.h"
@@ -50,6 +51,8 @@ public:
     PreparedLesson* lesson() const { return m_controller.lesson().get(); }
     const LessonPlace& place() const { return m_controller.place(); }
     RunPanels& panels() { return *m_panels; }
+    /// The chart of a question or of compared runs; empty unless it is on screen.
+    Figure visibleChart() const;
 
 public slots:
     /// What the filled button does, and Page Down.

@@ -2,6 +2,7 @@
 // What a report draws and copies.
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "engine/base/file_text.h"
 #include "engine/export/export_data.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -14,7 +15,6 @@
 #include "views/report/report_page.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QTextDocumentFragment>
 
@@ -75,11 +75,14 @@ void ReportFolder::addCharts(ReportPage& page, const Run& run, std::span<const C
     }
 }
 
-void ReportFolder::copyFigure(const QString& from, const QString& to) const {
+void ReportFolder::copyFigure(const QString& from, const QString& to) {
+    constexpr std::size_t maxBytes = std::size_t{1} << 30;
+    if (!m_names.contains(from))
+        return;
     for (const QString& ending : figureEndings())
-        if (m_names.contains(from)
-            && !QFile::copy(path(from + u'.' + ending), path(to + u'.' + ending)))
-            throw FileError(path(to + u'.' + ending).toStdString() + " cannot be written.");
+        writeFile(path(to + u'.' + ending).toStdString(),
+            fileText(path(from + u'.' + ending).toStdString(), maxBytes));
+    m_names << to;
 }
 
 /// What shows several runs in one picture.

@@ -52,7 +52,7 @@ private:
     /// `text` follows the caption.
     void addFigure(ReportPage& page, const QString& name, const Figure& figure,
         bool forPapers = true, const QString& text = {});
-    void copyFigure(const QString& from, const QString& to) const;
+    void copyFigure(const QString& from, const QString& to);
     void addCharts(ReportPage& page, const Run& run, std::span<const ChartInfo> kinds);
     void addJointCharts(ReportPage& page);
     void explainRuns();

@@ -156,9 +156,9 @@ QStringList studyCaveats(const SweepResults& results) {
 
 QString studyConditions(const SweepResults& results) {
     std::map<ArchitectureKind, FigureSubject> byKind; // a setting may act for only some of them
-    for (const SweepMean& mean : results.means)
-        if (const Scenario* scenario = results.scenarioOf(mean.values))
-            byKind[scenario->architecture.kind].scenarios.push_back(*scenario);
+    if (results.scenarios)
+        for (const Scenario& scenario : *results.scenarios | std::views::values)
+            byKind[scenario.architecture.kind].scenarios.push_back(scenario);
     const auto subjects = byKind | std::views::values;
     const QStringList common = nameSeries({subjects.begin(), subjects.end()},
         {.ignored = {"seed"}, .inLabels = {std::string(kindPath)}})

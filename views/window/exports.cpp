@@ -8,6 +8,7 @@
 #include "views/contributions/contribution_view.h"
 #include "views/export/data_export_form.h"
 #include "views/export/video_export_form.h"
+#include "views/lesson/lesson_window.h"
 #include "views/page/page_export_form.h"
 #include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/stage_words.h"
@@ -104,6 +105,9 @@ void Exports::collectCharts() {
             m_offered.push_back({timelines});
     if (m_bench.tabs->current() != Tab::Lessons)
         return;
+    if (const auto* lesson = m_bench.window->findChild<LessonWindow*>())
+        if (const Figure chart = lesson->visibleChart(); !chart.isEmpty())
+            return m_offered.push_back({chart});
     const ContributionRows* contributions = nullptr;
     for (const ContributionView* view : m_bench.window->findChildren<ContributionView*>())
         if (view->isVisible())
@@ -228,6 +232,8 @@ ExportForm* Exports::createChartForm(WritingBox& box) {
         = styleFromJson(QJsonDocument::fromJson(m_bench.settings.figureStyle()).object(), &error);
     style.title.clear(); // these belong to one figure
     style.caption.clear();
+    style.names.clear();
+    style.logY = false;
     style.titled = style.millimetres == sizeFromText(QStringLiteral("slide"));
     style.stamped = false;
     if (!error.isEmpty() || m_bench.settings.figureStyle().isEmpty())

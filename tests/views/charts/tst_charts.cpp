@@ -244,7 +244,7 @@ private slots:
         store.append(batch);
         const Figure loss
             = learningFigure(store, none, LearningQuantity::Loss, LearningClock::Epochs);
-        QVERIFY(loss.series[0].points.size() <= 600);
+        QCOMPARE(loss.series[0].points.size(), std::ssize(store.rounds()));
         QCOMPARE(loss.series[0].points.back(), QPointF(18, 2 - 0.899));
         QCOMPARE(loss.x.high, 20.0); // as far as the run will go
         const Figure accuracy

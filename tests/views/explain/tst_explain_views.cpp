@@ -259,7 +259,7 @@ void ExplainViews::anyResultStandsAgainstAnyField() {
         QCOMPARE(labels, (QStringList{"2", "4", "8"}));
     }
     const Figure kinds = sweepChart(results, "whole_epoch_s", "architecture.kind");
-    QCOMPARE(kinds.x.labelAt(1), QStringLiteral("parameter server"));
+    QCOMPARE(kinds.x.labelAt(1), QStringLiteral("Parameter server"));
 }
 
 /// Only random timing needs more than one seed.
@@ -316,9 +316,9 @@ void ExplainViews::reportHoldsFiguresDataAndCommands() {
             QVERIFY2(QFile(QString("%1/%2.%3").arg(folder, name, ending)).size() > 100,
                 qPrintable(name));
     const QByteArray text = contentsOf(folder + "/REPORT.md");
-    for (const char* wanted :
-        {"Seed 1", "ringside-cli simulate data/scenario.json", "accuracy.svg", "batch 100", "95 %",
-            "Written by Ringside 1.0", R"(# Report: \<img src=x\> \& \[a\](b))"})
+    for (const char* wanted : {"Seed 1", "ringside-cli simulate data/scenario.json", "accuracy.svg",
+             "batch size 100", "Each value is one run", "Written by Ringside 1.0",
+             R"(# Report: \<img src=x\> \& \[a\](b))"})
         QVERIFY2(text.contains(wanted), wanted);
     const QByteArray page = contentsOf(folder + "/report.html");
     QVERIFY(page.contains("<h1>Report: &lt;img src=x&gt; &amp; [a](b)</h1>"));

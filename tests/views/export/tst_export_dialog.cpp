@@ -13,6 +13,7 @@
 #include <QComboBox>
 #include <QFile>
 #include <QLabel>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -70,6 +71,24 @@ private slots:
             if (button->text().remove('&') == "Copy caption")
                 button->click();
         QCOMPARE(QGuiApplication::clipboard()->text(), "A sweep.");
+    }
+
+    void namesAndTheLogarithmicAxisReachTheFile() {
+        Figure figure{.title = "Curve", .x = niceAxis(0, 2, 2), .y = niceAxis(0, 1000, 2)};
+        figure.series = {{.name = "own", .endLabel = "own", .points = {{0, 1}, {2, 1000}}}};
+        m_window.part<Exports>().exportFigure(figure);
+        for (QLineEdit* edit : dialog()->findChildren<QLineEdit*>())
+            if (edit->placeholderText() == "own")
+                edit->setText("Renamed");
+        for (QCheckBox* box : dialog()->findChildren<QCheckBox*>())
+            if (box->text().remove('&') == "Logarithmic y axis")
+                box->click();
+        dialog()->form()->write(m_folder.filePath("named.svg"));
+        for (const char* text : {">Renamed<", ">10<", ">100<"})
+            QVERIFY2(contents("named.svg").contains(text), text);
+        m_window.part<Exports>().exportFigure(figure); // they belong to one figure
+        dialog()->form()->write(m_folder.filePath("plain.svg"));
+        QVERIFY(!contents("plain.svg").contains("Renamed"));
     }
 
     void exportsChartsCreatedLater() {

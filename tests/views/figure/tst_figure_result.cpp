@@ -83,13 +83,13 @@ private slots:
         QVERIFY(figureResult(figure).endsWith("lowest 500 B (W1), highest 3 kB (W0)."));
     }
 
-    void panelCaptionAndFileUseTheSameSentence() {
+    void theResultIsTheAlternativeTextAndNotTheCaption() {
         const QString result = figureResult(serverCurve());
         ChartPanel panel;
         panel.setFigure(serverCurve());
         QCOMPARE(QAccessible::queryAccessibleInterface(&panel)->role(), QAccessible::Chart);
         QVERIFY(spokenDescription(panel).startsWith(result));
-        QVERIFY(figureCaption(serverCurve()).contains(result));
+        QVERIFY(!figureCaption(serverCurve()).contains(result));
         QXmlStreamReader svg(figureSvg(serverCurve(), {}));
         while (!svg.atEnd() && svg.name() != u"desc")
             svg.readNext();

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/lesson/answer_figure.h"
+
+#include "views/portable/lesson/lesson_parts.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct AnswerFigureText {
+    Q_DECLARE_TR_FUNCTIONS(AnswerFigure)
+};
+
+using ColumnValue = std::optional<double> AnswerColumn::*;
+
+/// Shares are shown as percentages.
+double factorOf(const AnswerPicture& picture) {
+    return unitWord(picture.unit) == "%" ? 100 : 1;
+}
+
+bool hasNumericAxis(const AnswerPicture& picture) {
+    return !picture.bars && std::ranges::all_of(picture.columns, [](const AnswerColumn& column) {
+        return column.x.has_value();
+    });
+}
+
+QList<QPointF> pointsOf(const AnswerPicture& picture, ColumnValue member) {
+    QList<QPointF> points;
+    for (const AnswerColumn& column : picture.columns) {
+        const bool isReplaced = picture.bars && member == &AnswerColumn::known && column.result;
+        const auto index = double(&column - picture.columns.data());
+        if (const std::optional<double>& value = column.*member; value && !isReplaced)
+            points << QPointF(
+                hasNumericAxis(picture) ? column.x.value_or(0) : index, factorOf(picture) * *value);
+    }
+    return points;
+}
+
+FigureAxis columnAxis(const AnswerPicture& picture) {
+    QStringList labels;
+    double most = 1;
+    for (const AnswerColumn& column : picture.columns) {
+        labels << column.label.simplified();
+        most = std::max(most, column.x.value_or(0));
+    }
+    FigureAxis axis = hasNumericAxis(picture) ? niceAxis(0, most, 6) : namedAxis(labels);
+    axis.title = picture.axisName.isEmpty() ? AnswerFigureText::tr("run") : picture.axisName;
+    return axis;
+}
+
+} // namespace
+
+Figure answerFigure(
+    const AnswerPicture& picture, ArchitectureKind kind, const QString& lessonTitle) {
+    Figure figure{.title = picture.title, .subtitle = picture.remark, .columns = picture.bars};
+    const auto add = [&](const QString& name, ColumnValue member, MarkerFilling filling) {
+        const QList<QPointF> points = pointsOf(picture, member);
+        const bool isAnswer = member == &AnswerColumn::own;
+        if (!points.isEmpty())
+            figure.series.push_back({.name = name,
+                .endLabel = name,
+                .architecture = isAnswer ? std::nullopt : std::optional(kind),
+                .line = !hasNumericAxis(picture) ? Qt::NoPen
+                    : isAnswer                   ? Qt::DashLine
+                                                 : Qt::SolidLine,
+                .marker = isAnswer ? Marker::Diamond : Marker::Circle,
+                .points = points,
+                .filling = filling});
+    };
+    add(AnswerFigureText::tr("simulated"), &AnswerColumn::known, MarkerFilling::None);
+    add(AnswerFigureText::tr("your answer"), &AnswerColumn::own, MarkerFilling::Half);
+    add(AnswerFigureText::tr("result"), &AnswerColumn::result, MarkerFilling::Full);
+    figure.x = columnAxis(picture);
+    figure.y
+        = niceAxis(factorOf(picture) * picture.axis.low, factorOf(picture) * picture.axis.high, 5);
+    const QString unit = QString::fromStdString(unitWord(picture.unit));
+    figure.y.title = figure.y.label = unit.isEmpty() || picture.title.endsWith(u')')
+        ? picture.title
+        : QStringLiteral("%1 (%2)").arg(picture.title, unit);
+    figure.legend.push_back({AnswerFigureText::tr("From the lesson \"%1\".").arg(lessonTitle)});
+    figure.source[QStringLiteral("chart")] = QStringLiteral("lesson");
+    return figure;
+}
+
+} // namespace ringside
