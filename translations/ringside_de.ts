@@ -438,6 +438,10 @@
         <source>From the lesson &quot;%1&quot;.</source>
         <translation>Aus der Lektion „%1“.</translation>
     </message>
+    <message>
+        <source>workers</source>
+        <translation>Worker</translation>
+    </message>
 </context>
 <context>
     <name>ArchitectureOptions</name>
@@ -7035,6 +7039,13 @@
     </message>
 </context>
 <context>
+    <name>RunSelection</name>
+    <message>
+        <source>during steps %L1 to %L2 of the first run</source>
+        <translation>während der Schritte %L1 bis %L2 des ersten Laufs</translation>
+    </message>
+</context>
+<context>
     <name>RunVerdict</name>
     <message>
         <source>%1 per epoch</source>
@@ -11268,10 +11279,6 @@
         <translation>Aktivierungen</translation>
     </message>
     <message>
-        <source>right: their peak + model state</source>
-        <translation>rechts: ihr Maximum + Modellzustand</translation>
-    </message>
-    <message>
         <source>Peak %1, without activations</source>
         <translation>Maximum %1, ohne Aktivierungen</translation>
     </message>
@@ -11302,6 +11309,10 @@
     <message>
         <source>the formula assumes equal stages and instant transfers</source>
         <translation>die Formel setzt gleiche Stufen und sofortige Übertragungen voraus</translation>
+    </message>
+    <message>
+        <source>right: peak activations + model state</source>
+        <translation>rechts: Spitze der Aktivierungen + Modellzustand</translation>
     </message>
 </context>
 <context>
@@ -11357,6 +11368,10 @@
     <message>
         <source>waiting</source>
         <translation>Warten</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 workers are shown</source>
+        <translation>%L1 von %L2 Workern sind dargestellt</translation>
     </message>
 </context>
 <context>
@@ -11661,6 +11676,14 @@
         <source>Only %1 of %2 runs have finished.</source>
         <translation>Nur %1 von %2 Läufen sind fertig.</translation>
     </message>
+    <message>
+        <source>Runs shorter than an epoch are extrapolated.</source>
+        <translation>Läufe, die kürzer als eine Epoche sind, werden hochgerechnet.</translation>
+    </message>
+    <message>
+        <source>An epoch of eager-SGD is a fixed number of rounds, and may process fewer samples.</source>
+        <translation>Eine Epoche von Eager-SGD ist eine feste Zahl von Runden und kann weniger Samples verarbeiten.</translation>
+    </message>
 </context>
 <context>
     <name>SweepChart</name>
@@ -11674,10 +11697,6 @@
             <numerusform>, %n Lauf</numerusform>
             <numerusform>, %n Läufe</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, simulated</source>
-        <translation>%1, simuliert</translation>
     </message>
     <message>
         <source>The chart appears after the first run.</source>
@@ -12141,6 +12160,10 @@
     <message>
         <source>Epochs trained</source>
         <translation>Trainierte Epochen</translation>
+    </message>
+    <message>
+        <source>Straggler slowdown</source>
+        <translation>Verlangsamung des Stragglers</translation>
     </message>
 </context>
 <context>
@@ -13506,6 +13529,10 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>, whole run so far</source>
         <translation>, bisheriger Lauf</translation>
+    </message>
+    <message>
+        <source>steps with a gradient from every worker: %L1</source>
+        <translation>Schritte mit einem Gradienten von jedem Worker: %L1</translation>
     </message>
 </context>
 <context>

@@ -22,7 +22,7 @@ constexpr std::array<OptionRow, 11> optionRows{{
     {"every chart, an exported figure",
         "--size, --dpi, --font, --font-pt, --look, --title, --plain, --caption, --names, --log-y, "
         "--recipe"},
-    {"every chart", "--lang"},
+    {"every chart, an exported sweep figure", "--lang"},
     {"chart:study", "--result, --against"},
     {"chart:epoch-time", "--equation"},
     {"chart:accuracy, chart:loss", "--clock"},
@@ -79,7 +79,7 @@ void warnOfUnusedOptions(
 std::string exportOptionsText() {
     std::string text = "Each export takes these options, and warns about any other:\n";
     for (const OptionRow& row : optionRows)
-        text.append("  ")
+        text.append("* ")
             .append(row.exports)
             .append(row.exceptions.empty() ? "" : " except ")
             .append(row.exceptions)

@@ -40,8 +40,9 @@ void warnOfOmittedRuns(const Figure& figure, const std::vector<std::string>& fil
             say("warning: " + files[index] + " is not in the chart. chart:" + chart
                 + " shows only one run.");
         else if (std::ranges::count(figure.runs, name, &FigureRun::file) == 0)
-            say("warning: " + files[index]
-                + " is not in the chart. It has no data for chart:" + chart + '.');
+            say("warning: " + files[index] + " is not in the chart. It has no "
+                + (chart == "epoch-time" ? "complete epoch" : "data") + " for chart:" + chart
+                + '.');
     }
 }
 

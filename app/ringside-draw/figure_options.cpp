@@ -88,6 +88,9 @@ FigureRecipe recipeFrom(const std::string& path) {
     if (error.error != QJsonParseError::NoError)
         throw FileError(path + " is not valid JSON: " + error.errorString().toStdString()
             + " at byte " + std::to_string(error.offset) + ".");
+    if (document.isArray() && path.ends_with(".figures.json"))
+        throw FileError(path
+            + " lists the figures that are saved with a run. Draw one with --what figure:NAME.");
     if (!document.isObject())
         throw FileError(path
             + " is not a figure recipe. The file must contain one JSON object with chart "

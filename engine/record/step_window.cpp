@@ -2,11 +2,27 @@
 #include "engine/record/step_window.h"
 
 #include "engine/base/error.h"
+#include "engine/scenario/architectures.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace ringside {
+
+std::vector<RoundRow> stepRows(
+    const Scenario& scenario, const std::vector<RoundRow>& rounds, std::vector<Time> gradientEnds) {
+    if (!updatesOnArrival(scenario.architecture.kind))
+        return rounds;
+    std::ranges::sort(gradientEnds);
+    const auto workers = std::size_t(scenario.cluster.workers);
+    std::vector<RoundRow> rows(gradientEnds.size() / workers);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        rows[i].step = Step(i);
+        rows[i].begin = i > 0 ? rows[i - 1].end : Time{};
+        rows[i].end = gradientEnds[(i + 1) * workers - 1];
+    }
+    return rows;
+}
 
 StepWindow stepWindow(const std::vector<RoundRow>& rounds, StepRange steps) {
     const auto first = std::ranges::find(rounds, steps.first, &RoundRow::step);
@@ -24,10 +40,12 @@ StepWindow stepWindow(const std::vector<RoundRow>& rounds, StepRange steps) {
 StepWindow stepWindow(const std::string& runFile, StepRange steps) {
     RunReader reader(runFile, RowsRead::AllButMessages);
     std::vector<RoundRow> rounds;
+    std::vector<Time> gradientEnds;
     readBatches(reader, [&](const RunBatch& batch) {
         rounds.insert(rounds.end(), batch.rounds.begin(), batch.rounds.end());
+        std::ranges::transform(batch.steps, std::back_inserter(gradientEnds), &StepEvent::done);
     });
-    return stepWindow(rounds, steps);
+    return stepWindow(stepRows(reader.scenario(), rounds, std::move(gradientEnds)), steps);
 }
 
 Time WindowedRows::shifted(Time at) const {

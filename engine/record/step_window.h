@@ -23,6 +23,11 @@ struct StepWindow {
 
     bool contains(Time at) const { return at > begin && at <= end; }
 };
+/// The steps of a run. With an asynchronous server, workers have no common steps. As in
+/// runMetrics(), a step then consists of as many gradients as there are workers, and its row has
+/// only an index and times.
+std::vector<RoundRow> stepRows(
+    const Scenario&, const std::vector<RoundRow>& rounds, std::vector<Time> gradientEnds);
 /// Throws ScenarioError for --rounds unless the run has completed these steps.
 StepWindow stepWindow(const std::vector<RoundRow>& rounds, StepRange);
 /// The same from a run file. Also throws FileError.

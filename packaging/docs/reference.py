@@ -27,6 +27,7 @@ class Help:
     summary: str
     usage: str
     arguments: list[tuple[str, str]]
+    rules: list[str]
 
 
 def output(program: Path, *arguments: str) -> str:
@@ -47,7 +48,8 @@ def commands(cli: Path, *path: str) -> Iterator[Help]:
         # CLI11's notes on validators and dependencies differ between its versions.
         arguments = [(re.sub(r"(:\S|(?<=[A-Z]) TEXT| Needs:| Excludes:| REQUIRED| \.\.\.| \[).*", "", name), about)
                      for name, about in entries(rest) if "--help" not in name]
-        yield Help(" ".join(path), summary.rstrip(".") + ".", rest.splitlines()[0], arguments)
+        yield Help(" ".join(path), summary.rstrip(".") + ".", rest.splitlines()[0], arguments,
+                   re.findall(r"^\* (.*)", rest, re.M))
     for child, _ in entries(children):
         yield from commands(cli, *path, child)
 
@@ -87,6 +89,8 @@ def command_sections(helps: list[Help]) -> str:
         notes += [f"As in {place}: {', '.join(names)}." for place, names in shared.items()]
         parts = [f"## {one.name}", f"`{one.usage.replace(' [OPTIONS]', '')}`", " ".join([prose(one.summary), *notes])]
         sections.append("\n\n".join(parts) + "\n" + ("\n" + argument_list(own) if own else ""))
+        if one.rules:
+            sections.append(table(["Export", "Options"], (rule.split(": ") for rule in one.rules)))
     return "\n".join(sections)
 
 

@@ -136,6 +136,29 @@ class Values(Case):
                 self.assertNear(float(re.search(r"mean ([\d.]+) ms", caption)[1]),
                                 1000 * self.json(f"inspect {kind}.ringside")["mean_step_s"], 5e-4)
 
+    def test_charts_agree_on_the_steps_of_an_asynchronous_server(self):
+        self.cli("simulate one-slow-worker --architecture ps-async --set steps=20 --record a.ringside")
+        mean = 1000 * self.json("inspect a.ringside")["mean_step_s"]
+        caption = self.cli("export a.ringside --what chart:step-times --rounds 1..20 --to a.svg").stdout
+        self.assertNear(float(re.search(r"mean ([\d.]+) ms", caption)[1]), mean, 5e-4)
+        self.cli("export a.ringside --what chart:throughput --throughput rounds --to a.csv")
+        rates = [float(row["steps/s"]) for row in self.rows("a.csv") if row["series"] == "per step"]
+        self.assertNear(sum(1000 / rate for rate in rates) / len(rates), mean, 0.02)
+
+    def test_throughput_of_some_steps_is_a_curve_within_them(self):
+        self.cli("simulate one-slow-worker --architecture eager-majority --set steps=20 --record a.ringside")
+        self.cli("export a.ringside --what chart:throughput --rounds 5..8 --to a.csv")
+        self.cli("export a.ringside --what rounds --to rounds.csv")
+        ends = [float(row["end_s"]) for row in self.rows("rounds.csv")]
+        self.assertGreater(len([row for row in self.rows("a.csv") if ends[3] < float(row["cluster time"]) < ends[7]]), 1)
+
+    def test_every_run_has_its_own_gpu_memory(self):
+        for name in ("gpt-2-transformer", "llama-3-8b"):
+            self.cli(f"simulate {name} --set steps=1 --record {name}.ringside")
+        self.cli("export gpt-2-transformer.ringside llama-3-8b.ringside --what chart:memory --to a.csv")
+        self.assertEqual([round(float(value)) for row in self.rows("a.csv") for name, value in row.items()
+                          if name.startswith("GPU memory")], [40, 80])
+
     def test_steps_limit_sums_and_tables(self):
         self.cli('simulate first-run --set steps=20 --set faults=[{"node":"worker-1","action":"slow","factor":3,"at":{"step":10}}] '
                  "--record a.ringside")

@@ -17,12 +17,13 @@ double epochsAt(const RunStore& store, Time moment) {
 }
 
 std::pair<double, double> positionsOf(const RunStore& store, StepRange steps, LearningClock clock) {
-    const StepWindow window = stepWindow(store.rounds(), steps);
+    const std::vector<RoundRow> rows = stepRows(store);
+    const StepWindow window = stepWindow(rows, steps);
     if (clock == LearningClock::Epochs) {
         const EpochIndex index = store.epochIndex();
         return {index.epochsAfter(steps.first), index.epochsAfter(steps.last + 1)};
     }
-    const bool isLast = steps.last == store.rounds().back().step;
+    const bool isLast = steps.last == rows.back().step;
     return {window.begin.seconds(), std::max(window.end, isLast ? store.now() : Time{}).seconds()};
 }
 

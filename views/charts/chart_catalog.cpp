@@ -298,6 +298,10 @@ PhaseRange shownPhases(const ChartInfo& info, const ChartData& data, const RunSt
         return phasesOfSteps(store, *step, *step);
     if (info.scope == ChartScope::OnePhase && data.onScreen)
         return {store.phaseOf(data.step), store.phaseOf(data.step)};
+    if (data.steps && updatesOnArrival(store.scenario().architecture.kind)) {
+        const StepWindow window = stepWindow(stepRows(store), *data.steps);
+        return {store.phases().indexAt(window.begin), store.phases().indexAt(window.end)};
+    }
     return data.steps ? phasesOfSteps(store, data.steps->first, data.steps->last)
                       : PhaseRange{0, store.phases().size() - 1};
 }

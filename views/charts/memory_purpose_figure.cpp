@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace ringside {
 
@@ -53,16 +54,34 @@ MemoryUnit memoryUnitFor(double bytes) {
     return bytes >= 1e6 ? MemoryUnit{1e6, "MB"} : MemoryUnit{1e3, "kB"};
 }
 
-Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QStringList& names,
-    const std::vector<MemoryFootprint>& footprints) {
+/// In bytes; NaN without a GPU.
+double gpuCapacity(const Scenario& scenario) {
+    return supports(scenario, Capability::GpuCosts)
+        ? scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(NAN)
+        : NAN;
+}
+
+/// What the footprints leave out; %1 is their unit.
+QString subtitlePattern(const Scenario& scenario) {
+    if (supports(scenario, Capability::GpuCosts))
+        return MemoryPurposeText::tr("%1, with fused kernels");
+    return scenario.cluster.gradientBytes
+        ? MemoryPurposeText::tr("%1, without activations and temporary buffers")
+        : MemoryPurposeText::tr("%1, without temporary buffers");
+}
+
+/// Every row has its own scenario.
+Figure stackedMemory(const std::vector<const Scenario*>& scenarios, const QString& rowTitle,
+    const QStringList& names, const std::vector<MemoryFootprint>& footprints) {
+    const Scenario& scenario = *scenarios.front();
     Figure figure;
     figure.title = MemoryPurposeText::tr("Memory by purpose");
     FigureBars& bars = figure.bars;
     bars.rowTitle = figure.y.title = rowTitle;
     bars.architecture = scenario.architecture.kind;
     bars.rows = names;
-    for (const MemoryFootprint& footprint : footprints)
-        bars.endTexts << memoryAmountText(scenario, footprint.total());
+    for (std::size_t row = 0; row < footprints.size(); ++row)
+        bars.endTexts << memoryAmountText(*scenarios[row], footprints[row].total());
     const MemoryUnit unit = supports(scenario, Capability::GpuCosts)
         ? MemoryUnit{gibibyte, "GiB"}
         : memoryUnitFor(std::ranges::max(footprints, {}, &MemoryFootprint::total).total());
@@ -77,23 +96,24 @@ Figure stackedMemory(const Scenario& scenario, const QString& rowTitle, const QS
         figure.legend.push_back({part.name, Qt::NoPen, Marker::None, part.fill, part.letter});
         bars.parts.push_back(std::move(part));
     }
-    const double capacity = supports(scenario, Capability::GpuCosts)
-        ? scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0) / unit.bytes
-        : 0;
-    if (capacity > 0) {
+    double capacity = 0;
+    for (const Scenario* row : scenarios) {
+        bars.marks << gpuCapacity(*row) / unit.bytes;
+        capacity = std::fmax(capacity, bars.marks.back());
+    }
+    if (capacity <= 0) {
+        bars.marks.clear();
+    } else {
         bars.markName = MemoryPurposeText::tr("GPU memory");
-        bars.marks.fill(capacity, names.size());
         figure.legend.push_back({.word = bars.markName, .tick = true});
     }
     figure.x = niceAxis(0, std::max(longestBar(bars), capacity), 5);
     figure.x.title = QLatin1String(unit.symbol);
     figure.x.label = MemoryPurposeText::tr("Memory (%1)").arg(figure.x.title);
-    figure.subtitle = (supports(scenario, Capability::GpuCosts)
-            ? MemoryPurposeText::tr("%1, with fused kernels")
-            : scenario.cluster.gradientBytes
-            ? MemoryPurposeText::tr("%1, without activations and temporary buffers")
-            : MemoryPurposeText::tr("%1, without temporary buffers"))
-                          .arg(figure.x.title);
+    const QString pattern = subtitlePattern(scenario);
+    if (std::ranges::all_of(
+            scenarios, [&](const Scenario* row) { return subtitlePattern(*row) == pattern; }))
+        figure.subtitle = pattern.arg(figure.x.title);
     return figure;
 }
 
@@ -134,19 +154,22 @@ Figure memoryPurposeFigure(const RunStore& store) {
         names << MemoryPurposeText::tr("unsharded");
         nodes.push_back(memoryFootprint(unsharded, 0));
     }
-    return stackedMemory(scenario, MemoryPurposeText::tr("node"), names, nodes);
+    return stackedMemory(
+        std::vector(nodes.size(), &scenario), MemoryPurposeText::tr("node"), names, nodes);
 }
 
 Figure memoryPurposeFigure(std::span<const RunStore* const> runs) {
     std::vector<MemoryFootprint> largest(runs.size());
+    std::vector<const Scenario*> scenarios(runs.size());
     for (std::size_t i = 0; i < runs.size(); ++i) {
         const Scenario& scenario = runs[i]->scenario();
+        scenarios[i] = &scenario;
         for (Rank rank = 0; rank < scenario.cluster.workers; ++rank)
             largest[i] = std::ranges::max(
                 largest[i], footprintInRun(*runs[i], rank), {}, &MemoryFootprint::total);
     }
-    Figure figure = stackedMemory(runs.front()->scenario(),
-        MemoryPurposeText::tr("largest worker of the run"), runLabels(runs), largest);
+    Figure figure = stackedMemory(
+        scenarios, MemoryPurposeText::tr("largest worker of the run"), runLabels(runs), largest);
     figure.legend.push_back({MemoryPurposeText::tr("each bar is the largest worker of a run")});
     return figure;
 }

@@ -170,6 +170,13 @@ Figure memoryOverTimeFigure(std::span<const RunStore* const> runs, std::optional
         return figure;
     }
     figure.subtitle = stepText(runs, step);
+    qsizetype workers = 0;
+    for (const RunStore* run : runs)
+        workers += hasStepDiagram(*run) ? run->scenario().cluster.workers : 0;
+    if (const qsizetype shown = figure.bars.rows.size() - figure.bars.rows.count(QString());
+        shown < workers)
+        figure.legend.push_back(
+            {StepFigureText::tr("%L1 of %L2 workers are shown").arg(shown).arg(workers)});
     figure.bars.spanValueTitle = StepFigureText::tr("bytes");
     return figure;
 }

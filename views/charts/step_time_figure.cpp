@@ -19,23 +19,13 @@ struct StepTimeFigureText {
     Q_DECLARE_TR_FUNCTIONS(StepTimeFigure)
 };
 
-/// Workers that do not wait for each other have no common steps. As in runMetrics(), a step then
-/// consists of as many gradients as there are workers.
 bool countsGradients(const Scenario& scenario) {
     return updatesOnArrival(scenario.architecture.kind);
 }
 
-std::vector<Time> stepEnds(const RunStore& store) {
+std::vector<Time> stepEnds(const RunStore& store, const std::vector<RoundRow>& rows) {
     std::vector<Time> ends;
-    if (countsGradients(store.scenario())) {
-        std::vector<Time> gradients = store.gradientEnds();
-        std::ranges::sort(gradients);
-        const auto workers = std::size_t(store.scenario().cluster.workers);
-        for (std::size_t count = workers; count <= gradients.size(); count += workers)
-            ends.push_back(gradients[count - 1]);
-    } else {
-        std::ranges::transform(store.rounds(), std::back_inserter(ends), &RoundRow::end);
-    }
+    std::ranges::transform(rows, std::back_inserter(ends), &RoundRow::end);
     if (const std::optional<EndRow>& end = store.end(); end && end->outcome == Outcome::Finished
         && !ends.empty() && workloadOf(store.scenario()) != Workload::Script)
         ends.back() = std::max(ends.back(), end->cluster);
@@ -48,15 +38,13 @@ struct StepTimes {
     bool omitsFirst = false; ///< it includes the setup of a script
 
     StepTimes(const RunStore& store, std::optional<StepRange> steps) {
-        const std::vector<Time> ends = stepEnds(store);
+        const std::vector<RoundRow> rows = stepRows(store);
+        const std::vector<Time> ends = stepEnds(store, rows);
         const std::optional<StepWindow> window
-            = steps ? std::optional(stepWindow(store.rounds(), *steps)) : std::nullopt;
+            = steps ? std::optional(stepWindow(rows, *steps)) : std::nullopt;
         omitsFirst = !window && workloadOf(store.scenario()) == Workload::Script && ends.size() > 1;
         for (std::size_t i = omitsFirst ? 1 : 0; i < ends.size(); ++i)
-            if (!window
-                || (countsGradients(store.scenario())
-                        ? window->contains(ends[i])
-                        : window->steps.contains(store.rounds()[i].step)))
+            if (!window || window->steps.contains(rows[i].step))
                 values << std::max(0.0, (ends[i] - (i > 0 ? ends[i - 1] : Time{})).seconds() * 1e3);
     }
     QString meanText() const {
@@ -97,6 +85,10 @@ FigureLegend gradientStepNote() {
 }
 
 } // namespace
+
+std::vector<RoundRow> stepRows(const RunStore& store) {
+    return stepRows(store.scenario(), store.rounds(), store.gradientEnds());
+}
 
 Figure stepTimeFigure(const RunStore& store, std::optional<StepRange> steps) {
     constexpr int maxRows = 12;

@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QPolygonF>
 
 #include <algorithm>
 #include <numeric>
@@ -56,6 +57,9 @@ QList<QPointF> sliceRates(const RunTotals& totals, int workers) {
 QString bothRates(const RunStore& store, const RunTotals& totals) {
     const Time elapsed = store.end() ? store.end()->cluster : store.now();
     const double seconds = elapsed.seconds();
+    const std::size_t rounds = store.gradientEnds().empty()
+        ? store.rounds().size()
+        : store.gradientEnds().size() / std::size_t(store.scenario().cluster.workers);
     std::int64_t steps = 0;
     for (const std::int64_t count : totals.stepsBySlice)
         steps += count;
@@ -67,7 +71,7 @@ QString bothRates(const RunStore& store, const RunTotals& totals) {
         return {};
     return ThroughputFigureText::tr("all workers: %1 samples/s, %2 rounds/s")
         .arg(QLocale().toString(samplesPerSecond(store.scenario(), gradients, elapsed), 'f', 0))
-        .arg(QLocale().toString(double(store.rounds().size()) / seconds, 'f', 1));
+        .arg(QLocale().toString(double(rounds) / seconds, 'f', 1));
 }
 
 QList<QPointF> scaled(QList<QPointF> points, double factor) {
@@ -101,13 +105,17 @@ Figure throughputFigure(const RunStore& store, const RunTotals* totals, Throughp
     const bool byRounds
         = unit == ThroughputUnit::Rounds || isSynchronous(scenario.architecture.kind);
     if (!store.rounds().empty() && byRounds) {
-        raw.points = scaled(roundRates(store.rounds()), factor);
-        const auto span = std::max<std::size_t>(1, store.rounds().size() / windows);
-        mean.points = scaled(slidingMean(store.rounds(), span), factor);
+        const std::vector<RoundRow> steps = stepRows(store);
+        raw.points = scaled(roundRates(steps), factor);
+        const auto span = std::max<std::size_t>(1, steps.size() / windows);
+        mean.points = scaled(slidingMean(steps, span), factor);
         raw.endLabel = raw.name;
         mean.endLabel = ThroughputFigureText::tr("%1-step mean").arg(span);
     } else if (totals) {
         mean.points = scaled(sliceRates(*totals, workers), factor);
+        if (const std::optional<StepRange> steps = totals->steps) // their time starts at 0
+            mean.points = QPolygonF(mean.points)
+                              .translated(stepWindow(stepRows(store), *steps).begin.seconds(), 0);
         figure.subtitle = ThroughputFigureText::tr("all workers, over time");
         if (!store.rounds().empty())
             figure.subtitle = bothRates(store, *totals);

@@ -97,8 +97,11 @@ Figure arrivalFigure(const RunStore& store, const RunTotals* totals) {
             : TotalsFiguresText::tr("This chart needs at least two workers.");
         return figure;
     }
-    figure.subtitle = QCoreApplication::translate(
-        "TotalsFigures", "over %n step(s)", nullptr, int(totals->arrivalRounds));
+    figure.subtitle = totals->steps && totals->steps->count() != totals->arrivalRounds
+        ? TotalsFiguresText::tr("steps with a gradient from every worker: %L1")
+              .arg(totals->arrivalRounds)
+        : QCoreApplication::translate(
+            "TotalsFigures", "over %n step(s)", nullptr, int(totals->arrivalRounds));
     FigureMatrix& matrix = figure.matrix;
     matrix.rowTitle = TotalsFiguresText::tr("rows: worker");
     matrix.columnTitle = TotalsFiguresText::tr("columns: finishing position");

@@ -7,6 +7,8 @@
 #include "views/figure/figure_fit.h"
 #include "views/timeline/lanes.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 #include <map>
 
@@ -56,7 +58,7 @@ std::vector<const RunStore*> RunSelection::stores() const {
 RunTotals RunSelection::totalsOf(std::size_t run, std::optional<StepRange> steps) const {
     std::optional<WindowedRows> window;
     if (steps)
-        window.emplace(stepWindow(m_stores[run].rounds(), *steps));
+        window.emplace(stepWindow(stepRows(m_stores[run]), *steps));
     RunReader reader(m_files[run]);
     RunTally tally(reader.scenario(), reader.host());
     readBatches(reader,
@@ -184,7 +186,8 @@ Figure RunSelection::figure(ChartKind kind, ChartChoice choice, std::optional<St
         return epochTimes(std::move(choice));
     const ChartInfo& info = chartInfo(kind);
     const bool addsUpSteps = kind != ChartKind::Drift
-        && (info.scope == ChartScope::Total || info.scope == ChartScope::OnePhase);
+        && (kind == ChartKind::Throughput || info.scope == ChartScope::Total
+            || info.scope == ChartScope::OnePhase);
     std::optional<RunTotals> totals;
     if (!isJoint)
         totals = totalsOf(0, addsUpSteps ? steps : std::nullopt);
@@ -228,7 +231,12 @@ Figure RunSelection::timelines(StepRange steps) {
         });
         runs[run].lanes = &own;
     }
-    return comparedTimelines(runs, window.begin.seconds(), window.end.seconds());
+    Figure figure = comparedTimelines(runs, window.begin.seconds(), window.end.seconds());
+    figure.subtitle
+        = QCoreApplication::translate("RunSelection", "during steps %L1 to %L2 of the first run")
+              .arg(steps.first + 1)
+              .arg(steps.last + 1);
+    return figure;
 }
 
 } // namespace ringside

@@ -63,7 +63,7 @@ public:
     QString note() const;
     QString tickLabel(Qt::Orientation along, double position) const;
     /// How the names of categories fit below the x axis.
-    enum class NameLayout { OneLine, TwoLines, Slanted };
+    enum class NameLayout { OneLine, Wrapped, Slanted };
     NameLayout nameLayout() const;
     /// Pixels from the plot to the end of the x axis' tick labels.
     double tickLabelHeight() const;
@@ -112,6 +112,10 @@ private:
     void setTicks(QValueAxis* axis, const FigureAxis& figureAxis, const QSizeF& area);
     static constexpr double axisTitleHeight = 1.3; ///< in heights of text
     double belowPlot() const; ///< pixels for numbers and title of the x axis
+    double nameWidth() const;
+    /// Infinite if a word is too wide.
+    double wrappedNameHeight() const;
+    double slantedNameHeight() const;
     double leftMargin() const;
     double rightMargin() const;
 

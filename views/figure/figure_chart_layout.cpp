@@ -99,26 +99,39 @@ QString FigureChart::note() const {
     return m_figure.note.isEmpty() ? m_figure.emptyText.simplified() : m_figure.note;
 }
 
-FigureChart::NameLayout FigureChart::nameLayout() const {
-    const QStringList& names = m_figure.x.names;
-    const double slot
-        = (size().width() - 6 * m_textPixels) / (double(names.size()) + 0.2) - 0.4 * m_textPixels;
-    if (names.isEmpty() || labelWidth(Qt::Horizontal) <= std::max(slot, 3 * m_textPixels))
-        return NameLayout::OneLine; // short names of many categories are thinned out
+double FigureChart::nameWidth() const {
+    return (size().width() - 6 * m_textPixels) / (double(m_figure.x.names.size()) + 0.2)
+        - 0.4 * m_textPixels;
+}
+
+double FigureChart::wrappedNameHeight() const {
     const QFontMetricsF metrics(textFont());
-    const auto fits = [&](const QString& name) {
-        const QStringList lines = brokenLines(textFont(), name, slot, QStringLiteral(" "));
-        return lines.size() <= 2 && metrics.horizontalAdvance(lines.value(0)) <= slot
-            && metrics.horizontalAdvance(lines.value(1)) <= slot;
-    };
-    return std::ranges::all_of(names, fits) ? NameLayout::TwoLines : NameLayout::Slanted;
+    const double widestWord = nameWidth() + 0.9 * m_textPixels; // it may use the gaps beside it
+    qsizetype most = 0;
+    for (const QString& name : m_figure.x.names) {
+        const QStringList lines = brokenLines(textFont(), name, nameWidth(), QStringLiteral(" "));
+        if (std::ranges::any_of(lines,
+                [&](const QString& line) { return metrics.horizontalAdvance(line) > widestWord; }))
+            return INFINITY;
+        most = std::max(most, lines.size());
+    }
+    return (0.6 + 1.15 * double(most)) * m_textPixels;
+}
+
+double FigureChart::slantedNameHeight() const {
+    return 1.4 * m_textPixels + 0.71 * labelWidth(Qt::Horizontal);
+}
+
+FigureChart::NameLayout FigureChart::nameLayout() const {
+    if (m_figure.x.names.isEmpty()
+        || labelWidth(Qt::Horizontal) <= std::max(nameWidth(), 3 * m_textPixels))
+        return NameLayout::OneLine; // short names of many categories are thinned out
+    return wrappedNameHeight() <= slantedNameHeight() ? NameLayout::Wrapped : NameLayout::Slanted;
 }
 
 double FigureChart::tickLabelHeight() const {
-    const NameLayout names = nameLayout();
-    if (names == NameLayout::Slanted)
-        return 1.4 * m_textPixels + 0.71 * labelWidth(Qt::Horizontal);
-    return (names == NameLayout::TwoLines ? 2.9 : 1.75) * m_textPixels;
+    return nameLayout() == NameLayout::OneLine ? 1.75 * m_textPixels
+                                               : std::min(wrappedNameHeight(), slantedNameHeight());
 }
 
 double FigureChart::leftMargin() const {

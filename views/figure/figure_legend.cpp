@@ -4,6 +4,7 @@
 #include "views/figure/figure_bars.h"
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_columns.h"
+#include "views/figure/figure_frame.h"
 #include "views/figure/figure_overlay.h"
 #include "views/figure/figure_points.h"
 
@@ -21,7 +22,7 @@ struct FigureLegendText {
     Q_DECLARE_TR_FUNCTIONS(FigureLegend)
 };
 
-constexpr double legendRowHeight = 1.3, symbolGap = 0.45; ///< in font sizes
+constexpr double legendRowHeight = 1.3, legendLineHeight = 1.1, symbolGap = 0.45; ///< in font sizes
 
 /// A model curve and the markers of its runs are two series with one name between them.
 LegendItem seriesItem(const FigureChart& chart, std::size_t index) {
@@ -187,13 +188,24 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
     double symbol = 0;
     for (const LegendItem& item : items)
         symbol = std::max(symbol, symbolWidthOf(item) * line);
+    const double width = chart.size().width() - symbol - 1.5 * line;
+    qsizetype mostLines = 1;
     for (LegendItem& item : items) {
         item.symbolWidth = item.entry.isNote() && item.pen.style() == Qt::NoPen ? 0 : symbol;
-        item.entry.word = metrics.elidedText(
-            item.entry.word, Qt::ElideRight, chart.size().width() - symbol - 1.5 * line);
-        item.rect.setSize({item.symbolWidth + metrics.horizontalAdvance(item.entry.word),
-            legendRowHeight * line});
+        // A printed figure has no tooltip that could complete a name.
+        QStringList lines{item.entry.word};
+        if (chart.standalone() && metrics.horizontalAdvance(item.entry.word) > width)
+            lines = brokenLines(chart.textFont(), item.entry.word, width, QStringLiteral(" "));
+        for (QString& text : lines) {
+            text = metrics.elidedText(text, Qt::ElideRight, width);
+            item.rect.setWidth(
+                std::max(item.rect.width(), item.symbolWidth + metrics.horizontalAdvance(text)));
+        }
+        item.entry.word = lines.join(u'\n');
+        mostLines = std::max(mostLines, lines.size());
     }
+    for (LegendItem& item : items)
+        item.rect.setHeight((legendRowHeight + legendLineHeight * double(mostLines - 1)) * line);
     return items;
 }
 
@@ -211,8 +223,11 @@ void paintLegend(QPainter& painter, const FigureChart& chart) {
         paintLegendSymbol(painter, chart, item);
         painter.setFont(chart.textFont());
         painter.setPen(chart.theme().text);
-        drawTextAt(painter, {item.rect.left() + item.symbolWidth, item.rect.center().y()},
-            item.entry.word);
+        const QStringList lines = item.entry.word.split(u'\n');
+        const double step = legendLineHeight * chart.textPixels();
+        double y = item.rect.center().y() - step * double(lines.size() + 1) / 2;
+        for (const QString& text : lines)
+            drawTextAt(painter, {item.rect.left() + item.symbolWidth, y += step}, text);
     }
 }
 

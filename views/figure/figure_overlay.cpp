@@ -89,7 +89,7 @@ void FigureOverlay::paintXTicks(QPainter& painter) const {
             painter.rotate(-45);
             drawTextAt(painter, {-width, 0}, label);
             painter.restore();
-        } else if (layout == FigureChart::NameLayout::TwoLines) {
+        } else if (layout == FigureChart::NameLayout::Wrapped) {
             double y = top;
             for (const QString& text :
                 brokenLines(painter.font(), label, slot, QStringLiteral(" ")))

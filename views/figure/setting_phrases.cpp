@@ -21,6 +21,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -242,6 +243,12 @@ QString entryPhrase(const Setting& list, const std::string& key, const SettingVa
 bool isListOfEntries(const std::string& path) {
     return path == "cluster.stragglers" || path == "cluster.nodes" || path == "faults"
         || path == "changes" || path == "training.decay";
+}
+
+/// The part of a path before an index, which is written as "[0]" or ".0".
+std::string listPathOf(const std::string& path) {
+    static const QRegularExpression index(QStringLiteral(R"((\[|\.\d).*)"));
+    return QString::fromStdString(path).remove(index).toStdString();
 }
 
 /// Collects the phrases of one group of scenarios.
@@ -478,7 +485,7 @@ QString settingPhrase(const std::string& path, const std::string& text) {
     SettingValue value = parsedJsonIfAny<SettingValue>(text);
     if (value.is_discarded())
         value = text;
-    if (const Setting* list = setting(path.substr(0, path.find('[')));
+    if (const Setting* list = setting(listPathOf(path));
         list && isListOfEntries(list->path) && list->path != path && !value.is_structured())
         return entryPhrase(*list, path.substr(path.rfind('.') + 1), value);
     const Setting* single = setting(path);

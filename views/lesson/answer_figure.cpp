@@ -48,7 +48,12 @@ FigureAxis columnAxis(const AnswerPicture& picture) {
         most = std::max(most, column.x.value_or(0));
     }
     FigureAxis axis = hasNumericAxis(picture) ? niceAxis(0, most, 6) : namedAxis(labels);
-    axis.title = picture.axisName.isEmpty() ? AnswerFigureText::tr("run") : picture.axisName;
+    // Without a name of their own, positions are numbers of workers.
+    const bool hasPositions = std::ranges::any_of(
+        picture.columns, [](const AnswerColumn& column) { return column.x.has_value(); });
+    axis.title = !picture.axisName.isEmpty() ? picture.axisName
+        : hasPositions                       ? AnswerFigureText::tr("workers")
+                                             : AnswerFigureText::tr("run");
     return axis;
 }
 
@@ -78,9 +83,9 @@ Figure answerFigure(
     figure.y
         = niceAxis(factorOf(picture) * picture.axis.low, factorOf(picture) * picture.axis.high, 5);
     const QString unit = QString::fromStdString(unitWord(picture.unit));
-    figure.y.title = figure.y.label = unit.isEmpty() || picture.title.endsWith(u')')
-        ? picture.title
-        : QStringLiteral("%1 (%2)").arg(picture.title, unit);
+    const QString& name = picture.quantity.isEmpty() ? picture.title : picture.quantity;
+    figure.y.title = figure.y.label
+        = unit.isEmpty() || name.endsWith(u')') ? name : QStringLiteral("%1 (%2)").arg(name, unit);
     figure.legend.push_back({AnswerFigureText::tr("From the lesson \"%1\".").arg(lessonTitle)});
     figure.source[QStringLiteral("chart")] = QStringLiteral("lesson");
     return figure;

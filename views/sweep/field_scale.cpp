@@ -55,6 +55,8 @@ FigureAxis FieldScale::axis() const {
             const bool isJson = value.starts_with('[') || value.starts_with('{');
             names << (isJson || m_field.path == kindPath ? sweepValueLabel(m_field.path, value)
                                                          : sweepValueText(m_field.path, value));
+            if (m_field.path == "cluster.compute") // the axis title has the part before the colon
+                names.back() = names.back().section(QStringLiteral(": "), -1);
             bool isNumber = false;
             names.back().toDouble(&isNumber);
             if (isNumber)

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/sweep/study_conditions.h"
 
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/unused_settings.h"
+#include "engine/scenario/workload.h"
 #include "views/figure/series_names.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
@@ -152,6 +155,26 @@ QStringList studyCaveats(const SweepResults& results) {
     sentences << unappliedNote(results) << targetNote(results);
     sentences.removeAll(QString());
     return sentences;
+}
+
+QStringList epochNotes(const SweepResults& results) {
+    if (!results.scenarios)
+        return {};
+    bool isShort = false, countsRounds = false;
+    for (const Scenario& scenario : *results.scenarios | std::views::values) {
+        const std::optional<Step> steps = scenario.training.steps;
+        isShort |= steps && supports(scenario, Capability::Epochs)
+            && *steps < stepsPerEpoch(scenario, assumedSampleCount(scenario));
+        countsRounds
+            |= isEager(scenario.architecture.kind) && scenario.training.epochBy == EpochBy::Rounds;
+    }
+    QStringList notes;
+    if (isShort)
+        notes << StudyConditionsText::tr("Runs shorter than an epoch are extrapolated.");
+    if (countsRounds)
+        notes << StudyConditionsText::tr(
+            "An epoch of eager-SGD is a fixed number of rounds, and may process fewer samples.");
+    return notes;
 }
 
 QString studyConditions(const SweepResults& results) {

@@ -9,6 +9,8 @@ namespace ringside {
 QString unequalSamplesNote(const std::vector<SweepMean>& means);
 /// Sentences about what a reader must know: skipped configurations, unequal work and the like.
 QStringList studyCaveats(const SweepResults& results);
+/// What the epoch times of a sweep mean, where that is not plain.
+QStringList epochNotes(const SweepResults&);
 /// The settings that all runs share, followed by those sentences.
 QString studyConditions(const SweepResults& results);
 

@@ -383,8 +383,7 @@ private:
         for (const ModelCurve::Point& point : curve->points)
             series.points << QPointF(m_scale->positionOf(point.workers),
                 m_result == "whole_epoch_s" ? point.epochSeconds : point.samplesPerSecond / unit);
-        if (curve->simulated)
-            series.name = SweepChartText::tr("%1, simulated").arg(line.name);
+
         return series;
     }
 

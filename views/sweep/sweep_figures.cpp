@@ -107,7 +107,9 @@ void describeSweep(Figure& figure, const SweepResults& results, const std::strin
     for (const SweepAxis& axis : results.plan.axes)
         figure.naming.inLabels.insert(axis.path);
     figure.stamps = runStamps(results);
-    for (const QString& caveat : studyCaveats(results))
+    const bool showsEpochs = result == "whole_epoch_s" || against == "whole_epoch_s";
+    for (const QString& caveat :
+        studyCaveats(results) + (showsEpochs ? epochNotes(results) : QStringList()))
         figure.legend.push_back({caveat});
     figure.source[QStringLiteral("result")] = QString::fromStdString(result);
     figure.source[QStringLiteral("against")] = QString::fromStdString(against);

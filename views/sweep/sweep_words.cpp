@@ -182,6 +182,8 @@ QString sweepFieldName(const std::string& path) {
         return SweepText::tr("Variant");
     if (path == stragglerDelayPath)
         return SweepText::tr("Straggler delay");
+    if (path.starts_with("cluster.stragglers") && path.ends_with(".factor"))
+        return SweepText::tr("Straggler slowdown");
     if (path == "cluster.compute.cv") // "Spread" alone says nothing outside its section
         return SweepText::tr("Spread of compute times");
     if (const ScenarioField* field = scenarioField(wordOf(path)))

@@ -64,7 +64,7 @@ AnswerColumns ColumnMaker::make() {
 }
 
 void ColumnMaker::addPoints() {
-    m_all.picture.title = capital(m_lesson.plain(m_question.after));
+    m_all.picture.title = m_all.picture.quantity = capital(m_lesson.plain(m_question.after));
     m_all.picture.axisName = m_lesson.plain(m_question.before);
     m_all.picture.remark = LessonText::tr("vs. %1").arg(m_all.picture.axisName);
     for (const AskedValue& point : m_question.values) {
@@ -121,6 +121,7 @@ void ColumnMaker::addRuns(const std::string& rightName) {
     for (const std::string& run : runs)
         addRun(run, fact, workers.size() == runs.size(), run != asked);
     const Place picture = m_lesson.picture(Act::Situation);
+    m_all.picture.quantity = factTitle(fact);
     m_all.picture.title
         = picture.panel == "epoch-time" ? QString::fromStdString(picture.words) : factTitle(fact);
 }

@@ -37,6 +37,7 @@ struct AnswerCurve {
 /// nothing away.
 struct AnswerPicture {
     QString title, remark;
+    QString quantity; ///< what the values are; the title may say more
     QString axisName; ///< of a curve; in the hall it stands below the axis
     std::vector<AnswerColumn> columns;
     std::vector<AnswerOption> options;

@@ -255,7 +255,7 @@ LaneDiagram memoryDiagram(const Scenario& scenario, const RoundSlice& slice) {
         diagram.heading = StepDiagramText::tr("%1: activations up to %2")
                               .arg(splitName(scenario), memoryAmountText(scenario, highest));
         diagram.keys = {{Shade::Dark, StepDiagramText::tr("activations")}};
-        diagram.remark = StepDiagramText::tr("right: their peak + model state");
+        diagram.remark = StepDiagramText::tr("right: peak activations + model state");
     } else {
         diagram.heading
             = StepDiagramText::tr("Peak %1, without activations").arg(bytesText(highest));
