@@ -9316,6 +9316,10 @@
         <source>%1 GPUs</source>
         <translation>GPUs vom Typ %1</translation>
     </message>
+    <message>
+        <source>recomputation of %1 of the layers</source>
+        <translation>Neuberechnung von %1 der Schichten</translation>
+    </message>
 </context>
 <context>
     <name>SettingText</name>
@@ -14408,6 +14412,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Na&amp;mes</source>
         <translation>Na&amp;men</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
     </message>
 </context>
 <context>

@@ -123,7 +123,7 @@ class Workloads(unittest.TestCase):
             cli(f"sweep {scenario} --vary {name}={values} --out by-{name}")
             done = cli(f"export by-{name} --what chart:study --size 85mm --to by-{name}.svg")
             caption = done.stdout + done.stderr
-            self.assertRegex(caption, "Llama 3 8B.*H100.*precision bf16")
+            self.assertRegex(caption, "Llama 3 8B.*precision: bf16.*H100 80 GB")
             self.assertEqual("recomputation of 50" in caption, name == "workers")
 
     def test_advice_for_a_transformer_is_per_step(self):

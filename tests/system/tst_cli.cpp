@@ -350,7 +350,8 @@ void Cli::inspectExplainsWhatIsNoRun() {
 void Cli::interruptsASimulation_data() {
     QTest::addColumn<QString>("command");
     for (const char* command : {"simulate first-run --train --set training.epochs=10000",
-             "advise server-bottleneck --set cluster.workers=1000 --set training.batch=5",
+             "advise server-bottleneck --set cluster.workers=1000 --set training.batch=5 "
+             "--set cluster.jitter_s=1ms",
              "whatif one-slow-worker --set workers=64 --set epochs=100 --set training.batch=1 "
              "--set cluster.compute.kind=exponential --set cluster.compute.mean_s=0.02",
              "calibrate fashion-full"})

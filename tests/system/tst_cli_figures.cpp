@@ -215,7 +215,7 @@ void CliFigures::onlySlidesHaveATitle() {
     const QByteArray caption
         = m_cli.call(words("export f.ringside --what chart:waiting --to t.svg")).out.trimmed();
     QVERIFY2(caption.startsWith("Time per worker") && caption.contains("100 Mbit/s"), caption);
-    QVERIFY(file("t.svg").contains("<desc>" + caption + "</desc>"));
+    QVERIFY(file("t.svg").contains("<desc>" + caption + " Share of the run"));
 }
 
 void CliFigures::recipesMakeTheSameAgain() {

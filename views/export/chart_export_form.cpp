@@ -112,7 +112,9 @@ void ChartExportForm::showChart() {
     ExportableChart& shown = m_charts[std::size_t(m_chart->currentIndex())];
     shown.figure = withFullNames(shown.figure);
     const QStringList labels = figureLabels(shown.figure);
-    m_names->setPlaceholderText(labels.join(QStringLiteral("; ")));
+    m_names->setToolTip(tr("Your own names for the series or bars, in their order. Separate them "
+                           "with commas, or with semicolons if a name has a comma.")
+        + QStringLiteral("\n\n") + labels.join(u'\n'));
     m_names->setEnabled(!labels.isEmpty());
     const QString whyLinear = whyNoLogY(shown.figure);
     m_logY->setEnabled(whyLinear.isEmpty());
@@ -310,8 +312,7 @@ void ChartExportForm::makeSizeRows(QFormLayout* form) {
 
 void ChartExportForm::makeSeriesRows(QFormLayout* form) {
     m_names = new QLineEdit(this);
-    m_names->setToolTip(tr("Your own names for the series or bars, in their order. Separate them "
-                           "with commas, or with semicolons if a name has a comma."));
+    m_names->setPlaceholderText(tr("automatic"));
     m_logY = new QCheckBox(tr("Lo&garithmic y axis"), this);
     form->addRow(tr("Na&mes"), m_names);
     form->addRow(m_logY);

@@ -173,6 +173,9 @@ QString specialPhrase(const std::string& path, const Scenario& scenario) {
         return QStringLiteral("MLP ") + layersText(scenario.model.layers);
     if (path == "model.transformer.sequence")
         return sequenceText(scenario);
+    if (path == "model.transformer.recompute_fraction" && scenario.model.transformer)
+        return PhraseText::tr("recomputation of %1 of the layers")
+            .arg(shareText(scenario.model.transformer->recomputeFraction));
     if (path == "data.source" || path == "data.deal" || path == "training.optimizer")
         return scenarioField(QString::fromStdString(path))->valueText(scenario);
     if (path == "data.path")
