@@ -78,7 +78,7 @@ private slots:
         figure.series = {{.name = "own", .endLabel = "own", .points = {{0, 1}, {2, 1000}}}};
         m_window.part<Exports>().exportFigure(figure);
         for (QLineEdit* edit : dialog()->findChildren<QLineEdit*>())
-            if (edit->placeholderText() == "own")
+            if (edit->toolTip().endsWith("\nown"))
                 edit->setText("Renamed");
         for (QCheckBox* box : dialog()->findChildren<QCheckBox*>())
             if (box->text().remove('&') == "Logarithmic y axis")
