@@ -29,8 +29,10 @@ FIELDS = {
     "cluster.latency_s": ("", {170e-6: "170 µs", 0.0013: "1.3 ms"}),
     "cluster.jitter_s": ("", {210e-6: "210 µs", 0.0027: "2.7 ms"}),
     "cluster.sharing": ("", {"fifo": "first come", "fair": "round robin"}),
-    "cluster.between_racks.bandwidth_bits_per_s": ("architecture.kind=ring cluster.racks=2", {43e6: "43 mbit/s", 71e6: "71 mbit/s"}),
-    "cluster.nodes[0].latency_s": ('cluster.nodes=[{"node":"worker-1","latency_s":0.001}]', {0.0041: "4.1 ms", 0.0067: "6.7 ms"}),
+    "cluster.between_racks.bandwidth_bits_per_s": ("architecture.kind=ring cluster.racks=2",
+                                                   {43e6: "43 mbit/s", 71e6: "71 mbit/s"}),
+    "cluster.nodes[0].latency_s": ('cluster.nodes=[{"node":"worker-1","latency_s":0.001}]',
+                                   {0.0041: "4.1 ms", 0.0067: "6.7 ms"}),
     "cluster.compute.seconds": ("", {0.0698: "69.8 ms", 0.0314: "31.4 ms"}),
     "cluster.compute.cv": ('cluster.compute={"kind":"lognormal","mean_s":0.02,"cv":0.1}', {0.35: "0.35", 0.65: "0.65"}),
     "cluster.stragglers[0].factor": (STRAGGLER, {2.5: "2.5×", 4.5: "4.5×"}),
@@ -150,7 +152,7 @@ class Values(Case):
         self.cli("export a.ringside --what chart:throughput --rounds 5..8 --to a.csv")
         self.cli("export a.ringside --what rounds --to rounds.csv")
         ends = [float(row["end_s"]) for row in self.rows("rounds.csv")]
-        self.assertGreater(len([row for row in self.rows("a.csv") if ends[3] < float(row["cluster time"]) < ends[7]]), 1)
+        self.assertGreater(sum(ends[3] < float(row["cluster time"]) < ends[7] for row in self.rows("a.csv")), 1)
 
     def test_every_run_has_its_own_gpu_memory(self):
         for name in ("gpt-2-transformer", "llama-3-8b"):
@@ -160,7 +162,8 @@ class Values(Case):
                           if name.startswith("GPU memory")], [40, 80])
 
     def test_steps_limit_sums_and_tables(self):
-        self.cli('simulate first-run --set steps=20 --set faults=[{"node":"worker-1","action":"slow","factor":3,"at":{"step":10}}] '
+        self.cli('simulate first-run --set steps=20 '
+                 '--set faults=[{"node":"worker-1","action":"slow","factor":3,"at":{"step":10}}] '
                  "--record a.ringside")
         for rounds, compute in (("2..6", 0.02), ("14..18", 0.06)):
             self.cli(f"export a.ringside --what chart:waiting --rounds {rounds} --to waiting.csv")
@@ -253,7 +256,8 @@ class Options(Case):
 
     def test_an_option_changes_the_result_or_is_reported(self):
         settings = f"--set epochs=2 --set batch=100 --set {RANDOM} --train"
-        self.cli(f'simulate first-run {settings} --set changes=[{{"at":{{"cluster_s":0.3}},"path":"cluster.latency_s","value":0.001}}] '
+        self.cli(f'simulate first-run {settings} '
+                 f'--set changes=[{{"at":{{"cluster_s":0.3}},"path":"cluster.latency_s","value":0.001}}] '
                  "--record ring.ringside")
         self.cli(f"simulate first-run {settings} --architecture eager-solo --record eager.ringside")
         self.cli(f"simulate first-run {settings} --architecture pipeline --record pipeline.ringside")

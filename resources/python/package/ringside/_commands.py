@@ -136,8 +136,8 @@ def sweep(scenario: FileName | Run, vary: Mapping[str, Iterable[Any] | str] | No
                 raise _cli.UsageError(f"{source} is a finished sweep, which takes no other arguments.")
             return sweep_table(source, scratch)
         folder = os.fsdecode(out or Path(scratch, "sweep"))
-        _, messages = _cli.call(["sweep", source, f"--out={folder}", *([] if processes else ["--simulate"]), *arguments],
-                                echo=False)
+        mode = [] if processes else ["--simulate"]
+        _, messages = _cli.call(["sweep", source, f"--out={folder}", *mode, *arguments], echo=False)
         for message in messages:
             warnings.warn(message, stacklevel=2)
         return sweep_table(folder, scratch)
