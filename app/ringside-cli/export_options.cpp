@@ -13,7 +13,7 @@ namespace {
 
 /// These are lists that are separated by ", ".
 struct OptionRow {
-    std::string_view exports, options, exceptions = {};
+    std::string_view exports, options, exceptions;
 };
 
 /// An export takes the options of every row that lists it.
