@@ -46,6 +46,13 @@ QStringList expectedValues(const RecordedFacts& facts) {
     return {facts.bitsPerSecond == 1e9 ? "1 Gbit/s" : "100 Mbit/s", facts.stragglers};
 }
 
+/// The same values as a caption spells them out.
+QStringList expectedInCaption(const RecordedFacts& facts) {
+    return expectedValues(facts)
+        .replaceInStrings(QRegularExpression("one straggler × (.+)"), "\\1× slowdown")
+        .replaceInStrings("one random worker per step", "random stragglers");
+}
+
 /// The epoch time with which the headline begins.
 std::optional<double> headlineSeconds(const QString& headline) {
     static const QRegularExpression time("^([0-9.]+) (m?)s per epoch");
@@ -134,14 +141,20 @@ class GuiActions : public QObject {
         const QStringList names{
             architecturesById()[facts->architecture], QString("%1 workers").arg(facts->workers)};
         expectAll("window title", m_window->windowTitle(), names);
-        const auto caption = [this](ChartKind kind) {
-            return figureCaption(page().charts()->upToDate(kind).whole());
-        };
-        expectAll("Time per worker", caption(ChartKind::Waiting), expectedValues(*facts));
-        expectAll("Epoch time", caption(ChartKind::EpochTime), // its names are shorter
-            expectedValues(*facts)
-                .replaceInStrings("no stragglers", "")
-                .replaceInStrings("one straggler", "straggler"));
+        const auto figure
+            = [this](ChartKind kind) { return page().charts()->upToDate(kind).whole(); };
+        expectAll("Time per worker", figureCaption(figure(ChartKind::Waiting)),
+            expectedInCaption(*facts));
+        // What sets a curve apart is in its name, and what all curves share is in the caption.
+        const Figure curves = withFullNames(figure(ChartKind::EpochTime));
+        const QString described = figureLabels(curves).join("; ") + ". " + figureCaption(curves);
+        const QStringList brief = expectedValues(*facts)
+                                      .replaceInStrings("no stragglers", "")
+                                      .replaceInStrings("one straggler", "straggler");
+        const QStringList full = expectedInCaption(*facts);
+        for (qsizetype i = 0; i < brief.size(); ++i)
+            if (!described.contains(full[i]))
+                expectAll("Epoch time", described, {brief[i]});
         checkVerdict(*facts);
         checkTried(*facts);
         ++m_checkedSteps;
@@ -204,7 +217,7 @@ class GuiActions : public QObject {
         charts->setCurrentIndex(charts->findText("Timeline"));
         if (charts->currentIndex() >= 0)
             expectAll("exported timeline", form->findChild<QPlainTextEdit*>()->toPlainText(),
-                expectedValues(*facts));
+                expectedInCaption(*facts));
     }
 
     /// On the Run tab they are those of its run. Another tab shows no run, so it writes none.
