@@ -2799,6 +2799,10 @@
         <source>no bound applies: some gradients were dropped</source>
         <translation>keine Schranke gilt: Manche Gradienten wurden verworfen</translation>
     </message>
+    <message>
+        <source>On a real network, drift is measured only at the end of the run.</source>
+        <translation>In einem echten Netz wird die Drift nur am Ende des Laufs gemessen.</translation>
+    </message>
 </context>
 <context>
     <name>EagerFigures</name>
@@ -2969,10 +2973,6 @@
         <source>, 95 % CI</source>
         <translation>, 95-%-KI</translation>
     </message>
-    <message>
-        <source>predicted from measured links (%1, %2)</source>
-        <translation>Vorhersage, gemessenes Netz, %1 und %2</translation>
-    </message>
     <message numerus="yes">
         <source>predicted for this host, %n core(s)</source>
         <translation>
@@ -3023,6 +3023,13 @@
     <message>
         <source>lines are predictions</source>
         <translation>die Linien sind Vorhersagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>predicted for %n measured machine(s)</source>
+        <translation>
+            <numerusform>vorhergesagt für %n gemessenen Rechner</numerusform>
+            <numerusform>vorhergesagt für %n gemessene Rechner</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7271,6 +7278,30 @@
         <source>%1 of the gradients are dropped.</source>
         <translation>%1 der Gradienten werden verworfen.</translation>
     </message>
+    <message>
+        <source>A batch takes %1× as long as in the calibration, which costs %2.</source>
+        <translation>Ein Batch dauert %1× so lange wie bei der Kalibrierung; das kostet %2.</translation>
+    </message>
+    <message>
+        <source>The model leaves %1 unexplained.</source>
+        <translation>Das Modell lässt %1 unerklärt.</translation>
+    </message>
+    <message>
+        <source>The run is %1 faster than the model.</source>
+        <translation>Der Lauf ist %1 schneller als das Modell.</translation>
+    </message>
+    <message>
+        <source>The slow link of %2 costs %1.</source>
+        <translation>Der langsame Link von %2 kostet %1.</translation>
+    </message>
+    <message>
+        <source>The slow links cost %1.</source>
+        <translation>Die langsamen Links kosten %1.</translation>
+    </message>
+    <message>
+        <source>The slow links of %3 cost %1 of %2.</source>
+        <translation>Die langsamen Links von %3 kosten %1 von %2.</translation>
+    </message>
 </context>
 <context>
     <name>ScenarioField</name>
@@ -9153,6 +9184,14 @@
         <source>Interval in steps between further evaluations, so that a target reached early in an epoch is not timed at its end.</source>
         <translation>Abstand weiterer Auswertungen in Schritten, damit ein früh in der Epoche erreichtes Ziel nicht erst an ihrem Ende zählt.</translation>
     </message>
+    <message>
+        <source>Computers whose nodes share one link. Messages within a machine take only the latency.</source>
+        <translation>Rechner, deren Knoten sich einen Link teilen. Nachrichten innerhalb eines Rechners brauchen nur die Latenz.</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Rechner</translation>
+    </message>
 </context>
 <context>
     <name>SettingPhrases</name>
@@ -9319,6 +9358,10 @@
     <message>
         <source>recomputation of %1 of the layers</source>
         <translation>Neuberechnung von %1 der Schichten</translation>
+    </message>
+    <message>
+        <source>machine</source>
+        <translation>Rechner</translation>
     </message>
 </context>
 <context>
@@ -11105,6 +11148,10 @@
             <numerusform>für %n lokalen Schritt</numerusform>
             <numerusform>für %n lokale Schritte</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>slow link</source>
+        <translation>langsamer Link</translation>
     </message>
 </context>
 <context>
@@ -15311,6 +15358,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <source>Links and compute time are those of this computer.</source>
         <translation>Verbindungen und Rechenzeit sind die dieses Rechners.</translation>
     </message>
+    <message>
+        <source>Starts from the links and compute times measured on the machines.</source>
+        <translation>Geht von den Links und Rechenzeiten aus, die auf den Rechnern gemessen wurden.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ExportDialog</name>
@@ -15961,6 +16012,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>%1 was rejected because its mathematical functions (glibc %2) round differently from this computer&apos;s (glibc %3).</source>
         <translation>%1 wurde abgewiesen, weil seine mathematischen Funktionen (glibc %2) anders runden als die dieses Rechners (glibc %3).</translation>
+    </message>
+    <message>
+        <source>%1 was rejected: that machine has another revision of Ringside %2. Install the same package on both.</source>
+        <translation>%1 wurde abgewiesen: Dort läuft eine andere Revision von Ringside %2. Installieren Sie auf beiden dasselbe Paket.</translation>
     </message>
 </context>
 <context>
@@ -17196,6 +17251,14 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>If the connection fails, try another address of this computer: %1</source>
         <translation>Falls die Verbindung scheitert, eine andere Adresse versuchen: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Measure the links again</source>
+        <translation>Links erneut &amp;messen</translation>
+    </message>
+    <message>
+        <source>Otherwise the next run uses the links that were measured before.</source>
+        <translation>Sonst verwendet der nächste Lauf die zuvor gemessenen Links.</translation>
     </message>
 </context>
 <context>
@@ -18805,6 +18868,10 @@ bei %2</translation>
     <message>
         <source>paused</source>
         <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>Measuring the network: %1 of %2 links.</source>
+        <translation>Das Netz wird gemessen: %1 von %2 Links.</translation>
     </message>
 </context>
 <context>

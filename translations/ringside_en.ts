@@ -82,6 +82,13 @@
             <numerusform>predicted for this host, %n cores</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>predicted for %n measured machine(s)</source>
+        <translation>
+            <numerusform>predicted for %n measured machine</numerusform>
+            <numerusform>predicted for %n measured machines</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>EquationText</name>

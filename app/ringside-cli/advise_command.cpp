@@ -9,6 +9,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/calculation.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/presets/cluster_links.h"
@@ -42,12 +43,12 @@ std::string remedyName(const Advised& row, const Setup& now) {
     case Remedy::Servers:
         return "Double the servers to " + std::to_string(scenario.architecture.servers);
     case Remedy::Bandwidth:
-        if (rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty())
+        if (rackCount(scenario.cluster) > 1 || hasUnequalLinks(scenario))
             return "Double the bandwidth of all links";
         return "Double the bandwidth to "
             + bitRateText(headlineSpeed(scenario.cluster).bandwidthBitsPerS);
     case Remedy::Latency:
-        if (rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty())
+        if (rackCount(scenario.cluster) > 1 || hasUnequalLinks(scenario))
             return "Halve the latency of all links";
         return "Halve the latency to " + timeText(headlineSpeed(scenario.cluster).latencyS);
     case Remedy::SteadyLinks:

@@ -61,6 +61,9 @@ void addMachineOptions(CLI::App& command, RunOptions& options) {
     command.add_flag("--keep-machines", options.keepsMachines,
         "Keep the machines available for 30 s after the run. To reuse them, start the next run "
         "with the same port and join code (RINGSIDE_CODE)");
+    command.add_flag("--measure-links", options.measuresLinks,
+        "Measure the links again. Otherwise machines that were kept with --keep-machines reuse "
+        "their last results. Applies only to runs without emulation");
     command.add_flag("--unencrypted", options.unencrypted,
         "Do not encrypt traffic between nodes. This is faster on links above about 2 Gbit/s, but "
         "anyone on the network can read and modify the traffic. Applies only to runs without "
@@ -167,7 +170,7 @@ RunNodes::Elsewhere overMachines(const Scenario& scenario, const RunOptions& opt
     const MachinesSetup setup{options.machines, scenario.cluster.workers + serverCount(scenario),
         RINGSIDE_VERSION, code, options.hosts, options.launch, tell, scenario.data, showAll,
         options.machinesPort, options.keepsMachines, !scenario.cluster.emulate,
-        !options.unencrypted};
+        !options.unencrypted, options.measuresLinks};
     return [setup](const std::filesystem::path& directory) {
         return std::make_unique<Machines>(directory, setup);
     };

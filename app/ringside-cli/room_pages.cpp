@@ -2,6 +2,8 @@
 #include "app/ringside-cli/room_pages.h"
 
 #include "app/ringside-cli/messages.h"
+#include "engine/record/measured_scenario.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/quantity_text.h"
 
 #include <algorithm>
@@ -43,13 +45,12 @@ double gradientSeconds(const RunResult& result) {
 } // namespace
 
 std::string roomLines(const RunResult& result) {
-    if (result.run.linkBandwidthBitsPerS <= 0)
+    const std::optional<Scenario> measured = measuredMachines(result.run);
+    if (!measured)
         return {};
-    return "network: latency " + timeText(result.run.linkLatencyS) + " and bandwidth "
-        + bitRateText(result.run.linkBandwidthBitsPerS)
-        + " on the slowest links, each measured separately before the run\ncompute time per batch: "
-        + timeText(result.run.calibratedComputeS) + " before the run, "
-        + timeText(gradientSeconds(result)) + " during the run\n";
+    return "network, measured before the run: " + machineLinksText(measured->cluster)
+        + "\ncompute time per batch: " + timeText(result.run.calibratedComputeS)
+        + " before the run, " + timeText(gradientSeconds(result)) + " during the run\n";
 }
 
 std::string machinesPage(const RunResult& result) {

@@ -12,6 +12,7 @@
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/catalog/catalog.h"
+#include "engine/prediction/calibration_cache.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/trace/change_text.h"
@@ -111,6 +112,13 @@ int exitCodeOf(const EndRow& end) {
         break;
     }
     return exitCode::failed;
+}
+
+/// nullopt unless the scenario is not emulated and this host has been calibrated for it.
+std::optional<Scenario> scenarioOnThisHost(const Scenario& scenario) {
+    const std::optional<HostProfile> profile
+        = scenario.cluster.emulate || scenario.python ? std::nullopt : cachedHostProfile(scenario);
+    return profile ? std::optional(emulatedEquivalent(scenario, *profile)) : std::nullopt;
 }
 
 void tellResult(const RunOptions& arguments, const std::string& record, const EndRow& end,
@@ -215,7 +223,7 @@ int runProcesses(const Scenario& scenario, const RunOptions& arguments, Interrup
             overMachines(
                 scenario, arguments, [&](const std::string& line) { report.tell(line); },
                 [&](const std::string& machines) { report.show(machines); }),
-            arguments.pythonArguments},
+            arguments.pythonArguments, scenarioOnThisHost(scenario)},
         report);
     coordinator.watch(interruption.descriptor(), [&] {
         if (interruption.arrived())

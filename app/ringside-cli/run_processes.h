@@ -31,6 +31,7 @@ struct RunOptions {
     bool choseMaths = false;
     int machinesPort = 0; ///< where they join; 0: the first that is free
     bool keepsMachines = false; ///< for the next run
+    bool measuresLinks = false; ///< also if kept machines still have the last results
     bool unencrypted = false; ///< between nodes without emulation
     std::vector<std::string> pythonArguments; ///< see CoordinatorOptions
 };

@@ -6,9 +6,11 @@
 #include "app/ringside-cli/transformer_output.h"
 #include "engine/data/table_scenario.h"
 #include "engine/prediction/estimator.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/record/overview_reader.h"
 #include "engine/results/data_check.h"
 #include "engine/scenario/adaptation/steady_state.h"
+#include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/data_path.h"
@@ -94,6 +96,19 @@ Scenario scenarioOfFile(const std::string& path) {
 Scenario loadScenario(
     const std::string& name, const std::vector<std::string>& settings, TableTask task) {
     return checkedScenario(loadUncheckedScenario(name, settings, task));
+}
+
+/// A model of a run on several machines describes those machines.
+static Scenario onMeasuredMachines(const Scenario& scenario, const std::string& runPath) {
+    if (scenario.cluster.emulate)
+        return scenario;
+    const std::optional<RunRow> run = OverviewReader(runPath, scenario).read(1).run;
+    const std::optional<Scenario> measured = run ? measuredMachines(*run) : std::nullopt;
+    if (!measured)
+        return scenario;
+    say("note: links and compute times are those measured on this run's "
+        + std::to_string(measured->cluster.machines.size()) + " machines before it began.");
+    return withMeasuredCluster(scenario, *measured);
 }
 
 bool isBuiltInScenario(const std::string& name) {
@@ -199,8 +214,10 @@ Scenario ScenarioArgument::load(const ScenarioUse& use, bool acceptsScripts) con
 
 Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
-    Scenario scenario = m_architecture.appliedTo(
-        m_presets.appliedTo(loadUncheckedScenario(m_name, settings, m_table.task())), settings);
+    Scenario scenario = loadUncheckedScenario(m_name, settings, m_table.task());
+    if (use.modelled && isFile(m_name) && isRunFile(m_name))
+        scenario = onMeasuredMachines(scenario, m_name);
+    scenario = m_architecture.appliedTo(m_presets.appliedTo(scenario), settings);
     if ((isBuiltInScenario(m_name) || m_presets.hasWorkload())
         && !assigns(settings, "training.steps"))
         scenario = withSteadyState(scenario);

@@ -6,6 +6,7 @@
 #include "app/ringside-cli/messages.h"
 #include "engine/advice/what_if.h"
 #include "engine/catalog/catalog.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/results/result.h"
 #include "engine/scenario/quantity_text.h"
 
@@ -55,6 +56,8 @@ Setup setupOf(const ScenarioArgument& argument, const std::string& path, Scenari
             say("note: this run was changed. All times are for its settings after the last change, "
                 "at "
                 + timeText(run.verdict->since->seconds()) + '.');
+        if (path.empty())
+            calibration.measured = measuredScenarioFromText(run.run.measuredScenario);
         if (calibration.seconds <= 0)
             calibration.seconds = run.run.calibratedComputeS;
     }

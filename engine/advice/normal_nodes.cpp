@@ -121,9 +121,7 @@ Scenario withNormalNodes(
     std::vector<Rank> slow = stragglersOfRun(scenario);
     std::erase_if(slow, [&](Rank worker) { return !includesValue(nodes, worker); });
     Scenario result = withEditThroughout(scenario, [&](Scenario& state) {
-        removeSlowLinks(state.cluster, [&](const std::string& node) {
-            return includesValue(nodes, rankOf(node, state.cluster.workers));
-        });
+        removeSlowLinks(state, [&](Rank node) { return includesValue(nodes, node); });
         if (!slow.empty())
             removeOwnDelays(state, slow);
     });

@@ -59,6 +59,9 @@ void doubleBandwidth(Setup& setup) {
     for (NodeOverride& node : setup.scenario.cluster.nodes)
         if (node.bandwidthBitsPerS)
             *node.bandwidthBitsPerS *= 2;
+    for (MachineSettings& machine : setup.scenario.cluster.machines)
+        if (machine.bandwidthBitsPerS)
+            *machine.bandwidthBitsPerS *= 2;
 }
 
 void halveLatency(Setup& setup) {
@@ -70,6 +73,9 @@ void halveLatency(Setup& setup) {
     for (NodeOverride& node : setup.scenario.cluster.nodes)
         if (node.latencyS)
             *node.latencyS /= 2;
+    for (MachineSettings& machine : setup.scenario.cluster.machines)
+        if (machine.latencyS)
+            *machine.latencyS /= 2;
 }
 
 void steadyLinks(Setup& setup) {

@@ -69,10 +69,11 @@ std::string changeWords(const Json& change) {
 }
 
 /// "worker-2 bandwidth 100 Mbit/s, latency 1 ms": what of its link is its own.
-std::string nodeWords(const Json& node) {
-    std::string words = node.value("node", "");
+template <typename Link>
+std::string linkWords(const Json& node) {
+    std::string words = node.value("node", node.value("name", ""));
     const char* before = " ";
-    forEachField<NodeOverride>([&](const auto& field) {
+    forEachField<Link>([&](const auto& field) {
         const auto found = node.find(std::string(field.name));
         if (found == node.end() || !found->is_number())
             return;
@@ -105,7 +106,9 @@ std::string listText(const std::string& path, const Json& value) {
     if (path == "changes")
         return listWords(value, "; ", changeWords);
     if (path == "cluster.nodes")
-        return listWords(value, "; ", nodeWords);
+        return listWords(value, "; ", linkWords<NodeOverride>);
+    if (path == "cluster.machines")
+        return listWords(value, "; ", linkWords<MachineSettings>);
     return jsonText(value);
 }
 

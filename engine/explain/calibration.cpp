@@ -3,6 +3,7 @@
 
 #include "engine/base/file_text.h"
 #include "engine/base/usable_cores.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/record/overview_reader.h"
 #include "engine/record/run_file.h"
 #include "engine/scenario/cluster/network_as_measured.h"
@@ -70,7 +71,7 @@ Calibration fromRunFile(const std::string& path, const Scenario& scenario) {
             path + " contains no calibration: the run ended before the compute time was measured.");
     const std::string name = std::filesystem::path(path).filename();
     return {run.calibratedComputeS, run.calibrationSource + " (" + name + ")", {},
-        Calibration::Run{run.startedAt, run.kind, there}};
+        Calibration::Run{run.startedAt, run.kind, there}, {}, measuredMachines(run)};
 }
 
 Calibration fromHostFile(const std::string& path, const Scenario& scenario) {
@@ -124,10 +125,12 @@ Calibration calibrationFromFile(const std::string& path, const Scenario& scenari
 
 bool bringsItsRoom(const std::string& runPath, const Scenario& scenario) {
     const auto run = OverviewReader(runPath, scenario).read(1).run;
-    return run && run->linkBandwidthBitsPerS > 0;
+    return run && !run->measuredScenario.empty();
 }
 
 Scenario withHostLink(const Scenario& scenario, const Calibration& calibration) {
+    if (!scenario.cluster.emulate && calibration.measured)
+        return withMeasuredCluster(scenario, *calibration.measured);
     if (scenario.cluster.emulate || !calibration.link)
         return scenario;
     return calibration.host ? emulatedEquivalent(scenario, *calibration.host)

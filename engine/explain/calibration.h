@@ -25,6 +25,7 @@ struct Calibration {
     };
     std::optional<Run> run;
     std::optional<HostProfile> host; ///< of a calibration file: all nodes share one host
+    std::optional<Scenario> measured; ///< of a run without emulation; see measured_scenario.h
 };
 
 /// The calibration in a file: a run file of this model and batch with compute kind "measured", or

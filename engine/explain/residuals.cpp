@@ -3,6 +3,7 @@
 
 #include "engine/explain/run_events.h"
 #include "engine/prediction/estimator.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/results/phase_analysis.h"
 #include "engine/results/phase_times.h"
 #include "engine/results/run_metrics.h"
@@ -159,13 +160,17 @@ void fillSensitivity(Residuals& found) {
     found.bandHighSeconds = epochWith(found, 1 + e, 1 - e, 1 + e);
 }
 
-/// What was measured in a room before its run explains it best.
+/// What was measured on its machines before a run explains it best. On one computer, the user may
+/// give another calibration.
 Calibration calibrationOf(const RunRow& run, const Calibration& given) {
-    if (run.linkBandwidthBitsPerS <= 0)
+    const std::optional<Scenario> measured = measuredScenarioFromText(run.measuredScenario);
+    if (!measured || (measured->cluster.machines.empty() && given.seconds > 0))
         return given;
-
-    return {run.calibratedComputeS, run.calibrationSource,
-        Calibration::Link{run.linkLatencyS, run.linkBandwidthBitsPerS}, {}};
+    return {.seconds = run.calibratedComputeS,
+        .source = measured->cluster.machines.empty()
+            ? "calibrated on this run's host before the run"
+            : "measured on all workers at once before the run began",
+        .measured = measured};
 }
 
 bool isStated(const Scenario& scenario) {
@@ -188,15 +193,17 @@ double computeSecondsFor(const Scenario& scenario, const Scenario& linked, const
     return calibration.seconds;
 }
 
-void fillNotes(Residuals& found, const Calibration& calibration, bool inRoom) {
+void fillNotes(Residuals& found, const Calibration& calibration) {
     constexpr double worthSaying = 1.25;
-    if (calibration.host && !found.scenario.cluster.emulate)
+    const bool inRoom = calibration.measured && !calibration.measured->cluster.machines.empty();
+    if ((calibration.host || (calibration.measured && !inRoom)) && !found.scenario.cluster.emulate)
         found.notes.push_back(
             "The time per batch includes the weight update and any wait for a free CPU core.");
     if (inRoom && found.measuredSeconds > worthSaying * found.model.epochSeconds)
-        found.notes.push_back("Each link was measured separately before the run. If workers share "
-                              "CPUs or links, the run is slower than predicted.");
-    if (!found.scenario.cluster.emulate && !calibration.link)
+        found.notes.push_back(
+            "Each machine's link was measured separately before the run. If the machines share a "
+            "Wi-Fi or an uplink, or other programs use them, the run is slower than predicted.");
+    if (!found.scenario.cluster.emulate && !calibration.link && !calibration.measured)
         found.notes.push_back(
             "This calibration has no link measurement, so the prediction uses the scenario's "
             "bandwidth and latency. Run ringside-cli calibrate to measure them.");
@@ -251,7 +258,7 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
             stepsToSimulate(measured)),
         metrics.epochSeconds > 0 ? metrics.epochSeconds : measured.seconds); // without epochs
     fillSensitivity(found);
-    fillNotes(found, calibration, run.linkBandwidthBitsPerS > 0);
+    fillNotes(found, calibration);
     fitCompute(std::span(&found, 1));
     return found;
 }

@@ -42,6 +42,7 @@ Scenario withoutTiming(Scenario scenario) {
     cluster.emulate = true;
     cluster.stragglers.clear();
     cluster.nodes.clear();
+    cluster.machines.clear();
     cluster.jitterS = 0;
     cluster.loss = 0;
     cluster.compute = {};

@@ -69,9 +69,10 @@ std::string joinFailure(const std::vector<JoinCandidate>& candidates) {
 /// Its part in one run.
 class Agent::Work {
 public:
-    Work(const AgentSetup& setup, const std::vector<Watch>& watches)
+    Work(const AgentSetup& setup, const std::vector<Watch>& watches, std::string& keptLinks)
         : m_setup(setup)
         , m_watches(watches)
+        , m_keptLinks(keptLinks)
         , m_keys(keysOf(m_setup.code)) { }
 
     void run() {
@@ -230,7 +231,8 @@ private:
 
     void speakOfRoom(const Letter& letter) {
         if (!m_guest)
-            m_guest.emplace(m_keys.machine, m_connection->ends().own, m_connection->ends().other);
+            m_guest.emplace(
+                m_keys.machine, m_connection->ends().own, m_connection->ends().other, m_keptLinks);
         if (auto answer = m_guest->take(letter))
             sendLetter(m_connection->socket(), std::move(*answer));
     }
@@ -324,6 +326,7 @@ private:
     static constexpr int shortestPause = 5, longestPause = 200; // ms
     const AgentSetup& m_setup;
     const std::vector<Watch>& m_watches;
+    std::string& m_keptLinks;
     const JoinKeys m_keys;
     zmq::context_t m_context = makeContext();
     std::optional<Connection> m_connection;
@@ -354,7 +357,7 @@ void Agent::watch(int descriptor, std::function<std::string()> handler) {
 void Agent::run() {
     std::int64_t waitsUntil = 0; // for another run
     do {
-        Work work(m_setup, m_watches);
+        Work work(m_setup, m_watches, m_keptLinks);
         try {
             work.run();
         } catch (const Error& error) {

@@ -46,6 +46,7 @@ private:
 
     const AgentSetup m_setup;
     std::vector<Watch> m_watches;
+    std::string m_keptLinks; ///< see RoomGuest
 };
 
 } // namespace ringside

@@ -64,14 +64,15 @@ Introduction introduceThisMachine(const std::string& version) {
     return {version, hostsProtocol, machineName(), usableCores(),
         static_cast<int>(std::thread::hardware_concurrency()), thisHost(version).processor,
         std::string(nn::mathsVariant()), gnu_get_libc_version(), RINGSIDE_EIGEN_VERSION,
-        arithmeticFingerprint()};
+        arithmeticFingerprint(), std::string(engineSourceHash())};
 }
 
 std::string toJson(const Introduction& machine) {
     return jsonText(nlohmann::json{{"version", machine.version}, {"protocol", machine.protocol},
         {"name", machine.name}, {"cores", machine.cores}, {"all_cores", machine.allCores},
         {"processor", machine.processor}, {"maths", machine.maths}, {"library", machine.library},
-        {"eigen", machine.eigen}, {"arithmetic", machine.arithmetic}});
+        {"eigen", machine.eigen}, {"arithmetic", machine.arithmetic},
+        {"revision", machine.revision}});
 }
 
 Introduction introductionFromJson(std::string_view text) {
@@ -81,16 +82,21 @@ Introduction introductionFromJson(std::string_view text) {
         const auto word = [&](const char* field) { return harmless(object.value(field, "")); };
         return {harmless(object.at("version")), object.at("protocol"), harmless(object.at("name")),
             std::clamp(object.value("cores", 1), 1, mostCores), object.value("all_cores", 1),
-            word("processor"), word("maths"), word("library"), word("eigen"), word("arithmetic")};
+            word("processor"), word("maths"), word("library"), word("eigen"), word("arithmetic"),
+            word("revision")};
     } catch (const nlohmann::json::exception&) {
         throw Error("received a malformed handshake from a machine");
     }
 }
 
 std::string refusalOf(const Introduction& machine, const Introduction& coordinator) {
-    if (machine.version != coordinator.version || machine.protocol != coordinator.protocol)
+    if (machine.version != coordinator.version)
         return machine.name + " has Ringside " + machine.version + ", but the coordinator has "
             + coordinator.version + ": install the same version on both";
+    if (machine.protocol != coordinator.protocol || machine.revision != coordinator.revision)
+        return machine.name + " has another revision of Ringside " + machine.version
+            + " than the coordinator, so their messages or results may differ: install the same "
+              "package on both";
     const std::string guestCpu(cpuArchitectureOf(machine.maths));
     const std::string ownCpu(cpuArchitectureOf(coordinator.maths));
     if (guestCpu != ownCpu)

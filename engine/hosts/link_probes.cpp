@@ -18,9 +18,39 @@ bool isMuchWorse(const TrialResult& result, const TrialResult& reference) {
 
 LinkProbes::LinkProbes(int machines) {
     for (int from = 0; from < machines; ++from)
-        for (int to = 0; to < machines; ++to)
-            if (from != to)
+        for (const int distance : {1, 2})
+            if (const int to = (from + distance) % machines; from != to)
                 m_probes[{from, to}] = {};
+}
+
+void LinkProbes::addFastPartners() {
+    const std::vector<Link> all = links();
+    const auto bandwidthOf = [](const Link& link) { return link.result.bandwidthBitsPerS; };
+    const Link fastest = std::ranges::max(all, {}, bandwidthOf);
+    const Link nearest
+        = std::ranges::min(all, {}, [](const Link& link) { return link.result.latencyS; });
+    std::map<int, double> sent, received, latency;
+    for (const Link& link : all) {
+        sent[link.from] = std::max(sent[link.from], bandwidthOf(link));
+        received[link.to] = std::max(received[link.to], bandwidthOf(link));
+        for (const int machine : {link.from, link.to}) {
+            double& least = latency.try_emplace(machine, link.result.latencyS).first->second;
+            least = std::min(least, link.result.latencyS);
+        }
+    }
+    const auto add = [this](int from, int to) {
+        if (from != to)
+            m_probes.try_emplace({from, to});
+    };
+    constexpr double slower = 0.8, farther = 3;
+    for (const auto& [machine, least] : latency) {
+        if (sent[machine] < slower * bandwidthOf(fastest))
+            add(machine, fastest.to);
+        if (received[machine] < slower * bandwidthOf(fastest))
+            add(fastest.from, machine);
+        if (least > farther * nearest.result.latencyS)
+            add(machine, nearest.to);
+    }
 }
 
 /// Nothing while a link is unmeasured or unreachable. Of two middle values it takes the better.
@@ -50,7 +80,7 @@ std::optional<LinkProbes::Request> LinkProbes::next() const {
             continue;
         if (!request)
             request = Request{ends.first, {}};
-        if (request->from == ends.first)
+        if (request->from == ends.first && request->to.size() < 2) // so that progress shows
             request->to.push_back(ends.second);
     }
     return request;
@@ -73,6 +103,8 @@ void LinkProbes::record(const Request& request, const std::vector<TrialResult>& 
         probe.best.bandwidthBitsPerS
             = std::max(probe.best.bandwidthBitsPerS, result.bandwidthBitsPerS);
     }
+    if (median() && !next() && !std::exchange(m_hasFastPartners, true))
+        addFastPartners();
 }
 
 void LinkProbes::remove(int machine) {

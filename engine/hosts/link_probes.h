@@ -12,9 +12,10 @@ namespace ringside {
 
 /// Decides which links between machines to measure next, and keeps the results.
 ///
-/// Every directed link is measured once. Other load can only make a link look worse, and the
-/// prediction uses the worst link. A link that is much worse than the median is therefore measured
-/// again and keeps its best values, until a repeat confirms them.
+/// Each machine sends to the next two, so the cost grows linearly. A machine that looks slow may
+/// only have slow partners, so it is also measured against a machine of the fastest pair. Other
+/// load can only make a link look worse. A link that is much worse than the median is therefore
+/// measured again and keeps its best values, until a repeat confirms them.
 class LinkProbes {
 public:
     static constexpr int maxAttempts = 3;
@@ -37,6 +38,8 @@ public:
     /// Drops all links of a machine that has left.
     void remove(int machine);
 
+    /// The number of links to measure, as far as it is known yet.
+    int total() const { return static_cast<int>(m_probes.size()); }
     /// The measured links, ordered by sender and receiver.
     std::vector<Link> links() const;
 
@@ -47,8 +50,10 @@ private:
         bool confirmed = false;
     };
     std::optional<TrialResult> median() const;
+    void addFastPartners();
 
     std::map<std::pair<int, int>, Probe> m_probes;
+    bool m_hasFastPartners = false;
 };
 
 } // namespace ringside

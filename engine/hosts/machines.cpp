@@ -52,7 +52,7 @@ public:
                 setupOfBoard = Switchboard::Setup{directory, m_setup.nodes, m_setup.machines,
                     m_setup.keeps, introduceThisMachine(m_setup.version),
                     suppliesOf(m_setup.data, directory / RunDirectory::startName), m_setup.native,
-                    m_setup.encrypted},
+                    m_setup.encrypted, m_setup.measuresAgain},
                 end = std::move(leader)]() mutable {
                 Switchboard(m_context, m_door, std::move(end), std::move(setupOfBoard)).run();
             });

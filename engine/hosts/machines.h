@@ -25,12 +25,14 @@ struct MachinesSetup {
     std::function<void(const std::string&)> tell;
     DataSettings data = {}; ///< machines that lack its files get them
     /// The same for programs, as JSON; may be empty: {"join": {"addresses", "port", "code"}},
-    /// {"machines": [...]}, {"refused": introduction, "coordinator": introduction}.
+    /// {"machines": [...]}, {"measuring": {"done", "total"}}, {"refused": introduction,
+    /// "coordinator": introduction}.
     std::function<void(const std::string&)> show = {};
     int port = 0; ///< this one, also when it is free only in a moment; 0: the first that is free
     bool keeps = false; ///< they wait for the next run, at the same port with the same code
     bool native = false; ///< without emulation: nodes speak to each other over the network itself
     bool encrypted = true; ///< then; this machine and the others always do
+    bool measuresAgain = false; ///< the links, also if the machines still have the last results
 };
 
 /// The nodes of a run on other machines, each with an agent that starts and watches them there.

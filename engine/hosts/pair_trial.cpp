@@ -7,6 +7,7 @@
 #include "engine/process/socket.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -16,8 +17,9 @@ constexpr SocketLimits unlimited{.queued = 0, .largest = -1};
 constexpr std::size_t smallBytes = 80; // a frame without values
 constexpr std::size_t largeBytes = 1 << 20; // what a node sends at once
 constexpr int exchanges = 41;
-constexpr double trialSeconds = 0.06; // for large messages
-constexpr int mostLarge = 64;
+constexpr double trialSeconds = 0.08; // for large messages
+constexpr double leastRoundTrips = 10; // in that time, so that TCP's slow start does not count
+constexpr double firstBytes = 1 << 15, mostBytes = 1 << 26;
 constexpr int answerPatience = 10000; // ms, for an answer
 
 /// Sends so many messages of that size, and waits until all have been answered. Seconds.
@@ -43,12 +45,22 @@ TrialResult measure(zmq::socket_t& socket) {
         times.push_back(sendAndWait(socket, 1, smallBytes));
     std::ranges::nth_element(times, times.begin() + exchanges / 2);
     const double roundTrip = times[exchanges / 2];
-    sendAndWait(socket, 1, largeBytes); // the connection finds its speed
-    const double one = sendAndWait(socket, 1, largeBytes);
-    const int count = std::clamp(static_cast<int>(trialSeconds / one), 2, mostLarge);
-    const double all = sendAndWait(socket, count, largeBytes);
-    const double passing = std::max(all - roundTrip, all / 2);
-    return {roundTrip / 2, 8.0 * static_cast<double>(largeBytes) * count / passing, {}};
+    // Growing transfers let the connection find its speed, and cost a slow link little time.
+    const double wanted = std::max(trialSeconds, leastRoundTrips * roundTrip);
+    for (double bytes = firstBytes;;) {
+        const auto count = static_cast<int>(std::ceil(bytes / largeBytes));
+        const auto each = static_cast<std::size_t>(bytes / count);
+        const double all = sendAndWait(socket, count, each);
+        const double passing = std::max(all - roundTrip, all / 2);
+        if (bytes >= mostBytes || (bytes > firstBytes && passing >= wanted * 0.75))
+            return {roundTrip / 2, 8.0 * static_cast<double>(each) * count / passing, {}};
+        bytes = std::min(mostBytes, bytes * std::clamp(wanted / passing, 2.0, 8.0));
+    }
+}
+
+std::string faultAt(const TrialPartner& partner, const std::string& fault) {
+    return fault.empty() ? fault
+                         : partner.address + ':' + std::to_string(partner.port) + ": " + fault;
 }
 
 } // namespace
@@ -99,6 +111,22 @@ void PairTrial::begin(std::vector<TrialPartner> partners) {
     });
 }
 
+void PairTrial::beginConnecting(std::vector<TrialPartner> partners) {
+    m_results = std::async(std::launch::async, [all = std::move(partners)] {
+        std::vector<std::future<std::string>> faults;
+        faults.reserve(all.size());
+        for (const TrialPartner& partner : all)
+            faults.push_back(std::async(std::launch::async, [&partner] {
+                return faultAt(partner, whyUnreachable(partner.address, partner.port));
+            }));
+        std::vector<TrialResult> results;
+        results.reserve(all.size());
+        for (std::future<std::string>& fault : faults)
+            results.push_back({.fault = fault.get()});
+        return results;
+    });
+}
+
 bool PairTrial::isDone() const {
     return m_results.valid()
         && m_results.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
@@ -118,7 +146,7 @@ TrialResult PairTrial::tryWay(const TrialPartner& partner) {
         } catch (const std::exception& error) {
             fault = error.what();
         }
-    return {.fault = partner.address + ':' + std::to_string(partner.port) + ": " + fault};
+    return {.fault = faultAt(partner, fault)};
 }
 
 } // namespace ringside

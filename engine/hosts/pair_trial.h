@@ -36,7 +36,10 @@ public:
     PairTrial(const PairTrial&) = delete;
 
     int port() const { return m_port; }
+    /// Measures the links to these partners, one after the other.
     void begin(std::vector<TrialPartner>);
+    /// Only connects to them, all at once; the results have nothing but their faults.
+    void beginConnecting(std::vector<TrialPartner>);
     /// Whether results() would return at once.
     bool isDone() const;
     /// In the order of the partners.

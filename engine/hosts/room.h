@@ -19,8 +19,9 @@ namespace ringside {
 class Room {
 public:
     using Send = std::function<void(int machine, Letter&&)>;
-    /// `encrypted`: what the nodes will send.
-    Room(std::vector<std::string> names, bool encrypted, Send);
+    /// `encrypted`: what the nodes will send. Unless `measuresAgain`, the links are not measured if
+    /// the same machines still have the results of an earlier run.
+    Room(std::vector<std::string> names, bool encrypted, bool measuresAgain, Send);
 
     /// A machine's letter. False: it is about something else.
     bool take(int machine, const Letter&);
@@ -32,6 +33,11 @@ public:
     /// not.
     bool isKnown() const { return m_known; }
     const std::string& fault() const { return m_fault; }
+    struct Progress {
+        int done = 0, total = 0; ///< links; both are 0 while none is measured
+        bool operator==(const Progress&) const = default;
+    };
+    Progress progress() const;
     /// What the network is like, for people.
     std::string summary() const;
     /// Several exchanges in a row with each machine, when the run is over.
@@ -51,6 +57,8 @@ private:
         int inARow = 0; ///< exchanges still to come at once
         std::int64_t askAt = 0; ///< ns
         bool lost = false;
+        bool hasConnected = false; ///< to all others, or has failed to
+        std::string keptLinks{};
     };
     Guest& guest(int machine) { return m_guests[static_cast<std::size_t>(machine)]; }
     const Guest& guest(int machine) const { return m_guests[static_cast<std::size_t>(machine)]; }
@@ -59,12 +67,22 @@ private:
     void takeStamps(int machine, const Letter&);
     void takeTrial(int machine, std::string_view text);
     void goOn();
+    std::vector<int> othersOf(int machine) const;
+    nlohmann::json contactsOf(const std::vector<int>& machines) const;
+    nlohmann::json identity() const;
+    bool takeKeptLinks();
     void tryNext();
-    void findFaults();
+    void finish();
+    std::string faultText() const;
 
     std::vector<Guest> m_guests;
     const Send m_send;
+    const bool m_encrypted, m_measuresAgain;
+    enum class Stage : std::uint8_t { Opening, Connecting, Measuring } m_stage = Stage::Opening;
+    std::vector<LinkProbes::Link> m_links; ///< with their faults
+    bool m_linksWereKept = false;
     LinkProbes m_probes;
+
     std::optional<LinkProbes::Request> m_probing;
     bool m_known = false;
     std::string m_fault;
@@ -73,8 +91,9 @@ private:
 /// A machine's answers to the coordinator's room.
 class RoomGuest {
 public:
-    /// `own`: this machine's address, `coordinator`: that one's, as seen from here.
-    RoomGuest(KeyPair keys, std::string own, std::string coordinator);
+    /// `own`: this machine's address, `coordinator`: that one's, as seen from here. `keptLinks`
+    /// outlasts the run, and holds the coordinator's results for the next one.
+    RoomGuest(KeyPair keys, std::string own, std::string coordinator, std::string& keptLinks);
 
     /// The answer; nothing: it comes later, from turn(), or there is none.
     std::optional<Letter> take(const Letter&);
@@ -85,6 +104,7 @@ public:
 private:
     const KeyPair m_keys;
     const std::string m_own, m_coordinator;
+    std::string& m_keptLinks;
     std::unique_ptr<PairTrial> m_trial;
 };
 

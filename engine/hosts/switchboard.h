@@ -29,6 +29,7 @@ public:
         std::vector<Supply> supplies; ///< for all machines
         bool native = false; ///< without emulation: nodes speak to each other by themselves
         bool encrypted = true; ///< then
+        bool measuresAgain = false; ///< see MachinesSetup
     };
     /// `leader`: the other end of a pair is with the coordinator's main thread.
     Switchboard(zmq::context_t&, Door&, zmq::socket_t leader, Setup);
@@ -82,6 +83,7 @@ private:
     void lookAfterMachines();
     void openRoom();
     void lookAfterRoom();
+    void tellProgress();
     void tellClock(int machine, const std::string& route);
     bool beat(int machine, std::size_t bytes = 0);
     bool tryWindows(int machine);
@@ -110,6 +112,8 @@ private:
     std::optional<LeashMirror> m_leash; ///< once the first node is started
     std::optional<Room> m_room; ///< without emulation, once all machines are there
     std::int64_t m_nextClock = 0; ///< ns
+    Room::Progress m_toldProgress;
+    std::int64_t m_nextProgressLine = 0; ///< ns
     bool m_roomTold = false; ///< what was found out before the run
     bool m_comparing = false; ///< clocks, for the last time
     struct Process {

@@ -99,13 +99,34 @@ void Switchboard::openRoom() {
     std::vector<std::string> names;
     for (const Machine& machine : m_machines)
         names.push_back(machine.name);
-    m_room.emplace(std::move(names), m_setup.encrypted,
+    m_room.emplace(std::move(names), m_setup.encrypted, m_setup.measuresAgain,
+
         [this](int machine, Letter&& letter) { send(machine, std::move(letter)); });
+}
+
+void Switchboard::tellProgress() {
+    constexpr std::int64_t lineEvery = 1'000'000'000; // ns
+    const Room::Progress progress = m_room ? m_room->progress() : Room::Progress();
+    if (std::exchange(m_toldProgress, progress) == progress)
+        return;
+    sendLetter(m_leader, Subject::Roster,
+        jsonText(
+            nlohmann::json{{"measuring", {{"done", progress.done}, {"total", progress.total}}}}));
+    if (const std::int64_t now = monotonicNanoseconds();
+        now >= m_nextProgressLine && progress.done < progress.total) {
+        m_nextProgressLine = now + lineEvery;
+        sendLetter(m_leader, Subject::Tell,
+            "Measuring the network: " + std::to_string(progress.done) + " of "
+                + std::to_string(progress.total) + " links.");
+    }
 }
 
 void Switchboard::lookAfterRoom() {
     constexpr std::int64_t clockEvery = 1'000'000'000; // ns
     m_room->turn();
+    if (!m_roomTold)
+        tellProgress();
+
     if (m_room->isKnown() && !std::exchange(m_roomTold, true)) {
         tellRoster();
         if (!m_room->fault().empty())

@@ -2,6 +2,7 @@
 #include "engine/lesson/rehearsal.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
@@ -23,7 +24,7 @@ bool isDrawn(const Scenario& scenario) {
                   || s.kind == StragglerKind::VideoLike;
           });
     return drawnTimes || drawnDelays || scenario.cluster.jitterS > 0 || scenario.cluster.loss > 0
-        || !scenario.cluster.nodes.empty() || !scenario.faults.empty()
+        || hasUnequalLinks(scenario) || !scenario.faults.empty()
         || triggerOf(scenario.architecture.kind) == Trigger::Drawn;
 }
 

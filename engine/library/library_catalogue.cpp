@@ -5,6 +5,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
 #include "engine/library/library_marks.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/record/row_values.h"
 #include "engine/scenario/schema/cluster_fields.h"
 
@@ -21,7 +22,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 16; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 17; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {
@@ -101,8 +102,9 @@ nlohmann::json toJson(const Measurement& m) {
     return {{"setup", m.setupKey}, {"architecture", int(m.architecture)}, {"workers", m.workers},
         {"seed", m.seed}, {"started", m.startedAt}, {"epoch_s", m.epochSeconds},
         {"compute", m.computeKey}, {"t_c", m.calibratedSeconds},
-        {"link", {m.linkLatencyS, m.linkBandwidthBitsPerS}}, {"evaluations", evaluations},
-        {"weights", m.weightsSha256}, {"samples_per_s", m.samplesPerSecond}};
+        {"machines", m.machines ? measuredScenarioText(*m.machines) : ""},
+        {"evaluations", evaluations}, {"weights", m.weightsSha256},
+        {"samples_per_s", m.samplesPerSecond}};
 }
 
 Measurement measurementFrom(const nlohmann::json& json) {
@@ -115,8 +117,7 @@ Measurement measurementFrom(const nlohmann::json& json) {
     m.epochSeconds = json.at("epoch_s");
     m.computeKey = json.at("compute");
     m.calibratedSeconds = json.at("t_c");
-    m.linkLatencyS = json.at("link").at(0);
-    m.linkBandwidthBitsPerS = json.at("link").at(1);
+    m.machines = measuredScenarioFromText(json.at("machines"));
     m.samplesPerSecond = json.at("samples_per_s");
     m.weightsSha256 = json.at("weights");
     for (const nlohmann::json& row : json.at("evaluations"))

@@ -3,6 +3,7 @@
 
 #include "engine/library/library_marks.h"
 #include "engine/record/log_ownership.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/record/record.h"
 #include "engine/record/row_reader.h"
 #include "engine/record/run_file.h"
@@ -87,7 +88,10 @@ void EntryReader::read(SimulatedRuns simulated) {
     m_entry.architecture = scenario.architecture.kind;
     m_entry.workers = scenario.cluster.workers;
     m_entry.servers = serverCount(scenario);
-    const auto run = find<RunRow>("ORDER BY seq DESC");
+    auto run = find<RunRow>("ORDER BY seq DESC");
+    const auto machines = rows<MachineRow>("ORDER BY seq");
+    if (run)
+        deriveMeasuredScenario(*run, scenario, machines, rows<MachineLinkRow>("ORDER BY seq"));
     const auto end = find<EndRow>("ORDER BY seq");
     const auto epochs = rows<EpochRow>("ORDER BY seq");
     const auto evaluations = rows<EvaluationRow>("ORDER BY seq");
@@ -109,7 +113,7 @@ void EntryReader::read(SimulatedRuns simulated) {
     if (end)
         readEnd(*end);
     if (isThere<MachineRow>(m_database))
-        m_entry.machines = static_cast<std::int64_t>(rows<MachineRow>("ORDER BY seq").size());
+        m_entry.machines = std::ssize(machines);
     readChanges();
     m_entry.measurement
         = measurementOf(scenario, run, end, epochs, evaluations, changes, times, simulated);
@@ -194,7 +198,8 @@ void EntryReader::readLastPhase(const PhaseTimes& times) {
     const std::size_t index = phases.indexAt(lastStep);
     const ClusterSettings& cluster = phases[index].scenario.cluster;
     m_entry.conditions = {cluster.emulate,
-        !cluster.nodes.empty() || cluster.allreduceTable || rackCount(cluster) > 1,
+        !cluster.nodes.empty() || !cluster.machines.empty() || cluster.allreduceTable
+            || rackCount(cluster) > 1,
         cluster.bandwidthBitsPerS, cluster.latencyS, appliedStragglers(cluster)};
     if (phases.size() > 1)
         m_entry.phaseBeginSeconds = phases[index].begin.seconds();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/library/measurement.h"
 
+#include "engine/record/measured_scenario.h"
 #include "engine/record/throughput.h"
 #include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/schema/json_text.h"
@@ -32,7 +33,8 @@ std::string setupKey(const Scenario& scenario) {
     key.training.steps.reset();
     key.training.evaluateEveryEpochs = 1;
     key.training.evaluateEverySteps.reset();
-    if (key.cluster.nodes.empty()) // among equal workers it does not matter which one is slow
+    // Among equal workers it does not matter which one is slow.
+    if (key.cluster.nodes.empty() && key.cluster.machines.empty())
         for (Straggler& straggler : key.cluster.stragglers)
             straggler.worker = 0;
     return jsonText(scenarioToJson(key));
@@ -67,8 +69,7 @@ Measurement measurementOfSetup(const Scenario& scenario, const RunRow& run) {
     measurement.startedAt = run.startedAt;
     measurement.computeKey = computeKey(scenario);
     measurement.calibratedSeconds = run.calibratedComputeS;
-    measurement.linkLatencyS = run.linkLatencyS;
-    measurement.linkBandwidthBitsPerS = run.linkBandwidthBitsPerS;
+    measurement.machines = measuredMachines(run);
     return measurement;
 }
 

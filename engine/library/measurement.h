@@ -21,7 +21,7 @@ struct Measurement {
         = 0; ///< of all samples, cluster time, mean; 0 = stopped before the end of its plan
     std::string computeKey; ///< model, batch and loss that its calibration is good for
     double calibratedSeconds = 0; ///< t_c, 0 = none
-    double linkLatencyS = 0, linkBandwidthBitsPerS = 0; ///< as in its RunRow
+    std::optional<Scenario> machines; ///< the measured scenario, if the run had several machines
     std::vector<EvaluationRow> evaluations;
     std::string weightsSha256 = {};
     std::string path = {}; ///< of its run file; empty = unknown

@@ -27,9 +27,11 @@ struct NicSettings {
     std::vector<LinkRates> nodes; ///< by rank, workers then servers
     double segmentBytes = 0; ///< fair sharing in segments of this size; 0 = fifo, whole messages
     std::uint64_t seed = 1; ///< of the draws of jitter and loss
-    /// Every node has a second interface for what goes to other racks; these are their settings.
+                            /// Every node has a second interface for what goes to other racks or
+                            /// machines; these are their
+    /// settings.
     std::shared_ptr<const NicSettings> betweenRacks;
-    Rank rackSize = 0; ///< then: workers of a rack
+    std::vector<int> groupOf{}; ///< then: by rank, the node's rack or machine
     MeasuredHops measured;
     /// Above 0: this many consecutive nodes share one link, which serves their segments in turn.
     Rank nodesPerLink = 0;
@@ -49,6 +51,14 @@ struct NicSettings {
         return slowdown.empty() ? bytes : bytes * slowdown[static_cast<std::size_t>(kind)];
     }
 };
+
+/// For NicSettings::groupOf: consecutive ranks form groups of equal size.
+inline std::vector<int> groupsOfSize(Rank nodes, Rank size) {
+    std::vector<int> groups(static_cast<std::size_t>(nodes));
+    for (Rank rank = 0; rank < nodes; ++rank)
+        groups[static_cast<std::size_t>(rank)] = rank / size;
+    return groups;
+}
 
 /// A fault of the link between two nodes. Cut: what one sends to the other is held back until the
 /// link is healed, as TCP does. Drop: one message from node to peer never comes.

@@ -8,7 +8,7 @@ namespace ringside {
 Node::Node(const Setup& setup)
     : m_setup(setup)
     , m_nic(setup.loop, setup.wire, setup.nic, setup.rank, *this, m_standstill)
-    , m_rackSize(setup.nic->rackSize) {
+    , m_groupOf(m_setup.nic->groupOf) {
     if (setup.nic->betweenRacks)
         m_farNic.emplace(setup.loop, setup.wire, setup.nic->betweenRacks, setup.rank,
             static_cast<Nic::Owner&>(*this), m_standstill);

@@ -223,7 +223,9 @@ private:
     static void countHeld(NodeAccount&, Bytes held);
     NodeState blockedState() const { return egressIdle() ? NodeState::Wait : NodeState::Send; }
     Nic& nicBetween(Rank from, Rank to) {
-        return m_farNic && from / m_rackSize != to / m_rackSize ? *m_farNic : m_nic;
+        const auto groupOf
+            = [this](Rank node) { return m_groupOf[static_cast<std::size_t>(node)]; };
+        return m_farNic && groupOf(from) != groupOf(to) ? *m_farNic : m_nic;
     }
     Time receiveBusy() const {
         return m_nic.receiveBusy() + (m_farNic ? m_farNic->receiveBusy() : Time{});
@@ -237,8 +239,8 @@ private:
     Time m_heldSince;
     Standstill m_standstill;
     Nic m_nic;
-    std::optional<Nic> m_farNic; ///< to other racks
-    Rank m_rackSize;
+    std::optional<Nic> m_farNic; ///< to other racks or machines
+    const std::vector<int>& m_groupOf; ///< of the settings that m_setup holds
     Awaiter* m_waiting = nullptr;
     std::vector<SendsDone*> m_sendsDone;
     Compute* m_computing = nullptr; ///< the gradient that somebody waits for

@@ -2,7 +2,7 @@
 #include "engine/prediction/epoch_estimate.h"
 
 #include "engine/prediction/calibration_cache.h"
-#include "engine/record/rows.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
@@ -75,10 +75,8 @@ std::optional<ModelInput> modelInputOfRun(
         return std::nullopt;
     if (scenario.cluster.emulate)
         return modelInput(scenario, run.samples, run.calibratedComputeS);
-    if (run.linkBandwidthBitsPerS > 0)
-        return modelInput(
-            withNetworkAsMeasured(scenario, run.linkLatencyS, run.linkBandwidthBitsPerS),
-            run.samples, run.calibratedComputeS);
+    if (const std::optional<Scenario> measured = measuredScenarioFromText(run.measuredScenario))
+        return modelInput(withMeasuredCluster(scenario, *measured), run.samples, 0);
     if (profile)
         return modelInput(emulatedEquivalent(scenario, *profile), run.samples, 0);
     return std::nullopt;

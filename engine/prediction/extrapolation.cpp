@@ -4,6 +4,7 @@
 #include "engine/prediction/budgets.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/theory/order_statistics.h"
 
@@ -27,7 +28,8 @@ EpochEstimate withMeanJitter(
 
 std::optional<ModelInput> standInCluster(const ModelInput& input) {
     const Scenario& scenario = input.scenario;
-    if (splitsModel(scenario.architecture.kind) || scenario.model.transformer)
+    if (splitsModel(scenario.architecture.kind) || scenario.model.transformer
+        || hasUnequalMachines(scenario))
         return std::nullopt;
     // Bisects the number of whole nodes, or of workers per rack.
     const int group = scenario.cluster.gpusPerNode.value_or(scenario.cluster.racks);

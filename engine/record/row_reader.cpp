@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/row_reader.h"
 
+#include "engine/record/measured_scenario.h"
+
 #include <sqlite3.h>
 
 #include <algorithm>
@@ -26,7 +28,7 @@ Ranks ranksOf(const Scenario& scenario) {
 RowReader::RowReader(const Database& database, const std::string& path, const Scenario& scenario)
     : m_path(path)
     , m_ranks(ranksOf(scenario))
-    , m_ofProcesses(kindOfProcesses(scenario))
+    , m_scenario(scenario)
     , m_selects(database)
     , m_accounts(database, "rank") {
     for (const std::string_view table : m_selects.tables(database)) {
@@ -74,7 +76,15 @@ void RowReader::readSingleRows(std::int64_t after, std::int64_t upTo, RunBatch& 
     if (!runs.empty())
         batch.run = runs.back();
     if (!runs.empty() && runs.back().kind != RunKind::Simulated)
-        batch.run->kind = m_ofProcesses; // the first run files call all of these measured
+        batch.run->kind = kindOfProcesses(m_scenario); // the first files call all of these measured
+    if (batch.run && !runs.empty() && runs.back().linkBandwidthBitsPerS > 0
+        && runs.back().measuredScenario.empty()) {
+        std::vector<MachineRow> machines;
+        std::vector<MachineLinkRow> links;
+        read({0, anyNumber}, machines);
+        read({0, anyNumber}, links);
+        deriveMeasuredScenario(*batch.run, m_scenario, machines, links);
+    }
     read(piece, batch.machines);
     read(piece, batch.machineLinks);
     std::vector<EndRow> ends;

@@ -89,7 +89,7 @@ private:
 
     std::string m_path;
     Ranks m_ranks;
-    RunKind m_ofProcesses;
+    Scenario m_scenario;
     OfSequencedRows<Selects> m_selects;
     Select<NodeAccount> m_accounts;
     std::vector<Statement> m_newest, m_firstAfter; ///< one a table

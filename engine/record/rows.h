@@ -84,7 +84,7 @@ struct MachineLinkRow {
 };
 template <>
 inline constexpr auto rowTable<MachineLinkRow> = RowTable{"machine_link",
-    "latency and bandwidth between each pair of machines, measured before a run without emulation",
+    "latency and bandwidth between pairs of machines, measured before a run without emulation",
     std::tuple{
         Column{
             "from_node", &MachineLinkRow::from, "lowest rank on the sending machine", Domain::Node},
@@ -139,9 +139,10 @@ struct RunRow {
     double calibratedComputeS = 0;
     std::string calibrationSource; ///< "calibrated alone on this host at the start of the run",
                                    ///< "stated", ...
-    /// Of the slowest way between machines, tried before a run without emulation over several; 0:
-    /// nobody tried.
+    /// The worst values in machine_link, or 0. Only for the outputs that have them: predictions use
+    /// `measuredScenario`.
     double linkLatencyS = 0, linkBandwidthBitsPerS = 0;
+    std::string measuredScenario; ///< JSON; see measured_scenario.h
     std::optional<ForkOrigin> fork;
 };
 template <>
@@ -165,6 +166,10 @@ inline constexpr auto rowTable<RunRow> = RowTable{"run", "one row: run parameter
         Column{"link_bandwidth_bits_per_s", &RunRow::linkBandwidthBitsPerS,
             "lowest bandwidth in machine_link, or 0 if not measured"}
             .since("0.0"),
+        Column{"measured_scenario", &RunRow::measuredScenario,
+            "for a run without emulation, the emulated scenario (JSON) with the links and compute "
+            "times that were measured before training. Empty if nothing was measured"}
+            .since("''"),
     }};
 
 struct RoundRow {

@@ -69,9 +69,13 @@ double Counterfactual::blockedSeconds(Rank node, const PhaseTotals& phase) const
 const Counterfactual* Counterfactuals::of(
     const Scenario& variant, const RunRow& run, PhaseTracker::Tracing tracing, Step maxSteps) {
     Scenario scenario = variant;
-    if (!scriptOf(scenario)) // a script is always replayed whole
-        scenario.training.steps = counterfactualSteps(
+    if (!scriptOf(scenario)) { // a script is always replayed whole
+        const Step steps = counterfactualSteps(
             scenario, maxSteps > 0 ? std::min(maxSteps, run.steps) : run.steps);
+        // An eager run that ends after a number of samples needs more rounds than `run.steps`.
+        if (steps < run.steps || run.fork || !hasSampleEpochs(scenario))
+            scenario.training.steps = steps;
+    }
     const auto known = std::ranges::find_if(m_entries,
         [&](const Entry& entry) { return entry.tracing >= tracing && entry.scenario == scenario; });
     if (known != m_entries.end())
@@ -95,6 +99,7 @@ Scenario withFreeLinks(const Scenario& scenario) {
     cluster.latencyS = cluster.betweenRacks.latencyS = cluster.jitterS = cluster.loss = 0;
     cluster.sharing = Sharing::Fifo; // no segments to simulate
     cluster.nodes.clear();
+    cluster.machines.clear();
     cluster.allreduceTable.reset();
     return free;
 }

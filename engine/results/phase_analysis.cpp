@@ -3,6 +3,7 @@
 
 #include "engine/results/script_costs.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/slow_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
@@ -21,6 +22,8 @@ namespace {
 constexpr double notablySlower = 1.25;
 /// Below this fraction of the time, a cost is not worth a verdict.
 constexpr double notableCost = 0.02;
+/// From this fraction on, slow links are named beside the verdict's main statement.
+constexpr double notableLinkCost = 0.1;
 
 double lowerMedianOf(std::vector<double> values) {
     if (values.empty())
@@ -64,9 +67,7 @@ RunVerdict::Unit verdictUnit(const Scenario& scenario, const RunRow& run) {
 }
 
 Scenario withNormalLinks(Scenario scenario, const std::vector<Rank>& nodes) {
-    removeSlowLinks(scenario.cluster, [&](const std::string& node) {
-        return std::ranges::count(nodes, rankOf(node, scenario.cluster.workers)) > 0;
-    });
+    removeSlowLinks(scenario, [&](Rank node) { return std::ranges::count(nodes, node) > 0; });
     return scenario;
 }
 
@@ -138,7 +139,7 @@ const Counterfactual* PhaseAnalysis::simulated(
 
 AttributedWaits PhaseAnalysis::waits(PhaseTracker::Tracing tracing) const {
     AttributedWaits found = waitsByCause(tracing);
-    std::vector<Rank> slow = nodesWithSlowLinks(m_scenario.cluster);
+    std::vector<Rank> slow = nodesWithSlowLinks(m_scenario);
     std::erase_if(slow, [this](Rank node) { return node >= m_scenario.cluster.workers; });
     if (tracing != PhaseTracker::Tracing::CausesAndCulprits || slow.empty()
         || m_totals.stepSeconds() <= 0)
@@ -237,6 +238,7 @@ bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
     verdict.costSeconds = *seconds - stepSeconds();
     verdict.staleShare = static_cast<double>(m_totals.stale) / contributions;
     verdict.skippedShare = static_cast<double>(m_totals.skipped) / contributions;
+    noteSlowLinks(verdict, notableLinkCost * stepSeconds());
     return true;
 }
 
@@ -292,20 +294,48 @@ bool PhaseAnalysis::findLargestCost(RunVerdict& verdict) const {
         = kind == Kind::Computation ? verdict.computeShare * stepSeconds() : largest;
     if (kind == Kind::Bubble && !verdict.script)
         noteUnevenSplit(verdict);
-    if (kind == Kind::Communication)
-        noteSlowLinks(verdict);
+    if (kind == Kind::Communication && noteSlowLinks(verdict, verdict.costSeconds / 2)) {
+        verdict.kind = Kind::SlowLinks;
+        verdict.costSeconds = verdict.slowLinkSeconds;
+    } else if (kind == Kind::Communication && !m_scenario.cluster.machines.empty()) {
+        noteSlowLinks(verdict, notableLinkCost * stepSeconds());
+    }
     return true;
 }
 
-void PhaseAnalysis::noteSlowLinks(RunVerdict& verdict) const {
-    const std::vector<Rank> slow = nodesWithSlowLinks(m_scenario.cluster);
+bool PhaseAnalysis::noteSlowLinks(RunVerdict& verdict, double leastSeconds) const {
+    const std::vector<Rank> slow = nodesWithSlowLinks(m_scenario);
     const std::optional<double> normal
         = slow.empty() ? std::nullopt : stepSecondsOf(withNormalLinks(m_scenario, slow));
-    if (!normal || stepSeconds() - *normal < verdict.costSeconds / 2)
-        return;
-    verdict.kind = RunVerdict::Kind::SlowLinks;
-    verdict.costSeconds = stepSeconds() - *normal;
+    if (!normal || stepSeconds() - *normal < leastSeconds)
+        return false;
+    verdict.slowLinkSeconds = stepSeconds() - *normal;
+    verdict.slowLinkNodes = slow;
     verdict.slowest = slow.size() == 1 ? slow.front() : noRank;
+    const std::vector<int> machineOf = machineOfNodes(m_scenario);
+    if (machineOf.empty() || !m_scenario.cluster.nodes.empty())
+        return true;
+    // A machine whose latency is only a little higher may cost nothing, and is not named then.
+    verdict.slowLinkNodes.clear();
+    for (const Rank node : slow) {
+        const MachineSettings& machine
+            = m_scenario.cluster
+                  .machines[static_cast<std::size_t>(machineOf[static_cast<std::size_t>(node)])];
+        if (std::ranges::count(verdict.slowLinkMachines, machine.name) == 0) {
+            std::vector<Rank> others = slow;
+            std::erase_if(others, [&](Rank other) {
+                return machineOf[static_cast<std::size_t>(other)]
+                    == machineOf[static_cast<std::size_t>(node)];
+            });
+            const double alone
+                = stepSecondsOf(withNormalLinks(m_scenario, others)).value_or(stepSeconds());
+            if (!others.empty() && alone - *normal < notableCost * verdict.slowLinkSeconds)
+                continue;
+            verdict.slowLinkMachines.push_back(machine.name);
+        }
+        verdict.slowLinkNodes.push_back(node);
+    }
+    return true;
 }
 
 void PhaseAnalysis::noteUnevenSplit(RunVerdict& verdict) const {
@@ -392,6 +422,7 @@ RunVerdict PhaseAnalysis::verdict() const {
     verdict.costSeconds *= steps;
     if (verdict.stragglerSeconds)
         *verdict.stragglerSeconds *= steps;
+    verdict.slowLinkSeconds *= steps;
     return verdict;
 }
 

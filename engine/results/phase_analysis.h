@@ -46,7 +46,7 @@ private:
     std::optional<double> bubbleSeconds() const;
     bool findEagerSaving(RunVerdict&) const;
     bool findLargestCost(RunVerdict&) const;
-    void noteSlowLinks(RunVerdict&) const;
+    bool noteSlowLinks(RunVerdict&, double leastSeconds) const;
     void noteUnevenSplit(RunVerdict&) const;
     void noteBusyCores(RunVerdict&) const;
     void noteAwaitedWorker(RunVerdict&) const;

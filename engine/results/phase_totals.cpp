@@ -2,6 +2,7 @@
 #include "engine/results/phase_totals.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/code/script_trace.h"
 
 #include <algorithm>
@@ -77,6 +78,7 @@ PhaseTracker::PhaseTracker(const Scenario& scenario, Tracing tracing)
     : m_phases(scenario)
     , m_workers(std::max(scenario.cluster.workers, 0))
     , m_nodes(m_workers + std::max(serverCount(scenario), 0))
+    , m_machineOf(machineOfNodes(scenario))
     , m_period(localStepCount(scenario.architecture))
     , m_countsLocalSteps(isFederated(scenario.architecture))
     , m_localSteps(static_cast<std::size_t>(m_workers))
@@ -118,6 +120,10 @@ void PhaseTracker::message(const MessageEvent& event) {
         m_causes->message(event);
     const Rank server = std::max(event.from, event.to);
     if (server < m_workers || server >= m_nodes || info(event.kind).control)
+        return;
+    if (!m_machineOf.empty() && std::min(event.from, event.to) >= 0
+        && m_machineOf[static_cast<std::size_t>(event.from)]
+            == m_machineOf[static_cast<std::size_t>(event.to)])
         return;
     LinkUse& link = m_sums[m_phases.indexAt(event.delivered)]
                         .servers[static_cast<std::size_t>(server - m_workers)];
@@ -279,9 +285,13 @@ PhaseTotals PhaseTracker::totals(std::size_t phase) const {
     countGradients(totals, sums.paces);
     if (m_scriptSteps > 0 && totals.steadyStepSeconds > 0)
         timeScriptSteps(totals, sums);
+    const std::vector<LinkShare> shares
+        = m_nodes > m_workers ? linkShares(m_phases[phase].scenario) : std::vector<LinkShare>();
     for (Rank server = m_workers; cluster.emulate && server < m_nodes; ++server) {
-        const double bitsPerS = linkOf(cluster, nodeName(server, m_workers))
-                                    .bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS);
+        const double bitsPerS = !shares.empty()
+            ? shares[static_cast<std::size_t>(server)].ingressBitsPerS
+            : linkOf(cluster, nodeName(server, m_workers))
+                  .bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS);
         const Time busy
             = sums.servers[static_cast<std::size_t>(server - m_workers)].busy(bitsPerS / 8);
         totals.serverLinkBusy = std::max(totals.serverLinkBusy, busy);

@@ -99,6 +99,7 @@ private:
 
     PhaseList m_phases;
     int m_workers, m_nodes;
+    std::vector<int> m_machineOf; ///< by rank; empty without machines
     Step m_period; ///< steps after which the pattern of a run repeats
     bool m_countsLocalSteps; ///< rows name the round, which has several steps
     std::vector<Step> m_localSteps; ///< by worker

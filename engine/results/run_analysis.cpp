@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/run_analysis.h"
 
+#include "engine/record/measured_scenario.h"
+#include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/script_trace.h"
 
 #include <algorithm>
@@ -66,6 +68,17 @@ PhaseAnalysis RunAnalysis::analysis(std::size_t phase, const PhaseTotals& totals
     return {phases()[phase], totals, m_context, simulates ? &m_counterfactuals : nullptr};
 }
 
+std::optional<MeasuredPhase> RunAnalysis::measuredPhase(
+    std::size_t phase, const PhaseTotals& totals) const {
+    const Scenario& scenario = phases()[phase].scenario;
+    const std::optional<Scenario> measured
+        = measuredScenarioFromText(m_context.run.measuredScenario);
+    if (!measured || scenario.cluster.emulate || scenario.python || phases()[phase].isDisrupted())
+        return std::nullopt;
+    return MeasuredPhase(
+        withMeasuredCluster(scenario, *measured), totals, m_context, m_counterfactuals);
+}
+
 AttributedWaits RunAnalysis::waits(std::size_t phase) const {
     return analysis(phase, totals(phase)).waits(m_tracing);
 }
@@ -78,7 +91,10 @@ AttributedWaits RunAnalysis::waitsOfRun() const {
 }
 
 RunVerdict RunAnalysis::verdict(std::size_t phase) const {
-    RunVerdict found = analysis(phase, totals(phase)).verdict();
+    const PhaseTotals sums = totals(phase);
+    RunVerdict found = analysis(phase, sums).verdict();
+    if (const std::optional<MeasuredPhase> measured = measuredPhase(phase, sums))
+        found = measured->verdict(found);
     if (phases().size() > 1)
         found.since = phases()[phase].begin;
     if (phase > 0 && phase + 1 == phases().size() && m_tracker.hasFinished())

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/record/record.h"
-#include "engine/results/phase_analysis.h"
+#include "engine/results/measured_phase.h"
 
 namespace ringside {
 
@@ -30,6 +30,7 @@ public:
 
 private:
     PhaseAnalysis analysis(std::size_t phase, const PhaseTotals&) const;
+    std::optional<MeasuredPhase> measuredPhase(std::size_t phase, const PhaseTotals&) const;
     std::optional<RunVerdict::EarlierCost> earlierCost(const RunVerdict& last) const;
 
     PhaseTracker::Tracing m_tracing;

@@ -68,6 +68,12 @@ enum class VerdictPhrase : std::uint8_t {
     BusiestRank,
     Loading,
     ScriptBubble,
+    SlowLinkAdds,
+    SlowLinksAdd,
+    SlowLinksOf,
+    BusyCoresCost,
+    Unexplained,
+    FasterThanModel,
     Count
 };
 
@@ -128,6 +134,13 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "Rank %1 is busy for %2, and the least busy rank for %3.",
     "Data loading costs %1 of %2.",
     "The bubble, in which ranks wait for each other's results, costs %1 of %2.",
+    "The slow link of %2 costs %1.",
+    "The slow links cost %1.",
+    "The slow links of %3 cost %1 of %2.",
+    "A batch takes %1× as long as in the calibration, which costs %2.",
+    "The model leaves %1 unexplained.",
+    "The run is %1 faster than the model.",
+
 };
 
 /// Differences below this fraction of the time are within the error of the extrapolation.
@@ -143,7 +156,7 @@ public:
 
     std::string text() const {
         const std::string all
-            = sentences() + aboutUnapplied() + aboutStaleness() + aboutEarlierCost();
+            = sentences() + aboutUnapplied() + aboutStaleness() + aboutModel() + aboutEarlierCost();
         if (!m_verdict.since)
             return all;
         return *m_verdict.since > Time{}
@@ -227,9 +240,51 @@ private:
     }
 
     std::string slowLinks() const {
-        return phrase(m_verdict.slowest == noRank ? SlowLinks : SlowLink,
-            {seconds(m_verdict.costSeconds), perUnit(m_verdict.totalSeconds),
-                node(m_verdict.slowest)});
+        const std::size_t machines = m_verdict.slowLinkMachines.size();
+        constexpr std::size_t mostNames = 3;
+        return phrase(hasOneSlowLink()                  ? SlowLink
+                : machines > 0 && machines <= mostNames ? SlowLinksOf
+                                                        : SlowLinks,
+            {seconds(m_verdict.costSeconds), perUnit(m_verdict.totalSeconds), slowLinkOwners()});
+    }
+
+    bool hasOneSlowLink() const {
+        return m_verdict.slowLinkMachines.size() == 1 || m_verdict.slowest != noRank;
+    }
+
+    std::string slowLinkOwners() const {
+        std::string names;
+        for (const std::string& name : m_verdict.slowLinkMachines)
+            names += (names.empty() ? "" : ", ") + name;
+        return names.empty() ? node(m_verdict.slowest) : names;
+    }
+
+    /// For a verdict that names another cost.
+    std::string aboutSlowLinks() const {
+        return m_verdict.slowLinkSeconds <= 0 ? std::string()
+                                              : ' '
+                + phrase(hasOneSlowLink() ? SlowLinkAdds : SlowLinksAdd,
+                    {seconds(m_verdict.slowLinkSeconds), slowLinkOwners()});
+    }
+
+    std::string sharedCoresText() const {
+        const auto& shared = m_verdict.sharedCores;
+        return shared ? phrase(shared->cores == 1 ? OneCore : FewCores,
+                   {std::to_string(shared->processes), std::to_string(shared->cores)})
+                      : std::string();
+    }
+
+    std::string aboutModel() const {
+        if (!m_verdict.unexplainedSeconds)
+            return {};
+        const double rest = *m_verdict.unexplainedSeconds;
+        std::string text;
+        if (m_verdict.busyCoreSeconds > 0)
+            text = ' '
+                + phrase(BusyCoresCost,
+                    {factor(m_verdict.slowerThanCalibrated), seconds(m_verdict.busyCoreSeconds)});
+        text += ' ' + phrase(rest < 0 ? FasterThanModel : Unexplained, {seconds(std::abs(rest))});
+        return m_verdict.sharedCores ? text + ' ' + sharedCoresText() : text;
     }
 
     std::string disrupted() const {
@@ -241,10 +296,8 @@ private:
 
     std::string observed() const {
         std::string cores;
-        if (const auto& shared = m_verdict.sharedCores)
-            cores = phrase(shared->cores == 1 ? OneCore : FewCores,
-                        {std::to_string(shared->processes), std::to_string(shared->cores)})
-                + ' ';
+        if (m_verdict.sharedCores)
+            cores = sharedCoresText() + ' ';
         else if (m_verdict.slowerThanCalibrated > 0)
             cores = phrase(BusyCores, {factor(m_verdict.slowerThanCalibrated)}) + ' ';
         return cores
@@ -281,7 +334,7 @@ private:
         const std::string time = std::abs(saved) < negligibleCost * m_verdict.totalSeconds
             ? phrase(EagerEqual, {synchronous})
             : phrase(saved > 0 ? EagerSaves : EagerLoses, {seconds(std::abs(saved)), synchronous});
-        return time + ' '
+        return time + aboutSlowLinks() + ' '
             + phrase(EagerGradients, {share(m_verdict.staleShare), share(m_verdict.skippedShare)});
     }
 
@@ -308,7 +361,7 @@ private:
             return cost(m_verdict.serverLinkBusy < 0.5 ? Communication
                            : m_verdict.servers == 1    ? OnlyServerLink
                                                        : ServerLink)
-                + aboutStragglers();
+                + aboutSlowLinks() + aboutStragglers();
         case RunVerdict::Kind::SlowLinks:
             return slowLinks() + aboutStragglers();
         case RunVerdict::Kind::ServerUpdates:
@@ -364,6 +417,11 @@ nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
                 ? nlohmann::ordered_json(verdictKindIds[static_cast<std::size_t>(earlier->kind)])
                 : nullptr},
         {"earlier_cost_s", earlier ? nlohmann::ordered_json(earlier->seconds) : nullptr}};
+    if (verdict.unexplainedSeconds)
+        json["unexplained_s"] = *verdict.unexplainedSeconds;
+    if (!verdict.slowLinkMachines.empty())
+        json.update({{"slow_link_machines", verdict.slowLinkMachines},
+            {"slow_link_cost_s", verdict.slowLinkSeconds}});
     if (const auto& script = verdict.script) {
         using Json = nlohmann::ordered_json;
         const std::array<Json, 3> limits{Json(), Json("latency"), Json("bandwidth")};

@@ -71,6 +71,14 @@ struct RunVerdict {
     Disruption disruption;
     std::optional<SharedCores> sharedCores; ///< only without emulation
     double slowerThanCalibrated = 0; ///< factor of a measured run's compute time, if it is notable
+    double busyCoreSeconds = 0; ///< what that factor costs, if it is known
+    /// Of a run without emulation whose costs come from the model of its cluster: the measured time
+    /// that the model does not account for. Negative if the run was faster than the model.
+    std::optional<double> unexplainedSeconds;
+    /// The nodes whose slow links the verdict names, and their machines, if the scenario has any.
+    std::vector<Rank> slowLinkNodes;
+    std::vector<std::string> slowLinkMachines;
+    double slowLinkSeconds = 0;
 
     /// What only a script's recording tells. All values are per step.
     struct Script {

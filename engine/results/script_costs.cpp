@@ -104,6 +104,8 @@ Scenario withoutLatency(Scenario scenario) {
     cluster.latencyS = cluster.betweenRacks.latencyS = cluster.jitterS = 0;
     for (NodeOverride& node : cluster.nodes)
         node.latencyS = node.jitterS = std::nullopt;
+    for (MachineSettings& machine : cluster.machines)
+        machine.latencyS.reset();
     return scenario;
 }
 

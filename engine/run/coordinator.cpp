@@ -104,6 +104,7 @@ void Coordinator::makeLeaders() {
 
 void Coordinator::train() {
     m_recorder->run(m_run);
+    m_expectedStepSeconds = expectedStepSeconds();
     m_training = true;
     m_processorBefore = processorSecondsSoFar();
     m_rows.emplace(m_nodes->count(), m_nodes->leash() != nullptr);

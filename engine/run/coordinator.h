@@ -10,6 +10,7 @@
 #include <chrono>
 #include <deque>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -54,6 +55,8 @@ struct CoordinatorOptions {
     RunNodes::Elsewhere elsewhere; ///< starts the nodes on other machines; empty: they run here
     /// The nodes' command line, which lets them run the scenario's Python code; empty: not allowed.
     std::vector<std::string> pythonArguments = {};
+    /// Without emulation: the scenario as this host's calibration describes it, if there is one.
+    std::optional<Scenario> hostScenario{};
 };
 
 /// Leads one run of processes from start to record: spawns and supervises the nodes, calibrates,
@@ -134,6 +137,7 @@ private:
     void lookAfterSilence();
     bool mayBeMended() const;
     LiveControl* ordered();
+    double expectedStepSeconds() const;
     double wallSecondsOfStep() const;
     std::optional<Time> stalledUntil() const;
     void tellProgress();
@@ -157,7 +161,8 @@ private:
     std::unique_ptr<Deaths> m_deaths;
     std::unique_ptr<LiveControl> m_control;
 
-    std::vector<double> m_calibrated; ///< seconds, of those who were asked
+    std::map<Rank, double> m_calibrated; ///< seconds, of those who were asked
+    double m_expectedStepSeconds = 0;
     bool m_training = false;
     bool m_endingNodes = false; ///< their exits are expected
     std::optional<Topic> m_stopAsked; ///< why

@@ -92,7 +92,7 @@ void Coordinator::handle(Rank rank, const NodeMessage& message) {
         if (m_deaths)
             m_deaths->ready(rank);
     } else if (const auto* calibrated = std::get_if<CalibratedMessage>(&message)) {
-        m_calibrated.push_back(calibrated->seconds);
+        m_calibrated[rank] = calibrated->seconds;
     } else if (const auto* final = std::get_if<FinalMessage>(&message)) {
         node.final = *final;
         node.final->account = m_nodes->add(final->account);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the coordinator does before training begins: checks the scenario, starts the nodes and lets
 // them meet.
+#include "engine/record/measured_scenario.h"
 #include "engine/run/coordinator.h"
 
 #include "engine/results/fault_schedule.h"
@@ -13,6 +14,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 
 namespace ringside {
 
@@ -109,6 +111,8 @@ void Coordinator::calibrate() {
         if (!m_nodes->supervisor().links().empty())
             return calibrateMachines();
         m_run.calibrationSource = "not calibrated: compute times are not emulated";
+        if (m_options.hostScenario && !m_options.elsewhere)
+            m_run.measuredScenario = measuredScenarioText(*m_options.hostScenario);
         return;
     }
     if (m_scenario.cluster.compute.kind != ComputeKind::Measured) {
@@ -121,8 +125,7 @@ void Coordinator::calibrate() {
     m_run.calibrationSource = "calibrated alone on this host at the start of the run";
 }
 
-/// What a model needs to say how long an epoch should take in this room. Every step waits for the
-/// slowest of all, which may share processors with others.
+/// All workers are calibrated at once, because they may share cores.
 void Coordinator::calibrateMachines() {
     std::vector<Rank> all(static_cast<std::size_t>(m_scenario.cluster.workers));
     std::iota(all.begin(), all.end(), 0);
@@ -133,6 +136,9 @@ void Coordinator::calibrateMachines() {
     m_run.linkLatencyS = std::ranges::max(links, {}, &MachineLinkRow::latencyS).latencyS;
     m_run.linkBandwidthBitsPerS
         = std::ranges::min(links, {}, &MachineLinkRow::bandwidthBitsPerS).bandwidthBitsPerS;
+    const auto seconds = std::views::values(m_calibrated);
+    m_run.measuredScenario = measuredScenarioText(measuredScenario(m_scenario,
+        m_nodes->supervisor().machines(), links, std::vector(seconds.begin(), seconds.end())));
 }
 
 /// Of the slowest of these workers.
@@ -140,10 +146,10 @@ void Coordinator::measureBatch(const std::vector<Rank>& workers) {
     for (const Rank rank : workers)
         m_nodes->hub().send(rank, CalibrateMessage{});
     await([&] { return m_calibrated.size() == workers.size(); }, milliseconds(120000), "calibrate");
-    if (std::ranges::min(m_calibrated) <= 0)
+    if (std::ranges::min(std::views::values(m_calibrated)) <= 0)
         throw RunFailed(
             {.topic = Topic::BlewUp, .node = workers.front()}, m_scenario.cluster.workers);
-    m_run.calibratedComputeS = std::ranges::max(m_calibrated);
+    m_run.calibratedComputeS = std::ranges::max(std::views::values(m_calibrated));
 }
 
 } // namespace ringside

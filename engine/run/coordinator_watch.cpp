@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the coordinator notices by itself: nodes that say nothing, and a run that does not get on.
+#include "engine/record/measured_scenario.h"
+#include "engine/results/counterfactuals.h"
 #include "engine/run/coordinator.h"
+#include "engine/scenario/cluster/machine_links.h"
+#include "engine/scenario/cluster/network_as_measured.h"
+#include "engine/scenario/code/python_code.h"
 
 #include "engine/process/process_clock.h"
 #include "engine/theory/model.h"
@@ -105,9 +110,26 @@ std::optional<Time> Coordinator::stalledUntil() const {
         quiet > minQuietSeconds && quiet > quietSteps * wallSecondsOfStep());
 }
 
+/// Zero unless the links were measured or differ, so that only a simulation knows a step's time.
+double Coordinator::expectedStepSeconds() const {
+    const std::optional<Scenario> measured = measuredScenarioFromText(m_run.measuredScenario);
+    Scenario model
+        = withoutPython(measured ? withMeasuredCluster(m_scenario, *measured) : m_scenario);
+    if (!measured && !hasUnequalMachines(model))
+        return 0;
+    clearPlans(model);
+    constexpr Step steps = 2;
+    Counterfactuals simulations;
+    const Counterfactual* simulated
+        = simulations.of(model, m_run, PhaseTracker::Tracing::None, steps);
+    return simulated ? simulated->totals().stepSeconds() : 0;
+}
+
 double Coordinator::wallSecondsOfStep() const {
-    const double seconds = theory::stepSeconds(m_scenario.architecture.kind,
-        theory::constantsOf(m_scenario, m_plan.samples, m_run.calibratedComputeS));
+    const double seconds = m_expectedStepSeconds > 0
+        ? m_expectedStepSeconds
+        : theory::stepSeconds(m_scenario.architecture.kind,
+            theory::constantsOf(m_scenario, m_plan.samples, m_run.calibratedComputeS));
     const Leash* leash = m_nodes->leash();
     return std::max(seconds, 0.001) / (leash ? std::min(leash->pace(), 1.0) : 1);
 }

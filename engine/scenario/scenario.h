@@ -150,6 +150,15 @@ struct NodeOverride {
     bool operator==(const NodeOverride&) const = default;
 };
 
+/// A computer whose nodes share its link to the others; see machine_links.h.
+struct MachineSettings {
+    std::string name;
+    int cores = 1;
+    std::optional<double> bandwidthBitsPerS;
+    std::optional<double> latencyS;
+    bool operator==(const MachineSettings&) const = default;
+};
+
 /// Every worker has a second network interface for messages to other racks.
 struct BetweenRacks {
     double bandwidthBitsPerS = 1e8;
@@ -187,6 +196,7 @@ struct ClusterSettings {
     int gradientBits = 32; ///< 16 halves gradientBytes
     std::optional<AllreduceTable> allreduceTable;
     std::vector<NodeOverride> nodes;
+    std::vector<MachineSettings> machines;
     int racks = 1; ///< R equal ranges of ranks; see rackCount() and spansRacks()
     std::optional<int> gpusPerNode; ///< workers per rack; replaces racks
     BetweenRacks betweenRacks;

@@ -54,6 +54,7 @@ bool isUndisturbed(const Scenario& scenario, const RunPlan& plan) {
 /// Messages take their time in full and in one piece.
 bool hasPlainLinks(const NicSettings& nic, Bytes longest) {
     return (nic.segmentBytes <= 0 || longest.value <= nic.segmentBytes)
+        && (!nic.betweenRacks || hasPlainLinks(*nic.betweenRacks, longest))
         && std::ranges::none_of(
             nic.nodes, [](const LinkRates& link) { return link.jitter > Time{} || link.loss > 0; });
 }
@@ -91,10 +92,11 @@ PlainRing::PlainRing(const Scenario& scenario, const RunPlan& plan, TraceSink& s
     m_longSize = gradient.share(0, m_size).size;
     m_shortSize = gradient.share(m_size - 1, m_size).size;
     const auto nic = nicSettings(scenario);
-    const Rank rack = rackSize(scenario);
     const MemoryFootprint memory = memoryFootprint(scenario, 0);
     for (Rank rank = 0; rank < m_size; ++rank) {
-        const bool leavesRack = nic->betweenRacks && (rank + 1) % rack == 0;
+        const bool leavesRack = nic->betweenRacks
+            && nic->groupOf[static_cast<std::size_t>(rank)]
+                != nic->groupOf[static_cast<std::size_t>((rank + 1) % m_size)];
         const std::vector<LinkRates>& links = (leavesRack ? nic->betweenRacks : nic)->nodes;
         const LinkRates from = links[static_cast<std::size_t>(rank)],
                         to = links[static_cast<std::size_t>((rank + 1) % m_size)];

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/uplink_sharers.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/model_units.h"
@@ -112,6 +113,24 @@ std::shared_ptr<const NicSettings> betweenRacks(const Scenario& scenario, NicSet
     }
     return std::make_shared<NicSettings>(std::move(settings));
 }
+
+/// The first interfaces then carry only the messages within a machine.
+void connectMachines(NicSettings& settings, const Scenario& scenario) {
+    constexpr BytesPerSecond unlimited{1e17};
+    const auto far = std::make_shared<NicSettings>(settings);
+    const std::vector<LinkShare> shares = linkShares(scenario);
+    for (std::size_t rank = 0; rank < shares.size(); ++rank) {
+        LinkRates& link = far->nodes[rank];
+        link.egress = {shares[rank].egressBitsPerS / 8};
+        link.ingress = {shares[rank].ingressBitsPerS / 8};
+        link.latency = Time::fromSeconds(shares[rank].latencyS);
+        settings.nodes[rank] = {unlimited, unlimited, Time::fromSeconds(scenario.cluster.latencyS)};
+    }
+    if (settings.segmentBytes > 0)
+        settings.segmentBytes = nativeSegmentBytes;
+    settings.betweenRacks = far;
+    settings.groupOf = machineOfNodes(scenario);
+}
 } // namespace
 
 std::shared_ptr<const NicSettings> nicSettings(const Scenario& scenario) {
@@ -136,9 +155,11 @@ std::shared_ptr<const NicSettings> nicSettings(const Scenario& scenario) {
     }
     if (scenario.model.transformer) {
         adaptToTransformer(settings, scenario);
+    } else if (!cluster.machines.empty()) {
+        connectMachines(settings, scenario);
     } else if (const Rank rack = rackSize(scenario); rack < cluster.workers) {
         settings.betweenRacks = betweenRacks(scenario, settings);
-        settings.rackSize = rack;
+        settings.groupOf = groupsOfSize(nodes, rack);
     }
     return result;
 }

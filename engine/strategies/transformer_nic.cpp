@@ -51,7 +51,8 @@ void adaptToTransformer(NicSettings& settings, const Scenario& scenario) {
         }
         far.slowdown = slowdownsOn(links.between, secondsPerByte);
         settings.betweenRacks = std::make_shared<NicSettings>(std::move(far));
-        settings.rackSize = rackSize(scenario);
+        settings.groupOf
+            = groupsOfSize(static_cast<Rank>(settings.nodes.size()), rackSize(scenario));
     }
     for (LinkRates& link : settings.nodes) { // a node's own link keeps its ratio to the others
         link.egress = link.ingress

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/theory/equations.h"
 
 #include "engine/scenario/adaptation/activation_window.h"
@@ -47,7 +48,7 @@ std::vector<std::string> caveatsOf(const Scenario& scenario, bool drawn) {
     if (!drawn && !computeIsConstant(cluster.compute))
         caveats.push_back(
             "Compute times differ between workers or steps; the formula uses their mean.");
-    if (!cluster.nodes.empty())
+    if (hasUnequalLinks(scenario))
         caveats.push_back("The formula assumes identical links, but some nodes in this scenario "
                           "have their own link settings.");
     if (cluster.jitterS != 0)

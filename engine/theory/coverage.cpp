@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/coverage.h"
 
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/theory/formula_table.h"
 
 namespace ringside::theory {
@@ -11,7 +12,7 @@ std::string_view formulaLimit(const Scenario& scenario, const Constants& c) {
     if (c.racks > 1 && !formulas.coversRacks(c))
         return "The formula does not cover workers in different racks finishing at different "
                "times.";
-    if (!cluster.nodes.empty())
+    if (hasUnequalLinks(scenario))
         return "The formula does not cover nodes with different links.";
     if (cluster.jitterS != 0 || cluster.loss != 0)
         return "The formula does not cover jitter or packet loss.";

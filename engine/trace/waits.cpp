@@ -2,6 +2,7 @@
 #include "engine/trace/waits.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
 
@@ -95,6 +96,11 @@ WaitCauses::Conditions::Conditions(const Phase& phase) {
                     && (one.kind == Disruption::Kind::Frozen
                         || one.kind == Disruption::Kind::UnknownChange);
             }));
+    }
+    const std::vector<LinkShare> shares = linkShares(phase.scenario);
+    for (std::size_t rank = 0; rank < shares.size(); ++rank) {
+        rate[rank] = shares[rank].ingressBitsPerS / 8;
+        latency[rank] = shares[rank].latencyS;
     }
     for (const Rank worker : slowerWorkers(phase.scenario))
         canBeSlower[static_cast<std::size_t>(worker)] = true;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs whose gap to the model is known, because the simulator made them, written as if measured.
 #include "engine/explain/residuals.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/record/recorder.h"
-#include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/sim/simulation.h"
 
 #include <QTemporaryDir>
@@ -93,9 +93,11 @@ std::string ResidualsTest::record(
     run.calibrationSource = "calibrated";
     Scenario played = scenario;
     if (!scenario.cluster.emulate) {
-        run.linkLatencyS = 5e-4;
-        run.linkBandwidthBitsPerS = 3e8;
-        played = withNetworkAsMeasured(scenario, run.linkLatencyS, run.linkBandwidthBitsPerS);
+        const std::vector<MachineRow> machines{{.name = "pc1", .cores = 1},
+            {.name = "pc2", .cores = 64, .firstNode = 1, .lastNode = scenario.cluster.workers - 1}};
+        played = measuredScenario(scenario, machines,
+            std::vector<MachineLinkRow>{{0, 1, 5e-4, 3e8}}, std::span(&seconds, 1));
+        run.measuredScenario = measuredScenarioText(played);
     }
     recorder.run(run);
     Simulation simulation(played, planOf(played, run.samples, seconds), nullptr, recorder);

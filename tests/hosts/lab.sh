@@ -9,6 +9,7 @@
 #   lab.sh left NAME                the processes that are there, a line each
 #   lab.sh link NAME I down|up      pulls its cable, or puts it in
 #   lab.sh way NAME I J add|del     the first one does not reach the other any more, or again
+#   lab.sh rate NAME I MBIT|off     limits both directions of its cable, or removes the limit
 #   lab.sh down NAME                ends all that is there, and the hosts
 #   lab.sh sshd NAME I DIR          an ssh server there; DIR/client is the configuration for those who call
 #   lab.sh slurm NAME N DIR         Slurm with its controller on NAME0 and a node on NAME1 to NAMEN;
@@ -55,6 +56,16 @@ down() {
     for host in $(hosts); do
         for process in $(ip netns pids "$host"); do kill -9 "$process" 2>/dev/null || true; done
         ip netns del "$host"
+    done
+}
+
+rate() {
+    for end in "$name$1 eth0" "${name}net port$1"; do
+        if [ "$2" = off ]; then
+            tc -n "${end% *}" qdisc del dev "${end#* }" root 2>/dev/null || true
+        else
+            tc -n "${end% *}" qdisc replace dev "${end#* }" root tbf rate "$2mbit" burst 4kb latency 400ms
+        fi
     done
 }
 
@@ -139,9 +150,10 @@ up) up "$1" ;;
 left) left ;;
 link) ip -n "${name}net" link set "port$1" "$2" ;;
 way) ip -n "$name$1" route "$3" unreachable "10.77.0.$(($2 + 1))" ;;
+rate) rate "$1" "$2" ;;
 down) down ;;
 sshd) ssh_server "$1" "$2" ;;
 slurm) slurm "$1" "$2" ;;
 slurm-down) for file in "$name"/*.pid; do [ ! -e "$file" ] || kill "$(cat "$file")" 2>/dev/null || true; done ;;
-*) sed -n '3,19s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
+*) sed -n '3,20s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
 esac

@@ -217,6 +217,9 @@ void WhoMayJoin::anotherVersionIsNamedOnBothSides() {
 void WhoMayJoin::anotherMathsBuildIsNamed() {
     const WaitingRun run(1);
     AgentSetup setup = machine(run, code, "1.0");
+    setup.machine.revision.clear(); // as earlier builds with the same version number
+    QVERIFY(refusal(setup).startsWith("lab3 has another revision of Ringside 1.0"));
+    setup = machine(run, code, "1.0");
     setup.machine.maths = "abacus";
     const QString why = refusal(setup);
     QVERIFY2(why.startsWith("lab3 has the CPU architecture abacus"), qPrintable(why));

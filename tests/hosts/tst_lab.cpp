@@ -10,6 +10,7 @@
 #include "engine/simulated/played_speed.h"
 
 #include <QElapsedTimer>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QStandardPaths>
@@ -87,6 +88,10 @@ private slots:
     void withoutEmulationNodesReachEachOther_data();
     void withoutEmulationNodesReachEachOther();
     void aBlockedWayIsNamed();
+    void blockedWaysGiveOneMessage();
+    void theModelDescribesASlowLink_data();
+    void theModelDescribesASlowLink();
+    void keptMachinesKeepTheirLinks();
     void aLostHostEndsARunWithoutEmulation();
     void othersGoOnWithoutEmulation_data();
     void othersGoOnWithoutEmulation();
@@ -227,6 +232,73 @@ void Lab::aBlockedWayIsNamed() {
     QCOMPARE(ran.code, 1);
     QVERIFY2(ran.error.contains("lab2 cannot reach lab3 at 10.77.0.4:7101: No route to host"),
         ran.error.constData());
+}
+
+void Lab::blockedWaysGiveOneMessage() {
+    const auto block = [this](const char* action) {
+        for (const char* from : {"1", "2"})
+            m_hosts->call("way", {from, "3", action});
+    };
+    block("add");
+    LabRun lab(*m_hosts, settings({"cluster.emulate=false"}), 3);
+    const CallResult ran = ended(*lab.run);
+    block("del");
+    QCOMPARE(ran.error.count("cannot reach"), 1);
+    QVERIFY2(ran.error.contains("connections fail. Open the TCP ports 7101 to 7164 on"),
+        ran.error.constData());
+}
+
+void Lab::theModelDescribesASlowLink_data() {
+    QTest::addColumn<QString>("architecture");
+    QTest::addColumn<int>("workers");
+    QTest::newRow("ring") << "ring" << 4;
+    QTest::newRow("two nodes per machine") << "p2p" << 8;
+}
+
+/// No wall time is compared: the slow link has a twentieth of the others' rate.
+void Lab::theModelDescribesASlowLink() {
+    QFETCH(QString, architecture);
+    QFETCH(int, workers);
+    for (int host = 1; host <= others; ++host)
+        m_hosts->call("rate", {QString::number(host), host == 2 ? "5" : "100"});
+    CommandLine commands;
+    const QString record = commands.path("run.ringside");
+    LabRun lab(*m_hosts,
+        QStringList{"--record", record}
+            + settings({"cluster.emulate=false", "architecture.kind=" + architecture,
+                QString("workers=%1").arg(workers), "training.steps=4",
+                "model.layers=[196,64,10]"}),
+        others);
+    const CallResult ran = ended(*lab.run);
+    for (int host = 1; host <= others; ++host)
+        m_hosts->call("rate", {QString::number(host), "off"});
+    QVERIFY2(ran.code == 0, ran.error.constData());
+    for (const char* command : {"inspect", "simulate"}) {
+        const CallResult told = commands.call({command, record, "--json"});
+        const QJsonValue verdict = QJsonDocument::fromJson(told.out)["verdict"];
+        QVERIFY2(verdict["slow_link_machines"].toArray().contains("lab2"), told.out.constData());
+        QCOMPARE(verdict["unexplained_s"].isDouble(), command == QString("inspect"));
+    }
+    for (const char* command : {"predict", "advise", "whatif"}) {
+        const CallResult told = commands.call({command, record});
+        QVERIFY2(
+            told.code == 0 && told.error.contains("this run's 4 machines"), told.error.constData());
+    }
+}
+
+void Lab::keptMachinesKeepTheirLinks() {
+    const QStringList native = settings({"cluster.emulate=false"});
+    const QStringList kept = native + QStringList{"--port", "7100", "--keep-machines"};
+    LabRun lab(*m_hosts, kept, 3);
+    const auto measures = [&](const QStringList& arguments) {
+        const auto run
+            = lab.commands.start(QStringList{"run", "--machines", "3"} + arguments, m_hosts->on(0));
+        const CallResult ran = ended(*run);
+        return ran.code == 0 ? ran.error.count("Measuring the network: 0 of") : -1;
+    };
+    QVERIFY((lab.said + ended(*lab.run).error).contains("Measuring the network: 0 of 6 links."));
+    QCOMPARE(measures(kept), 0);
+    QCOMPARE(measures(native + QStringList{"--port", "7100", "--measure-links"}), 1);
 }
 
 void Lab::aLostHostEndsARunWithoutEmulation() {

@@ -36,9 +36,9 @@ class TestLinkProbes : public QObject {
     Q_OBJECT
 private slots:
     void measuresEqualLinksOnce() {
-        LinkProbes probes(4);
+        LinkProbes probes(20);
         const Attempts attempts = probeAll(probes, [](Ends, int) { return normal(); });
-        QCOMPARE(attempts.size(), 12U);
+        QCOMPARE(attempts.size(), 40U);
         for (const auto& [ends, count] : attempts)
             QCOMPARE(count, 1);
     }
@@ -58,6 +58,25 @@ private slots:
                 QCOMPARE(link.result.bandwidthBitsPerS, normal().bandwidthBitsPerS);
             }
         }
+    }
+
+    /// Machine 5 has only slow neighbours.
+    void findsAFastMachineAmongSlowOnes() {
+        const auto isSlow
+            = [](int machine) { return machine >= 3 && machine <= 7 && machine != 5; };
+        LinkProbes probes(16);
+        const Attempts attempts = probeAll(probes, [&](Ends ends, int) {
+            return isSlow(ends.first) || isSlow(ends.second) ? TrialResult{50e-6, 2e6, {}}
+                                                             : normal();
+        });
+        QVERIFY(attempts.size() <= 3 * 16U);
+        std::map<int, double> sent, received;
+        for (const LinkProbes::Link& link : probes.links()) {
+            sent[link.from] = std::max(sent[link.from], link.result.bandwidthBitsPerS);
+            received[link.to] = std::max(received[link.to], link.result.bandwidthBitsPerS);
+        }
+        for (int machine = 0; machine < 16; ++machine)
+            QCOMPARE(std::min(sent[machine], received[machine]), isSlow(machine) ? 2e6 : 19e6);
     }
 
     void keepsALinkThatIsReallySlow() {
@@ -84,7 +103,7 @@ private slots:
         const Attempts attempts = probeAll(probes, [](Ends ends, int) {
             return ends == Ends{0, 2} ? TrialResult{.fault = "refused"} : normal();
         });
-        QCOMPARE(attempts.size(), 6U);
+        QCOMPARE(attempts.size(), 4U);
         for (const auto& [ends, count] : attempts)
             QCOMPARE(count, 1);
         QCOMPARE(probes.links().front().result.fault, "refused");

@@ -193,9 +193,13 @@ void Library::catalogueIsACacheOnly() {
 
 void Library::catalogueKnowsMachinesAndTheirNetwork() {
     {
-        Recorder recorder(path("a.ringside"), sampleScenario(), sampleHost());
+        Scenario scenario = sampleScenario();
+        scenario.cluster.emulate = false;
+        Recorder recorder(path("a.ringside"), scenario, sampleHost());
+        recorder.machineLink({0, 2, 1e-4, 3e8}); // as in a file without a measured scenario
         RunRow run = sampleRun();
         run.kind = RunKind::Measured;
+        run.calibratedComputeS = 0.01;
         run.linkLatencyS = 1e-4;
         run.linkBandwidthBitsPerS = 3e8;
         recorder.run(run);
@@ -209,8 +213,9 @@ void Library::catalogueKnowsMachinesAndTheirNetwork() {
         const LibraryEntry entry = scan(catalogue).front();
         QCOMPARE(entry.machines, 2);
         QVERIFY(entry.measurement.has_value());
-        QCOMPARE(entry.measurement->linkLatencyS, 1e-4);
-        QCOMPARE(entry.measurement->linkBandwidthBitsPerS, 3e8);
+        QVERIFY(entry.measurement->machines.has_value());
+        QCOMPARE(entry.measurement->machines->cluster.latencyS, 1e-4);
+        QCOMPARE(entry.measurement->machines->cluster.bandwidthBitsPerS, 3e8);
     }
 }
 

@@ -62,7 +62,10 @@ Scenario randomRing(std::uint64_t seed) {
     if (random.below(3) == 0)
         cluster.nodes.push_back({"worker-0", oneOf({3e6, 1e10}), oneOf({1e-5, 1e-3}), {}, {}});
     scenario.training.steps = 1 + static_cast<Step>(random.below(4));
+
     scenario.training.momentum = oneOf({0, 0.9});
+    if (seed >= 200 && !cluster.allreduceTable)
+        cluster.machines = {{"a"}, {"b", 2, oneOf({3e6, 1e10}), oneOf({1e-5, 1e-3})}, {"c"}};
     return scenario;
 }
 
@@ -84,7 +87,7 @@ private slots:
 
 void PlainRings::tellTheSame() {
     int plain = 0;
-    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+    for (std::uint64_t seed = 0; seed < 260; ++seed) {
         Scenario scenario = randomRing(seed);
         Told quick, slow;
         plain += PlainRing::of(scenario, planOf(scenario, 0, 0), quick) != nullptr;
@@ -100,7 +103,7 @@ void PlainRings::tellTheSame() {
                 QStringLiteral("seed %1: ").arg(seed) + *other);
         QCOMPARE(quick.rows.size(), slow.rows.size());
     }
-    QVERIFY2(plain > 150, qPrintable(QString::number(plain)));
+    QVERIFY2(plain > 165, qPrintable(QString::number(plain)));
 }
 
 QTEST_GUILESS_MAIN(PlainRings)

@@ -254,6 +254,10 @@ void TestCliSameRows::runEqualsSimulation_data() {
         add(qPrintable(QString("allreduce table, ") + variant),
             {QString("architecture.") + variant, "cluster.segment_bytes=null", uneven,
                 R"(cluster.allreduce_table={"workers":4,"rows":[[3000,0.002],[60000,0.0001]]})"});
+    for (const char* kind : {"ps", "eager-majority"})
+        add(qPrintable(QString("machines with a slow link, ") + kind),
+            {QString("architecture.kind=") + kind,
+                R"(cluster.machines=[{"name":"a"},{"name":"b","bandwidth_bits_per_s":2e7}])"});
     add("sharded peers overlapped",
         {"architecture.kind=p2p-sharded", "architecture.overlap=within_step", uneven});
     for (const char* kind : {"ps", "p2p", "ring"})

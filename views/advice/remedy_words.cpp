@@ -4,6 +4,7 @@
 #include "engine/advice/conclusion.h"
 #include "engine/advice/normal_nodes.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
@@ -90,7 +91,7 @@ QString remedyDetail(const Advised& row) {
     if ((supports(scenario, Capability::GpuCosts) || row.remedy == Remedy::Architecture)
         && memoryExcess(scenario))
         return doesNotFitText();
-    const bool linksDiffer = rackCount(scenario.cluster) > 1 || !scenario.cluster.nodes.empty();
+    const bool linksDiffer = rackCount(scenario.cluster) > 1 || hasUnequalLinks(scenario);
     switch (row.remedy) {
     case Remedy::Servers:
         return AdviceText::tr("%1 servers, one shard each").arg(scenario.architecture.servers);

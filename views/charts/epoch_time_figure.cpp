@@ -86,10 +86,9 @@ FigureSeries printedSeries(const QString& name, const std::vector<ModelPoint>& p
 }
 
 QString modelLegend(const Modelled& model) {
-    if (model.room)
-        return EpochTimeFigureText::tr("predicted from measured links (%1, %2)")
-            .arg(durationText(model.room->linkLatencyS),
-                rateText(model.room->linkBandwidthBitsPerS));
+    if (model.machines)
+        return EpochTimeFigureText::tr("predicted for %n measured machine(s)", nullptr,
+            int(model.machines->cluster.machines.size()));
     return model.host
         ? EpochTimeFigureText::tr("predicted for this host, %n core(s)", nullptr, model.host->cores)
         : EpochTimeFigureText::tr("predicted");

@@ -176,9 +176,10 @@ void ExploreWindow::setPage(Page page) {
 
 void ExploreWindow::setScenario(const Scenario& scenario) {
     m_hasScenario = true;
-    m_model.setStart({scenario,
-        modelled(scenario, m_measurements)
-            .computeSeconds.value_or(computeSecondsOf(scenario, m_measurements).value_or(0.02))});
+    const Modelled model = modelled(scenario, m_measurements);
+    m_hasMeasuredMachines = model.machines.has_value();
+    m_model.setStart({model.scenario,
+        model.computeSeconds.value_or(computeSecondsOf(scenario, m_measurements).value_or(0.02))});
     updateActivity();
 }
 
@@ -250,6 +251,10 @@ void ExploreWindow::showState() {
         .result = training.stateText(),
         .note = m_model.question().host
             ? (tr("Links and compute time are those of this computer.") + u' ' + notes).trimmed()
+            : m_hasMeasuredMachines && !own.setup.scenario.cluster.machines.empty()
+            ? (tr("Starts from the links and compute times measured on the machines.") + u' '
+                + notes)
+                  .trimmed()
             : notes,
         .details = adjustmentNotes(own, false).join(u'\n'),
         .canTrain = std::ranges::count(resultsOf(own), WhatIfResult::TimeToTarget) > 0,

@@ -82,6 +82,7 @@ private:
     std::optional<Setup> m_advised; ///< what the advisor was last asked, or is about to be
     QTimer m_adviceDelay;
     RunQueue m_trials;
+    bool m_hasMeasuredMachines = false;
     bool m_hasScenario = false, m_isActive = false;
 
     ExploreControls* m_controls;

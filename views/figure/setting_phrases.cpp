@@ -40,11 +40,11 @@ struct PhraseText {
 };
 
 /// Settings are stated in the order of the first of these prefixes that they have.
-constexpr std::array<std::string_view, 19> captionOrder{"architecture.kind", "cluster.workers",
+constexpr std::array<std::string_view, 20> captionOrder{"architecture.kind", "cluster.workers",
     "architecture.", "cluster.racks", "cluster.gpus_per_node", "cluster.emulate",
     "cluster.bandwidth", "cluster.latency", "cluster.between_racks", "cluster.jitter",
-    "cluster.loss", "cluster.nodes", "cluster.stragglers", "model.", "cluster.gradient",
-    "training.batch", "cluster.", "data.", "training."};
+    "cluster.loss", "cluster.nodes", "cluster.machines", "cluster.stragglers", "model.",
+    "cluster.gradient", "training.batch", "cluster.", "data.", "training."};
 /// These are stated even if they have their default values.
 constexpr std::array<std::string_view, 26> mainPaths{"architecture.kind", "architecture.servers",
     "architecture.zero_stage", "architecture.schedule", "architecture.microbatches",
@@ -215,6 +215,8 @@ QString scalarPhrase(const Setting& field, const ScenarioList& acting) {
 QString entryHead(const std::string& list, const SettingValue& entry) {
     if (list == "cluster.nodes")
         return PhraseText::tr("link");
+    if (list == "cluster.machines")
+        return PhraseText::tr("machine");
     if (list == "faults")
         return PhraseText::tr("fault");
     if (list != "cluster.stragglers")
@@ -232,7 +234,7 @@ QString entryPhrase(const Setting& list, const std::string& key, const SettingVa
     const auto field = std::ranges::find(list.entries, key, &Setting::path);
     const bool isKnown = field != list.entries.end();
     const QString text = plainValueText(value, isKnown ? field->allowed.unit : Unit::None);
-    if (key == "node" || key == "action" || key == "at" || key == "set")
+    if (key == "node" || key == "name" || key == "action" || key == "at" || key == "set")
         return text;
     if (key == "worker")
         return u'W' + text;
@@ -244,8 +246,8 @@ QString entryPhrase(const Setting& list, const std::string& key, const SettingVa
 }
 
 bool isListOfEntries(const std::string& path) {
-    return path == "cluster.stragglers" || path == "cluster.nodes" || path == "faults"
-        || path == "changes" || path == "training.decay";
+    return path == "cluster.stragglers" || path == "cluster.nodes" || path == "cluster.machines"
+        || path == "faults" || path == "changes" || path == "training.decay";
 }
 
 /// The part of a path before an index, which is written as "[0]" or ".0".

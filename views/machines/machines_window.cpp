@@ -9,6 +9,7 @@
 #include "views/widgets/plain_label.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QFontDatabase>
 #include <QGridLayout>
@@ -72,6 +73,7 @@ MachinesWindow::MachinesWindow(Session& session, const Measurements& measurement
     , m_table(new MachineTable)
     , m_speed(new SpeedPanel)
     , m_dismiss(new QPushButton(tr("Run on &this computer again")))
+    , m_measure(new QCheckBox(tr("&Measure the links again")))
     , m_run(new QPushButton) {
     setObjectName(QStringLiteral("machines"));
     setWindowTitle(tr("Machines"));
@@ -156,7 +158,11 @@ QWidget* MachinesWindow::makeEnd() {
     m_run->setDefault(true);
     buttons->addWidget(m_dismiss);
     buttons->addStretch();
+    buttons->addWidget(m_measure);
     buttons->addWidget(m_run);
+    m_measure->setToolTip(tr("Otherwise the next run uses the links that were measured before."));
+    connect(
+        m_measure, &QCheckBox::clicked, &m_session.machines(), &JoinedMachines::setMeasuresAgain);
     column->addWidget(m_speed);
     column->addLayout(buttons);
     connect(m_dismiss, &QPushButton::clicked, this, [this] {
@@ -201,6 +207,8 @@ void MachinesWindow::refresh() {
     m_run->setText(count == 0 ? tr("R&un remotely") : tr("R&un on %n machine(s)", nullptr, count));
     m_run->setEnabled(count > 0 && m_session.state() == SessionState::Idle);
     m_dismiss->setEnabled(count > 0);
+    m_measure->setVisible(count > 1 && machines.hasLinks() && !scenario.cluster.emulate);
+    m_measure->setChecked(machines.measuresAgain());
 }
 
 void MachinesWindow::showWords() {

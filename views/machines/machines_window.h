@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QLabel;
 class QPushButton;
 
@@ -51,7 +52,9 @@ private:
     QWidget* m_ways; ///< these
     MachineTable* m_table;
     SpeedPanel* m_speed;
-    QPushButton *m_dismiss, *m_run;
+    QPushButton* m_dismiss;
+    QCheckBox* m_measure;
+    QPushButton* m_run;
 };
 
 } // namespace ringside

@@ -24,15 +24,16 @@ std::optional<double> computeSecondsOf(const Scenario& scenario, const Measureme
 Modelled modelled(const Scenario& scenario, const Measurements& measurements) {
     const AdaptationScope scope = measurements.scopeFor(scenario);
     if (scenario.cluster.emulate)
-        return {scenario, computeSecondsOf(scenario, measurements), nullptr, std::nullopt, scope};
-    const Measurement* const room = measurements.newestInRoom(scenario);
-    if (!room) {
+        return {
+            scenario, computeSecondsOf(scenario, measurements), std::nullopt, std::nullopt, scope};
+    const Scenario* const machines = measurements.measuredMachines(scenario);
+    if (!machines) {
         const std::optional<HostProfile> host = measurements.hostProfile(scenario);
-        return {scenario, host ? std::optional(host->gradientAlone) : std::nullopt, nullptr, host,
-            scope};
+        return {scenario, host ? std::optional(host->gradientAlone) : std::nullopt, std::nullopt,
+            host, scope};
     }
-    return {withNetworkAsMeasured(scenario, room->linkLatencyS, room->linkBandwidthBitsPerS),
-        room->calibratedSeconds, room, std::nullopt, scope};
+    const Scenario model = withMeasuredCluster(scenario, *machines);
+    return {model, ComputeTimes(model, 0).meanSeconds(), *machines, std::nullopt, scope};
 }
 
 ComputeDraws computeDraws(const Scenario& scenario, int workers, double computeSeconds) {
@@ -51,6 +52,8 @@ std::optional<Forecast> forecast(
     const std::int64_t samples = assumedSampleCount(model.scenario);
     if (!model.computeSeconds || !variant || stepsPerEpoch(*variant, samples) < 1)
         return std::nullopt;
+    if (model.machines)
+        return forecast(modelInput(withMeasuredCluster(*variant, *model.machines), samples, 0));
     if (model.host)
         return forecast(modelInput(emulatedEquivalent(*variant, *model.host), samples, 0));
     if (const ComputeSettings& compute = variant->cluster.compute;

@@ -15,7 +15,6 @@
 namespace ringside {
 
 class Measurements;
-struct Measurement;
 
 /// What the corrected model says about an epoch of all samples (engine/scenario/whole_epoch.h), the
 /// wait for stragglers included.
@@ -43,7 +42,7 @@ std::optional<double> computeSecondsOf(const Scenario& scenario, const Measureme
 struct Modelled {
     Scenario scenario;
     std::optional<double> computeSeconds; ///< t_c; nullopt = only a run can tell
-    const Measurement* room = nullptr; ///< the run whose machines tried the network between them
+    std::optional<Scenario> machines{}; ///< as they were measured, if `scenario` describes them
     std::optional<HostProfile> host; ///< without emulation on this host
     AdaptationScope scope = AdaptationScope::Comparison; ///< for other architectures
 };

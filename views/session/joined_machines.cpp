@@ -42,10 +42,14 @@ QString refusalText(const QJsonObject& guest, const QJsonObject& host) {
     };
     if (word(guest, "name").isEmpty())
         return JoinedMachines::tr("A machine was rejected: its join request is malformed.");
-    if (differs("version") || differs("protocol"))
+    if (differs("version"))
         return say(JoinedMachines::tr("%1 was rejected: that machine has Ringside %2, but this "
                                       "computer has %3. Install the same version on both."),
             "version");
+    if (differs("protocol") || differs("revision"))
+        return JoinedMachines::tr("%1 was rejected: that machine has another revision of Ringside "
+                                  "%2. Install the same package on both.")
+            .arg(word(guest, "name"), word(guest, "version"));
     const QStringList builds{QStringLiteral("baseline"), QStringLiteral("x86-64-v3"),
         QStringLiteral("x86-64-v4")}; // who has one has those before it
     if (builds.indexOf(word(guest, "maths")) < builds.indexOf(word(host, "maths")))
@@ -102,6 +106,7 @@ void JoinedMachines::dismiss() {
     if (!std::exchange(m_open, false))
         return;
     m_call.write("dismiss\n");
+    m_hasLinks = m_measuresAgain = false;
     m_list.clear();
     m_refusals.clear();
     emit changed();
@@ -128,11 +133,21 @@ QStringList JoinedMachines::lend() {
     for (GuestMachine& machine : m_list)
         machine.isHere = false;
     emit changed();
-    return {QStringLiteral("--machines"), QString::number(m_list.size()), QStringLiteral("--port"),
-        QString::number(m_port), QStringLiteral("--keep-machines")};
+    QStringList arguments{QStringLiteral("--machines"), QString::number(m_list.size()),
+        QStringLiteral("--port"), QString::number(m_port), QStringLiteral("--keep-machines")};
+    if (m_measuresAgain)
+        arguments << QStringLiteral("--measure-links");
+    return arguments;
+}
+
+void JoinedMachines::setMeasuresAgain(bool again) {
+    if (std::exchange(m_measuresAgain, again) != again)
+        emit changed();
 }
 
 void JoinedMachines::takeBack() {
+    m_measuring = {};
+
     if (!std::exchange(m_lent, false) || !m_open)
         return;
     m_sinceMove.start();
@@ -152,6 +167,14 @@ void JoinedMachines::hear(const QJsonObject& line) {
     }
     if (line.contains(QStringLiteral("machines")))
         takeList(line.value(QStringLiteral("machines")).toArray());
+    if (const QJsonObject links = line.value(QStringLiteral("measuring")).toObject();
+        !links.isEmpty()) {
+        m_measuring = {links.value(QStringLiteral("done")).toInt(),
+            links.value(QStringLiteral("total")).toInt()};
+        m_hasLinks = m_measuring.done == m_measuring.total;
+        m_measuresAgain = m_measuresAgain && !m_hasLinks;
+        emit changed();
+    }
     if (line.contains(QStringLiteral("refused")))
         takeRefusal(line);
 }

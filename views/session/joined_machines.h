@@ -54,6 +54,17 @@ public:
     /// Who was not let in, and why: the newest few.
     const QStringList& refusals() const { return m_refusals; }
 
+    struct Progress {
+        int done = 0, total = 0;
+    };
+    /// Of the links that are measured before the run under way.
+    Progress measuring() const { return m_measuring; }
+    /// The machines keep measured links for the next run without emulation.
+    bool hasLinks() const { return m_hasLinks; }
+    /// Whether that run measures them again.
+    bool measuresAgain() const { return m_measuresAgain; }
+    void setMeasuresAgain(bool);
+
     /// A run begins: what its coordinator is to be told so that they come to it. None = no machine
     /// has joined.
     QStringList lend();
@@ -76,6 +87,8 @@ private:
     QString m_code, m_fault;
     int m_port = 0;
     bool m_open = false, m_lent = false;
+    bool m_hasLinks = false, m_measuresAgain = false;
+    Progress m_measuring;
     QElapsedTimer m_sinceMove; ///< they were asked to come to another process
 };
 

@@ -4,6 +4,7 @@
 #include "engine/data/dataset.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/sweep/deterministic_timing.h"
 #include "views/session/session.h"
@@ -106,6 +107,7 @@ void Measurements::follow(const Session& session) {
         });
     connect(&session, &Session::rowsArrived, this, [this, &session](const RunBatch& batch) {
         const RunStore& store = session.store();
+        takeDisplayedRun(store);
         if (!batch.epochs.empty() || batch.end) {
             m_phasesInProgress
                 = phaseMeasurements(store.scenario(), store.run(), store.epochs(), store.times());
@@ -263,13 +265,25 @@ const Measurement* Measurements::newest(const Scenario& scenario, ArchitectureKi
     return found == m_all.rend() ? nullptr : &*found;
 }
 
-const Measurement* Measurements::newestInRoom(const Scenario& scenario) const {
+const Scenario* Measurements::measuredMachines(const Scenario& scenario) const {
     if (scenario.cluster.emulate)
         return nullptr;
-
+    if (m_displayed && m_displayed->model == scenario.model)
+        return m_displayed->machines ? &*m_displayed->machines : nullptr;
     const auto found = std::find_if(m_all.rbegin(), m_all.rend(),
         [&](const Measurement& measurement) { return belongsTo(scenario, measurement); });
-    return found == m_all.rend() || found->linkBandwidthBitsPerS <= 0 ? nullptr : &*found;
+    return found == m_all.rend() || !found->machines ? nullptr : &*found->machines;
+}
+
+/// A run's row is written again after its calibration, and the old machines hold until then.
+void Measurements::takeDisplayedRun(const RunStore& store) {
+    const std::optional<RunRow>& run = store.run();
+    if (!run || store.scenario().cluster.emulate || run->calibrationSource.empty()
+        || (m_displayed && m_displayed->text == run->measuredScenario
+            && m_displayed->model == store.scenario().model))
+        return;
+    m_displayed = {store.scenario().model, run->measuredScenario, ringside::measuredMachines(*run)};
+    tellChange();
 }
 
 const Measurement* Measurements::calibrationRun(const Scenario& scenario) const {

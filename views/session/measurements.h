@@ -17,6 +17,7 @@
 
 namespace ringside {
 
+class RunStore;
 class Session;
 
 /// Repeats at one number of workers.
@@ -65,8 +66,10 @@ public:
     std::vector<MeasuredPoint> simulatedPoints(const WorkerCurve&) const;
     /// Newest run of that architecture in this set-up and with this number of workers.
     const Measurement* newest(const Scenario& scenario, ArchitectureKind kind) const;
-    /// The newest run of this scenario, if it ran without emulation on several machines.
-    const Measurement* newestInRoom(const Scenario& scenario) const;
+    /// Where a scenario without emulation is expected to run: the measured machines of the
+    /// displayed
+    /// run of its model, or else of the newest one. Null if that ran on this computer.
+    const Scenario* measuredMachines(const Scenario& scenario) const;
     /// t_c for the model and batch of `scenario`: of the newest run of one worker, which is a
     /// calibration; without one, of the newest run.
     std::optional<double> calibratedSeconds(const Scenario& scenario) const;
@@ -91,6 +94,7 @@ signals:
 private:
     bool take(const Measurement& measurement);
     bool takePhase(const Measurement& phase);
+    void takeDisplayedRun(const RunStore&);
     void tellChange();
     /// Caches those of the latest scenario: charts ask about it many times in a row.
     const WorkerCurve& curveOf(const Scenario& scenario, ArchitectureKind kind) const;
@@ -98,6 +102,13 @@ private:
     bool belongsTo(const Scenario& scenario, const Measurement& run) const;
     const Measurement* calibrationRun(const Scenario& scenario) const;
 
+    /// Where the latest displayed run without emulation took place.
+    struct DisplayedRun {
+        ModelSettings model;
+        std::string text; ///< RunRow::measuredScenario
+        std::optional<Scenario> machines;
+    };
+    std::optional<DisplayedRun> m_displayed;
     std::vector<Measurement> m_all; ///< by startedAt
     std::vector<Measurement> m_phases;
     std::vector<Measurement> m_phasesInProgress; ///< of the session's run

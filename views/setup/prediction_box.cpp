@@ -110,7 +110,7 @@ void PredictionBox::setScenario(const Scenario& scenario, const Measurements& me
         = scenario.cluster.emulate ? nullptr : measurements.newest(scenario, kind);
     m_model = modelled(scenario, measurements);
     m_measuredSeconds = run ? run->epochSeconds : 0;
-    m_overMachines = run && run->linkBandwidthBitsPerS > 0;
+    m_overMachines = run && run->machines;
     showModel();
 }
 

@@ -229,6 +229,8 @@ void StatusStrip::showRun() {
 QString StatusStrip::startWords() const {
     if (needsSimulation(m_session.scenario()))
         return tr("Simulating the timing. Nothing is trained.");
+    if (const auto [done, total] = m_session.machines().measuring(); done < total)
+        return tr("Measuring the network: %1 of %2 links.").arg(done).arg(total);
     const auto& machines = m_session.machines().list();
     const auto away = std::ranges::count(machines, false, &GuestMachine::isHere);
     return m_session.machines().areLent() && away > 0

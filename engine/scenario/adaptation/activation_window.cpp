@@ -29,6 +29,8 @@ LinkRange linkRangeOf(const ClusterSettings& cluster) {
     };
     include({});
     std::ranges::for_each(cluster.nodes, include);
+    for (const MachineSettings& machine : cluster.machines)
+        include({.bandwidthBitsPerS = machine.bandwidthBitsPerS, .latencyS = machine.latencyS});
     return range;
 }
 

@@ -2,6 +2,7 @@
 #include "engine/scenario/adaptation/steady_state.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/machine_links.h"
 
 #include <algorithm>
 
@@ -14,7 +15,7 @@ bool hasIrregularSteps(const Scenario& scenario) {
     const ComputeKind compute = cluster.compute.kind;
     const bool isRandom = compute == ComputeKind::Uniform || compute == ComputeKind::Exponential
         || compute == ComputeKind::Lognormal;
-    const bool hasUnequalWorkers = !cluster.stragglers.empty() || !cluster.nodes.empty();
+    const bool hasUnequalWorkers = !cluster.stragglers.empty() || hasUnequalLinks(scenario);
     return isRandom || cluster.jitterS > 0 || cluster.loss > 0
         || stepsOverlap(scenario.architecture)
         || (hasUnequalWorkers && !isSynchronous(scenario.architecture.kind))

@@ -112,6 +112,7 @@ Scenario withNetwork(Scenario scenario, const LinkPreset& network) {
     ClusterSettings& cluster = scenario.cluster;
     cluster.emulate = true;
     cluster.nodes.clear();
+    cluster.machines.clear();
     cluster.jitterS = cluster.loss = 0;
     setNetworkSpeed(cluster, network.speed);
     return scenario;

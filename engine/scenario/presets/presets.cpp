@@ -22,6 +22,7 @@ Scenario withPreset(const Scenario& scenario, const NetworkPreset& preset) {
     ClusterSettings& cluster = result.cluster;
     cluster.emulate = true;
     cluster.nodes.clear();
+    cluster.machines.clear();
     const bool multiGpu = cluster.gpusPerNode.has_value();
     (multiGpu ? cluster.betweenRacks.bandwidthBitsPerS : cluster.bandwidthBitsPerS)
         = preset.bandwidthBitsPerS;

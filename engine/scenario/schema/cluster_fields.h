@@ -84,6 +84,19 @@ inline constexpr auto fieldTable<NodeOverride> = std::tuple{
 };
 
 template <>
+inline constexpr auto fieldTable<MachineSettings> = std::tuple{
+    Field{"name", &MachineSettings::name, "Machine", "Name of the machine, such as pc2.", line(80)},
+    Field{"cores", &MachineSettings::cores, "Cores",
+        "Nodes are placed in order of rank, in proportion to the machines' cores.", {1, 4096}},
+    Field{"bandwidth_bits_per_s", &MachineSettings::bandwidthBitsPerS, "Bandwidth",
+        "Bandwidth of this machine in each direction; null uses cluster.bandwidth_bits_per_s.",
+        {1e3, 1e13, Unit::BitsPerSecond}},
+    Field{"latency_s", &MachineSettings::latencyS, "Latency",
+        "Latency between this machine and the others; null uses cluster.latency_s.",
+        {0, 60, Unit::Seconds}},
+};
+
+template <>
 inline constexpr auto fieldTable<BetweenRacks> = std::tuple{
     Field{"bandwidth_bits_per_s", &BetweenRacks::bandwidthBitsPerS, "Bandwidth between racks",
         "Bandwidth of a rack's uplink, in each direction.", {1e3, 1e13, Unit::BitsPerSecond}}
@@ -263,6 +276,9 @@ inline constexpr auto fieldTable<ClusterSettings> = std::tuple{
         "Per-node overrides of bandwidth, latency, jitter and packet loss."}
         .with(when::emulated)
         .changes(Changeable::Live),
+    Field{"machines", &ClusterSettings::machines, "Machines",
+        "Computers whose nodes share one link. Messages within a machine take only the latency."}
+        .with(when::emulated),
     Field{"racks", &ClusterSettings::racks, "Racks",
         "Number of racks. Workers are divided evenly, and links between racks have their own "
         "bandwidth and latency.",

@@ -71,6 +71,22 @@ void compareNodes(FaultList& faults, const Scenario& scenario) {
     }
 }
 
+void compareMachines(FaultList& faults, const Scenario& scenario) {
+    const std::vector<MachineSettings>& machines = scenario.cluster.machines;
+    if (!machines.empty() && (scenario.model.transformer || scenario.cluster.allreduceTable))
+        faults.add("cluster.machines",
+            "cannot be combined with a transformer or with measured allreduce times; use "
+            "cluster.gpus_per_node for those");
+    for (std::size_t i = 0; i < machines.size(); ++i) {
+        const std::string& name = machines[i].name;
+        const std::string path = indexed("cluster.machines", i) + ".name";
+        if (name.empty())
+            faults.add(path, "is missing; give each machine a name, such as pc1");
+        else if (&*std::ranges::find(machines, name, &MachineSettings::name) != &machines[i])
+            faults.add(path, shortText(name) + " is listed twice; keep one entry");
+    }
+}
+
 void compareRacks(FaultList& faults, const Scenario& scenario) {
     const int racks = rackCount(scenario.cluster), workers = scenario.cluster.workers;
     const std::optional<int> perNode = scenario.cluster.gpusPerNode;
@@ -276,6 +292,7 @@ std::vector<Fault> contradictions(const Scenario& scenario) {
         compareStraggler(faults, scenario.cluster.stragglers[i], scenario.cluster.workers,
             indexed("cluster.stragglers", i));
     compareNodes(faults, scenario);
+    compareMachines(faults, scenario);
     compareSegments(faults, scenario.cluster);
     compareRacks(faults, scenario);
     for (const Fault& fault : sendingContradictions(scenario))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/fault_list.h"
@@ -90,6 +91,10 @@ double longStepSeconds(const Scenario& scenario) {
     for (const NodeOverride& node : cluster.nodes) {
         bitsPerS = std::min(bitsPerS, node.bandwidthBitsPerS.value_or(bitsPerS));
         latency = std::max(latency, node.latencyS.value_or(latency));
+    }
+    for (const LinkShare& share : linkShares(scenario)) {
+        bitsPerS = std::min({bitsPerS, share.egressBitsPerS, share.ingressBitsPerS});
+        latency = std::max(latency, share.latencyS);
     }
     if (rackCount(cluster) > 1) {
         bitsPerS = std::min(bitsPerS, farBandwidth(scenario));

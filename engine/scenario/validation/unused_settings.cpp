@@ -87,7 +87,7 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
             && (isCompute || isWithinField(field.path, "cluster.between_racks")
                 || isListedIn(field.path,
                     "cluster.bandwidth_bits_per_s cluster.latency_s cluster.segment_bytes "
-                    "cluster.nodes cluster.sharing architecture.update_s "
+                    "cluster.nodes cluster.machines cluster.sharing architecture.update_s "
                     "architecture.activation_window")))
             return "The calibration replaces it, because cluster.emulate is false.";
         Scenario model = scenario;

@@ -247,8 +247,9 @@ private slots:
         QVERIFY(shows(panel, "has been calibrated"));
         run.startedAt = "2024-05-06T08:08:09Z";
         run.epochSeconds = 12.3;
-        run.linkLatencyS = 1e-4;
-        run.linkBandwidthBitsPerS = 1e9;
+        run.machines = withSettings(scenario,
+            {"cluster.emulate=true", "cluster.compute.kind=fixed",
+                R"(cluster.machines=[{"name": "pc1"}, {"name": "pc2"}])"});
         measured.add(run);
         panel.setScenario(scenario, measured);
         QVERIFY(shows(panel, "Measured on several machines") && shows(panel, "12.3 s"));

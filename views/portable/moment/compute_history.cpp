@@ -43,6 +43,7 @@ ComputeHistory::ComputeHistory(int workers)
 
 ComputeHistory::ComputeHistory(const Scenario& scenario)
     : ComputeHistory(scenario.cluster.workers) {
+    m_isNoisy = !scenario.cluster.emulate;
     if (const ScriptTrace* script = scriptOf(scenario)) {
         std::vector<double> seconds(script->bodies.size());
         for (std::size_t body = 0; body < seconds.size(); ++body)
@@ -82,6 +83,7 @@ void ComputeHistory::add(const StateEvent& event) {
                 worker.gradients.push_back(gradient);
             worker.totalDuration += gradient.duration;
             worker.totalLoad += gradient.load;
+            ++worker.count;
             current.reset();
         }
     }
@@ -141,6 +143,15 @@ std::vector<double> ComputeHistory::meanFactors() const {
     return relativeToMedian(std::move(means));
 }
 
+/// Without emulation, a short computation can take many times its usual length and cost nothing.
+bool ComputeHistory::costsTime(const Slowdown& slowdown, Time moment) const {
+    constexpr double notableShare = 0.05; // of a step
+    const Worker& worker = m_workers[std::size_t(slowdown.worker)];
+    return !m_isNoisy
+        || secondsAt(slowdown.worker, moment) * (1 - 1 / slowdown.factor) * double(worker.count)
+        >= notableShare * worker.last.at.seconds();
+}
+
 std::vector<Slowdown> ComputeHistory::stragglers(Time from, Time to) const {
     const std::int64_t samples = to > from ? 15 : 1;
     std::vector<std::vector<double>> byWorker(m_workers.size());
@@ -151,7 +162,8 @@ std::vector<Slowdown> ComputeHistory::stragglers(Time from, Time to) const {
     }
     std::vector<Slowdown> found;
     for (std::size_t worker = 0; worker < byWorker.size(); ++worker)
-        if (const double factor = lowerMedian(byWorker[worker]); factor >= stragglerThreshold)
+        if (const double factor = lowerMedian(byWorker[worker]); factor >= stragglerThreshold
+            && costsTime({Rank(worker), factor}, from + Time{(to - from).ps / 2}))
             found.push_back({Rank(worker), factor});
     return found;
 }

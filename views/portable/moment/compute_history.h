@@ -58,6 +58,7 @@ private:
         std::optional<Gradient> current; ///< may be computed in several intervals, one per layer
         Step currentStep = 0;
         Time totalDuration; ///< of all finished gradients
+        std::int64_t count = 0; ///< of its complete gradients
         double totalLoad = 0;
         StateEvent last;
         std::vector<Time> freezes;
@@ -69,7 +70,10 @@ private:
     const Gradient* gradientAt(Rank worker, Time moment) const;
     std::vector<double> factorsAt(Time moment) const;
 
+    bool costsTime(const Slowdown&, Time) const;
+
     std::vector<Worker> m_workers;
+    bool m_isNoisy = false;
 };
 
 } // namespace ringside

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/frame_annotator.h"
 
+#include "engine/record/measured_scenario.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "views/portable/moment/change_words.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/eager_words.h"
@@ -56,9 +58,28 @@ FrameAnnotator::FrameAnnotator(const Scenario& scenario)
     , m_buffers(scenario)
     , m_residuals(scenario)
     , m_staleness(scenario)
-    , m_computes(scenario) { }
+    , m_computes(scenario) {
+    if (scenario.cluster.emulate)
+        takeMachines(scenario);
+}
+
+void FrameAnnotator::takeMachines(const Scenario& scenario) {
+    constexpr double notableLatencyS = 1e-3; // less is within the noise of a busy machine
+    const ClusterSettings& cluster = scenario.cluster;
+    m_modelMachines.clear();
+    for (const int index : machineOfNodes(scenario)) {
+        const MachineSettings& machine = cluster.machines[std::size_t(index)];
+        m_modelMachines.push_back({QString::fromStdString(machine.name),
+            machine.bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS)
+                    < cluster.bandwidthBitsPerS
+                || machine.latencyS.value_or(0) > cluster.latencyS + notableLatencyS});
+    }
+}
 
 void FrameAnnotator::add(const RunBatch& batch) {
+    if (const std::optional<Scenario> measured
+        = batch.run ? measuredMachines(*batch.run) : std::nullopt)
+        takeMachines(*measured);
     m_buffers.add(batch);
     m_residuals.add(batch);
     m_staleness.add(batch);
@@ -131,8 +152,15 @@ std::optional<double> FrameAnnotator::progressBeyondSlice(
 
 void FrameAnnotator::markFaults(StageFrame& frame, Time moment) const {
     showDamage(frame, damageAt(m_changes, moment));
-    for (NodeFrame& node : frame.nodes)
+    for (NodeFrame& node : frame.nodes) {
         node.machine = Crew(m_workers, m_machines).machineOf(node.rank);
+        if (std::size_t(node.rank) >= m_modelMachines.size())
+            continue;
+        const ModelMachine& machine = m_modelMachines[std::size_t(node.rank)];
+        if (node.machine.isEmpty())
+            node.machine = machine.name;
+        node.link = machine.hasSlowLink ? StageText::tr("slow link") : QString();
+    }
 }
 
 void FrameAnnotator::markStragglers(StageFrame& frame, Time moment) const {

@@ -35,6 +35,7 @@ public:
 private:
     /// Of a gradient that is still being computed when the slice ends.
     std::optional<double> progressBeyondSlice(Rank, const RoundSlice&, Time) const;
+    void takeMachines(const Scenario&);
     void markFaults(StageFrame& frame, Time moment) const;
     void markStragglers(StageFrame& frame, Time moment) const;
     void explainLastArrival(NodeFrame& node, const RoundSlice& slice) const;
@@ -48,6 +49,12 @@ private:
     ComputeHistory m_computes;
     std::vector<ChangeEvent> m_changes; ///< by time
     std::vector<MachineRow> m_machines;
+    /// By rank, from the scenario's machines or the measured ones; empty without those.
+    struct ModelMachine {
+        QString name;
+        bool hasSlowLink = false;
+    };
+    std::vector<ModelMachine> m_modelMachines;
     Time m_lastRoundEnd;
     bool m_failed = false;
     bool m_ended = false;

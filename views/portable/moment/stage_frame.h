@@ -92,6 +92,7 @@ struct NodeFrame {
     QString role; ///< "drawn", "began it", "started 100 µs later"; otherwise empty
     QString damage; ///< done on purpose: "2× slower", "frozen", "killed"; otherwise empty
     QString machine; ///< of a run over several
+    QString link; ///< "slow link" if its machine has one; otherwise empty
     QString lateReason; ///< why a worker that is no straggler is late in this round
     double slowdown = 0; ///< stragglers: compute time relative to the median worker; otherwise 0
     bool culprit = false;

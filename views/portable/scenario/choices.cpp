@@ -3,6 +3,7 @@
 
 #include "engine/scenario/adaptation/model_adaptation.h"
 #include "engine/scenario/cluster/allreduce_table.h"
+#include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
@@ -329,7 +330,7 @@ QString networkText(const Scenario& scenario) {
         return networkName(scenario);
     QString text = QStringLiteral("%1, %2").arg(
         rateText(scenario.cluster.bandwidthBitsPerS), durationText(scenario.cluster.latencyS));
-    if (!scenario.cluster.nodes.empty())
+    if (hasUnequalLinks(scenario))
         text += QCoreApplication::translate("Choices", ", unequal links");
     if (rackSize(scenario) < scenario.cluster.workers)
         text += QCoreApplication::translate("Choices", "; %1 between racks")

@@ -149,6 +149,7 @@ constexpr PathText examples[]{
     {"architecture.layer_times", "flops"},
     {"architecture.units", "layers"},
     {"cluster.nodes", R"([{"node":"worker-2","bandwidth_bits_per_s":1e8}])"},
+    {"cluster.machines", R"([{"name":"pc1"},{"name":"pc2","bandwidth_bits_per_s":1e8}])"},
     {"cluster.compute.seconds", "[0.02, 0.02, 0.04]"},
     {"cluster.stragglers", R"([{"kind":"fixed","worker":1,"factor":2}])"},
     {"cluster.allreduce_table", R"({"workers":8,"rows":[[1e6,0.001],[1e8,0.02]]})"},

@@ -95,6 +95,7 @@ Scenario startingPoint(Scenario scenario) {
     }
     scenario.cluster.stragglers.clear();
     scenario.cluster.nodes.clear();
+    scenario.cluster.machines.clear();
     scenario.cluster.jitterS = scenario.cluster.loss = 0;
     clearPlans(scenario);
     return scenario;

@@ -78,12 +78,12 @@ bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOpt
         "model.loss", "cluster.workers", "cluster.emulate", "cluster.bandwidth", "cluster.latency",
         "cluster.segment", "cluster.gradient_bytes", "cluster.racks", "cluster.gpu",
         "cluster.between_racks.bandwidth", "cluster.between_racks.latency", "cluster.compute",
-        "cluster.stragglers", "cluster.nodes", "cluster.allreduce", "training.batch",
-        "training.epoch", "training.steps", "training.learning_rate", "training.evaluate",
-        "architecture.kind", "architecture.on_death", "architecture.quota", "architecture.units",
-        "architecture.bucket", "architecture.piece", "architecture.layer_times",
-        "architecture.data_parallel", "architecture.tensor_parallel", "architecture.policies",
-        "architecture.activation_window"};
+        "cluster.stragglers", "cluster.nodes", "cluster.machines", "cluster.allreduce",
+        "training.batch", "training.epoch", "training.steps", "training.learning_rate",
+        "training.evaluate", "architecture.kind", "architecture.on_death", "architecture.quota",
+        "architecture.units", "architecture.bucket", "architecture.piece",
+        "architecture.layer_times", "architecture.data_parallel", "architecture.tensor_parallel",
+        "architecture.policies", "architecture.activation_window"};
     return (path.starts_with("data.") && path != "data.deal")
         || std::ranges::count(options, path, &ArchitectureOption::path) > 0
         || std::ranges::any_of(

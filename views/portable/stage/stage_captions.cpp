@@ -89,7 +89,8 @@ QString badgeText(const NodeFrame& node) {
 QString footerText(const NodeFrame& node) {
     QStringList parts;
     const bool shownElsewhere = node.dead || node.frozen || badgeText(node) == node.damage;
-    for (const QString& part : {node.machine, shownElsewhere ? QString() : node.damage, node.role})
+    for (const QString& part :
+        {node.machine, node.link, shownElsewhere ? QString() : node.damage, node.role})
         if (!part.isEmpty())
             parts << part;
     return parts.join(QStringLiteral(", "));

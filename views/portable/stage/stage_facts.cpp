@@ -231,6 +231,8 @@ QString nodeInWords(const NodeFrame& node) {
         words += QStringLiteral(", ") + node.tag;
     if (!node.role.isEmpty())
         words += QStringLiteral(", ") + node.role;
+    if (!node.link.isEmpty())
+        words += QStringLiteral(", ") + node.link;
     if (!node.damage.isEmpty() && !words.contains(node.damage))
         words += QStringLiteral(", ") + node.damage;
     if (node.activations)

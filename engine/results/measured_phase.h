@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/results/phase_analysis.h"
+
+namespace ringside {
+
+/// Explains a phase without emulation by the scenario that was measured before the run. The total
+/// time is the run's own, and every cost is a difference between two simulations.
+class MeasuredPhase {
+public:
+    /// Keeps references to all arguments but `model`.
+    MeasuredPhase(Scenario model, const PhaseTotals&, const RunContext&, Counterfactuals&);
+
+    /// `observed` has what the run's own rows tell. It is returned if the model cannot be
+    /// simulated.
+    RunVerdict verdict(const RunVerdict& observed) const;
+
+private:
+    void noteBusyCores(RunVerdict&, double modelStepSeconds) const;
+
+    Scenario m_model;
+    const PhaseTotals& m_totals;
+    const RunContext& m_context;
+    Counterfactuals& m_counterfactuals;
+};
+
+} // namespace ringside

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/cluster/machine_links.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/placement.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/quantity_text.h"
+
+#include <algorithm>
+#include <map>
+
+namespace ringside {
+
+namespace {
+
+/// Eager-SGD's other links carry only short control messages in a usual round.
+std::vector<Link> gradientLinks(const Scenario& scenario) {
+    if (!isEager(scenario.architecture.kind))
+        return linksOf(scenario);
+    Scenario allreduce = scenario;
+    allreduce.architecture = {};
+    if (scenario.architecture.collective == Collective::RecursiveDoubling)
+        allreduce.architecture.kind = ArchitectureKind::RecursiveDoubling;
+    return linksOf(allreduce);
+}
+
+struct Connections {
+    int outgoing = 0, incoming = 0;
+};
+
+double fractionOf(int own, int all) {
+    return own > 0 ? static_cast<double>(own) / all : 1;
+}
+
+} // namespace
+
+std::vector<int> machineOfNodes(const Scenario& scenario) {
+    const int nodes = scenario.cluster.workers + serverCount(scenario);
+    std::vector<int> cores;
+    for (const MachineSettings& machine : scenario.cluster.machines)
+        if (std::ssize(cores) < nodes)
+            cores.push_back(machine.cores);
+    return cores.empty() ? std::vector<int>() : placeNodes(nodes, cores);
+}
+
+std::vector<LinkShare> linkShares(const Scenario& scenario) {
+    const ClusterSettings& cluster = scenario.cluster;
+    const std::vector<int> machineOf = machineOfNodes(scenario);
+    if (machineOf.empty())
+        return {};
+    // In a synchronous step, servers and workers use each direction at different times.
+    const bool takeTurns = isSynchronous(scenario.architecture.kind);
+    const auto groupOf = [&](std::size_t rank) {
+        return std::pair(machineOf[rank], takeTurns && static_cast<Rank>(rank) >= cluster.workers);
+    };
+    std::vector<Connections> ofNode(machineOf.size());
+    std::map<std::pair<int, bool>, Connections> ofGroup;
+    for (const Link& link : gradientLinks(scenario)) {
+        const auto from = static_cast<std::size_t>(link.from);
+        const auto to = static_cast<std::size_t>(link.to);
+        if (machineOf[from] == machineOf[to])
+            continue;
+        ++ofNode[from].outgoing;
+        ++ofGroup[groupOf(from)].outgoing;
+        ++ofNode[to].incoming;
+        ++ofGroup[groupOf(to)].incoming;
+    }
+    std::vector<LinkShare> shares(machineOf.size());
+    for (std::size_t rank = 0; rank < shares.size(); ++rank) {
+        const MachineSettings& machine
+            = cluster.machines[static_cast<std::size_t>(machineOf[rank])];
+        const double rate = machine.bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS);
+        const Connections& all = ofGroup[groupOf(rank)];
+        LinkShare& share = shares[rank];
+        share = {rate * fractionOf(ofNode[rank].outgoing, all.outgoing),
+            rate * fractionOf(ofNode[rank].incoming, all.incoming),
+            machine.latencyS.value_or(cluster.latencyS)};
+        const auto own = std::ranges::find(
+            cluster.nodes, nodeName(static_cast<Rank>(rank), cluster.workers), &NodeOverride::node);
+        if (own == cluster.nodes.end())
+            continue;
+        for (double* bitsPerS : {&share.egressBitsPerS, &share.ingressBitsPerS})
+            *bitsPerS = std::min(*bitsPerS, own->bandwidthBitsPerS.value_or(rate));
+        share.latencyS = std::max(share.latencyS, own->latencyS.value_or(0));
+    }
+    return shares;
+}
+
+std::string machineLinksText(const ClusterSettings& cluster) {
+    std::string text = bitRateText(cluster.bandwidthBitsPerS) + " and " + timeText(cluster.latencyS)
+        + " per machine";
+    for (const MachineSettings& machine : cluster.machines)
+        if (machine.bandwidthBitsPerS || machine.latencyS)
+            text += "; " + machine.name + ": "
+                + bitRateText(machine.bandwidthBitsPerS.value_or(cluster.bandwidthBitsPerS))
+                + " and " + timeText(machine.latencyS.value_or(cluster.latencyS));
+    return text;
+}
+
+bool hasUnequalMachines(const Scenario& scenario) {
+    const std::vector<MachineSettings>& machines = scenario.cluster.machines;
+    const auto hasOwnLink = [](const MachineSettings& machine) {
+        return machine.bandwidthBitsPerS || machine.latencyS;
+    };
+    return !machines.empty()
+        && (scenario.cluster.workers + serverCount(scenario) > std::ssize(machines)
+            || rackCount(scenario.cluster) > 1 || std::ranges::any_of(machines, hasOwnLink));
+}
+
+} // namespace ringside
