@@ -7302,6 +7302,14 @@
         <source>The slow links of %3 cost %1 of %2.</source>
         <translation>Die langsamen Links von %3 kosten %1 von %2.</translation>
     </message>
+    <message>
+        <source>%1 of the gradients are still pending at the end.</source>
+        <translation>%1 der Gradienten stehen am Ende noch aus.</translation>
+    </message>
+    <message>
+        <source>The run is %1 faster than the model, so no cause can be named.</source>
+        <translation>Der Lauf ist %1 schneller als das Modell, daher lässt sich keine Ursache nennen.</translation>
+    </message>
 </context>
 <context>
     <name>ScenarioField</name>
@@ -18715,10 +18723,6 @@ bei %2</translation>
 <context>
     <name>ringside::SpeedPanel</name>
     <message>
-        <source>Emulation is off, so the run time depends on the real machines and network. Each link is measured before the run.</source>
-        <translation>Ohne Emulation hängt die Laufzeit von den echten Rechnern und dem Netzwerk ab. Jeder Link wird vor dem Lauf gemessen.</translation>
-    </message>
-    <message>
         <source>A run time estimate appears once a machine has joined.</source>
         <translation>Die Laufzeit wird geschätzt, sobald ein Rechner verbunden ist.</translation>
     </message>
@@ -18756,6 +18760,10 @@ bei %2</translation>
     <message>
         <source>Slower than this computer alone: the machines synchronize many times per step. Extra machines help only if gradients are slow to compute. In this scenario, a gradient takes %1.</source>
         <translation>Langsamer als dieser Rechner allein: Die Rechner synchronisieren sich mehrmals pro Schritt. Das lohnt nur bei langer Rechenzeit pro Gradient (hier: %1).</translation>
+    </message>
+    <message>
+        <source>Emulation is off, so the run time depends on the real machines and network. The links are measured before the first run.</source>
+        <translation>Ohne Emulation hängt die Laufzeit von den echten Rechnern und dem Netzwerk ab. Die Links werden vor dem ersten Lauf gemessen.</translation>
     </message>
 </context>
 <context>

@@ -331,7 +331,11 @@ int predictScenario(const PredictArguments& arguments) {
         : workerCounts(arguments.workers);
     const std::int64_t samples = trainingSamples(scenario);
     const Calibration calibration = calibrationOrHost(scenario, arguments.calibration);
-    const Calibration time = computeTimeOf(scenario, calibration);
+    Calibration time = computeTimeOf(scenario, calibration);
+    if (const std::string& name = arguments.scenario.name(); !scenario.cluster.machines.empty()
+        && !arguments.scenario.sets("cluster.compute") && isRunFile(name)
+        && !RunReader(name).scenario().cluster.emulate)
+        time.source = "calibrated";
     PredictedRows all = predictedRows(scenario, kinds, counts, samples, calibration);
     warnOfMemory(all.rows);
     if (arguments.json) {

@@ -48,9 +48,12 @@ std::string roomLines(const RunResult& result) {
     const std::optional<Scenario> measured = measuredMachines(result.run);
     if (!measured)
         return {};
-    return "network, measured before the run: " + machineLinksText(measured->cluster)
-        + "\ncompute time per batch: " + timeText(result.run.calibratedComputeS)
-        + " before the run, " + timeText(gradientSeconds(result)) + " during the run\n";
+    const bool wereKept = result.run.calibrationSource.ends_with(keptLinksRemark);
+    return (wereKept ? "network, as measured before an earlier run (see --measure-links): "
+                     : "network, measured before the run: ")
+        + machineLinksText(measured->cluster) + "\ncompute time per batch: "
+        + timeText(result.run.calibratedComputeS) + " before the run (slowest worker), "
+        + timeText(gradientSeconds(result)) + " during the run\n";
 }
 
 std::string machinesPage(const RunResult& result) {

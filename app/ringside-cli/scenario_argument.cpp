@@ -98,9 +98,8 @@ Scenario loadScenario(
     return checkedScenario(loadUncheckedScenario(name, settings, task));
 }
 
-/// A model of a run on several machines describes those machines.
-static Scenario onMeasuredMachines(const Scenario& scenario, const std::string& runPath) {
-    if (scenario.cluster.emulate)
+Scenario onMeasuredMachines(const Scenario& scenario, const std::string& runPath) {
+    if (scenario.cluster.emulate || !isFile(runPath) || !isRunFile(runPath))
         return scenario;
     const std::optional<RunRow> run = OverviewReader(runPath, scenario).read(1).run;
     const std::optional<Scenario> measured = run ? measuredMachines(*run) : std::nullopt;
@@ -214,10 +213,13 @@ Scenario ScenarioArgument::load(const ScenarioUse& use, bool acceptsScripts) con
 
 Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
-    Scenario scenario = loadUncheckedScenario(m_name, settings, m_table.task());
-    if (use.modelled && isFile(m_name) && isRunFile(m_name))
-        scenario = onMeasuredMachines(scenario, m_name);
-    scenario = m_architecture.appliedTo(m_presets.appliedTo(scenario), settings);
+    const Scenario given = loadUncheckedScenario(m_name, settings, m_table.task());
+    const Scenario start = use.modelled ? onMeasuredMachines(given, m_name) : given;
+    Scenario scenario = m_architecture.appliedTo(m_presets.appliedTo(start), settings);
+    if (start != given && scenario.model != start.model
+        && scenario.cluster.compute == start.cluster.compute)
+        say("warning: the compute time is still that of the run's own model; set cluster.compute "
+            "for this one.");
     if ((isBuiltInScenario(m_name) || m_presets.hasWorkload())
         && !assigns(settings, "training.steps"))
         scenario = withSteadyState(scenario);

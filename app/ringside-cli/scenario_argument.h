@@ -28,6 +28,11 @@ Scenario loadScenario(const std::string& name, const std::vector<std::string>& s
 /// The same, but the fields of a scenario file may contradict each other; see ArchitectureArgument.
 Scenario loadUncheckedScenario(
     const std::string& name, const std::vector<std::string>& settings, TableTask task);
+
+/// For a prediction or simulation: if `runPath` is the file of a run on several machines,
+/// `scenario` with their measured links and compute times, which is announced. Otherwise `scenario`
+/// itself.
+Scenario onMeasuredMachines(const Scenario& scenario, const std::string& runPath);
 /// Whether SCENARIO names a built-in scenario rather than a file.
 bool isBuiltInScenario(const std::string& name);
 

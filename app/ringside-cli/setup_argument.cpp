@@ -42,13 +42,29 @@ Calibration calibrationOrHost(const Scenario& scenario, const std::string& path)
     return calibrationFor(scenario, path.empty() ? hostCalibrationOf(scenario) : path);
 }
 
+Calibration calibrationOrOwn(
+    const ScenarioArgument& argument, const Scenario& scenario, const std::string& path) {
+    const bool isNativeRun = !scenario.cluster.emulate && isRunFile(argument.name());
+    if (!isNativeRun || !path.empty())
+        return calibrationFor(scenario, path);
+    // The stored scenario of one computer holds only for the run's own settings.
+    const Scenario own = RunReader(argument.name()).scenario();
+    const std::optional<RunRow> run = OverviewReader(argument.name(), own).read(1).run;
+    if (run && !run->measuredScenario.empty() && own.architecture == scenario.architecture
+        && own.cluster.workers == scenario.cluster.workers && own.model == scenario.model
+        && own.training.batch == scenario.training.batch)
+        return {.source = "calibrated on this run's host before the run",
+            .measured = measuredScenarioFromText(run->measuredScenario)};
+    return calibrationOrHost(scenario, path);
+}
+
 Setup setupOf(const ScenarioArgument& argument, const std::string& path, ScenarioUse use) {
     use.modelled = true;
     use.triesRecomputation = !argument.sets("training.recompute");
     for (const Architecture& row : catalog()) // remedies include changing the architecture
         use.architectures.push_back(row.kind);
     Scenario scenario = argument.load(use, true);
-    Calibration calibration = calibrationFor(scenario, path);
+    Calibration calibration = calibrationOrOwn(argument, scenario, path);
     if (isRunFile(argument.name())) {
         const RunResult run = resultFromRecord(argument.name());
         scenario = asItStands(scenario, run.changes);
@@ -56,8 +72,7 @@ Setup setupOf(const ScenarioArgument& argument, const std::string& path, Scenari
             say("note: this run was changed. All times are for its settings after the last change, "
                 "at "
                 + timeText(run.verdict->since->seconds()) + '.');
-        if (path.empty())
-            calibration.measured = measuredScenarioFromText(run.run.measuredScenario);
+
         if (calibration.seconds <= 0)
             calibration.seconds = run.run.calibratedComputeS;
     }

@@ -13,6 +13,9 @@ namespace ringside {
 Calibration calibrationFor(const Scenario&, const std::string& path);
 /// The same, but a scenario without emulation defaults to this host's calibration.
 Calibration calibrationOrHost(const Scenario&, const std::string& path);
+/// As calibrationFor(), but the file of a run without emulation defaults to its own calibration, or
+/// else to this host's.
+Calibration calibrationOrOwn(const ScenarioArgument&, const Scenario&, const std::string& path);
 /// The cluster that a question is asked about. Of a run file: as it stood at the end, what was
 /// changed while it ran included, with the run's own batch time unless `calibration` has another.
 Setup setupOf(const ScenarioArgument&, const std::string& calibration, ScenarioUse use = {});

@@ -42,7 +42,8 @@ int simulateScenario(const SimulateArguments& arguments) {
     if (!arguments.record.empty())
         requireFreePlace(arguments.record);
     Interruption interruption;
-    const Calibration calibration = calibrationFor(asked, arguments.calibration);
+    const Calibration calibration
+        = calibrationOrOwn(arguments.scenario, asked, arguments.calibration);
     const Scenario scenario = withHostLink(asked, calibration);
     if (arguments.train && scenario.cluster.gradientBytes
         && supports(scenario, Capability::Training))

@@ -61,8 +61,8 @@ constexpr std::size_t longestPlan = 16 << 20;
 
 /// A built-in sweep, a file that describes one, a figure of one, or a scenario that --vary makes
 /// one of.
-SweepPlan basePlan(
-    const std::string& name, const std::vector<std::string>& settings, TableTask task) {
+SweepPlan basePlan(const std::string& name, const std::vector<std::string>& settings,
+    TableTask task, bool simulates) {
     for (const BuiltInSweep& sweep : builtInSweeps())
         if (sweep.name == name)
             return sweepFromText(sweep.text);
@@ -72,6 +72,8 @@ SweepPlan basePlan(
         return std::move(*described);
     SweepPlan plan;
     plan.base = loadUncheckedScenario(name, settings, task);
+    if (simulates)
+        plan.base = onMeasuredMachines(plan.base, name);
     return plan;
 }
 
@@ -126,7 +128,7 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         settings.insert(settings.begin(), "data.reader=" + std::to_string(data.reader));
     SweepPlan plan = begun || sameBuiltIn
         ? stored
-        : basePlan(arguments.base, settings, arguments.table.task());
+        : basePlan(arguments.base, settings, arguments.table.task(), arguments.simulate);
     constexpr double formerDefaultSegment = 262144;
     if (!plan.base.cluster.segmentBytes && stored.base.cluster.segmentBytes == formerDefaultSegment)
         plan.base.cluster.segmentBytes = formerDefaultSegment;

@@ -67,8 +67,11 @@ Calibration fromRunFile(const std::string& path, const Scenario& scenario) {
     if (!(run.calibratedComputeS <= mostSeconds))
         throw FileError(path + " is damaged: its calibrated compute time is out of range.");
     if (run.calibratedComputeS <= 0)
-        throw FileError(
-            path + " contains no calibration: the run ended before the compute time was measured.");
+        throw FileError(path + " contains no calibration: "
+            + (there.cluster.emulate || run.calibrationSource.empty()
+                    ? "the run ended before the compute time was measured."
+                    : "a run without emulation on one computer measures none. Use ringside-cli "
+                      "calibrate."));
     const std::string name = std::filesystem::path(path).filename();
     return {run.calibratedComputeS, run.calibrationSource + " (" + name + ")", {},
         Calibration::Run{run.startedAt, run.kind, there}, {}, measuredMachines(run)};

@@ -45,9 +45,9 @@ void LinkProbes::addFastPartners() {
     constexpr double slower = 0.8, farther = 3;
     for (const auto& [machine, least] : latency) {
         if (sent[machine] < slower * bandwidthOf(fastest))
-            add(machine, fastest.to);
+            add(machine, machine == fastest.to ? fastest.from : fastest.to);
         if (received[machine] < slower * bandwidthOf(fastest))
-            add(fastest.from, machine);
+            add(machine == fastest.from ? fastest.to : fastest.from, machine);
         if (least > farther * nearest.result.latencyS)
             add(machine, nearest.to);
     }

@@ -165,6 +165,7 @@ public:
     std::string fault; ///< why the run cannot begin
     std::vector<MachineRow> machines; ///< with their nodes
     std::vector<MachineLinkRow> links; ///< between them
+    bool linksWereKept = false;
     std::set<Rank> alive;
     bool isNative() const { return m_setup.native; }
     char state(Rank rank) const { return m_states[static_cast<std::size_t>(rank)]; }
@@ -190,6 +191,7 @@ private:
                     machine.value("clock_band_s", 0.0)});
         if (!placed.empty())
             machines = std::move(placed);
+        linksWereKept = facts.value("links_were_kept", false);
         links.clear();
         for (const nlohmann::json& link : facts.value("links", none))
             links.push_back({link.at("from_node"), link.at("to_node"), link.at("latency_s"),
@@ -252,6 +254,9 @@ std::vector<MachineRow> Machines::machines() const {
 }
 std::vector<MachineLinkRow> Machines::links() const {
     return m_office->links;
+}
+bool Machines::linksWereKept() const {
+    return m_office->linksWereKept;
 }
 void Machines::dismiss() {
     m_office->keeps = false;

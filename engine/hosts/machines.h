@@ -52,6 +52,7 @@ public:
     bool isReady() const override;
     std::vector<MachineRow> machines() const override;
     std::vector<MachineLinkRow> links() const override;
+    bool linksWereKept() const override;
     int cores() const override;
     void spawn(Rank, const ChildCommand&) override;
     int descriptor() const override;

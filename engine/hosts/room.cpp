@@ -288,6 +288,7 @@ void Room::describe(nlohmann::json& roster) const {
             {"latency_s", link.result.latencyS},
             {"bandwidth_bits_per_s", link.result.bandwidthBitsPerS}});
     roster["links"] = links;
+    roster["links_were_kept"] = m_linksWereKept;
 }
 
 // --- another machine

@@ -13,6 +13,9 @@ namespace ringside {
 Scenario measuredScenario(const Scenario& native, std::span<const MachineRow>,
     std::span<const MachineLinkRow>, std::span<const double> batchSeconds);
 
+/// Ends RunRow::calibrationSource if the run did not measure its links itself.
+inline constexpr std::string_view keptLinksRemark = "; links kept from an earlier run";
+
 /// The text for RunRow::measuredScenario.
 std::string measuredScenarioText(const Scenario& measured);
 /// nullopt if the text is empty or damaged.

@@ -13,6 +13,8 @@ namespace {
 
 /// Cores are mentioned only if they can account for this fraction of the time.
 constexpr double notableCoreCost = 0.1;
+/// A model that is this much slower than the run has costs that the run did not have.
+constexpr double refutingFactor = 1.33;
 /// A calibration finds some machine slower than the others, whether or not that matters.
 constexpr double notableStragglerCost = 0.05;
 
@@ -51,6 +53,14 @@ RunVerdict MeasuredPhase::verdict(const RunVerdict& observed) const {
 
     const double modelStep = simulated->stepSeconds(m_totals);
     const double modelSeconds = observed.totalSeconds * modelStep / m_totals.stepSeconds();
+    if (modelSeconds > refutingFactor * observed.totalSeconds) {
+        RunVerdict refuted = observed;
+        refuted.sharedCores.reset();
+        refuted.slowerThanCalibrated = 0;
+        refuted.slowest = noRank;
+        refuted.unexplainedSeconds = observed.totalSeconds - modelSeconds;
+        return refuted;
+    }
     // No cost can exceed the time that the run took.
     const double scale = std::min(modelSeconds, observed.totalSeconds) / verdict.totalSeconds;
     verdict.costSeconds *= scale;
@@ -72,6 +82,11 @@ RunVerdict MeasuredPhase::verdict(const RunVerdict& observed) const {
         verdict.skippedShare = static_cast<double>(m_totals.skipped) / all;
     }
     verdict.unexplainedSeconds = observed.totalSeconds - modelSeconds;
+    if (verdict.kind != Kind::SlowLinks
+        && verdict.slowLinkSeconds < 2 * std::abs(observed.totalSeconds - modelSeconds)) {
+        verdict.slowLinkSeconds = 0; // a side effect that is within the model's error
+        verdict.slowLinkMachines.clear();
+    }
     if (observed.totalSeconds - modelSeconds >= notableCoreCost * observed.totalSeconds) {
         verdict.sharedCores = observed.sharedCores;
         noteBusyCores(verdict, modelStep);

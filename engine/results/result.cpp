@@ -3,6 +3,7 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/record/deprecated_names.h"
+#include "engine/record/measured_scenario.h"
 #include "engine/record/schema.h"
 #include "engine/results/fault_schedule.h"
 #include "engine/results/metric_table.h"
@@ -402,6 +403,9 @@ nlohmann::ordered_json resultToJson(const RunResult& result) {
     json["maths_variant"] = result.host.mathsVariant;
     json["calibration"]
         = {{"t_c_s", result.run.calibratedComputeS}, {"source", result.run.calibrationSource}};
+    if (const std::optional<Scenario> measured
+        = measuredScenarioFromText(result.run.measuredScenario))
+        json["measured_scenario"] = scenarioToJson(*measured);
     if (!result.machines.empty())
         json["machines"] = rowsToJson(result.machines);
     if (result.run.linkBandwidthBitsPerS > 0) {

@@ -74,6 +74,8 @@ enum class VerdictPhrase : std::uint8_t {
     BusyCoresCost,
     Unexplained,
     FasterThanModel,
+    ModelRefuted,
+    StillPending,
     Count
 };
 
@@ -140,6 +142,8 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "A batch takes %1× as long as in the calibration, which costs %2.",
     "The model leaves %1 unexplained.",
     "The run is %1 faster than the model.",
+    "The run is %1 faster than the model, so no cause can be named.",
+    "%1 of the gradients are still pending at the end.",
 
 };
 
@@ -213,9 +217,9 @@ private:
 
     std::string aboutUnapplied() const {
         const double unapplied = m_verdict.neverAppliedShare.value_or(0);
-        return m_verdict.dropsGradients || unapplied >= notableUnappliedShare
-            ? ' ' + phrase(NeverApplied, {share(unapplied)})
-            : std::string();
+        return m_verdict.dropsGradients || unapplied >= notableUnappliedShare ? ' '
+                + phrase(m_verdict.dropsGradients ? NeverApplied : StillPending, {share(unapplied)})
+                                                                              : std::string();
     }
 
     std::string aboutStaleness() const {
@@ -283,7 +287,11 @@ private:
             text = ' '
                 + phrase(BusyCoresCost,
                     {factor(m_verdict.slowerThanCalibrated), seconds(m_verdict.busyCoreSeconds)});
-        text += ' ' + phrase(rest < 0 ? FasterThanModel : Unexplained, {seconds(std::abs(rest))});
+        text += ' '
+            + phrase(m_verdict.kind == RunVerdict::Kind::Observed ? ModelRefuted
+                    : rest < 0                                    ? FasterThanModel
+                                                                  : Unexplained,
+                {seconds(std::abs(rest))});
         return m_verdict.sharedCores ? text + ' ' + sharedCoresText() : text;
     }
 

@@ -132,6 +132,8 @@ void Coordinator::calibrateMachines() {
     measureBatch(all);
     m_run.calibrationSource
         = "measured on all workers at once before the run began, the slowest of them";
+    if (m_nodes->supervisor().linksWereKept())
+        m_run.calibrationSource += keptLinksRemark;
     const std::vector<MachineLinkRow> links = m_nodes->supervisor().links();
     m_run.linkLatencyS = std::ranges::max(links, {}, &MachineLinkRow::latencyS).latencyS;
     m_run.linkBandwidthBitsPerS

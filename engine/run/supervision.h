@@ -38,6 +38,8 @@ public:
     virtual std::vector<MachineRow> machines() const { return {}; }
     /// And the network between them, where nodes speak over it by themselves.
     virtual std::vector<MachineLinkRow> links() const { return {}; }
+    /// Whether those were measured before an earlier run.
+    virtual bool linksWereKept() const { return false; }
     /// That the nodes have, all together.
     virtual int cores() const = 0;
     /// Throws Error (a sentence) when it cannot be started.

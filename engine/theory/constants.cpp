@@ -131,12 +131,14 @@ Constants constantsOf(
     constants.modelBytes = gradientBytes(scenario);
     if (scenario.architecture.compression != Compression::None)
         constants.compressedBytes = compressedGradientBytes(scenario, constants.modelBytes);
-    constants.bandwidth = cluster.bandwidthBitsPerS / 8;
+    constants.bandwidth = equivalentBandwidth(scenario) / 8;
     constants.latency = cluster.latencyS;
     constants.racks = cluster.workers / rackSize(scenario);
-    constants.farBandwidth = farBandwidth(scenario) / 8;
+    constants.farBandwidth
+        = cluster.machines.empty() ? farBandwidth(scenario) / 8 : constants.bandwidth;
     constants.sharedUplink = cluster.betweenRacks.shared;
-    constants.farLatency = cluster.betweenRacks.latencyS;
+    constants.farLatency
+        = cluster.machines.empty() ? cluster.betweenRacks.latencyS : cluster.latencyS;
     constants.pieceBytes = scenario.architecture.pieceBytes;
     constants.accumulationSteps = scenario.training.accumulationSteps;
     constants.computeSeconds = constants.accumulationSteps * computeSeconds;

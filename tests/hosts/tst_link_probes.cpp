@@ -60,23 +60,26 @@ private slots:
         }
     }
 
-    /// Machine 5 has only slow neighbours.
-    void findsAFastMachineAmongSlowOnes() {
-        const auto isSlow
-            = [](int machine) { return machine >= 3 && machine <= 7 && machine != 5; };
-        LinkProbes probes(16);
-        const Attempts attempts = probeAll(probes, [&](Ends ends, int) {
-            return isSlow(ends.first) || isSlow(ends.second) ? TrialResult{50e-6, 2e6, {}}
-                                                             : normal();
-        });
-        QVERIFY(attempts.size() <= 3 * 16U);
-        std::map<int, double> sent, received;
-        for (const LinkProbes::Link& link : probes.links()) {
-            sent[link.from] = std::max(sent[link.from], link.result.bandwidthBitsPerS);
-            received[link.to] = std::max(received[link.to], link.result.bandwidthBitsPerS);
-        }
-        for (int machine = 0; machine < 16; ++machine)
-            QCOMPARE(std::min(sent[machine], received[machine]), isSlow(machine) ? 2e6 : 19e6);
+    /// Every set of slow machines that leaves one fast pair among the first measurements.
+    void findsFastMachinesAmongSlowOnes() {
+        for (const int machines : {4, 5, 8})
+            for (unsigned slow = 0; slow < 1U << (machines - 2); ++slow) {
+                const auto isSlow = [slow](int machine) { return (slow >> machine & 1U) != 0; };
+                LinkProbes probes(machines);
+                const Attempts attempts = probeAll(probes, [&](Ends ends, int) {
+                    return isSlow(ends.first) || isSlow(ends.second) ? TrialResult{50e-6, 2e6, {}}
+                                                                     : normal();
+                });
+                QVERIFY(std::ssize(attempts) <= 4 * machines);
+                std::map<int, double> sent, received;
+                for (const LinkProbes::Link& link : probes.links()) {
+                    sent[link.from] = std::max(sent[link.from], link.result.bandwidthBitsPerS);
+                    received[link.to] = std::max(received[link.to], link.result.bandwidthBitsPerS);
+                }
+                for (int machine = 0; machine < machines; ++machine)
+                    QCOMPARE(
+                        std::min(sent[machine], received[machine]), isSlow(machine) ? 2e6 : 19e6);
+            }
     }
 
     void keepsALinkThatIsReallySlow() {

@@ -101,8 +101,20 @@ private slots:
         scenario.cluster.machines = {{.name = "a"}, {.name = "b", .bandwidthBitsPerS = secondRate}};
         const double expected = models * 8 * gradientBytes(scenario) / secondRate;
         const double step = estimateEpoch(modelInput(scenario, 4000, 0)).stepSeconds;
+        // The last segment of a message adds its time at the receiver.
         QVERIFY2(
-            std::abs(step / expected - 1) < 0.02, qPrintable(QString::number(step / expected)));
+            std::abs(step / expected - 1) < 0.03, qPrintable(QString::number(step / expected)));
+    }
+
+    /// Clusters that are too large to simulate get this approximation.
+    void theFormulaUsesTheBusiestLink() {
+        for (const char* kind : {"ring", "p2p", "ps"}) {
+            const ModelInput input = modelInput(
+                withMeasuredCluster(nativeRoom(kind, 11), modelOf(nativeRoom("ring", 4))), 4000, 0);
+            const double ratio
+                = formulaEstimate(input).stepSeconds / estimateEpoch(input).stepSeconds;
+            QVERIFY2(std::abs(ratio - 1) < 0.1, qPrintable(QString("%1: %2").arg(kind).arg(ratio)));
+        }
     }
 
     void onlyRealDifferencesEnterTheScenario() {
@@ -157,6 +169,18 @@ private slots:
             QCOMPARE(verdict.slowerThanCalibrated, factor > 10 ? factor : 0);
             QVERIFY(verdict.unexplainedSeconds.value_or(1e9) < 0.03 * verdict.totalSeconds);
         }
+    }
+
+    void aRepairedLinkIsNotBlamed() {
+        const QTemporaryDir folder;
+        const Scenario native = nativeRoom("ring", 4);
+        Scenario actual = modelOf(native);
+        actual.cluster.machines[1].bandwidthBitsPerS.reset();
+        const std::string text
+            = verdictText(recordedRun(folder, native, actual).verdict.value_or(RunVerdict()));
+        QVERIFY2(
+            text.ends_with("so no cause can be named.") && text.find("pc2") == std::string::npos,
+            text.c_str());
     }
 
     void aSlowerNetworkStaysUnexplained() {

@@ -170,7 +170,7 @@ class Settings(Case):
             ledger, verdict = result["ledger"], result["verdict"]
             share = (ledger["dropped"] + ledger["pending"]) / ledger["produced"]
             self.assertAlmostEqual(verdict["never_applied_share"], share)
-            self.assertIn("of the gradients are dropped", verdict["text"])
+            self.assertIn("gradients are " + ("dropped" if ledger["dropped"] else "still pending"), verdict["text"])
             text = self.cli(f"{command} --set {setting}").stdout
             self.assertIn("bounds do not apply", text)
             self.assertNotIn("rounding", text)

@@ -25,6 +25,8 @@ RunSelection::RunSelection(std::vector<std::string> files)
         readBatches(reader, [&](const RunBatch& batch) { store.append(batch); });
         addMeasurements(m_stores.size() - 1);
     }
+    if (!m_stores.empty())
+        m_measurements.takeDisplayedRun(m_stores.front());
 }
 
 void RunSelection::addMeasurements(std::size_t run) {

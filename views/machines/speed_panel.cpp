@@ -85,7 +85,7 @@ void SpeedPanel::tell() {
     } else {
         m_why->setText(!m_scenario.cluster.emulate
                 ? tr("Emulation is off, so the run time depends on the real machines and network. "
-                     "Each link is measured before the run.")
+                     "The links are measured before the first run.")
                 : m_machines.empty() ? tr("A run time estimate appears once a machine has joined.")
                 : m_found.fault.isEmpty()
                 ? tr("Estimating the run time …")

@@ -94,6 +94,7 @@ void ReportFolder::readRuns() {
                   .arg(m_runs.size(), 2, 10, QLatin1Char('0'))
                   .arg(QString::fromUtf8(kind.id.data(), qsizetype(kind.id.size())))
                   .arg(run.scenario().cluster.workers);
+        m_measurements.takeDisplayedRun(run.store);
         if (auto measurement
             = measurementOf(run.scenario(), run.store.run(), run.store.end(), run.store.epochs(),
                 run.store.evaluations(), run.store.changes(), run.store.times())) {

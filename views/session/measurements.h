@@ -70,6 +70,8 @@ public:
     /// displayed
     /// run of its model, or else of the newest one. Null if that ran on this computer.
     const Scenario* measuredMachines(const Scenario& scenario) const;
+    /// The run on screen or in a figure, which need not have a complete epoch.
+    void takeDisplayedRun(const RunStore&);
     /// t_c for the model and batch of `scenario`: of the newest run of one worker, which is a
     /// calibration; without one, of the newest run.
     std::optional<double> calibratedSeconds(const Scenario& scenario) const;
@@ -94,7 +96,7 @@ signals:
 private:
     bool take(const Measurement& measurement);
     bool takePhase(const Measurement& phase);
-    void takeDisplayedRun(const RunStore&);
+
     void tellChange();
     /// Caches those of the latest scenario: charts ask about it many times in a row.
     const WorkerCurve& curveOf(const Scenario& scenario, ArchitectureKind kind) const;

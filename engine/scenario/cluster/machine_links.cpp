@@ -50,6 +50,10 @@ std::vector<LinkShare> linkShares(const Scenario& scenario) {
         return {};
     // In a synchronous step, servers and workers use each direction at different times.
     const bool takeTurns = isSynchronous(scenario.architecture.kind);
+    // A worker of an asynchronous server pushes and pulls in turn, out of step with the others, so
+    // it needs each direction for at most half of the time.
+    const bool alternates
+        = !takeTurns && serverCount(scenario) > 0 && !scenario.architecture.stalenessBound;
     const auto groupOf = [&](std::size_t rank) {
         return std::pair(machineOf[rank], takeTurns && static_cast<Rank>(rank) >= cluster.workers);
     };
@@ -75,6 +79,9 @@ std::vector<LinkShare> linkShares(const Scenario& scenario) {
         share = {rate * fractionOf(ofNode[rank].outgoing, all.outgoing),
             rate * fractionOf(ofNode[rank].incoming, all.incoming),
             machine.latencyS.value_or(cluster.latencyS)};
+        if (alternates && static_cast<Rank>(rank) < cluster.workers)
+            for (double* bitsPerS : {&share.egressBitsPerS, &share.ingressBitsPerS})
+                *bitsPerS = std::min(rate, 2 * *bitsPerS);
         const auto own = std::ranges::find(
             cluster.nodes, nodeName(static_cast<Rank>(rank), cluster.workers), &NodeOverride::node);
         if (own == cluster.nodes.end())
@@ -84,6 +91,23 @@ std::vector<LinkShare> linkShares(const Scenario& scenario) {
         share.latencyS = std::max(share.latencyS, own->latencyS.value_or(0));
     }
     return shares;
+}
+
+double equivalentBandwidth(const Scenario& scenario) {
+    if (!hasUnequalMachines(scenario))
+        return scenario.cluster.bandwidthBitsPerS;
+    const std::vector<int> machineOf = machineOfNodes(scenario);
+    const std::vector<LinkShare> shares = linkShares(scenario);
+    std::vector<double> connections(shares.size()), secondsPerBit(shares.size());
+    for (const Link& link : gradientLinks(scenario)) {
+        const auto from = static_cast<std::size_t>(link.from);
+        ++connections[from];
+        if (machineOf[from] != machineOf[static_cast<std::size_t>(link.to)])
+            secondsPerBit[from] += 1 / shares[from].egressBitsPerS;
+    }
+    constexpr double withinOneMachine = 1e13;
+    const double slowest = std::ranges::max(secondsPerBit);
+    return slowest > 0 ? std::ranges::max(connections) / slowest : withinOneMachine;
 }
 
 std::string machineLinksText(const ClusterSettings& cluster) {

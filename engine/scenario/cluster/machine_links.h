@@ -18,6 +18,10 @@ struct LinkShare {
 /// link. The shares are constant, so that emulated processes need not coordinate them.
 std::vector<LinkShare> linkShares(const Scenario&);
 
+/// The bandwidth at which equal links would take as long as the busiest share does. Formulas that
+/// assume equal links use it as an approximation.
+double equivalentBandwidth(const Scenario&);
+
 /// Whether the machines make any link differ from the cluster's: a machine has values of its own,
 /// or several nodes.
 bool hasUnequalMachines(const Scenario&);

@@ -101,6 +101,8 @@ std::string whyUnused(const Setting& field, const Scenario& scenario, const Scen
             && topologyOf(scenario.architecture.kind) == Topology::Ring);
     if (!scenario.cluster.emulate && isDelay && (isCompute || field.acts(scenario)))
         return onlyEmulated;
+    if (field.path.starts_with("cluster.between_racks.") && !scenario.cluster.machines.empty())
+        return "The links of cluster.machines replace it.";
     const bool isLink = field.path.starts_with("cluster.between_racks.")
         || isListedIn(field.path, "cluster.bandwidth_bits_per_s cluster.latency_s");
     if (isLink && usesAllreduceTable(scenario) && !isEager(scenario.architecture.kind))

@@ -83,7 +83,8 @@ void ComputeHistory::add(const StateEvent& event) {
                 worker.gradients.push_back(gradient);
             worker.totalDuration += gradient.duration;
             worker.totalLoad += gradient.load;
-            ++worker.count;
+            if (++worker.count == 1)
+                worker.firstBegin = gradient.begin;
             current.reset();
         }
     }
@@ -140,16 +141,22 @@ std::vector<double> ComputeHistory::meanFactors() const {
     for (const Worker& worker : m_workers)
         means.push_back(
             worker.totalLoad > 0 ? worker.totalDuration.seconds() / worker.totalLoad : 0);
-    return relativeToMedian(std::move(means));
+    std::vector<double> factors = relativeToMedian(std::move(means));
+    for (std::size_t rank = 0; rank < factors.size(); ++rank)
+        if (const Worker& worker = m_workers[rank]; factors[rank] > 1
+            && !costsTime(
+                {Rank(rank), factors[rank]}, worker.totalDuration.seconds() / double(worker.count)))
+            factors[rank] = 1;
+    return factors;
 }
 
 /// Without emulation, a short computation can take many times its usual length and cost nothing.
-bool ComputeHistory::costsTime(const Slowdown& slowdown, Time moment) const {
+bool ComputeHistory::costsTime(const Slowdown& slowdown, double gradientSeconds) const {
     constexpr double notableShare = 0.05; // of a step
     const Worker& worker = m_workers[std::size_t(slowdown.worker)];
     return !m_isNoisy
-        || secondsAt(slowdown.worker, moment) * (1 - 1 / slowdown.factor) * double(worker.count)
-        >= notableShare * worker.last.at.seconds();
+        || gradientSeconds * (1 - 1 / slowdown.factor) * double(worker.count)
+        >= notableShare * (worker.last.at - worker.firstBegin).seconds();
 }
 
 std::vector<Slowdown> ComputeHistory::stragglers(Time from, Time to) const {
@@ -163,7 +170,8 @@ std::vector<Slowdown> ComputeHistory::stragglers(Time from, Time to) const {
     std::vector<Slowdown> found;
     for (std::size_t worker = 0; worker < byWorker.size(); ++worker)
         if (const double factor = lowerMedian(byWorker[worker]); factor >= stragglerThreshold
-            && costsTime({Rank(worker), factor}, from + Time{(to - from).ps / 2}))
+            && costsTime(
+                {Rank(worker), factor}, secondsAt(Rank(worker), from + Time{(to - from).ps / 2})))
             found.push_back({Rank(worker), factor});
     return found;
 }

@@ -59,6 +59,7 @@ private:
         Step currentStep = 0;
         Time totalDuration; ///< of all finished gradients
         std::int64_t count = 0; ///< of its complete gradients
+        Time firstBegin; ///< of those
         double totalLoad = 0;
         StateEvent last;
         std::vector<Time> freezes;
@@ -70,7 +71,7 @@ private:
     const Gradient* gradientAt(Rank worker, Time moment) const;
     std::vector<double> factorsAt(Time moment) const;
 
-    bool costsTime(const Slowdown&, Time) const;
+    bool costsTime(const Slowdown&, double gradientSeconds) const;
 
     std::vector<Worker> m_workers;
     bool m_isNoisy = false;
