@@ -15,6 +15,7 @@
 #include "engine/prediction/calibration_cache.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/trace/change_text.h"
 #include "engine/trace/remark_text.h"
 
@@ -117,7 +118,9 @@ int exitCodeOf(const EndRow& end) {
 /// nullopt unless the scenario is not emulated and this host has been calibrated for it.
 std::optional<Scenario> scenarioOnThisHost(const Scenario& scenario) {
     const std::optional<HostProfile> profile
-        = scenario.cluster.emulate || scenario.python ? std::nullopt : cachedHostProfile(scenario);
+        = scenario.cluster.emulate || !supports(scenario, Capability::BuiltInMessages)
+        ? std::nullopt
+        : cachedHostProfile(scenario);
     return profile ? std::optional(emulatedEquivalent(scenario, *profile)) : std::nullopt;
 }
 

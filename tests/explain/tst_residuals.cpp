@@ -93,8 +93,11 @@ std::string ResidualsTest::record(
     run.calibrationSource = "calibrated";
     Scenario played = scenario;
     if (!scenario.cluster.emulate) {
-        const std::vector<MachineRow> machines{{.name = "pc1", .cores = 1},
-            {.name = "pc2", .cores = 64, .firstNode = 1, .lastNode = scenario.cluster.workers - 1}};
+        std::vector<MachineRow> machines(static_cast<std::size_t>(scenario.cluster.workers));
+        for (Rank rank = 0; MachineRow & machine : machines) {
+            machine = {.name = std::to_string(rank), .firstNode = rank, .lastNode = rank};
+            ++rank;
+        }
         played = measuredScenario(scenario, machines,
             std::vector<MachineLinkRow>{{0, 1, 5e-4, 3e8}}, std::span(&seconds, 1));
         run.measuredScenario = measuredScenarioText(played);

@@ -104,6 +104,7 @@ VALUES = {
     "cluster.gradient_bits": ["16"],
     "cluster.allreduce_table": ['{"workers":4,"rows":[[100,0.002],[100000,0.01]]}'],
     "cluster.nodes": ['[{"node":"worker-2","bandwidth_bits_per_s":1e5}]'],
+    "cluster.machines": ['[{"name":"a"},{"name":"b","bandwidth_bits_per_s":1e5}]'],
     "cluster.racks": ["2", "4"],
     "cluster.gpus_per_node": ["1", "2"],
     "cluster.between_racks.bandwidth_bits_per_s": ["1e5", f"{RACKS} 1e5"],

@@ -71,6 +71,8 @@ std::vector<nlohmann::json> otherValues(const Setting& field, const Scenario& sc
             [{"kind": "random", "delay_s": 0.03}]])"},
         {"cluster.nodes", R"([[{"node": "worker-0", "latency_s": 0.01}],
             [{"node": "worker-1", "latency_s": 0.01}]])"},
+        {"cluster.machines", R"([[{"name": "a"}, {"name": "b"}],
+            [{"name": "a"}, {"name": "b", "latency_s": 0.01}]])"},
         {"model.layers", "[[196, 32, 10], [196, 8, 8, 8, 8, 10], [196, 8, 8, 9, 8, 10]]"},
         {"training.decay", "[[[1, 0.1]], [[1, 0.2]]]"},
         {"faults", R"([[{"at": {"step": 3}, "node": "worker-1", "action": "slow", "factor": 2}],

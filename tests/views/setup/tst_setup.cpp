@@ -248,7 +248,7 @@ private slots:
         run.startedAt = "2024-05-06T08:08:09Z";
         run.epochSeconds = 12.3;
         run.machines = withSettings(scenario,
-            {"cluster.emulate=true", "cluster.compute.kind=fixed",
+            {"cluster.emulate=true", "cluster.compute.kind=fixed", "cluster.compute.seconds=1e-4",
                 R"(cluster.machines=[{"name": "pc1"}, {"name": "pc2"}])"});
         measured.add(run);
         panel.setScenario(scenario, measured);
