@@ -3,6 +3,7 @@
 #include "views/figure/figure_frame.h"
 #include "views/lesson/act_bars.h"
 #include "views/lesson/answer_box.h"
+#include "views/lesson/lesson_controls.h"
 #include "views/lesson/lesson_window.h"
 #include "views/lesson/run_panels.h"
 #include "views/widgets/plain_label.h"
@@ -175,6 +176,9 @@ void LessonWindow::keyPressEvent(QKeyEvent* event) {
     const int key = event->key();
     const bool enter = key == Qt::Key_Return || key == Qt::Key_Enter;
     auto* link = qobject_cast<QPushButton*>(focusWidget());
+    const auto* controls = findChild<LessonControls*>();
+    if (enter && controls && controls->isAncestorOf(focusWidget()))
+        return; // the field has applied its value
     if (enter && link && link != m_main && !link->isCheckable())
         link->click();
     else if (key == Qt::Key_PageDown || enter)

@@ -283,6 +283,12 @@ void LessonWindowTest::keysAloneSuffice() {
     emit window.findChild<LessonControls*>()->edited(tried);
     QTRY_VERIFY_WITH_TIMEOUT(window.panels().scenario() == tried, 60000);
     QCOMPARE(window.panels().panel().toStdString(), window.lesson()->picture(Act::Flip).panel);
+    for (QWidget* field : window.findChild<LessonControls*>()->findChildren<QWidget*>())
+        if (field->isVisible() && (field->focusPolicy() & Qt::TabFocus) != 0) {
+            field->setFocus();
+            QTest::keyClick(&window, Qt::Key_Return); // as if the field had passed it on
+            QCOMPARE(window.place().step(), LessonStep::Flip);
+        }
     QTest::keyClick(&window, Qt::Key_PageUp);
     QCOMPARE(window.place().step(), LessonStep::Why);
     QVERIFY(pageDownTo(LessonStep::Transfer));
