@@ -204,7 +204,10 @@ std::optional<double> PhaseAnalysis::communicationSeconds(double stragglerSecond
     const bool varies = computeTimesVary(m_scenario);
     const bool hasStages = gridOf(m_scenario).stages > 1;
     const bool hasUpdates = serverCount(m_scenario) > 0 && m_scenario.architecture.updateS > 0;
-    if (!varies && !hasStages && !hasUpdates) // measured times vary with free links too
+    const bool isBounded = m_scenario.architecture.kind == ArchitectureKind::PsAsync
+        && m_scenario.architecture.stalenessBound;
+    if (!varies && !hasStages && !hasUpdates
+        && !isBounded) // measured times vary with free links too
         return usesMeasuredTimes() && m_scenario == m_normal
             ? stepSeconds() - std::max(stragglerSeconds, 0.0) - lowerMedianOf(m_computeSeconds)
             : atMost;
@@ -230,6 +233,10 @@ bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
     synchronous.architecture = {};
     if (m_scenario.architecture.collective == Collective::RecursiveDoubling)
         synchronous.architecture.kind = ArchitectureKind::RecursiveDoubling;
+    if (isFederated(m_scenario.architecture)) { // local steps save time without eager-SGD too
+        synchronous.architecture.kind = ArchitectureKind::LocalSgd;
+        synchronous.architecture.period = m_scenario.architecture.stepsPerRound;
+    }
     const std::optional<double> seconds = stepSecondsOf(synchronous);
     if (!seconds || m_totals.contributions == 0)
         return false;

@@ -162,6 +162,18 @@ class Epochs(Case):
 
 
 class Settings(Case):
+    def test_communication_under_a_staleness_bound_costs_what_free_links_save(self):
+        command = "simulate one-slow-worker --architecture ps-async --set staleness_bound=3"
+        verdict = self.json(command)["verdict"]
+        free = self.json(f"{command} --set bandwidth=1e13 --set latency=0")["verdict"]
+        self.assertLess(verdict["total_s"] - free["total_s"], verdict["straggler_cost_s"])
+        self.assertEqual(verdict["kind"], "stragglers")
+
+    def test_eager_sgd_gets_no_credit_for_local_steps(self):
+        verdict = self.json("simulate first-run --architecture eager-quorum --set quorum=4 "
+                            "--set steps_per_round=5")["verdict"]
+        self.assertLess(abs(verdict["saved_s"]), 0.01 * verdict["total_s"])
+
     def test_unapplied_gradients_are_named(self):
         command = "simulate video-like --architecture eager-solo --set epochs=2 --train"
         self.assertNotIn("never applied", self.cli(command).stdout)
