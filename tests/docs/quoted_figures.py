@@ -272,6 +272,9 @@ def second_paper(manual):
     rounds = manual.sweep("paper-rounds")
     yield ("{}, {}, {} and {} rounds at quorum 8, 4, 2 and 1, but {}, {}, {} and {} s",
            *(rounds(name, quorum) for name in ("rounds_to_target", "time_to_target_s") for quorum in (8, 4, 2, 1)))
+    catchup = manual.sweep("paper-rounds", "--set late_worker=catchup")
+    yield ("With `late_worker=catchup`, {}, {}, {} and {} rounds",
+           *(catchup("rounds_to_target", quorum) for quorum in (8, 4, 2, 1)))
     federated = manual.sweep("paper-federated")
     yield ("from {} to {} s, and from {} to {} s on non-IID data",
            *(federated("time_to_target_s", data, quorum) for data in ("shuffled", "by_class") for quorum in (8, 7)))
