@@ -70,7 +70,7 @@ private slots:
                     return isSlow(ends.first) || isSlow(ends.second) ? TrialResult{50e-6, 2e6, {}}
                                                                      : normal();
                 });
-                QVERIFY(std::ssize(attempts) <= 4 * machines);
+                QVERIFY(attempts.size() <= 4 * static_cast<std::size_t>(machines));
                 std::map<int, double> sent, received;
                 for (const LinkProbes::Link& link : probes.links()) {
                     sent[link.from] = std::max(sent[link.from], link.result.bandwidthBitsPerS);

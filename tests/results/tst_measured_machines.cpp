@@ -3,6 +3,7 @@
 #include "engine/prediction/estimator.h"
 #include "engine/record/measured_scenario.h"
 #include "engine/record/record.h"
+#include "engine/record/recorder.h"
 #include "engine/results/result.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/schema/scenario_json.h"
