@@ -7,6 +7,7 @@
 #include "engine/advice/what_if.h"
 #include "engine/catalog/catalog.h"
 #include "engine/record/measured_scenario.h"
+#include "engine/record/overview_reader.h"
 #include "engine/results/result.h"
 #include "engine/scenario/quantity_text.h"
 
