@@ -150,6 +150,8 @@ void NameCheck::checkComparison(const Place& place, const std::vector<std::strin
                                                 : place.panel);
             !fault.empty())
             throw Error(fault);
+    if (place.key == "by" && (place.panel != "learning" || place.value != "time"))
+        throw Error("Only learning curves have another axis. Use RUN+RUN/learning?by=time.");
     std::size_t names = 0;
     for (std::size_t at = place.words.find(": "); at != std::string::npos;
          at = place.words.find(", ", at + 1))

@@ -20,8 +20,10 @@ public:
     /// on_time.3, streak.3, quorum, samples, predicted.epoch_s, reported.exchange_s ... A time that
     /// never came is infinite. Only names that factFault() has passed.
     Quantity fact(std::string_view name) const;
-    /// Test accuracy by the epochs trained.
-    const std::vector<std::pair<double, double>>& learningCurve() const { return m_learningCurve; }
+    /// Test accuracy by the seconds or the epochs trained.
+    const std::vector<std::pair<double, double>>& learningCurve(bool byTime) const {
+        return byTime ? m_accuracies : m_learningCurve;
+    }
     bool measured() const { return m_measured; }
     double clusterSeconds() const { return m_clusterS; }
 

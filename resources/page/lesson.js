@@ -325,16 +325,17 @@ function chartPlace(chart, own, over) {
   draw(own);
   return draw;
 }
-/** @type {{label: string, points: number[][]}[] | undefined} */
+/** @type {{label: string, points: number[][], byTime: boolean}[] | undefined} */
 let comparedCurves;
-/** Accuracy against epochs. The first curve is wide, so that an equal one stays visible on it. */
+/** Accuracy against epochs or time. The first curve is wide, so that an equal one stays visible on it. */
 function comparedCurvesChart(width, height) {
   const pen = new SvgPen(width, height), area = { left: 36, right: width - 30, top: 10, bottom: height - 20 };
   const all = comparedCurves.flatMap(curve => curve.points), end = Math.max(...all.map(point => point[0]));
   colour = lead.colours;
   const y = axes(pen, area, ...learningRange(all.map(point => 100 * point[1])), ' %');
   const x = epochs => area.left + epochs / end * (area.right - area.left);
-  for (const tick of ticksOf(0, end, 2)) pen.text(fill(say.epoch, decimal(tick)), x(tick), area.bottom + 11, 11, colour.secondary, false, 'center');
+  const { byTime } = comparedCurves[0];
+  for (const tick of ticksOf(0, end, byTime ? 4 : 2)) pen.text(byTime ? `${decimal(tick)} s` : fill(say.epoch, decimal(tick)), x(tick), area.bottom + 11, 11, colour.secondary, false, 'center');
   const names = comparedCurves.map(({ label, points }) => `${label}, ${learningValue(100 * points.at(-1)[1])}`);
   comparedCurves.forEach(({ points }, i) => {
     const style = i ? [colour.text, 2, `${12 / i ** 2} 3`] : [colour.hue, 6], row = area.bottom - 16 * (names.length - i);

@@ -235,9 +235,10 @@ Figure learningFigure(
     return figure;
 }
 
-Figure learningFigure(const std::vector<std::pair<QString, QList<QPointF>>>& percentByEpoch) {
+Figure learningFigure(
+    const std::vector<std::pair<QString, QList<QPointF>>>& percentages, LearningClock clock) {
     Figure figure{.title = LearningFigureText::tr("Test accuracy")};
-    for (int index = 0; const auto& [name, points] : percentByEpoch) {
+    for (int index = 0; const auto& [name, points] : percentages) {
         figure.series.push_back({.name = name,
             .endLabel = name,
             .architecture = ArchitectureKind::Ring,
@@ -249,7 +250,7 @@ Figure learningFigure(const std::vector<std::pair<QString, QList<QPointF>>>& per
         ++index;
     }
     figure.fixedStyles = true;
-    setLearningAxes(figure, RunStore(), LearningQuantity::Accuracy, LearningClock::Epochs);
+    setLearningAxes(figure, RunStore(), LearningQuantity::Accuracy, clock);
     return figure;
 }
 

@@ -43,7 +43,8 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
 /// their seeds.
 Figure learningFigure(const PricePair<SeededRuns>&, const QStringList& names, LearningClock);
 /// Test accuracy against epochs, for curves that may coincide.
-Figure learningFigure(const std::vector<std::pair<QString, QList<QPointF>>>& percentByEpoch);
+Figure learningFigure(
+    const std::vector<std::pair<QString, QList<QPointF>>>& percentages, LearningClock);
 
 /// Seconds an epoch against the number of workers, 1 to 8 or more: predicted curves of every
 /// architecture, the paper's equation for the chosen one, and the dots of all kept runs with this

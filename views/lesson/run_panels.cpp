@@ -235,11 +235,11 @@ void RunPanels::lookInLesson(const Place& place, PreparedLesson& lesson) {
         std::vector<std::pair<QString, QList<QPointF>>> curves;
         for (const TimelineStack::Run& run : stack.runs) {
             QList<QPointF>& points = curves.emplace_back(run.label, QList<QPointF>()).second;
-            for (const auto& [epochs, accuracy] :
-                lesson.rehearsal().facts(run.name, true).learningCurve())
-                points << QPointF(epochs, 100 * accuracy);
+            for (const auto& [x, accuracy] : run.accuracies)
+                points << QPointF(x, 100 * accuracy);
         }
-        m_curves = learningFigure(curves);
+        m_curves
+            = learningFigure(curves, stack.byTime ? LearningClock::Seconds : LearningClock::Epochs);
         m_controls->hide();
         showChart();
     } else if (!stack.runs.empty()) {

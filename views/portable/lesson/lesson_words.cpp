@@ -29,7 +29,7 @@ Json placeJson(PreparedLesson& lesson, const Place& place) {
     if (place.panel == "accuracy") {
         for (const TimelineStack::Run& run : stack.runs)
             json["curves"].push_back({{"label", run.label.toStdString()},
-                {"points", lesson.rehearsal().facts(run.name, true).learningCurve()}});
+                {"points", run.accuracies}, {"byTime", stack.byTime}});
         return json;
     }
     for (const TimelineStack::Run& run : stack.runs)
@@ -113,6 +113,8 @@ std::map<std::string, ShownRounds> shownRuns(PreparedLesson& lesson) {
         for (const Clue& clue : lesson.clues(act))
             show(clue.place.run, clue.place.panel);
         for (const TimelineStack::Run& run : lesson.stackOf({.stackedIn = act}).runs) {
+            if (!run.accuracies.empty())
+                continue; // a learning curve needs no recorded steps
             show(run.name, {});
             shown[run.name].first = std::max(shown[run.name].first, run.rounds);
         }

@@ -256,6 +256,10 @@ TimelineStack PreparedLesson::stackOf(const Place& place) {
     for (const std::string& run : names)
         stack.runs.push_back({run, labels.value(std::ssize(stack.runs)), record(run),
             static_cast<Step>(std::ceil(stack.seconds / stepSeconds(run))) + 1});
+    stack.byTime = figure->key == "by" && figure->value == "time";
+    if (figure->panel == "learning")
+        for (TimelineStack::Run& run : stack.runs)
+            run.accuracies = m_rehearsal.facts(run.name, true).learningCurve(stack.byTime);
     return stack;
 }
 

@@ -32,10 +32,12 @@ struct TimelineStack {
         std::string name;
         QString label, record;
         Step rounds = 0; ///< that fill the axis
+        std::vector<std::pair<double, double>> accuracies; ///< only for learning curves
         bool operator==(const Run&) const = default;
     };
     std::vector<Run> runs; ///< none: the timeline of a single run is shown
     double seconds = 0; ///< the length of their common axis, from the start of the runs
+    bool byTime = false; ///< learning curves are drawn against seconds, not epochs
     bool operator==(const TimelineStack&) const = default;
 };
 
