@@ -77,6 +77,37 @@ private slots:
         QCOMPARE(price.text(), "ZeRO stage 1 saves nothing without optimizer state.");
     }
 
+    void anArchitectureIsComparedWithTheSameOptions() {
+        for (const char* setting : {"compression=top-k", "overlap=within_step"}) {
+            const ScenarioRequest ring = withChosen(ringOfEight(), setting),
+                                  solo = ring.withArchitecture(Kind::EagerSolo);
+            const Baseline baseline = afterChoice({ring}, solo).baseline.value_or(Baseline());
+            QCOMPARE(baseline.name, "Ring");
+            QVERIFY(
+                baseline.scenario.architecture == ringOfEight().adapted().scenario.architecture);
+            QVERIFY(!afterChoice({solo}, solo.withArchitecture(Kind::Ring)).baseline);
+        }
+    }
+
+    void theTrainingListComparesTheOptimizerOrTheData() {
+        const auto choose = [](const ScenarioRequest& request, const Choice& choice) {
+            Scenario edited = request.adapted().scenario;
+            choice.apply(edited);
+            return request.withEdit(request.adapted().scenario, edited);
+        };
+        const std::vector<Choice> choices = trainingChoices(ringOfEight().origin());
+        for (const Choice& first : choices)
+            for (const Choice& second : choices) {
+                const ScenarioRequest before = choose(ringOfEight(), first),
+                                      chosen = choose(before, second);
+                const std::optional<Baseline> baseline = afterChoice({before}, chosen).baseline;
+                QCOMPARE(baseline.has_value(), &first != &second);
+                const Scenario own = chosen.adapted().scenario;
+                QVERIFY(!baseline || baseline->scenario.data == own.data
+                    || baseline->scenario.training == own.training);
+            }
+    }
+
     void aNewChoiceNeverShowsTheOldPrice() {
         PriceModel price;
         const ScenarioRequest ring = ringOfEight();

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/charts/result_headline.h"
 #include "views/portable/scenario/result_names.h"
 
@@ -10,17 +11,51 @@
 
 namespace ringside {
 
+namespace {
+
+/// With the compression and overlap of `current`; none if that architecture cannot have them. In a
+/// timing study, the overlap counts as part of the architecture.
+std::optional<ScenarioRequest> withArchitectureUndone(
+    ArchitectureKind kind, const ScenarioRequest& chosen, const Scenario& current) {
+    const auto withSameOptions = [&current](Scenario other) {
+        other.architecture.compression = current.architecture.compression;
+        if (supports(current, Capability::Training))
+            other.architecture.overlap = current.architecture.overlap;
+        return other;
+    };
+    ScenarioRequest undone = chosen.under(kind);
+    Adaptation other = undone.adapted();
+    if (const Scenario wanted = withSameOptions(other.scenario); wanted != other.scenario) {
+        undone = undone.withEdit(other.scenario, wanted);
+        other = undone.adapted();
+    }
+    return isFairRival(current, other) && withSameOptions(other.scenario) == other.scenario
+        ? std::optional(undone)
+        : std::nullopt;
+}
+
+/// An entry of the training list can change both the optimizer and the split of the data. The
+/// baseline then differs only in the split.
+ScenarioRequest withSettingUndone(
+    const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
+    Scenario other = current;
+    other.data.deal = before.scenario().data.deal;
+    return other.data == current.data || before.scenario().training == chosen.scenario().training
+        ? before
+        : chosen.withEdit(current, other);
+}
+
+} // namespace
+
 std::optional<ScenarioRequest> withChoiceUndone(
     const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
     if (before.origin() != chosen.origin())
         return std::nullopt; // another workload, with its own cluster
-    if (before.architecture() != chosen.architecture()) {
-        const ScenarioRequest undone = chosen.under(before.architecture());
-        return isFairRival(current, undone.adapted()) ? std::optional(undone) : std::nullopt;
-    }
+    if (before.architecture() != chosen.architecture())
+        return withArchitectureUndone(before.architecture(), chosen, current);
     const int workers = before.scenario().cluster.workers;
     if (workers == chosen.scenario().cluster.workers)
-        return before;
+        return withSettingUndone(before, chosen, current);
     const ScenarioRequest undone = chosen.settled().withWorkers(workers);
     const Scenario other = undone.adapted().scenario;
     const bool keepsCluster = haveSameRacks(other, current)
