@@ -36,7 +36,7 @@ std::string waterfallTable(const Residuals& found) {
     const double whole = found.model.epochSeconds;
     TextTable table({"", "s per epoch", "relative to prediction"});
     table.add({"performance model, " + std::string(estimateSourceId(found.modelSource)),
-        fixedText(whole, 4), percentText(1)});
+        fixedText(whole, 4), deviationText(0)});
     for (std::size_t part = 0; part < gapPartIds.size(); ++part)
         if (found.has(GapPart(part)))
             table.add({"  " + std::string(gapPartIds[part]), signedText(found.gap[part]),

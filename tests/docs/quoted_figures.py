@@ -80,7 +80,7 @@ def class_tutorial(manual):
         "{} steps x ({} ms compute + {} hops x ({} kB / {} Mbit/s + {} us)) = {} ms",
         manual.cli("predict first-run --kind ring --set workers=8 --terms"))
     transfer = 8 * chunk * 8 / rate
-    yield ("takes {} ms to compute and has {} kB, which take {} ms on the network of {} Mbit/s. An epoch has {}",
+    yield ("takes {} ms to compute. Sending its {} kB takes {} ms on the network of {} Mbit/s. An epoch has {}",
            compute, 8 * chunk, transfer, rate, 8 * steps)
     yield ("The {} steps of an epoch thus take {} × ({} ms + {} × {} ms) = {} s",
            steps, steps, compute, hops, transfer / 8 + latency / 1000, epoch / 1000)

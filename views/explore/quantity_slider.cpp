@@ -27,12 +27,14 @@ constexpr int knob = 17; ///< pixels, with its edge: as the style sheet has it
 
 /// Selects its text when clicked, so that typing replaces the value.
 class SelectingLineEdit : public QLineEdit {
-    /// Once a value is entered, Undo belongs to the page.
+    /// Once a value is entered, Undo and Export (Ctrl+E) belong to the page.
     bool event(QEvent* event) override {
         const auto* key = event->type() == QEvent::ShortcutOverride && !isModified()
             ? static_cast<QKeyEvent*>(event)
             : nullptr;
-        return (key && (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)))
+        return (key
+                   && (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)
+                       || key->keyCombination() == (Qt::CTRL | Qt::Key_E)))
             || QLineEdit::event(event);
     }
 

@@ -122,6 +122,7 @@ void ChartExportForm::showChart() {
     const QString whyLinear = whyNoLogY(shown.figure);
     m_logY->setEnabled(whyLinear.isEmpty());
     m_logY->setToolTip(whyLinear);
+    m_logY->setHidden(shown.figure.y.base > 1); // unticked, it would contradict the chart
     m_logY->setChecked(m_logY->isChecked() && whyLinear.isEmpty());
     fitHeight();
     changed();
