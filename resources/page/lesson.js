@@ -327,7 +327,7 @@ function chartPlace(chart, own, over) {
 }
 /** @type {{label: string, points: number[][], byTime: boolean}[] | undefined} */
 let comparedCurves;
-/** Accuracy against epochs or time. The first curve is wide, so that an equal one stays visible on it. */
+/** Accuracy against epochs or time. The baseline is grey and wide, so that an equal one stays visible on it. */
 function comparedCurvesChart(width, height) {
   const pen = new SvgPen(width, height), area = { left: 36, right: width - 30, top: 10, bottom: height - 20 };
   const all = comparedCurves.flatMap(curve => curve.points), end = Math.max(...all.map(point => point[0]));
@@ -338,7 +338,7 @@ function comparedCurvesChart(width, height) {
   for (const tick of ticksOf(0, end, byTime ? 4 : 2)) pen.text(byTime ? `${decimal(tick)} s` : fill(say.epoch, decimal(tick)), x(tick), area.bottom + 11, 11, colour.secondary, false, 'center');
   const names = comparedCurves.map(({ label, points }) => `${label}, ${learningValue(100 * points.at(-1)[1])}`);
   comparedCurves.forEach(({ points }, i) => {
-    const style = i ? [colour.text, 2, `${12 / i ** 2} 3`] : [colour.hue, 6], row = area.bottom - 16 * (names.length - i);
+    const style = i ? [colour.text, 2, `${12 / i ** 2} 3`] : ['#888', 6], row = area.bottom - 16 * (names.length - i);
     pen.stroke(poly(points.map(([epochs, accuracy]) => [x(epochs), y(100 * accuracy)])), ...style);
     pen.text(names[i], width - 40, row, 12, colour.text, true, 'end');
     pen.stroke(line(width - 34, row, width - 8, row), ...style);

@@ -86,7 +86,12 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   await tab.page.click('#price');
   assert.match(await tab.download('figure:has(#curve) button', 'curve.svg'), /Test accuracy.*points lower.*Ring/s);
   await tab.page.click('#compare-two');
-  await answered('B: 926 ms per epoch: 1.7× as fast as A (1.58 s)', 'A: The straggler');
+  await answered('B: 926 ms per epoch: 1.7× as fast as A: Ring (1.58 s)', 'A: The straggler');
+  await tab.choose('#control-training', 'plain SGD');
+  await tab.waitForText('#headline', 'as A: Ring, momentum 0.9');
+  await tab.choose('#control-preset', 'tree beat');
+  await tab.page.waitForSelector('#compare[aria-pressed=false]');
+  await tab.waitForText('#headline', 'as Tree');
 });
 
 test('a baseline has the current model, and another workload starts a new list', async () => {

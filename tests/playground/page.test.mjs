@@ -88,7 +88,7 @@ test('compares two scenarios and keeps both in the link', async () => {
   assert.equal((await tab.page.$$('.stage')).length, 2);
   const { architecture, cluster } = await savedScenario('first-run.json');
   assert.deepEqual([architecture.kind, cluster.workers, cluster.stragglers[0].factor], ['eager-solo', 5, 2]);
-  await tab.waitForText('#headline', 'so schnell wie A (2,');
+  await tab.waitForText('#headline', 'so schnell wie A: Ring, 4 Worker (2,');
 });
 
 test('exchanges scenario files with the desktop program', async () => {

@@ -2,6 +2,7 @@
 #include "views/charts/curve_selection.h"
 
 #include "engine/scenario/workload.h"
+#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/session/measurements.h"
 
@@ -20,15 +21,6 @@ ScenarioRequest asCurve(const ScenarioRequest& setup, const Scenario& curve) {
     Scenario values = rival.scenario();
     copySetting(options.front().path, curve, values);
     return rival.withValues(values, {options.front().path});
-}
-
-/// Their curves then coincide.
-bool differOnlyInLearning(Scenario own, const Scenario& other) {
-    own.training.optimizer = other.training.optimizer;
-    own.training.learningRate = other.training.learningRate;
-    own.training.momentum = other.training.momentum;
-    own.data.deal = other.data.deal;
-    return own.cluster.emulate && own.cluster.compute.kind == ComputeKind::Fixed && own == other;
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/architectures.h"
 #include "views/portable/charts/baseline.h"
+#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
@@ -43,14 +44,12 @@ void addCurvePoints(EpochCurves& curves, const Measurements& measurements, const
                     points.emplace(workers, *std::move(point));
 }
 
-ResultNames namesOfCurves(const std::vector<Scenario>& setups, NameStyle style = NameStyle::Brief) {
-    return nameResults(setups, {.style = style, .ignored = pathsOfPoints(), .showsOnlyTime = true});
-}
-
 /// Lines of one architecture get different variants.
 EpochCurves namedLines(const std::vector<Scenario>& setups, bool hasFixedStyles) {
-    const ResultNames names
-        = namesOfCurves(setups, hasFixedStyles ? NameStyle::Brief : NameStyle::Full);
+    const ResultNames names = nameResults(setups,
+        {.style = hasFixedStyles ? NameStyle::Brief : NameStyle::Full,
+            .ignored = pathsOfPoints(),
+            .showsOnlyTime = true});
     EpochCurves curves{.caption = names.caption, .hasFixedStyles = hasFixedStyles};
     std::set<std::pair<ArchitectureKind, int>> taken;
     for (const Scenario& setup : setups) {
@@ -63,18 +62,9 @@ EpochCurves namedLines(const std::vector<Scenario>& setups, bool hasFixedStyles)
     return curves;
 }
 
-/// It is named after what sets it apart from the closest other line.
 EpochCurves::Line faintLine(const Scenario& setup, const std::vector<Scenario>& others) {
     constexpr int sameStyle = 1000; // see Figure::fixedStyles
-    const Scenario& closest
-        = *std::ranges::min_element(others, {}, [&setup](const Scenario& other) {
-              return std::pair(other.architecture.kind != setup.architecture.kind,
-                  changedPaths(other, setup).size());
-          });
-    QStringList parts = namesOfCurves({setup, closest}).differences.front();
-    parts.prepend(settingText("architecture.kind", setup, NameStyle::Brief));
-    parts.removeDuplicates();
-    return {setup, setup.architecture.kind, capital(parts.join(QStringLiteral(", "))),
+    return {setup, setup.architecture.kind, baselineCurveName(setup, others),
         mainOptionVariant(setup) + sameStyle, true};
 }
 
@@ -153,10 +143,6 @@ int mainOptionVariant(const Scenario& scenario) {
     usual.architecture = {.kind = scenario.architecture.kind};
     const std::vector<Choice>& values = options.front().choices;
     return (matching(values, scenario) - matching(values, usual) + maxVariants) % maxVariants;
-}
-
-PathSet pathsOfPoints() {
-    return {"cluster.workers", "seed", "training.epochs", "training.steps"};
 }
 
 } // namespace ringside

@@ -46,7 +46,5 @@ EpochCurves curvesOfRuns(const std::vector<Scenario>&, const Measurements&);
 
 /// Numbers the values of the architecture's main option, from 0 for the default.
 int mainOptionVariant(const Scenario&);
-/// The settings that do not set curves apart.
-PathSet pathsOfPoints();
 
 } // namespace ringside

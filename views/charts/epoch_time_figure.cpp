@@ -9,6 +9,7 @@
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
+#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"

@@ -8,6 +8,7 @@
 #include "views/charts/run_figures.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/whatif/conclusion_text.h"
+#include "views/portable/whatif/curve_axes.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 
@@ -194,12 +195,7 @@ void WhatIfFigureBuilder::fitX() {
             .line = Qt::DashLine,
             .width = 1.2,
             .points = {{low, *limit}, {high, *limit}}});
-    constexpr double maxLinear = 12;
-    const bool isLinear
-        = (info.isWhole || m_axis == Slider::Straggler) && (high <= maxLinear || info.low == 0);
-    FigureAxis& x = m_figure.x = isLinear
-        ? FigureAxis{.low = std::floor(low), .high = std::max(std::floor(low) + 1, std::ceil(high))}
-        : powerAxis(low, high, info.isWhole ? 2 : 10, 14);
+    FigureAxis& x = m_figure.x = sliderAxis(m_axis, low, high, 14);
     const QString unit = info.unit == Unit::Seconds ? QStringLiteral("s")
         : info.unit == Unit::Bytes                  ? QStringLiteral("B")
         : info.unit == Unit::BitsPerSecond          ? QStringLiteral("bit/s")
@@ -221,7 +217,7 @@ void WhatIfFigureBuilder::fitX() {
 std::pair<QString, double> plottedUnit(
     WhatIfResult result, const Scenario& scenario, double typical, bool isLogarithmic) {
     constexpr double hour = 3600;
-    if (result == WhatIfResult::Efficiency || result == WhatIfResult::IdleShare)
+    if (isShareResult(result))
         return {QStringLiteral("%"), 100};
     if (result == WhatIfResult::Throughput)
         return {throughputUnit(scenario), 1};
@@ -236,7 +232,6 @@ std::pair<QString, double> plottedUnit(
                                          : std::pair{QStringLiteral("s"), 1.0};
 }
 
-/// Crossings are lost near the bottom of a linear axis that spans more than a factor of ten.
 void WhatIfFigureBuilder::fitY() {
     double low = INFINITY, high = 0;
     for (const FigureSeries& series : m_figure.series)
@@ -246,9 +241,8 @@ void WhatIfFigureBuilder::fitY() {
                 high = std::max({high, value, series.bandHigh.value(index),
                     std::min(2 * value, value + series.halfIntervals.value(index))});
             }
-    const bool isShare
-        = m_result == WhatIfResult::Efficiency || m_result == WhatIfResult::IdleShare;
-    const bool isLogarithmic = !isShare && high > 10 * low;
+    const bool isShare = isShareResult(m_result);
+    const bool isLogarithmic = needsLogarithmicAxis(m_result, low, high);
     const auto [unit, scale] = plottedUnit(
         m_result, m_data.own.scenario, isLogarithmic ? std::sqrt(low * high) : high, isLogarithmic);
     const double headroom = m_missed.empty() ? 1 : 1.2;

@@ -7,12 +7,14 @@
 #include "views/playground/playground_layouts.h"
 #include "views/playground/playground_scenario.h"
 #include "views/playground/plot_scale.h"
+#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/charts/result_headline.h"
 #include "views/portable/figure/figure_axis.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/whatif/conclusion_text.h"
+#include "views/portable/whatif/curve_axes.h"
 #include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
@@ -34,14 +36,9 @@ PlotScale sliderScale(const WhatIfCurves& curves) {
             low = std::min(low, curve.points.begin()->first);
             high = std::max(high, curve.points.rbegin()->first);
         }
-    constexpr double maxLinear = 12;
-    const bool isWhole = infoOf(curves.axis).isWhole;
-    if (isWhole && (high <= maxLinear || low == 0) && low < high)
-        return {{.low = low, .high = high}, 1};
-    return {powerAxis(low, high, isWhole ? 2 : 10, isWhole ? 7 : 6), 1};
+    return {sliderAxis(curves.axis, low, high, infoOf(curves.axis).isWhole ? 7 : 6), 1};
 }
 
-/// Crossings are lost near the bottom of a linear axis that spans more than a factor of ten.
 PlotScale resultScale(const WhatIfCurves& curves, std::optional<double> limit) {
     double low = limit.value_or(INFINITY), high = limit.value_or(0);
     for (const Curve& curve : curves.curves)
@@ -53,7 +50,10 @@ PlotScale resultScale(const WhatIfCurves& curves, std::optional<double> limit) {
     const bool isMemory = curves.result == WhatIfResult::Memory;
     const double unit
         = isMemory && supports(curves.own.scenario, Capability::GpuCosts) ? gibibyte : 1;
-    const bool isLogarithmic = curves.result != WhatIfResult::IdleShare && high > 10 * low;
+    // The default chart is linear, as on the Run tab.
+    const bool isRunChart
+        = curves.axis == Slider::Workers && supports(curves.own.scenario, Capability::Training);
+    const bool isLogarithmic = !isRunChart && needsLogarithmicAxis(curves.result, low, high);
     return {isLogarithmic ? powerAxis(low / unit, high / unit, 10, 5) : niceAxis(0, high / unit, 4),
         unit};
 }
@@ -93,10 +93,25 @@ QString curveSourcesText(const WhatIfCurves& curves) {
     return words.join(QStringLiteral(", "));
 }
 
-Json chartJsonOf(const WhatIfCurves& curves, const WhatIfCurves& atCursor) {
+/// The curves, and after them that of the baseline if it has points.
+WhatIfCurves withBaselineCurve(WhatIfCurves curves, const WhatIfCurves& baseline) {
+    if (baseline.curves.empty() || baseline.curves.front().points.empty())
+        return curves;
+    curves.curves.emplace_back(baseline.curves.front()).name
+        = baselineCurveName(baseline.own.scenario, {curves.own.scenario});
+    curves.isPending = curves.isPending || baseline.isPending;
+    return curves;
+}
+
+/// Conclusions rest on `curves`; those that are `drawn` include the baseline.
+Json chartJsonOf(
+    const WhatIfCurves& curves, const WhatIfCurves& drawn, const WhatIfCurves& atCursor) {
     const Setup& own = atCursor.own;
     const std::optional<double> limit = limitOf(curves.result, own.scenario);
-    const PlotScale x = sliderScale(curves), y = resultScale(curves, limit);
+    const PlotScale x = sliderScale(drawn), y = resultScale(drawn, limit);
+    Json series = seriesJson(drawn, x, y);
+    if (drawn.curves.size() > curves.curves.size())
+        series.back()["faint"] = true;
     const CurveAnalysis analysis = analyzeCurves(curves);
     const auto valueText = [&](double value) { return sliderValueText(curves.axis, value); };
     const bool isTime
@@ -109,20 +124,19 @@ Json chartJsonOf(const WhatIfCurves& curves, const WhatIfCurves& atCursor) {
     const Finding* finding = curves.isPending ? nullptr : analysis.nearest(curves.axis, own);
     const ConclusionText conclusion = conclusionText(atCursor, &curves);
     return {{"title", resultName(curves.result).toStdString()},
-        {"source", curveSourcesText(curves).toStdString()},
+        {"source", curveSourcesText(drawn).toStdString()},
         {"axis", sliderName(curves.axis).toStdString()}, {"xTicks", x.ticks(valueText)},
-        {"yTicks", y.ticks(yText)}, {"series", seriesJson(curves, x, y)},
+        {"yTicks", y.ticks(yText)}, {"series", series},
         {"marks", findingJson(curves.axis, finding, x, y)},
         {"cursor", {x.position(cursor), valueText(cursor).toStdString()}},
         {"limit", limit ? Json{y.position(*limit), yText(*limit).toStdString()} : Json()},
         {"conclusion", conclusion.lead.toStdString()},
         {"details", finding ? findingText(curves, *finding).toStdString() : ""},
-        {"note", curvesNote(curves).toStdString()},
-        {"pending", curves.isPending || atCursor.isPending}};
+        {"note", curvesNote(drawn).toStdString()},
+        {"pending", drawn.isPending || atCursor.isPending}};
 }
 
-WhatIfQuestion questionOfRequest(const Json& request) {
-    const ComparedSetup setup = setupOfRequest(request);
+WhatIfQuestion questionOfRequest(const Json& request, const ComparedSetup& setup) {
     const Scenario scenario = scenarioOfRequest(setup.request);
     const std::vector<PlaygroundQuestion> examples
         = request.contains("question") ? playgroundQuestions() : std::vector<PlaygroundQuestion>();
@@ -149,6 +163,42 @@ WhatIfQuestion questionOfRequest(const Json& request) {
     return answerable(std::move(question));
 }
 
+/// The same question for the baseline alone, unless one of the curves passes through it.
+std::optional<WhatIfQuestion> baselineQuestion(WhatIfQuestion question,
+    const std::optional<Baseline>& baseline, const WhatIfCurves& atCursor) {
+    if (!baseline || !hasSlider(question.axis, baseline->scenario))
+        return std::nullopt;
+    question.request
+        = WhatIfRequest(baseline->request, ComputeTimes(baseline->scenario, 0).meanSeconds())
+              .withFixedGlobalBatch(question.request.fixedGlobalBatch() > 0);
+    question.architectures.emplace();
+    question.secondNetwork = nullptr;
+    const Setup other = question.request.adjusted().setup;
+    if (sliderValue(question.axis, other) != sliderValue(question.axis, atCursor.own))
+        return std::nullopt;
+    for (const Curve& curve : atCursor.curves)
+        for (const auto& [x, point] : curve.points)
+            if (haveSameSettings(point.setup.scenario, other.scenario)
+                || differOnlyInLearning(point.setup.scenario, other.scenario))
+                return std::nullopt;
+    return question;
+}
+
+/// Not along another axis, and not with a finding about one curve if the question compares several.
+bool answersPreparedQuestion(const Json& request, const WhatIfCurves& curves, const Setup& own) {
+    if (!request.contains("question") || curves.result == WhatIfResult::Memory)
+        return false;
+    const std::vector<PlaygroundQuestion> examples = playgroundQuestions();
+    const std::size_t index = request.at("question");
+    if (index >= examples.size() || examples[index].question.axis != curves.axis)
+        return false;
+    const CurveAnalysis analysis = analyzeCurves(curves);
+    const Finding* finding = analysis.nearest(curves.axis, own);
+    return finding
+        && (curves.curves.size() == 1 || finding->kind == Finding::Kind::Ahead
+            || finding->kind == Finding::Kind::ClearlyAhead);
+}
+
 /// The name of the curve and the value of the axis, for each scenario that is one of their points.
 Json triedPointsJson(const WhatIfCurves& curves, const Json& links) {
     Json found = Json::array();
@@ -164,26 +214,37 @@ Json triedPointsJson(const WhatIfCurves& curves, const Json& links) {
 
 } // namespace
 
-nlohmann::json PlaygroundCurve::answer(const nlohmann::json& request) {
-    const WhatIfQuestion question = questionOfRequest(request);
-    if (!m_question || !haveSameCurves(*m_question, question)) {
-        m_curves = formulaCurves(question);
-        m_question = question;
-        ++m_version;
+bool PlaygroundCurve::CachedCurves::update(
+    const std::optional<WhatIfQuestion>& next, bool simulates) {
+    const bool isNew = next && question ? !haveSameCurves(*question, *next) : next || question;
+    if (isNew) {
+        curves = next ? formulaCurves(*next) : WhatIfCurves();
+        question = next;
     }
-    if (m_curves.isPending && request.value("simulates", false))
-        m_curves = simulatedCurves(question, m_curves);
-    Json json = chartJsonOf(m_curves,
-        curvesAtCursor(
-            question, request.value("simulates", false) ? Effort::Standard : Effort::Formula));
+    if (next && curves.isPending && simulates)
+        curves = simulatedCurves(*next, curves);
+    return isNew;
+}
+
+nlohmann::json PlaygroundCurve::answer(const nlohmann::json& request) {
+    const ComparedSetup setup = setupOfRequest(request);
+    const WhatIfQuestion question = questionOfRequest(request, setup);
+    const bool simulates = request.value("simulates", false);
+    const WhatIfCurves atCursor
+        = curvesAtCursor(question, simulates ? Effort::Standard : Effort::Formula);
+    if (m_current.update(question, simulates))
+        ++m_version;
+    if (m_baseline.update(baselineQuestion(question, setup.baseline, atCursor), simulates))
+        ++m_version;
+    const WhatIfCurves drawn = withBaselineCurve(m_current.curves, m_baseline.curves);
+    Json json = chartJsonOf(m_current.curves, drawn, atCursor);
     json["settings"] = nameResults(
-        shownResults(m_curves), {.ignored = {"seed", "training.epochs", "training.steps"}})
+        shownResults(m_current.curves), {.ignored = {"seed", "training.epochs", "training.steps"}})
                            .caption.join(QStringLiteral(", "))
                            .toStdString();
-    json["tried"] = triedPointsJson(m_curves, request.value("tried", Json::array()));
+    json["tried"] = triedPointsJson(drawn, request.value("tried", Json::array()));
     json["version"] = m_version;
-    json["answersQuestion"]
-        = request.contains("question") && question.result != WhatIfResult::Memory;
+    json["answersQuestion"] = answersPreparedQuestion(request, m_current.curves, atCursor.own);
     return json;
 }
 
@@ -219,7 +280,7 @@ ComparedSetup setupOfQuestion(const PlaygroundQuestion& asked) {
         return {ScenarioRequest::exactly(layoutScenario(asked.scenario, 0))};
     const ScenarioRequest request(asked.scenario);
     const std::optional<WhatIfBaseline> other
-        = curvesAtCursor(asked.question, Effort::Formula).baseline;
+        = curvesAtCursor(asked.question, Effort::Standard).baseline;
     return other ? comparedWith(request, ScenarioRequest::exactly(other->point.setup.scenario))
                  : ComparedSetup{request};
 }

@@ -22,11 +22,17 @@ public:
     /// [x, y, certain, value of the axis, result], "marks" as [x, y, text], the "cursor" as
     /// [x, text], the "limit" as [y, text], a "conclusion", a "note" and the fixed "settings". It
     /// is "pending" if it needs the simulator. Its "version" stays while only the cursor moves.
+    /// The series of the baseline, if it has one of its own, is "faint".
     nlohmann::json answer(const nlohmann::json& request);
 
 private:
-    std::optional<WhatIfQuestion> m_question;
-    WhatIfCurves m_curves;
+    struct CachedCurves {
+        std::optional<WhatIfQuestion> question;
+        WhatIfCurves curves;
+        /// True if the question needed other curves.
+        bool update(const std::optional<WhatIfQuestion>& next, bool simulates);
+    };
+    CachedCurves m_current, m_baseline;
     int m_version = 0;
 };
 

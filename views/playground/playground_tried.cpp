@@ -6,6 +6,7 @@
 #include "views/portable/charts/baseline.h"
 #include "views/portable/charts/result_headline.h"
 #include "views/portable/scenario/result_names.h"
+#include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
 #include <array>
@@ -29,9 +30,18 @@ QString headlineOfRows(const nlohmann::json& request) {
     if (!isFinalRow(other))
         return resultTimeText(result);
     const Scenario baseline = scenarioFromLink(other.at("scenario"));
-    const QString name = QString::fromStdString(request.value("baselineName", ""));
-    return resultHeadline(result, {baseline, other.at("time").at("seconds")},
-        name.isEmpty() ? baselineName(baseline, scenario) : name);
+    const TimedResult before{baseline, other.at("time").at("seconds")};
+    if (!request.value("compared", false))
+        return resultHeadline(result, before, baselineName(baseline, scenario));
+    // A and B can differ in any number of settings, so all of them are named.
+    const QStringList parts = nameResults(
+        std::vector{baseline, scenario}, {.style = NameStyle::Brief, .namesAbsences = true})
+                                  .differences.front();
+    const QString letter = QStringLiteral("A");
+    return resultHeadline(result, before,
+        parts.isEmpty()
+            ? letter
+            : letter + QStringLiteral(": ") + capital(parts.join(QStringLiteral(", "))));
 }
 
 } // namespace

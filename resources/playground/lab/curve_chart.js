@@ -55,11 +55,11 @@ const curveChart = curve => (width, height) => {
   const place = (x, y) => [area.left + x * (area.right - area.left), area.bottom - y * (area.bottom - area.top)];
   colour = lead.colours;
   paintCurveAxes(pen, curve, area, place);
-  const ends = curve.series.map(({ name, hue, dashed, points }, i) => {
+  const ends = curve.series.map(({ name, hue, dashed, faint, points }, i) => {
     const ink = style.getPropertyValue(`--hue-${hue}`).trim(), places = points.map(([x, y]) => place(x, y));
     places.forEach((to, k) => {
       const from = Math.max(0, k - 1), isCertain = points[from][2] && points[k][2];
-      pen.stroke(poly([places[from], to]), ink, i ? 2 : 3.2, !isCertain ? '2 3' : dashed ? '7 4' : '');
+      pen.stroke(poly([places[from], to]), ink, faint ? 1 : i ? 2 : 3.2, !isCertain ? '2 3' : dashed || faint ? '7 4' : '');
     });
     places.forEach(([left, top], k) => {
       if (curve.tried?.some(([own, value]) => own === name && value === points[k][3])) pen.fill(disc(left, top, 5), ink);

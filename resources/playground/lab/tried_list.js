@@ -61,7 +61,7 @@ class TriedList {
     const rows = [...this.rows], several = own.length > 1, link = several ? own[0].scenario : slots[0].scenario.baseline;
     this.baseline = link ? [...rows, this.baseline].find(row => row?.scenario === link) ?? { scenario: link } : undefined;
     /** @type {TriedAnswer} */
-    const answer = await shell.engine.ask({ op: 'tried', rows, shown: own.at(-1), baseline: this.baseline, baselineName: several ? 'A' : '' });
+    const answer = await shell.engine.ask({ op: 'tried', rows, shown: own.at(-1), baseline: this.baseline, compared: several });
     setText($('headline'), (several ? 'B: ' : '') + answer.headline);
     setText($('tried-caption'), answer.caption);
     $('compare-two').hidden = several || !this.baseline;

@@ -189,6 +189,57 @@ private slots:
         }
     }
 
+    void theBaselineLiesOnExactlyOneCurve_data() {
+        QTest::addColumn<QString>("control");
+        QTest::addColumn<int>("index");
+        QTest::addColumn<bool>("isFaint");
+        QTest::newRow("straggler") << "stragglers" << 1 << true;
+        QTest::newRow("bandwidth") << "bandwidth" << 2 << true;
+        QTest::newRow("workers") << "workers" << 7 << false;
+        QTest::newRow("momentum") << "training" << 1 << false;
+        for (int index = 0; const Architecture& row : catalog())
+            QTest::newRow(std::string(row.id).c_str()) << "architecture" << index++ << false;
+    }
+
+    void theBaselineLiesOnExactlyOneCurve() {
+        QFETCH(const QString, control);
+        QFETCH(const int, index);
+        QFETCH(const bool, isFaint);
+        const Json edited = ask({{"op", "edit"}, {"scenario", "first-run"},
+            {"control", control.toStdString()}, {"index", index}});
+        const Json chart
+            = ask({{"op", "curve"}, {"scenario", edited["link"]}, {"choices", edited["choices"]},
+                {"baseline", edited["baseline"]}, {"tried", Json::array({"first-run"})}});
+        const Json& last = chart["series"].back();
+        QCOMPARE(last.value("faint", false), isFaint);
+        if (isFaint)
+            QCOMPARE(chart["tried"], Json::array({Json::array({last["name"], 4})}));
+    }
+
+    void aPreparedQuestionIsAnsweredOnlyAlongItsAxis() {
+        for (int index = 0; const PlaygroundQuestion& asked : playgroundQuestions()) {
+            Json request{{"op", "curve"}, {"scenario", scenarioLink(asked.scenario)},
+                {"question", index++}, {"simulates", true}};
+            QVERIFY2(
+                ask(request)["answersQuestion"] == (asked.question.result != WhatIfResult::Memory),
+                qPrintable(asked.text));
+            request["simulates"] = false;
+            request["axis"]
+                = asked.question.axis == Slider::Workers ? "training.batch" : "cluster.workers";
+            QVERIFY2(ask(request)["answersQuestion"] == false, qPrintable(asked.text));
+        }
+    }
+
+    void theAccuracyRaceShowsBothRunsAgainstTime() {
+        const Json content = ask({{"op", "lesson"}, {"name", "race"}, {"student", ""}}).flatten();
+        std::vector<double> ends; // of the same epoch
+        for (const auto& [path, value] : content.items())
+            if (path.find("/Why/picture/curves/") != path.npos && path.ends_with("/points/1/0"))
+                ends.push_back(value);
+        QCOMPARE(ends.size(), 2U);
+        QVERIFY(ends[0] > 2 * ends[1]); // the ring waits 60 ms in every step of 30 ms
+    }
+
     void aProvisionalTimeIsMarkedAndNotCompared() {
         const Json edited = ask({{"op", "edit"}, {"scenario", "first-run"}, {"slow", 1}});
         QCOMPARE(edited["baseline"].get<std::string>(), "first-run");

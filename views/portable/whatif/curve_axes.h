@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/figure/figure_axis.h"
+#include "views/portable/whatif/what_if_question.h"
+
+namespace ringside {
+
+/// Holds the values `low` to `high`. If it is logarithmic, it has at most `ticks` steps.
+FigureAxis sliderAxis(Slider, double low, double high, int ticks);
+
+bool isShareResult(WhatIfResult);
+/// Crossings are lost near the bottom of a linear axis that spans more than a factor of ten.
+bool needsLogarithmicAxis(WhatIfResult, double low, double high);
+
+} // namespace ringside
