@@ -10,6 +10,7 @@ import json
 import re
 import subprocess
 from pathlib import Path
+from typing import Any
 from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -22,11 +23,18 @@ LAB = [f"playground/lab/{name}.js"
 LESSON = ["page/lesson_chart.js", "page/lesson_answers.js", "page/lesson_hand_in.js",
           "playground/lesson/lesson_host.js", "page/lesson.js"]
 SHELL = [f"playground/{name}.js" for name in ("engine_worker", "answer_storage", "boot")]
-ASK_FOR_COLORS = """
-const module = new WebAssembly.Module(require('fs').readFileSync('engine.wasm'));
+# The engine answers these while the page is built, so that the first picture need not wait for its compilation.
+START_REQUESTS = {"frame": {"op": "frame"}, "scenario": {"op": "edit", "scenario": "first-run"},
+                  "run": {"op": "run", "scenario": "first-run", "effort": "quick"}}
+ASK_ENGINE = """
+const { readFileSync } = require('fs'), { language, catalog, request } = JSON.parse(readFileSync(0));
+const module = new WebAssembly.Module(readFileSync('engine.wasm'));
 const instantiateWasm = (imports, done) => { done(new WebAssembly.Instance(module, imports)); };
-require('./engine.js')({ instantiateWasm }).then(engine =>
-  console.log(engine.UTF8ToString(engine._answer(engine.stringToNewUTF8('{"op": "colors"}')))));
+require('./engine.js')({ instantiateWasm }).then(engine => {
+  const text = engine.stringToNewUTF8;
+  engine._start(text(language), text(JSON.stringify(catalog)), engine.addFunction(() => {}, 'vd'));
+  console.log(engine.UTF8ToString(engine._answer(text(JSON.stringify(request)))));
+});
 """
 
 
@@ -48,9 +56,21 @@ def catalog(language: str, module: bytes) -> dict[str, list[str]]:
     return entries
 
 
+def ask(build: Path, request: dict[str, str], language: str, texts: dict[str, list[str]]) -> dict[str, Any]:
+    question = json.dumps({"language": language, "catalog": texts, "request": request}).encode()
+    output = subprocess.check_output(["node", "-e", ASK_ENGINE], input=question, cwd=build)
+    answer: dict[str, Any] = json.loads(output)
+    if "error" in answer:
+        raise SystemExit(f"The engine refused {request}: {answer['error']}")
+    return answer
+
+
+def embedded_json(value: object) -> str:
+    return json.dumps(value, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c")
+
+
 def style(build: Path) -> str:
-    answer = subprocess.run(["node", "-e", ASK_FOR_COLORS], cwd=build, check=True, stdout=subprocess.PIPE).stdout
-    colors: dict[str, str] = json.loads(answer)
+    colors: dict[str, str] = ask(build, {"op": "colors"}, "en", {})
     player = re.sub(r"{{(\w+)}}", lambda name: colors[name[1]], read("page/style.css"))
     return player + read("page/lesson.css", "playground/playground.css")
 
@@ -76,10 +96,12 @@ def policy_hash(text: str) -> str:
 def page(build: Path, emscripten: Path) -> str:
     module = (build / "engine.wasm").read_bytes()
     catalogs = {language: catalog(language, module) for language in ("en", "de")}
+    start = {language: {name: ask(build, request, language, texts) for name, request in START_REQUESTS.items()}
+             for language, texts in catalogs.items()}
     parts = {
         "style": style(build), "script": script(), "player": read("page/player.html"),
         "licences": html.escape(licences(emscripten)),
-        "catalogs": json.dumps(catalogs, ensure_ascii=False).replace("<", "\\u003c"),
+        "catalogs": embedded_json(catalogs), "start": embedded_json(start),
         "worker": f"{(build / 'engine.js').read_text()}\n{read('playground/worker.js')}serveRequests(createEngine);",
         "module": base64.b64encode(gzip.compress(module, mtime=0)).decode(),
     }

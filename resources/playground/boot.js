@@ -6,7 +6,6 @@
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 const pageAddress = new URLSearchParams(location.hash.slice(1));
-const fallback = 'first-run';
 
 /** @param {string} text empty to hide it */
 function showError(text) {
@@ -27,6 +26,18 @@ async function compileEngine() {
   const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'));
   return WebAssembly.compileStreaming(new Response(stream, { headers: { 'Content-Type': 'application/wasm' } }));
 }
+
+/**
+ * The engine is at the end of the file. If the browser cannot compile it, the page says so and never gets an answer.
+ * @param {string} language
+ * @returns {Promise<{module: WebAssembly.Module, language: string, catalog: string}>}
+ */
+const engineSetup = language => new Promise(resolve => addEventListener('DOMContentLoaded', () => compileEngine().then(
+  module => resolve({ module, language, catalog: JSON.stringify(JSON.parse(element('catalogs').textContent ?? '')[language]) }),
+  () => {
+    for (const part of document.querySelectorAll('main, #loading')) part.setAttribute('hidden', '');
+    element('old-browser').hidden = false;
+  })));
 
 /** @param {string} encoded */
 function base64Bytes(encoded) {
@@ -92,17 +103,17 @@ function connectNavigation(lessons, language) {
 /**
  * @param {Shell} shell
  * @param {Record<string, string>} text
- * @param {Promise<RunAnswer | undefined>} [firstRun] of the first scenario
+ * @param {Slot} example shown if the address names no scenario
  * @returns {Promise<object>} the player's data
  */
-async function loadLab(shell, text, firstRun) {
+async function loadLab(shell, text, example) {
   // Links of earlier releases name a row of Tried instead.
   const baseline = pageAddress.get('baseline') ?? pageAddress.getAll('tried')[Number(pageAddress.get('before') ?? -1)];
-  for (const [i, scenario] of [pageAddress.get('scenario') ?? fallback, pageAddress.get('compare')].entries())
-    if (scenario !== null)
-      await (i ? shell.loadSlot({ scenario }) : shell.loadSlot({ scenario, baseline }, firstRun))
-        .then(slot => shell.slots.push(slot), error => showError(`${text['bad-link']} ${error.message}`));
-  if (!shell.slots.length) shell.slots.push(await shell.loadSlot({ scenario: fallback }));
+  if (!pageAddress.has('scenario')) shell.slots.push(example);
+  for (const request of [{ scenario: pageAddress.get('scenario'), baseline }, { scenario: pageAddress.get('compare') }])
+    if (request.scenario !== null)
+      await shell.loadSlot(request).then(slot => shell.slots.push(slot), error => showError(`${text['bad-link']} ${error.message}`));
+  if (!shell.slots.length) shell.slots.push(example);
   addTemplate('lab-page', text);
   const { run } = shell.slots[0];
   return { text, hues: [run.hue], runs: [run.page], host: {} };
@@ -129,42 +140,36 @@ async function loadLesson(shell, text, name) {
  * @param {(page: object, shell: Shell) => void} runLesson the player with the lesson's scripts
  */
 async function boot(runLab, runLesson) {
-  /** @type {Record<string, object>} */
-  const catalogs = JSON.parse(element('catalogs').textContent ?? '');
-  const language = [pageAddress.get('lang') ?? '', ...navigator.languages].map(code => code.slice(0, 2)).find(code => code in catalogs) ?? 'en';
+  /** @type {Record<string, {frame: any, scenario: EditedScenario, run: RunAnswer}>} the engine's first answers, by language */
+  const start = JSON.parse(element('start').textContent ?? '');
+  const language = [pageAddress.get('lang') ?? '', ...navigator.languages].map(code => code.slice(0, 2)).find(code => code in start) ?? 'en';
   document.documentElement.lang = language;
-  const module = await compileEngine().catch(() => null);
-  if (!module) {
-    element('loading').hidden = true;
-    element('old-browser').hidden = false;
-    return;
-  }
+  const setup = engineSetup(language), { frame, ...example } = start[language];
   const source = URL.createObjectURL(new Blob([element('engine-worker').textContent ?? ''], { type: 'text/javascript' }));
-  const startEngine = () => new EngineWorker(source, { module, language, catalog: JSON.stringify(catalogs[language]) });
+  const startEngine = () => new EngineWorker(source, setup);
   const engine = startEngine(), stored = loadAnswers();
   stored.student.id ||= pageAddress.get('student') ?? '';
   /** @type {Shell} */
   const shell = {
-    engine, background: startEngine(), startEngine, address: pageAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
-    async loadSlot(request, run) {
+    engine, startEngine, address: pageAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
+    async loadSlot(request) {
       const scenario = await engine.ask({ op: 'edit', ...request });
-      return { scenario, run: await run ?? await engine.ask({ op: 'run', scenario: scenario.link, effort: 'quick' }), effort: 'quick' };
+      return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, effort: 'quick' }), effort: 'quick' };
     },
   };
-  // The second worker simulates while the first prepares the texts and the lists. Errors are reported by the first.
   const lesson = pageAddress.get('lesson');
-  const firstRun = lesson ? undefined : shell.background.ask({ op: 'run', scenario: pageAddress.get('scenario') ?? fallback, effort: 'quick' }).catch(() => undefined);
   try {
-    const { text, lessons, version, symbols } = await engine.ask({ op: 'frame' });
+    const { text, lessons, version, symbols } = frame;
     EngineWorker.crashText = text.crashed;
     text['about-playground'] = text['about-playground'].replace('%1', version);
     addTemplate('page-header', text);
     addTemplate('page-footer', text);
     connectNavigation(lessons, language);
-    const page = await (lesson ? loadLesson(shell, text, lesson) : loadLab(shell, text, firstRun));
+    const page = await (lesson ? loadLesson(shell, text, lesson) : loadLab(shell, text, { ...example, effort: 'quick' }));
     element('loading').hidden = true;
     (lesson ? runLesson : runLab)({ ...page, symbols }, shell);
     requestAnimationFrame(() => performance.mark('first-picture'));
+    if (!lesson) await engine.ask({ op: 'edit', scenario: example.scenario.link }); // prepares the lists for the first choice
   } catch (error) {
     element('loading').hidden = true;
     showError(/** @type {Error} */ (error).message);

@@ -14,7 +14,7 @@ class EngineWorker {
 
   /**
    * @param {string} source URL of the worker's script
-   * @param {{module: WebAssembly.Module, language: string, catalog: string}} setup
+   * @param {Promise<{module: WebAssembly.Module, language: string, catalog: string}>} setup
    */
   constructor(source, setup) {
     this.#source = source;
@@ -32,10 +32,19 @@ class EngineWorker {
       this.#worker = new Worker(this.#source);
       this.#worker.onmessage = ({ data }) => this.#receive(data);
       this.#worker.onerror = () => this.#stop(new Error(EngineWorker.crashText));
-      this.#worker.postMessage(this.#setup);
+      this.#post(this.#worker);
     }
-    this.#worker.postMessage(request);
+    this.#post(this.#worker, structuredClone(request));
     return new Promise((resolve, reject) => { this.#waiting.push({ resolve, reject, onProgress }); });
+  }
+
+  /**
+   * @param {Worker} worker
+   * @param {object} [request] without one, the setup is sent
+   */
+  async #post(worker, request) {
+    const setup = await this.#setup;
+    worker.postMessage(request ?? setup);
   }
 
   /** A busy worker reads no messages, so it is terminated. The next request starts another. */

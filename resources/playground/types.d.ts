@@ -19,7 +19,7 @@ interface TriedAnswer { headline: string; caption: string; rows: { name: string;
 interface CurveData {
   title: string; source: string; axis: string; conclusion: string; details: string; note: string; settings: string; pending: boolean; version: number;
   xTicks: [number, string][]; yTicks: [number, string][]; cursor?: [number, string]; limit: [number, string] | null; marks: [number, number, string][];
-  series: { name: string; hue: number; dashed: boolean; points: [number, number, boolean, number][] }[];
+  series: { name: string; hue: number; dashed: boolean; faint?: boolean; points: [number, number, boolean, number][] }[];
   tried?: [string, number][]; answersQuestion?: boolean;
 }
 interface PriceAnswer { text: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
@@ -44,12 +44,11 @@ interface Engine {
 }
 interface Shell {
   engine: Engine;
-  background: Engine;
   startEngine(): Engine;
   address: URLSearchParams;
   navigate(changes: Record<string, string | null>): void;
   showError(text: string): void;
-  loadSlot(request: object, run?: Promise<RunAnswer | undefined>): Promise<Slot>;
+  loadSlot(request: object): Promise<Slot>;
   slots: Slot[];
   stored: StoredAnswers;
   /** Returns false if the browser does not allow storage. */

@@ -16,6 +16,13 @@ before(async () => {
 });
 after(() => browser.close());
 
+test('the answers that the page starts with are those of its engine', async () => {
+  for (const [language, tab] of Object.entries(tabs))
+    assert.deepEqual(JSON.parse(JSON.stringify(JSON.parse(await tab.text('#start'))[language])), {
+      frame: await tab.ask({ op: 'frame' }), scenario: await tab.ask({ op: 'edit', scenario: 'first-run' }),
+      run: await tab.ask({ op: 'run', scenario: 'first-run', effort: 'quick' }) });
+});
+
 /** The data block of an exported page. */
 function exportedData(file) {
   const packed = /id="ringside-rounds">\d+ ([^<]*)/.exec(readFileSync(join(scratch, file), 'utf8'))[1];

@@ -12,7 +12,7 @@ class Lab {
   /** @type {Promise<void> | undefined} while changes are applied */
   #applying;
   #training = false;
-  #background = shell.background;
+  #background = shell.startEngine();
   /** Counts the cancellations, so that a refinement that has begun does not continue after one. */
   #generation = 0;
   #refineTimer = 0;
@@ -52,7 +52,10 @@ class Lab {
   #choose({ id, axis, questions }, option, continues) {
     const onApplied = () => {
       if (['preset', 'architecture', 'model'].includes(id)) curveView.question = option < questions ? String(option) : null;
-      if (id === 'preset') [priceView.isOpen, this.#tried.rows] = [false, []];
+      if (id === 'preset') {
+        shell.slots.splice(1 - this.editedIndex, 1); // ends a comparison
+        [priceView.isOpen, this.#tried.rows, this.editedIndex] = [false, [], 0];
+      }
       if (id === 'preset' || axis) curveView.axis = axis || null;
     };
     this.#enqueue({ request: { control: id, index: option }, failure: say.unchanged, continues, onApplied });
@@ -85,7 +88,7 @@ class Lab {
         shell.slots[slot] = await shell.loadSlot('scenario' in next.request ? next.request : { scenario: link, choices, baseline, ...next.request });
         shell.showError('');
         next.onApplied?.();
-        this.#tried.select(shell.slots[slot].scenario, next.continues);
+        this.#tried.select((shell.slots[slot] ?? this.edited).scenario, next.continues);
         if (this.#changes.length) await this.#showResults(false);
       } catch (error) {
         shell.showError(`${next.failure} ${/** @type {Error} */ (error).message}`);
