@@ -312,6 +312,8 @@ def playground(space: Workspace, path: Path) -> None:
           await tab.waitForText('#said', result);
         }}
         await page.waitForFunction(() => !document.getElementById('curve-note').textContent.includes('…'));
+        await page.click('#play');
+        await tab.waitForText('#price', '(five seeds)');
         await page.screenshot({{ path: {json.dumps(str(path))} }});
         await browser.close();"""
     subprocess.run(["node", "--input-type=module", "-e", script], cwd=tests, check=True,

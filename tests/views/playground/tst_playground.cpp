@@ -213,7 +213,7 @@ private slots:
         const Json& last = chart["series"].back();
         QCOMPARE(last.value("faint", false), isFaint);
         if (isFaint)
-            QCOMPARE(chart["tried"], Json::array({Json::array({last["name"], 4})}));
+            QVERIFY(chart["tried"] == Json::array({Json::array({last["name"], 4})}));
     }
 
     void aPreparedQuestionIsAnsweredOnlyAlongItsAxis() {
