@@ -200,7 +200,7 @@ if [ -n "$headless" ]; then
 fi
 add_readme
 
-tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -I 'xz -T1 --lzma2=preset=2,dict=64MiB' \
+tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -I 'xz -T1 --x86 --lzma2=preset=6,dict=64MiB' \
     -cf "$work/archive" "${top##*/}"
 cp "$work/archive" "$out.part"
 mv "$out.part" "$out"
