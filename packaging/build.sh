@@ -64,7 +64,7 @@ if [ ! -f "$build/build.ninja" ]; then
         say "CMake could not configure the build (full output: $log)"
         exit 1
     fi
-    [ "$preset" != release ] || say "the first build of the programs takes about 12 minutes on two cores"
+    [ "$preset" != release ] || say "the first build of the programs takes about 15 minutes on two cores"
 fi
 
 rm -f "$build/failed"
