@@ -5,6 +5,7 @@
 #include "engine/coupling/shared_coupling.h"
 #include "engine/coupling/shared_leash.h"
 #include "tests/coupling/stepped_run.h"
+#include "tests/support/tier.h"
 
 #include <QTest>
 
@@ -39,7 +40,7 @@ void TestCoupling::sameOrderHoweverTheyRun() {
     QFETCH(qint64, latency);
     QFETCH(bool, held);
     QFETCH(bool, reports);
-    constexpr std::uint64_t runs = 40;
+    const std::uint64_t runs = byTier(8U, 20U, 40U);
     for (std::uint64_t seed = 1; seed <= runs; ++seed) {
         const SteppedCluster cluster{nodes, {latency}, 40, seed, held, reports};
         const SteppedResult result = inTurns(cluster, seed);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Each allocation of everything that reads or writes fails once, and then all from it on: there is
 // an error or a result, nothing is lost of memory, and nothing crashes. Of the later ones of many
-// only some fail, unless RINGSIDE_EACH is set: that takes minutes.
+// only some fail, except in the full tier: that takes minutes.
 #include "engine/base/error.h"
 #include "engine/export/export_data.h"
 #include "tests/hostile/examples.h"
 #include "tests/hostile/failing_memory.h"
 #include "tests/hostile/intakes.h"
 #include "tests/record/sample_rows.h"
+#include "tests/support/tier.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -25,8 +26,8 @@ enum class Blocks { Counted, LostByJson };
 std::string faultOf(
     const std::function<void()>& work, Blocks blocks, bool forGood, std::int64_t& allocations) {
     work(); // what is made once and kept
-    static const bool each = qEnvironmentVariableIsSet("RINGSIDE_EACH");
-    for (allocations = 0;; allocations += each ? 1 : 1 + allocations / 16) {
+    static const bool each = isFullTier();
+    for (allocations = 0;; allocations += each ? 1 : 1 + allocations / 6) {
         const std::int64_t before = FailingMemory::blocks();
         bool failed = false;
         try {
@@ -73,8 +74,8 @@ private slots:
     void recording() {
         const QTemporaryDir folder;
         const std::string path = folder.filePath("run.ringside").toStdString();
-        const bool each = qEnvironmentVariableIsSet("RINGSIDE_EACH");
-        for (std::int64_t after = 0;; after += each || after < 100 ? 1 : 31) {
+        const bool each = isFullTier();
+        for (std::int64_t after = 0;; after += each || after < 100 ? 1 : 97) {
             bool failed = false;
             try {
                 const FailingMemory memory(after, false);

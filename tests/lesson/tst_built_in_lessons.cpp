@@ -2,6 +2,8 @@
 // Every lesson that ships keeps its promises, for every value that a student can draw.
 #include "engine/lesson/lesson_check.h"
 #include "engine/lesson/lesson_files.h"
+#include "tests/lesson/lesson_rows.h"
+#include "tests/support/tier.h"
 
 #include <QTest>
 
@@ -11,13 +13,11 @@ class BuiltInLessonsTest : public QObject {
     Q_OBJECT
 private slots:
     void holds_data() {
-        QTest::addColumn<int>("number");
-        for (std::size_t i = 0; i < builtInLessons().size(); ++i)
-            QTest::newRow(std::string(builtInLessons()[i].name).c_str()) << static_cast<int>(i);
+        addLessonRows({"second-server", "solo", "gpipe-and-1f1b"}, byTier(false, true, true));
     }
     void holds() {
         QFETCH(int, number);
-        constexpr int seeds = 8;
+        const int seeds = byTier(1, 1, 8);
         const Lesson lesson = readBuiltInLesson(builtInLessons()[static_cast<std::size_t>(number)]);
         const LessonReport report = rehearse(lesson, seeds, m_facts);
         for (const PromiseRange& range : report.promises)
@@ -28,7 +28,7 @@ private slots:
         QVERIFY2(report.longestRunS < 40, "too long to be watched");
     }
 
-    void germanAsksTheSame_data() { holds_data(); }
+    void germanAsksTheSame_data() { addLessonRows({}, true); }
     void germanAsksTheSame() {
         QFETCH(int, number);
         const BuiltInLesson& builtIn = builtInLessons()[static_cast<std::size_t>(number)];
@@ -74,7 +74,7 @@ private slots:
             QVERIFY2(german.contains(term), term);
     }
 
-    void endsWithFormulaAndSource_data() { holds_data(); }
+    void endsWithFormulaAndSource_data() { addLessonRows({}, true); }
     void endsWithFormulaAndSource() {
         QFETCH(int, number);
         const BuiltInLesson& builtIn = builtInLessons()[static_cast<std::size_t>(number)];

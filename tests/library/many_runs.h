@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/library/library_catalogue.h"
+#include "tests/support/tier.h"
 
 #include <QByteArray>
 #include <QFile>
@@ -15,8 +16,7 @@ namespace ringside {
 
 /// More than are read or drawn at once.
 inline int manyRuns() {
-    const int wanted = qEnvironmentVariableIntValue("RINGSIDE_RUNS");
-    return wanted > 0 ? wanted : 500;
+    return byTier(500, 500, 5000);
 }
 
 /// Further names of one run, from `first` to before `end`, which the catalogue knows already: so

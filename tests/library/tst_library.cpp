@@ -230,7 +230,6 @@ void Library::changedFileIsReadAgain() {
     QVERIFY(scan(catalogue).empty());
 }
 
-/// How long 5,000 take, by hand: RINGSIDE_RUNS=5000
 void Library::manyRunsComeFromTheCatalogue() {
     const int all = manyRuns(), read = all / 10;
     const std::string catalogue = path("library.json");

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Damaged run files by the hundred: each opens or says in a sentence what is wrong with it, soon,
-// and nothing crashes. RINGSIDE_DAMAGED_FILES sets how many random ones there are (20,000 take some
-// minutes); RINGSIDE_DAMAGE_SEED repeats a failure.
+// and nothing crashes.
 #include "engine/base/random.h"
 #include "engine/library/library_entry.h"
 #include "engine/results/result.h"
 #include "tests/record/sample_rows.h"
+#include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 #include "tests/support/timing_report.h"
 
 #include <QElapsedTimer>
@@ -17,12 +18,6 @@
 using namespace ringside;
 
 namespace {
-
-std::int64_t numberFrom(const char* variable, std::int64_t otherwise) {
-    bool set = false;
-    const qlonglong number = qEnvironmentVariable(variable).toLongLong(&set);
-    return set ? number : otherwise;
-}
 
 struct Tally {
     std::int64_t opened = 0, refused = 0, worstMs = 0;
@@ -54,9 +49,8 @@ private:
 
     QTemporaryDir m_folder;
     std::string m_file, m_sound, m_unfinished, m_wal;
-    std::int64_t m_seed = numberFrom("RINGSIDE_DAMAGE_SEED", 1);
-    std::int64_t m_count = numberFrom("RINGSIDE_DAMAGED_FILES", 300);
-    Random m_random{static_cast<std::uint64_t>(m_seed), Purpose::SyntheticData, 99};
+    std::int64_t m_count = byTier(40, 100, 20'000);
+    Random m_random{1 + scenarioNumbers(1).front(), Purpose::SyntheticData, 99};
 };
 
 void RunFileFuzz::initTestCase() {
@@ -125,7 +119,9 @@ void RunFileFuzz::everyTruncation() {
 void RunFileFuzz::everyByteOfTheHeader() {
     Tally tally;
     for (std::size_t at = 0; at < 100; ++at)
-        for (const int value : {0x00, 0x01, 0x7F, 0xFF}) {
+        for (int index = int(at); const int value : {0x00, 0x01, 0x7F, 0xFF}) {
+            if (!isSampled(index++, 4))
+                continue;
             std::string bytes = m_sound;
             bytes[at] = static_cast<char>(value);
             writeBytes(m_file, bytes);

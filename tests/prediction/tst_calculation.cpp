@@ -10,6 +10,7 @@
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/numbers.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -155,7 +156,8 @@ private slots:
             for (const std::vector<std::string>& settings : variants)
                 if (const Adaptation adapted = adapt(exampleWith("first-run", settings), row.kind);
                     adapted.errors.empty()) {
-                    faults += faultOf(adapted.scenario);
+                    if (isSampled(int(row.kind) + checked, 4))
+                        faults += faultOf(adapted.scenario);
                     ++checked;
                 }
             QVERIFY2(checked >= 4, std::string(row.id).c_str());

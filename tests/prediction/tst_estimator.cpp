@@ -8,6 +8,8 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -93,12 +95,10 @@ private:
 class EstimatorTest : public QObject {
     Q_OBJECT
 private slots:
-    /// RINGSIDE_NUMBERS="FIRST COUNT" tries other seeds.
     void everyEstimateIsNearTheFullSimulation() {
-        const QStringList numbers = qEnvironmentVariable("RINGSIDE_NUMBERS", "1 6").split(u' ');
         QStringList wrong;
-        for (quint32 seed = numbers.value(0).toUInt(), end = seed + numbers.value(1).toUInt();
-             seed < end; ++seed) {
+        for (const std::uint64_t number : scenarioNumbers(byTier(1, 2, 6))) {
+            const auto seed = quint32(number + 1);
             const Scenario scenario = RandomRuns(seed).next();
             const ModelInput input = modelInput(scenario, datasetSize, 0);
             const RunResult run = simulate(scenario, {.causes = false});

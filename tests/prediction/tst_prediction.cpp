@@ -10,6 +10,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/epoch_time.h"
 #include "engine/theory/coverage.h"
+#include "tests/support/tier.h"
 
 #include <QRandomGenerator>
 #include <QTemporaryDir>
@@ -87,7 +88,7 @@ private slots:
     void coveredScenariosAgreeWithTheSimulator() {
         QRandomGenerator random(1);
         QStringList wrong;
-        for (int checked = 0, drawn = 0; checked < 1000; ++drawn) {
+        for (int checked = 0, drawn = 0; checked < byTier(100, 300, 1000); ++drawn) {
             QVERIFY2(drawn < 100000, "the formulas cover too few scenarios");
             const Scenario scenario = randomScenario(random);
             if (!validate(scenario).empty())
@@ -115,7 +116,7 @@ private slots:
         };
         constexpr std::array kinds{
             ArchitectureKind::Ring, ArchitectureKind::Sharded, ArchitectureKind::Hierarchical};
-        for (int checked = 0, drawn = 0; checked < 150; ++drawn) {
+        for (int checked = 0, drawn = 0; checked < byTier(15, 45, 150); ++drawn) {
             QVERIFY2(drawn < 15000, "the formulas cover too few scenarios");
             Scenario scenario = builtIn("resnet-50");
             ClusterSettings& cluster = scenario.cluster;

@@ -6,6 +6,7 @@
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/record/open_record.h"
+#include "tests/support/tier.h"
 #include "tests/support/timing_report.h"
 
 #include <QTemporaryDir>
@@ -175,7 +176,7 @@ void DamagedRecord::opensARunThatWouldBeRefusedToday() {
 
 void DamagedRecord::survivesEveryTruncation() {
     m_opened = m_refused = 0;
-    for (std::size_t length = 0; length < m_good.size(); length += 97) {
+    for (std::size_t length = 0; length < m_good.size(); length += byTier(997U, 997U, 97U)) {
         writeBytes(path("short"), m_good.substr(0, length));
         QVERIFY2(survives(path("short")), qPrintable(QString::number(length)));
     }
@@ -189,7 +190,7 @@ void DamagedRecord::survivesBitFlips() {
     m_opened = m_refused = 0;
     m_longest = 0;
     Random random(11, Purpose::SyntheticData);
-    for (int flip = 0; flip < 2000; ++flip) {
+    for (int flip = 0; flip < byTier(300, 300, 2000); ++flip) {
         std::string bytes = m_good;
         // Half of them in the first pages, where the structure is.
         const std::uint64_t reach = flip % 2 == 0 ? 8192 : bytes.size();
@@ -216,7 +217,7 @@ void DamagedRecord::survivesADamagedWal() {
     m_opened = m_refused = 0;
     m_longest = 0;
     Random random(12, Purpose::SyntheticData);
-    for (int damage = 0; damage < 300; ++damage) {
+    for (int damage = 0; damage < byTier(45, 45, 300); ++damage) {
         std::string bytes = wal;
         const std::uint64_t at = random.below(bytes.size());
         if (damage % 3 == 0)

@@ -5,6 +5,7 @@
 #include "tests/record/open_record.h"
 #include "tests/record/same_rows.h"
 #include "tests/record/sample_rows.h"
+#include "tests/support/tier.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -231,6 +232,8 @@ void GrowingRecord::refusesANameThatIsTooLong() {
 
 /// For longer than a run's last rows wait by themselves.
 void GrowingRecord::tellsThatSomebodyLocksIt() {
+    if (!isFullTier()) // the recorder retries for over 20 s
+        QSKIP(fullTierOnly);
     Recorder recorder(path(), sampleScenario(), sampleHost());
     Database other(path(), SQLITE_OPEN_READWRITE);
     other.execute("BEGIN IMMEDIATE");

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What recording costs at 50,000 rows a second for ten seconds, with a reader at 30 Hz beside it.
+// What recording costs at 50,000 rows a second, with a reader at 30 Hz beside it.
 #include "engine/record/record.h"
 #include "engine/record/recorder.h"
 #include "tests/record/sample_rows.h"
+#include "tests/support/tier.h"
 #include "tests/support/timing_report.h"
 
 #include <QTemporaryDir>
@@ -34,7 +35,7 @@ private slots:
 };
 
 void RecordThroughput::fiftyThousandRowsASecond() {
-    constexpr int ticks = 1000, tickRows = 500; // 10 ms each
+    const int ticks = byTier(200, 200, 1000), tickRows = 500; // 10 ms each
     const QTemporaryDir folder;
     const std::string path = folder.filePath("run.ringside").toStdString();
     std::vector<MessageEvent> messages;
@@ -79,7 +80,7 @@ void RecordThroughput::fiftyThousandRowsASecond() {
           "%.0f bytes a row",
         100 * writer / seconds, 100 * appending / seconds, 100 * readerSeconds / seconds, tickRows,
         1000 * longestCall, bytesPerRow);
-    QCOMPARE(rowsRead, std::size_t{ticks * tickRows});
+    QCOMPARE(rowsRead, std::size_t(ticks) * tickRows);
     QCOMPARE(recorder.failure(), std::string());
     QVERIFY(writer > 0);
     reportTiming("recorder-cpu-per-second", 1000 * writer / seconds);

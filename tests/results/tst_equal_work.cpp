@@ -11,6 +11,7 @@
 #include "engine/simulated/simulate.h"
 #include "engine/strategies/gradient_counter.h"
 #include "tests/support/adapted.h"
+#include "tests/support/tier.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -163,7 +164,7 @@ private slots:
             for (const FaultAction action : {FaultAction::Kill, FaultAction::Restart}) {
                 Scenario scenario = soloWith({kind, "architecture.on_death=continue"});
                 const double end = simulate(scenario, {}).end.cluster.seconds();
-                for (int i = 1; i < 400; ++i) {
+                for (int i = 399; i > 0; i -= byTier(7, 7, 1)) {
                     scenario.faults = {
                         {.clusterS = end * i / 400, .node = nodeName(i % 4, 4), .action = action}};
                     const RunResult result = simulate(scenario, {});

@@ -8,6 +8,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/numbers.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -252,8 +253,9 @@ private slots:
         QTest::addColumn<int>("variant");
         for (const Architecture& row : catalog())
             for (const int variant : {0, 1, 2})
-                QTest::addRow("%s %d", std::string(row.id).c_str(), variant)
-                    << int(row.kind) << variant;
+                if (isSampled(int(row.kind) + variant, 3))
+                    QTest::addRow("%s %d", std::string(row.id).c_str(), variant)
+                        << int(row.kind) << variant;
     }
 
     /// Variant 0 has equal workers, 1 a straggler, and 2 random times.

@@ -6,6 +6,7 @@
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_validation.h"
+#include "tests/support/tier.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -143,7 +144,7 @@ private slots:
     void choicesThatEndWhereTheyBeganRestoreTheScenario() {
         QRandomGenerator random(1);
         for (const BuiltInScenario& builtIn : builtInScenarios())
-            for (int walk = 0; walk < 10; ++walk) {
+            for (int walk = 0; walk < byTier(1, 3, 10); ++walk) {
                 const Scenario file = scenarioFromJson(builtIn.text);
                 const ScenarioRequest start = ScenarioRequest::exactly(file);
                 QCOMPARE(start.adapted().scenario, file);
@@ -169,7 +170,8 @@ private slots:
             "layers=196-32-32-10", "data_parallel=2", "tensor_parallel=2"};
         QRandomGenerator random(2);
         int compared = 0;
-        for (int walk = 0; walk < 300; ++walk) {
+        const int walks = byTier(60, 150, 300);
+        for (int walk = 0; walk < walks; ++walk) {
             ScenarioRequest request(example("first-run"));
             for (int step = 0; step < 4; ++step)
                 request = edited(request.withArchitecture(randomKind(random)),
@@ -187,7 +189,7 @@ private slots:
             }
             QCOMPARE(ScenarioRequest::fromText(request.toText()), request);
         }
-        QVERIFY2(compared > 30, qPrintable(QString::number(compared)));
+        QVERIFY2(compared > walks / 10, qPrintable(QString::number(compared)));
     }
 
     void onlyTheModelAndTheRacksOutlastAnArchitecture() {

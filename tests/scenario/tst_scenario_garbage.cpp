@@ -2,6 +2,7 @@
 #include "engine/base/random.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/tier.h"
 
 #include <QTest>
 
@@ -73,14 +74,15 @@ private slots:
         const std::string text(builtInScenarios().front().text);
         Random random(7, Purpose::SyntheticData);
         int accepted = 0;
-        for (int i = 0; i < 4000; ++i) {
+        const int texts = byTier(1000, 4000, 4000);
+        for (int i = 0; i < texts; ++i) {
             std::string changed = text;
             for (std::uint64_t n = 1 + random.below(4); n > 0; --n)
                 changed[random.below(changed.size())] = static_cast<char>(random.below(256));
             accepted += refused(changed) ? 0 : 1;
         }
         // Some bytes are free (the notes, digits): a reader that refuses all of them is broken too.
-        QVERIFY(accepted > 100 && accepted < 3900);
+        QVERIFY(accepted > texts / 40 && accepted < texts - texts / 40);
     }
 
     void randomBytes() {

@@ -3,6 +3,7 @@
 #include "engine/scenario/adaptation/activation_window.h"
 #include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
+#include "tests/support/numbers.h"
 
 #include <QtTest>
 
@@ -51,12 +52,15 @@ private slots:
     }
 
     void noNormalWorkerIsLate() {
+        int index = 0;
         for (const Collective collective : {Collective::Ring, Collective::RecursiveDoubling})
             for (const int workers : {2, 4, 5, 8, 13})
                 for (const auto& [bitsPerS, latencyS] :
                     {std::pair(1e8, 1e-4), {1e9, 0.0}, {1e7, 0.0}, {1e8, 5e-3}})
                     for (const double factor : {1.0, 1.2, 2.0, 4.0})
                         for (const double jitterS : {0.0, 3e-4}) {
+                            if (!isSampled(index++, 5))
+                                continue;
                             Scenario scenario
                                 = soloWithStraggler(workers, bitsPerS, latencyS, factor);
                             scenario.architecture.collective = collective;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Workers die at random moments of simulated runs, and the others go on without them; some are
 // started anew and take part again. Every run ends, all that live change their group in the same
-// round, and what can agree agrees. RINGSIDE_NUMBERS="FIRST COUNT": other scenarios than the few of
-// the fast test.
+// round, and what can agree agrees.
 #include "engine/base/random.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/sim/simulation.h"
 #include "tests/sim/departure_faults.h"
 #include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 #include "tests/support/trace_list.h"
 
 #include <QtTest>
@@ -201,7 +201,7 @@ class DeparturesTest : public QObject {
     Q_OBJECT
 private slots:
     void survivorsGoOn() {
-        for (const std::uint64_t number : scenarioNumbers(3000)) {
+        for (const std::uint64_t number : scenarioNumbers(byTier(200, 1000, 3000))) {
             const std::string fault = described(randomScenario(number));
             QVERIFY2(fault.empty(),
                 qPrintable(QStringLiteral("scenario %1: %2")
@@ -212,7 +212,7 @@ private slots:
 
     void whoIsStartedAnewTakesPart() {
         returned = ended = 0;
-        const auto numbers = scenarioNumbers(3000);
+        const auto numbers = scenarioNumbers(byTier(200, 1000, 3000));
         for (const std::uint64_t number : numbers) {
             const std::string fault = described(randomScenario(number, true));
             QVERIFY2(fault.empty(),
@@ -259,7 +259,7 @@ private slots:
         const auto data = loadDataset({}, Part::Train);
         returned = 0;
         std::uint64_t tried = 0;
-        for (std::uint64_t number = 5000; tried < 60; ++number) {
+        for (std::uint64_t number = 5000; tried < byTier(16U, 32U, 60U); ++number) {
             Scenario scenario = randomScenario(number, true);
             const bool averages = scenario.architecture.kind == ArchitectureKind::LocalSgd;
             if (!isEager(scenario.architecture.kind) && !averages)
@@ -272,7 +272,7 @@ private slots:
                                .arg(number)
                                .arg(QString::fromStdString(fault))));
         }
-        QVERIFY2(returned > 15, qPrintable(QString::number(returned)));
+        QVERIFY2(returned > int(tried) / 4, qPrintable(QString::number(returned)));
     }
 
     /// Real gradients: after every round the survivors have the same weights, which they have only
@@ -280,7 +280,7 @@ private slots:
     void survivorsHaveEqualWeights() {
         const auto data = loadDataset({}, Part::Train);
         std::uint64_t tried = 0;
-        for (std::uint64_t number = 0; tried < 40; ++number) {
+        for (std::uint64_t number = 0; tried < byTier(8U, 20U, 40U); ++number) {
             Scenario scenario = randomScenario(number);
             if (!isEager(scenario.architecture.kind))
                 continue;
@@ -309,7 +309,7 @@ private slots:
         makeItTrain(scenario);
         scenario.training.steps = 10;
         for (const double slower : {1.0, 3.0})
-            for (int instant = 0; instant < 80; ++instant) {
+            for (int instant = 0; instant < 80; instant += byTier(5, 1, 1)) {
                 scenario.architecture.fullRoundEvery = slower > 1 ? 0 : 1;
                 scenario.cluster.stragglers
                     = {{.kind = StragglerKind::Fixed, .worker = 0, .factor = slower}};

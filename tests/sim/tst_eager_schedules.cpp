@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Random scenarios of the eager kinds in virtual time: whatever the policies, every round ends,
 // every gradient is accounted for, and what the kind promises about quorums and streaks holds.
-// RINGSIDE_NUMBERS="FIRST COUNT": other scenarios than the few of the fast test.
 #include "engine/base/random.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/eager_accounts.h"
 #include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 #include "tests/support/trace_list.h"
 
 #include <QtTest>
@@ -152,7 +152,7 @@ class EagerSchedules : public QObject {
     Q_OBJECT
 private slots:
     void nothingIsLost() {
-        for (const std::uint64_t number : scenarioNumbers(1500)) {
+        for (const std::uint64_t number : scenarioNumbers(byTier(400, 1000, 1500))) {
             std::string fault;
             try {
                 fault = faultOf(randomScenario(number));

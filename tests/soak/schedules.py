@@ -4,7 +4,7 @@
 workers that come back. No invariant is broken."""
 import bars
 
-AT_ONCE = 1000
+AT_ONCE = 1000  # scenarios per function in the standard tier
 TESTS = [("tst_eager_schedules", "nothingIsLost"), ("tst_departures", "survivorsGoOn"),
          ("tst_departures", "whoIsStartedAnewTakesPart")]
 
@@ -12,7 +12,7 @@ TESTS = [("tst_eager_schedules", "nothingIsLost"), ("tst_departures", "survivors
 def trial(home, draw, seed):
     program, function = TESTS[seed % len(TESTS)]
     first = 10**5 + AT_ONCE * (seed // len(TESTS))  # every build tries those before
-    done = home.call(function, program=program, patience=3600, RINGSIDE_NUMBERS=f"{first} {AT_ONCE}")
+    done = home.call(function, program=program, patience=3600, RINGSIDE_TIER="standard", RINGSIDE_FIRST_SEED=str(first))
     return [] if done.returncode == 0 else [f"{function}, {first}: {done.stdout[-600:]}"], {}
 
 

@@ -10,6 +10,7 @@
 #include "engine/theory/coverage.h"
 #include "engine/theory/pipeline_bubble.h"
 #include "engine/theory/units.h"
+#include "tests/support/tier.h"
 
 #include <QTest>
 
@@ -164,7 +165,8 @@ private slots:
     void randomSplitsAgreeWhereTheFormulaClaimsTo() {
         std::mt19937 random(39); // NOLINT(cert-msc51-cpp): the cases must be repeatable
         std::map<QString, int> counts;
-        for (int i = 0; i < 3000; ++i) {
+        const int splits = byTier(600, 1200, 3000);
+        for (int i = 0; i < splits; ++i) {
             const Scenario scenario = randomSplit(random);
             if (!validate(scenario).empty())
                 continue;
@@ -190,7 +192,7 @@ private slots:
                 described(scenario));
         }
         qInfo() << "exact:" << counts["exact"] << "covered:" << counts["covered"];
-        QVERIFY(counts["exact"] > 100 && counts["covered"] > 100);
+        QVERIFY(counts["exact"] > splits / 30 && counts["covered"] > splits / 30);
     }
 
     void oneFOneBIsALowerBound() {

@@ -3,6 +3,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_catalog.h"
 #include "views/portable/moment/run_store.h"
@@ -122,7 +123,7 @@ private slots:
         QTest::addColumn<int>("kind");
         QTest::addColumn<qulonglong>("seed");
         for (const Architecture& row : catalog())
-            for (const std::uint64_t number : scenarioNumbers(2))
+            for (const std::uint64_t number : scenarioNumbers(byTier(1, 1, 2)))
                 QTest::addRow("%s %d", std::string(row.id).c_str(), int(number))
                     << int(row.kind) << qulonglong(100 * number + std::uint64_t(row.kind));
     }

@@ -4,6 +4,7 @@
 #include "engine/compare/run_set.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/tier.h"
 #include "views/charts/price_model.h"
 #include "views/portable/charts/baseline.h"
 #include "views/portable/scenario/choices.h"
@@ -156,6 +157,8 @@ private slots:
     }
 
     void aSetupRarelyDiffersFromItself() {
+        if (!isFullTier()) // fewer trials cannot bound a rate of 10 %
+            QSKIP(fullTierOnly);
         Scenario scenario = ringOfEight(
             {"momentum=0.9", "epochs=1", R"(stragglers=[{"kind":"linear_skew","step_s":0.005}])"})
                                 .withArchitecture(Kind::EagerSolo)

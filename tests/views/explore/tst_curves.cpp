@@ -7,6 +7,7 @@
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "views/portable/whatif/conclusion_text.h"
 
 #include <QProcess>
@@ -246,10 +247,8 @@ private slots:
                 qPrintable(text));
     }
 
-    /// Set CURVE_CASES for more.
     void pointsEqualPredictAndCrossingsHoldInTheSimulator() {
-        const int cases
-            = std::max(int(catalog().size()), qEnvironmentVariableIntValue("CURVE_CASES"));
+        const int cases = int(catalog().size());
         int points = 0, crossings = 0;
         double worst = 0;
         for (int seed = 0; seed < cases; ++seed) {
@@ -262,7 +261,7 @@ private slots:
             QVERIFY2(curves.curves[0].points.size() > 1, name);
             for (const Curve& curve : curves.curves)
                 for (const auto& [x, point] : curve.points)
-                    if (qEnvironmentVariableIsSet("CURVE_CASES") || random() % 8 == 0) {
+                    if (isFullTier() || random() % 8 == 0) {
                         QVERIFY2(
                             std::abs(predictedByCommand(point.setup.scenario) / point.value - 1)
                                 < 1e-9,

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The amounts in the headlines of random What if questions, against simulate(). HEADLINES sets
-// their number, and FIRST_HEADLINE the first seed.
+// The amounts in the headlines of random What if questions, against simulate().
 #include "engine/prediction/estimator.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/whatif/conclusion_text.h"
 
@@ -91,10 +92,8 @@ class HeadlinesTest : public QObject {
 private slots:
     void amountsHoldInTheSimulator_data() {
         QTest::addColumn<int>("seed");
-        const int first = qEnvironmentVariableIntValue("FIRST_HEADLINE");
-        for (int seed = first;
-             seed < first + std::max(12, qEnvironmentVariableIntValue("HEADLINES")); ++seed)
-            QTest::addRow("%d", seed) << seed;
+        for (const std::uint64_t seed : scenarioNumbers(byTier(2, 5, 12)))
+            QTest::addRow("%d", int(seed)) << int(seed);
     }
 
     void amountsHoldInTheSimulator() {

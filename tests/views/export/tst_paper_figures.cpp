@@ -4,6 +4,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/named_runs.h"
+#include "tests/support/numbers.h"
 #include "tests/support/timing_report.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_figures.h"
@@ -135,6 +136,7 @@ private slots:
     }
 
     void noOptionHidesThePlot() {
+        int index = 0;
         for (const auto& [name, figure] : m_figures) {
             if (figure.isEmpty())
                 continue;
@@ -145,6 +147,8 @@ private slots:
             QVERIFY2(hasReadablePlot(figure, withFittedHeight(figure, style)), qPrintable(name));
             for (const auto& [size, points] :
                 {std::pair(QSizeF(85, 30), 8.0), {{20, 20}, 8}, {{338.7, 190.5}, 96}}) {
+                if (!isSampled(index++, 2))
+                    continue;
                 style.millimetres = size;
                 style.fontPoints = points;
                 QVERIFY2(!hasReadablePlot(figure, style), qPrintable(name));

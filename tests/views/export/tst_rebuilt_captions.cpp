@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A reader who has only a caption gets the plotted times. RINGSIDE_NUMBERS="FIRST COUNT" tries
-// other seeds.
+// A reader who has only a caption gets the plotted times.
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/adapted.h"
@@ -136,8 +135,8 @@ class RebuiltCaptionsTest : public QObject {
         const double error = std::abs(plotted - rebuilt) / std::max(1e-6, std::abs(plotted));
         m_worst = std::max(m_worst, error);
         ++m_values;
-        QVERIFY2(!(error > 0.02),
-            qPrintable(
+        if (error > 0.02) // QVERIFY2 would build the caption for every value
+            QFAIL(qPrintable(
                 QString("%1, not %2: %3").arg(rebuilt).arg(plotted).arg(figureCaption(figure))));
     }
     void compareTables(const Figure& plotted, const Figure& rebuilt) {
@@ -162,6 +161,8 @@ private slots:
     void chartsOfFinishedAndStoppedRuns() {
         for (const std::uint64_t seed : scenarioNumbers(5))
             for (const bool stops : {false, true}) {
+                if (stops && !isSampled(int(seed), 4))
+                    continue;
                 RunSelection run({recorded(captionedScenario(seed), stops)});
                 QCOMPARE(run.first().end().value_or(EndRow()).outcome == Outcome::Stopped, stops);
                 std::optional<RunSelection> again;

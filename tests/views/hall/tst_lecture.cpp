@@ -2,6 +2,7 @@
 // Lessons in front of a class, by Page Down alone. A script stands in for the coordinator: it
 // records what a rehearsal wants, and stands still when a run is to be seen live.
 #include "engine/simulated/simulate.h"
+#include "tests/lesson/lesson_rows.h"
 #include "tests/support/word_meter.h"
 #include "views/hall/console_window.h"
 #include "views/hall/hands_box.h"
@@ -73,9 +74,7 @@ private slots:
     void lettersReachTheLastRow();
     void pageDownLeadsThroughTheDemonstration();
     void pageDownLeadsThroughTheLesson_data() {
-        QTest::addColumn<int>("number");
-        for (int number = 0; const BuiltInLesson& lesson : builtInLessons())
-            QTest::newRow(std::string(lesson.name).c_str()) << number++;
+        addLessonRows({"where-time-goes", "round-the-ring", "how-many", "race", "pipeline-bubble"});
     }
     void pageDownLeadsThroughTheLesson();
     void aRunThatStandsStillIsTakenOver();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Things explain themselves with the words that they show.
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "views/help/glossary_window.h"
 #include "views/help/help_dialogs.h"
 #include "views/help/help_seeker.h"
@@ -55,8 +56,14 @@ private slots:
                  ->loadResource(QTextDocument::ImageResource, QUrl("../../screenshots/window.png"))
                  .value<QImage>()
                  .isNull());
-        emit browser->anchorClicked(QUrl("../reference/scenario.md"));
-        QVERIFY(browser->toPlainText().contains("cluster.latency_s"));
+        const QUrl reference("../reference/scenario.md");
+        QVERIFY(browser->loadResource(QTextDocument::MarkdownResource, reference)
+                    .toByteArray()
+                    .contains("cluster.latency_s"));
+        if (isFullTier()) { // lays out long tables
+            emit browser->anchorClicked(reference);
+            QVERIFY(browser->toPlainText().contains("cluster.latency_s"));
+        }
         QVERIFY(browser
                     ->loadResource(QTextDocument::MarkdownResource,
                         QUrl::fromLocalFile(sourcePath("README.md")))

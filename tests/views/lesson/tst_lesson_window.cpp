@@ -4,6 +4,7 @@
 #include "engine/lesson/grading.h"
 #include "engine/lesson/scene.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/lesson/lesson_rows.h"
 #include "tests/support/paths.h"
 #include "tests/support/spoken.h"
 #include "tests/views/lesson/answer_by_keys.h"
@@ -86,9 +87,7 @@ private slots:
     void aDoubleClickSkipsNoQuestion();
     void anOwnLessonIsLikeAnyOther();
     void keysAloneSuffice_data() {
-        QTest::addColumn<int>("number");
-        for (int number = 0; const BuiltInLesson& lesson : builtInLessons())
-            QTest::newRow(std::string(lesson.name).c_str()) << number++;
+        addLessonRows({"average-gradients", "three-ways", "bill-a-batch", "solo", "does-it-fit"});
     }
     void keysAloneSuffice();
     void theClockStopsWithTheFirstEpoch();
@@ -300,6 +299,8 @@ void LessonWindowTest::keysAloneSuffice() {
     QVERIFY(pageDownTo(LessonStep::Flip));
     keep("6-flip");
     Scenario tried = ComparedRuns(*window.lesson(), Act::Flip).scenario();
+    QVERIFY(
+        tried == window.lesson()->rehearsal().scenario(window.lesson()->picture(Act::Flip).run));
     QTRY_VERIFY_WITH_TIMEOUT(window.panels().scenario() == tried, 60000);
     ++tried.seed;
     emit window.findChild<LessonControls*>()->edited(tried);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lessons as web pages: how large they are, that a stranger's text stays text, and one that is
 // taken by keys alone, handed in and graded.
+#include "engine/data/gzip.h"
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_files.h"
+#include "tests/lesson/lesson_rows.h"
 #include "tests/support/browser.h"
 #include "tests/support/window_texts.h"
 #include "views/lessonpage/lesson_page.h"
@@ -14,6 +16,10 @@
 #include <QTest>
 
 #include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <set>
 
 using namespace ringside;
 
@@ -25,6 +31,93 @@ bool goesOn(double) {
 
 Lesson named(std::string_view name) {
     return readBuiltInLesson(*std::ranges::find(builtInLessons(), name, &BuiltInLesson::name));
+}
+
+/// The page stores its data as a size and a raw deflate stream.
+nlohmann::json dataOf(const std::string& page) {
+    const std::size_t begin = page.find('>', page.find("id=\"ringside-rounds\"")) + 1;
+    const QByteArrayList packed
+        = QByteArray::fromStdString(page.substr(begin, page.find('<', begin) - begin)).split(' ');
+    const QByteArray gzip
+        = QByteArray::fromHex("1f8b0800000000000003") + QByteArray::fromBase64(packed.last());
+    const std::vector<std::uint8_t> bytes(gzip.begin(), gzip.end());
+    const std::vector<std::uint8_t> json = inflateStart(bytes, "page", packed.first().toUInt());
+    return nlohmann::json::parse(std::string(json.begin(), json.end()));
+}
+
+/// The results of all tries: one row per value of the first control.
+using Results = std::vector<std::vector<double>>;
+
+Results resultsOf(const nlohmann::json& tries) {
+    const std::size_t rows = tries["controls"][0]["words"].size();
+    Results results(rows);
+    for (std::size_t i = 0; const nlohmann::json& tried : tries["tries"])
+        results[i++ * rows / tries["tries"].size()].push_back(
+            tried.is_array() ? tried[1].get<double>() : NAN);
+    return results;
+}
+
+/// Whether the condition holds for some of the values, but not for all.
+bool turns(const auto& values, const auto& condition) {
+    return std::ranges::any_of(values, condition) && !std::ranges::all_of(values, condition);
+}
+
+/// What the tries must contain to answer a variation's question.
+const std::map<std::string, std::function<bool(const Results&)>> answerable{
+    {"where-time-goes", // on the slowest link, half the compute time gains less than 10 %
+        [](const Results& r) { return r[0][1] < 1.1 * r[0][0]; }},
+    {"one-server", // eight workers against four
+        [](const Results& r) {
+            return turns(r, [](const auto& row) { return 1.5 * row[3] < row[2]; });
+        }},
+    {"second-server", [](const Results& r) { return r[0].size() >= 4; }},
+    {"three-ways", // the ring against peer-to-peer
+        [](const Results& r) { return turns(r, [](const auto& row) { return row[2] < row[0]; }); }},
+    {"bill-a-batch", // the best batch size is not at an end of the list
+        [](const Results& r) {
+            const auto best = std::ranges::min_element(r);
+            return best != r.begin() && best != r.end() - 1;
+        }},
+    {"one-slow-worker", // two stragglers within 10 % of each other lie around five healthy workers
+        [](const Results& r) {
+            const auto slower = std::ranges::upper_bound(r[1], r[0][0]);
+            return slower > r[1].begin() + 1 && slower != r[1].end() && *slower < 1.1 * slower[-1];
+        }},
+    {"watching-quorum", [](const Results& r) { return r.back()[0] < 0.99 * r[r.size() - 2][0]; }},
+    {"meet-less-often", // the longest period gains a lot on slow links, and nothing on fast ones
+        [](const Results& r) {
+            return r.back()[0] < 0.5 * r[0][0] && r.back().back() > 0.9 * r[0].back();
+        }},
+    {"a-hundredth", // some fractions without error feedback come within a point of all values
+        [](const Results& r) {
+            return turns(r, [&](const auto& row) { return row[0] >= r.back()[0] - 0.01; });
+        }},
+};
+
+bool endsWithQuestion(const LessonAct& act) {
+    QString last;
+    for (const LessonPart& part : act.parts)
+        if (part.kind == LessonPart::Kind::Text)
+            last = QString::fromStdString(part.text).trimmed();
+    return last.endsWith('?');
+}
+
+void verifyVariation(const Lesson& lesson, const nlohmann::json& tries) {
+    for (const nlohmann::json& control : tries["controls"]) {
+        const std::set<std::string> words = control["words"];
+        QVERIFY2(
+            words.size() > 1 && words.size() == control["words"].size(), control.dump().c_str());
+    }
+    std::set<double> values;
+    for (const nlohmann::json& tried : tries["tries"])
+        if (tried.is_array())
+            values.insert(tried[1].get<double>());
+    QVERIFY2(values.size() > 1, "the chart ignores the choice");
+
+    const auto found = answerable.find(lesson.name);
+    QCOMPARE(found != answerable.end(), endsWithQuestion(lesson.act(Act::Flip)));
+    if (found != answerable.end())
+        QVERIFY2(found->second(resultsOf(tries)), tries["tries"].dump().c_str());
 }
 
 } // namespace
@@ -63,23 +156,23 @@ class TestLessonPage : public QObject {
 private slots:
     void init() { QLocale::setDefault(QLocale(QLocale::English)); }
     /// In German, whose words are longer.
-    void isSmall_data() {
-        QTest::addColumn<int>("lesson");
-        for (int i = 0; i < int(builtInLessons().size()); ++i)
-            QTest::newRow(builtInLessons()[std::size_t(i)].name.data()) << i;
+    void isSmallAndOffersItsVariation_data() {
+        addLessonRows({"second-server", "bill-a-batch", "watching-quorum", "gpipe-and-1f1b"});
     }
-    void isSmall() {
-        QFETCH(int, lesson);
+    void isSmallAndOffersItsVariation() {
+        QFETCH(int, number);
+        const BuiltInLesson& builtIn = builtInLessons()[std::size_t(number)];
         const WindowTexts texts(QStringLiteral("de"));
         QLocale::setDefault(QLocale(QLocale::German));
-        const std::string page = lessonPageText(
-            readBuiltInLesson(builtInLessons()[std::size_t(lesson)], "de"), goesOn);
+        const std::string page = lessonPageText(readBuiltInLesson(builtIn, "de"), goesOn);
         QVERIFY2(page.size() < 500'000, qPrintable(QString::number(page.size())));
         QVERIFY(page.find("<html lang=\"de\"") != page.npos);
+        const nlohmann::json forClass = dataOf(page).at("lesson").at("variants").at(0);
+        verifyVariation(readBuiltInLesson(builtIn), forClass.at("acts").at("Flip").at("tries"));
     }
 
     void aStrangersWordsStayWords() {
-        std::string source(builtInLessons()[2].text);
+        std::string source(builtInLessons()[3].text); // it has only one variant to simulate
         const std::string hostile = "<img src=x onerror=alert(1)></script>";
         source.insert(source.find('\n'), ' ' + hostile);
         source.insert(source.find("!["), hostile + "\n\n"); // a paragraph before the first picture

@@ -320,7 +320,6 @@ void LibraryPanelTest::everyControlHasAName() {
     }
 }
 
-/// How long 5,000 take, by hand: RINGSIDE_RUNS=5000
 void LibraryPanelTest::manyRunsDoNotBlock() {
     const int runs = manyRuns();
     m_panel.reset();

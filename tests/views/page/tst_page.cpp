@@ -3,6 +3,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
+#include "tests/support/tier.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_export_form.h"
 #include "views/page/page_writer.h"
@@ -147,7 +148,7 @@ private slots:
         QTest::addColumn<Scenario>("scenario");
         QTest::addColumn<int>("most");
         Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
-        scenario.training.epochs = 3;
+        scenario.training.epochs = byTier(1, 1, 3);
         for (const Architecture& kind : catalog()) {
             scenario.architecture.kind
                 = splitsModel(kind.kind) ? ArchitectureKind::Ring : kind.kind;

@@ -4,6 +4,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/browser.h"
+#include "tests/support/numbers.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_writer.h"
 #include "views/portable/moment/lens_clock.h"
@@ -206,8 +207,11 @@ private slots:
         Window window(run.toStdString());
         QVERIFY(window.count >= 3);
         m_compared = 0;
+        int instant = 0;
         for (const Step round : {Step(0), Step(1), Step(window.count) - 1})
             for (const double share : {0.1, 0.62, 0.75, 0.88, 0.97}) {
+                if (!isSampled(instant++, 2))
+                    continue;
                 const double t = window.show(round, share);
                 compareClock(window.slice, int(round), t);
                 compareWords(window.stage.frame(), int(round), t);

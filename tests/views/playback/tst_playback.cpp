@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/round_reader.h"
+#include "tests/support/tier.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/playback/playback_bar.h"
 #include "views/playback/run_scrubber.h"
@@ -110,7 +111,7 @@ private slots:
         bench.navigator.step(static_cast<Stride>(stride), 1);
         const auto step = [&](int by) { bench.navigator.step(static_cast<Stride>(stride), by); };
         std::vector<std::size_t> pictures{bench.pixels()};
-        for (int n = 1; n <= 100; ++n) {
+        for (int n = 1; n <= byTier(15, 40, 100); ++n) {
             step(1);
             step(-1); // who turns round on the way comes to the same places
             step(1);

@@ -5,6 +5,8 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_validation.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/numbers.h"
+#include "tests/support/tier.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_tally.h"
 #include "views/playground/playground.h"
@@ -90,7 +92,7 @@ private slots:
     void anySequenceOfChoicesIsValidAndSurvivesTheLink() {
         QRandomGenerator random(1);
         ScenarioRequest request(scenarioFromLink("first-run"));
-        for (int change = 0; change < 1500; ++change) {
+        for (int change = 0; change < byTier(300, 300, 1500); ++change) {
             const Json controls = controlsJson(request);
             const Json& control = controls[random.bounded(quint32(controls.size()))];
             if (control["hidden"] == true)
@@ -162,7 +164,12 @@ private slots:
             desktop.totals.phases.front().epochSeconds.value_or(0));
     }
 
-    void curvesEqualTheDesktops_data() { barsAndTimeEqualTheDesktops_data(); }
+    void curvesEqualTheDesktops_data() {
+        QTest::addColumn<int>("architecture");
+        for (const Architecture& row : catalog())
+            if (isSampled(int(row.kind), 5))
+                QTest::newRow(std::string(row.id).c_str()) << int(row.kind);
+    }
     void curvesEqualTheDesktops() {
         QFETCH(const int, architecture);
         Scenario start = scenarioFromLink("first-run");
@@ -220,9 +227,10 @@ private slots:
         for (int index = 0; const PlaygroundQuestion& asked : playgroundQuestions()) {
             Json request{{"op", "curve"}, {"scenario", scenarioLink(asked.scenario)},
                 {"question", index++}, {"simulates", true}};
-            QVERIFY2(
-                ask(request)["answersQuestion"] == (asked.question.result != WhatIfResult::Memory),
-                qPrintable(asked.text));
+            if (isSampled(index - 1, 3))
+                QVERIFY2(ask(request)["answersQuestion"]
+                        == (asked.question.result != WhatIfResult::Memory),
+                    qPrintable(asked.text));
             request["simulates"] = false;
             request["axis"]
                 = asked.question.axis == Slider::Workers ? "training.batch" : "cluster.workers";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names of results that are shown together. RINGSIDE_NUMBERS="FIRST COUNT" tries other seeds.
+// The names of results that are shown together.
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"

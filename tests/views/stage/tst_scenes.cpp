@@ -2,6 +2,7 @@
 // The geometry of every architecture's animation, and what its scenes claim about a run.
 #include "engine/catalog/catalog.h"
 #include "tests/support/adapted.h"
+#include "tests/support/numbers.h"
 #include "tests/views/session/recorded_run.h"
 #include "tests/views/stage/text_recorder.h"
 #include "views/portable/moment/lens_clock.h"
@@ -154,10 +155,13 @@ private slots:
     /// The two sizes are the animation's in the Run tab and the lecture view at 1280x720.
     void nothingIsCoveredCutOrSmall() {
         QFETCH(int, kind);
-        const int frames = std::max(6, qEnvironmentVariableIntValue("RINGSIDE_FRAMES"));
+        constexpr int frames = 6;
         QStringList faults;
-        std::size_t marks = 0;
+        std::size_t marks = 0, clusters = 0;
         for (int workers = 2; workers <= 16; ++workers) {
+            if (!isSampled(kind + workers, 4))
+                continue;
+            ++clusters;
             const RecordedStep step(
                 lectureScenario(ArchitectureKind(kind), workers, workers % 3 == 0));
             const LensClock clock(step.slice);
@@ -184,7 +188,7 @@ private slots:
             }
         }
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join("; ")));
-        QVERIFY(marks > 30);
+        QVERIFY(marks > 2 * clusters);
     }
 
     void everyWorkerEndsWithTheCompleteSum() {

@@ -3,6 +3,7 @@
 #include "engine/base/export_file.h"
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/tier.h"
 #include "tests/views/widgets/bait.h"
 #include "views/compare/compare_page.h"
 #include "views/window/compare_tab.h"
@@ -51,7 +52,7 @@ void writeForeignRun(const QString& path, const std::string& words) {
 
 /// Rests the mouse on many places of a widget, and looks at what is then said.
 void explore(QWidget& widget) {
-    constexpr int places = 8;
+    const int places = byTier(4, 4, 8);
     for (int row = 0; row <= places; ++row)
         for (int column = 0; column <= places; ++column) {
             const QPoint place(

@@ -4,6 +4,7 @@
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/cut_texts.h"
+#include "tests/support/numbers.h"
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
 #include "tests/views/session/recorded_run.h"
@@ -96,8 +97,11 @@ private slots:
         std::map<QString, QString> faults; // by page and screen: the first architecture's
         for (const Architecture& row : catalog()) {
             open(row.kind);
+            int index = int(row.kind);
             for (const auto& [tab, page] : {std::pair(Tab::Run, 0), {Tab::Compare, 0},
                      {Tab::WhatIf, 0}, {Tab::WhatIf, 1}, {Tab::WhatIf, 2}, {Tab::Lessons, 0}}) {
+                if (!isSampled(index++, 5) && tab != Tab::Run)
+                    continue;
                 m_window->tabs().select(tab);
                 for (QTabBar* pages : m_window->findChildren<QTabBar*>())
                     if (tab == Tab::WhatIf && pages->isVisible() && pages->count() == 3)
