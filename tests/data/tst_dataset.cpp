@@ -4,6 +4,7 @@
 #include "engine/data/shared_dataset.h"
 #include "tests/data/idx_files.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 
 #include <QtTest>
 
@@ -116,7 +117,7 @@ private slots:
         const Folder folder;
         QProcess process;
         process.start(python, {"-B", script, "--output", folder.path("mini.gz")});
-        QVERIFY(process.waitForFinished(60000));
+        QVERIFY(process.waitForFinished(hangTimeoutMs));
         QVERIFY2(process.exitCode() == 0, process.readAllStandardError().constData());
         QVERIFY(QFile::exists(folder.path("mini.gz")));
     }

@@ -7,6 +7,7 @@
 #include "engine/record/new_run_file.h"
 #include "tests/library/many_runs.h"
 #include "tests/record/sample_rows.h"
+#include "tests/support/waiting.h"
 
 #include <QDir>
 #include <QElapsedTimer>
@@ -105,14 +106,14 @@ void Library::writerElsewhereIsSeen() {
     QVERIFY(!isOpenElsewhere(file));
     QProcess other; // another program that has the file open
     other.start(QStringLiteral("sqlite3"), {QString::fromStdString(file)});
-    if (!other.waitForStarted(5000))
+    if (!other.waitForStarted(hangTimeoutMs))
         QSKIP("the program sqlite3 is not here");
     other.write("SELECT count(*) FROM round;\n");
-    QVERIFY(QTest::qWaitFor([&] { return isOpenElsewhere(file); }, 5000));
+    QVERIFY(QTest::qWaitFor([&] { return isOpenElsewhere(file); }, hangTimeoutMs));
     QCOMPARE(readLibraryEntry(file).standing, RunStanding::Growing);
     QVERIFY_EXCEPTION_THROWN(moveRun(file, trashFolder(folder())), FileError);
     other.closeWriteChannel();
-    other.waitForFinished(5000);
+    other.waitForFinished(hangTimeoutMs);
 }
 
 void Library::marksGoIntoTheFile() {
@@ -312,8 +313,8 @@ void Library::largeRecordKeepsLess() {
         recorder.state(sampleState(i));
         if (i % 8 == 7)
             recorder.round(sampleRound(i / 8));
-        if (i % 200 == 0)
-            QTest::qWait(10);
+        if (i % 1000 == 999) // the size is checked after each commit
+            QTRY_VERIFY(readLibraryEntry(path("large.ringside")).rounds > i / 8);
     }
     recorder.finish(sampleEnd());
     QCOMPARE(recorder.failure(), std::string());

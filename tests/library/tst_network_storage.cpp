@@ -6,6 +6,7 @@
 #include "engine/record/log_ownership.h"
 #include "engine/record/recorder.h"
 #include "tests/record/sample_rows.h"
+#include "tests/support/waiting.h"
 
 #include <QtTest>
 
@@ -49,7 +50,7 @@ constexpr auto liveFiles = "a.ringside a.ringside-wal a.ringside-writer";
 void recordSteps(Recorder& recorder, const std::string& path, Step first, Step end) {
     for (Step step = first; step < end; ++step)
         recorder.round(sampleRound(step));
-    for (int i = 0; i < 3000 && readLibraryEntry(path).rounds < end; ++i)
+    for (int i = 0; i < hangTimeoutMs / 10 && readLibraryEntry(path).rounds < end; ++i)
         QTest::qSleep(10);
 }
 
@@ -100,7 +101,7 @@ private slots:
         recordSteps(recorder, here.run, 10, 25);
         std::size_t more = 0;
         const auto readMore = [&] { return more += readAll(reader).rounds.size(); };
-        QTRY_VERIFY_WITH_TIMEOUT(readMore() == 15, 60000);
+        QTRY_VERIFY(readMore() == 15);
         QCOMPARE(there.files(), liveFiles);
         there.age();
         QVERIFY(!hasForeignWriter(there.run));

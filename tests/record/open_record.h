@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/record/sample_rows.h"
+#include "tests/support/waiting.h"
 
 #include <QTest>
 
@@ -19,7 +20,7 @@ inline std::unique_ptr<Recorder> openRecord(const std::string& path) {
     RunReader reader(path);
     std::size_t seen = 0;
     const auto allSeen = [&] { return (seen += reader.read().messages.size()) == messages; };
-    return QTest::qWaitFor(allSeen, 30000) ? std::move(recorder) : nullptr;
+    return QTest::qWaitFor(allSeen, hangTimeoutMs) ? std::move(recorder) : nullptr;
 }
 
 } // namespace ringside

@@ -311,7 +311,9 @@ void GrowingRecord::readsAKilledRunInAReadOnlyFolder() {
         Recorder recorder(path(), sampleScenario(), sampleHost());
         for (std::int64_t i = 0; i < 100; ++i)
             recorder.message(sampleMessage(i));
-        std::this_thread::sleep_for(std::chrono::milliseconds(300));
+        RunReader reader(path());
+        for (std::size_t seen = 0; seen < 100; seen += reader.read().messages.size())
+            std::this_thread::sleep_for(std::chrono::milliseconds(10));
         kill(getpid(), SIGKILL);
     }
     waitpid(child, nullptr, 0);

@@ -39,7 +39,7 @@ private slots:
         Scenario scenario;
         scenario.cluster.emulate = false;
         const Evaluator evaluator(scenario, loadData(scenario, Part::Test));
-        QTRY_VERIFY_WITH_TIMEOUT(anyGivesWay(), 60000);
+        QTRY_VERIFY(anyGivesWay());
     }
     /// Else it would be epochs behind where all processors are busy, and the accuracy on screen
     /// with it.

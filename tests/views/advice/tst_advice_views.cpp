@@ -96,7 +96,7 @@ void TestAdviceViews::theNewestQuestionIsAnswered() {
     Advisor advisor;
     for (const int workers : {4, 6, 8})
         advisor.ask({busyServer(workers)});
-    QTRY_VERIFY_WITH_TIMEOUT(!advisor.busy(), 240000);
+    QTRY_VERIFY(!advisor.busy());
     QCOMPARE(advisor.advice().setup.scenario.cluster.workers, 8);
     QVERIFY(advisor.advice().simulated && advisor.fault().isEmpty());
 }
@@ -120,7 +120,7 @@ void TestAdviceViews::aClickRunsProcessesThatTakeAsLong() {
     QSignalSpy opened(&panel, &AdvicePanel::openWanted);
     buttonOf(*row)->click();
     QVERIFY(trials.running());
-    QTRY_VERIFY_WITH_TIMEOUT(!trials.running(), 240000);
+    QTRY_VERIFY(!trials.running());
     QCOMPARE(measurements.all().size(), std::size_t(1));
     const double promised = advice.rows.front().epochSeconds;
     QVERIFY(std::abs(measurements.all().front().epochSeconds - promised) < 1e-9 * promised);

@@ -44,7 +44,6 @@ std::vector<EvaluationRow> trainedRows(const Scenario& scenario) {
 class PriceTest : public QObject {
     Q_OBJECT
     using Kind = ArchitectureKind;
-    static constexpr int patienceMs = 60000;
 
 private slots:
     void equalUpdatesGiveEqualLosses() {
@@ -113,11 +112,11 @@ private slots:
         PriceModel price;
         const ScenarioRequest ring = ringOfEight();
         priceChoice(price, ring, withChosen(ring, "lr=0.001"));
-        QTRY_VERIFY_WITH_TIMEOUT(price.text().contains("points lower"), patienceMs);
+        QTRY_VERIFY(price.text().contains("points lower"));
         priceChoice(price, ring, withChosen(ring, "lr=0.002"));
         QVERIFY(price.text().startsWith("Comparing"));
         priceChoice(price, ring, withChosen(ring, "compression=int8"));
-        QTRY_COMPARE_WITH_TIMEOUT(price.state(), PriceModel::State::Trained, patienceMs);
+        QTRY_COMPARE(price.state(), PriceModel::State::Trained);
         QVERIFY2(price.text().startsWith("No clear difference"), qPrintable(price.text()));
     }
 
@@ -126,7 +125,7 @@ private slots:
         for (const char* latency : {"cluster.latency_s=0", "cluster.latency_s=0.01"}) {
             const ScenarioRequest ring = ringOfEight({latency});
             priceChoice(price, ring, ring.withArchitecture(Kind::LocalSgd));
-            QTRY_COMPARE_WITH_TIMEOUT(price.state(), PriceModel::State::Trained, patienceMs);
+            QTRY_COMPARE(price.state(), PriceModel::State::Trained);
         }
         for (const SeededRuns& runs : price.runs()) {
             const EvaluationRow fresh = trainedRows(runs.scenario).back();
@@ -141,7 +140,7 @@ private slots:
         PriceModel price;
         const ScenarioRequest ring = ringOfEight({"epochs=5000"});
         priceChoice(price, ring, ring.withArchitecture(Kind::Gossip));
-        QTRY_COMPARE_WITH_TIMEOUT(price.state(), PriceModel::State::Offered, patienceMs);
+        QTRY_COMPARE(price.state(), PriceModel::State::Offered);
         price.acceptOffer();
         QCOMPARE(price.state(), PriceModel::State::Training);
         const ScenarioRequest sized = ringOfEight({"gradient_bytes=1e6"});

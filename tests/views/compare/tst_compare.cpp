@@ -286,13 +286,13 @@ private:
         window.resize(1200, 620);
         window.show();
         window.showSavedRuns({ring, solo});
-        QTRY_VERIFY_WITH_TIMEOUT(!window.results().pairs.empty(), 30000);
+        QTRY_VERIFY(!window.results().pairs.empty());
     }
     void show(ComparePage& window, const QString& second = {}) {
         window.resize(1200, 620);
         window.show();
         window.showSavedRuns({m_four, second.isEmpty() ? m_eight : second});
-        QTRY_VERIFY_WITH_TIMEOUT(!window.results().pairs.empty(), 30000);
+        QTRY_VERIFY(!window.results().pairs.empty());
     }
     static QString cellOf(const QTreeWidget& tree, const QString& name, int column) {
         for (const QTreeWidgetItem* item : tree.findItems(name, Qt::MatchRecursive))

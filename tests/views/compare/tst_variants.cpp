@@ -5,6 +5,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/settings.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "tests/views/compare/first_chart.h"
 #include "views/compare/compare_page.h"
 #include "views/compare/compare_toolbar.h"
@@ -58,7 +59,7 @@ class VariantsTest : public QObject {
         m_page->toggleRunning();
         return QTest::qWaitFor(
             [this] { return !m_page->comparison().running() && !m_page->sweep().running(); },
-            120000);
+            hangTimeoutMs);
     }
 
 private slots:
@@ -132,7 +133,7 @@ private slots:
         m_page->showScenarios({four, shortScenario({"cluster.workers=2"})});
         m_page->runScenarios({four, eight});
         QCOMPARE(names(), (QStringList{"4 workers", "8 workers"}));
-        QTRY_VERIFY_WITH_TIMEOUT(!m_page->results().pairs.empty(), 120000);
+        QTRY_VERIFY(!m_page->results().pairs.empty());
         QVERIFY(std::abs(m_page->results().quantity("whole_epoch_s")->second.value_or(0) - 0.721)
             < 0.004);
         m_page->runScenarios({eight, four}); // reuses the results
@@ -223,7 +224,7 @@ private slots:
         toolbar->setSeeds(3);
         const QStringList before = names();
         QVERIFY(runToEnd());
-        QTRY_VERIFY_WITH_TIMEOUT(m_page->sweep().results().complete(), 60000);
+        QTRY_VERIFY(m_page->sweep().results().complete());
         QCOMPARE(m_page->sweep().results().rows.size(), std::size_t(6));
         const QString folder = m_page->sweep().folder();
         m_page->showPair(readyMadePairs(shortScenario())[1]);

@@ -3,6 +3,7 @@
 #include "engine/base/error.h"
 #include "engine/explain/residuals.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/waiting.h"
 #include "views/explain/residual_figure.h"
 #include "views/explain/residuals_window.h"
 #include "views/figure/chart_panel.h"
@@ -151,7 +152,7 @@ void ExplainViews::windowSaysWhyNothingIsCompared() {
     QVERIFY2(window.text().contains("no run"), qPrintable(window.text()));
     QSignalSpy spy(&window, &ResidualsWindow::explained);
     window.explain(m_folder.filePath("missing.ringside"));
-    QVERIFY(spy.wait(5000));
+    QVERIFY(spy.wait(hangTimeoutMs));
     QVERIFY(!window.shown());
     QVERIFY(!window.text().isEmpty());
 }

@@ -3,6 +3,7 @@
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "views/explore/curves_page.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/explore_controls.h"
@@ -58,7 +59,7 @@ struct ShownPage {
     bool settle() const {
         return QTest::qWaitFor(
             [this] { return model.curves() && !model.curves()->isPending && !model.busy(); },
-            120'000);
+            hangTimeoutMs);
     }
     std::ptrdiff_t faintCurves() const {
         return std::ranges::count_if(
@@ -273,7 +274,7 @@ private slots:
 
         page.model.toggleTraining();
         page.model.toggleTraining();
-        QTRY_VERIFY_WITH_TIMEOUT(!page.model.training().running(), 60'000);
+        QTRY_VERIFY(!page.model.training().running());
         QVERIFY(!page.model.curves());
 
         page.model.toggleTraining();

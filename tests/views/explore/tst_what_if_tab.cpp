@@ -113,13 +113,12 @@ private slots:
         m_window.bench().undo.undo();
         QVERIFY(model.question() == asked);
         emit page()->findChild<ExploreFooter*>()->adopted();
-        QTRY_VERIFY_WITH_TIMEOUT(m_window.session().canFinishNow(), 60'000);
+        QTRY_VERIFY(m_window.session().canFinishNow());
         m_window.session().finishNow();
         m_window.tabs().select(Tab::WhatIf);
-        QTRY_COMPARE_WITH_TIMEOUT(
-            page()->findChild<ChartPanel*>()->figure().runs.size(), std::size_t(1), 60'000);
+        QTRY_COMPARE(page()->findChild<ChartPanel*>()->figure().runs.size(), std::size_t(1));
         QVERIFY(model.question() == asked);
-        QTRY_COMPARE_WITH_TIMEOUT(m_window.session().state(), SessionState::Idle, 60'000);
+        QTRY_COMPARE(m_window.session().state(), SessionState::Idle);
         m_window.session().setScenario(changed);
         QVERIFY(model.isPinned() && model.question().axis == Slider::Latency);
         QCOMPARE(page()->scenario().cluster.workers, 7);
@@ -151,7 +150,7 @@ private slots:
         m_window.part<WhatIfTab>().showLayouts();
         chooseExample("ResNet-50");
         page()->model().setAxis(Slider::Workers);
-        QTRY_VERIFY_WITH_TIMEOUT(page()->model().curves() && !page()->model().busy(), 120000);
+        QTRY_VERIFY(page()->model().curves() && !page()->model().busy());
         // On both networks, only the last of the four buckets is not overlapped.
         const double bits = 32 * 25'557'032.0 / 4, compute = 128 * 2.759e-3;
         const auto ringOf8
@@ -217,8 +216,7 @@ private slots:
                 button->click();
         const Session& session = m_window.session();
         QCOMPARE(m_window.tabs().current(), Tab::Run);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            session.state() == SessionState::Idle && session.store().end(), 120000);
+        QTRY_VERIFY(session.state() == SessionState::Idle && session.store().end());
         QVERIFY(std::abs(session.store().now().seconds() / 5 / step - 1) < 1e-3);
         const Figure loss = makeFigure(ChartKind::Loss,
             {session.scenario(), session.store(), m_window.bench().measurements}, {});
@@ -235,18 +233,18 @@ private slots:
         m_window.part<WhatIfTab>().advise(scenario);
         m_window.part<WhatIfTab>().select(int(ExploreWindow::Page::Layouts));
         const auto* layouts = page()->findChild<LayoutsPage*>();
-        QTRY_VERIFY_WITH_TIMEOUT(layouts->selected(), 60'000);
+        QTRY_VERIFY(layouts->selected());
         QCOMPARE(layouts->findChild<QTreeWidget*>()->topLevelItemCount(), 6);
         type("Memory per worker", "150 kB");
         QVERIFY(layouts->pending());
-        QTRY_VERIFY_WITH_TIMEOUT(layouts->selected(), 60'000);
+        QTRY_VERIFY(layouts->selected());
         const Layout best = *layouts->selected();
         QVERIFY(best.peakBytes() <= 150e3 && best.grid.replicas < 4);
         const Scenario before = m_window.session().scenario();
         emit page()->findChild<ExploreFooter*>()->adopted();
         QCOMPARE(gridOf(m_window.session().scenario()), best.grid);
         m_window.session().stop();
-        QTRY_VERIFY_WITH_TIMEOUT(m_window.session().state() == SessionState::Idle, 60'000);
+        QTRY_VERIFY(m_window.session().state() == SessionState::Idle);
         m_window.tabs().select(Tab::WhatIf);
         m_window.session().setScenario(before);
     }
@@ -264,7 +262,7 @@ private slots:
         QTRY_COMPARE(m_window.tabs().current(), Tab::WhatIf);
         QTRY_VERIFY(page() && page()->findChild<LayoutsPage*>());
         const auto* layouts = page()->findChild<LayoutsPage*>();
-        QTRY_VERIFY_WITH_TIMEOUT(layouts->selected() && layouts->selected()->mfu, 60'000);
+        QTRY_VERIFY(layouts->selected() && layouts->selected()->mfu);
         QVERIFY(layouts->isVisible());
 
         layouts->findChild<ResultTableView*>()->setCurrentRow(2);
@@ -283,8 +281,7 @@ private slots:
 
         emit layouts->findChild<QTreeWidget*>()->itemDoubleClicked(nullptr, 0);
         const Session& session = m_window.session();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            session.state() == SessionState::Idle && session.store().end(), 120000);
+        QTRY_VERIFY(session.state() == SessionState::Idle && session.store().end());
         QCOMPARE(gridOf(session.store().scenario()), grid);
         QVERIFY(std::abs(session.store().now().seconds() / 2 / 2 - 1) < 0.1);
         m_window.session().setScenario(before);
@@ -315,7 +312,7 @@ private slots:
         Scenario scenario;
         scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.01};
         m_window.part<WhatIfTab>().advise(scenario);
-        QTRY_VERIFY_WITH_TIMEOUT(!page()->advisor().busy(), 120000);
+        QTRY_VERIFY(!page()->advisor().busy());
         QTRY_VERIFY(
             page()->findChild<RemedyRow*>() && page()->findChild<RemedyRow*>()->isEnabled());
         const auto* remedy = page()->findChild<RemedyRow*>();
@@ -384,7 +381,7 @@ private slots:
         const SweepPlan started = compare->sweep().results().plan;
         compare->sweep().pause();
         QVERIFY(started.target && started.target->value == 0.7 && started.evaluatesBySteps);
-        QTRY_VERIFY_WITH_TIMEOUT(!compare->sweep().running(), 60'000);
+        QTRY_VERIFY(!compare->sweep().running());
     }
 
     void pagesFitWithoutNestedTabs() {

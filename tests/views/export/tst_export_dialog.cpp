@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/export_data.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/compare/compare_page.h"
 #include "views/window/compare_tab.h"
@@ -42,7 +43,7 @@ class TestExportDialog : public QObject {
     QString save(const QString& name) {
         QSignalSpy written(dialog()->findChild<WritingBox*>(), &WritingBox::written);
         dialog()->form()->write(m_folder.filePath(name));
-        return written.wait(90000) ? written[0][0].toString() : "timeout";
+        return written.wait(hangTimeoutMs) ? written[0][0].toString() : "timeout";
     }
 
 private slots:
@@ -104,7 +105,7 @@ private slots:
         const QString run = m_folder.filePath("run.ringside");
         record(smallScenario(ArchitectureKind::Ring, 4, false, 12), run);
         m_window.session().open(run);
-        QTRY_VERIFY_WITH_TIMEOUT(open(ExportKind::Page) && open(ExportKind::Chart), 60000);
+        QTRY_VERIFY(open(ExportKind::Page) && open(ExportKind::Chart));
         dialog()->form()->write(m_folder.filePath("figure.svg"));
         QString error;
         QCOMPARE(recipesOf(run, &error).size(), std::size_t(1));
@@ -119,14 +120,12 @@ private slots:
         const QPointer<ExportForm> form = dialog()->form();
         emit m_window.session().stateChanged();
         QVERIFY(form); // the selection survives
-        QTRY_COMPARE_WITH_TIMEOUT(
-            dialog()->findChild<QTableView*>()->model()->rowCount(), 12, 60000);
+        QTRY_COMPARE(dialog()->findChild<QTableView*>()->model()->rowCount(), 12);
         QCOMPARE(save("steps.csv"), "");
         QCOMPARE(contents("steps.csv").count('\n'), 13);
         QVERIFY(save("steps.txt").contains(".csv"));
         list->setCurrentIndex(find("test-data"));
-        QTRY_COMPARE_WITH_TIMEOUT(
-            dialog()->findChild<QTableView*>()->model()->rowCount(), 2, 60000);
+        QTRY_COMPARE(dialog()->findChild<QTableView*>()->model()->rowCount(), 2);
         QCOMPARE(save("test.safetensors"), "");
         QVERIFY(contents("test.safetensors").contains("\"labels\""));
         QVERIFY(find("weights").isValid());
@@ -142,12 +141,11 @@ private slots:
         const QString run = m_folder.filePath("video.ringside");
         record(smallScenario(ArchitectureKind::Ring, 2, false, 4), run);
         m_window.session().open(run);
-        QTRY_VERIFY_WITH_TIMEOUT(open(ExportKind::Video), 60000);
+        QTRY_VERIFY(open(ExportKind::Video));
         const auto mentionsFfmpeg = [](const QLabel* label) {
             return label->isVisible() && label->text().contains("ffmpeg is not installed");
         };
-        QTRY_VERIFY_WITH_TIMEOUT(
-            std::ranges::any_of(dialog()->findChildren<QLabel*>(), mentionsFfmpeg), 60000);
+        QTRY_VERIFY(std::ranges::any_of(dialog()->findChildren<QLabel*>(), mentionsFfmpeg));
     }
 
     void exportsAComparison() {
@@ -158,7 +156,7 @@ private slots:
         m_window.part<CompareTab>().compare(first, second);
         auto* page = m_window.findChild<ComparePage*>();
         QVERIFY(m_window.tabs().clickPrimaryButton()); // F5 does not fall through to the Run tab
-        QTRY_VERIFY_WITH_TIMEOUT(!page->timelineFigure().bars.spans.empty(), 60000);
+        QTRY_VERIFY(!page->timelineFigure().bars.spans.empty());
         open(ExportKind::Data)->write(m_folder.filePath("table.csv"));
         QVERIFY(contents("table.csv").contains("round_s"));
         auto* charts = open(ExportKind::Chart)->findChild<QComboBox*>();
@@ -176,11 +174,10 @@ private slots:
         record(smallScenario(ArchitectureKind::Ring, 4, false, 5), ring);
         record(smallScenario(ArchitectureKind::Ps, 4, false, 7), server);
         m_window.session().open(gossip);
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window.session().isGrowing(), 60000);
+        QTRY_VERIFY(!m_window.session().isGrowing());
         m_window.part<CompareTab>().compare(ring, server);
         const auto* page = m_window.findChild<ComparePage*>();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            page->displayed()[0].file == ring && page->displayed()[1].file == server, 60000);
+        QTRY_VERIFY(page->displayed()[0].file == ring && page->displayed()[1].file == server);
         QVERIFY(open(ExportKind::Page));
         QCOMPARE(save("both.html"), "");
         QVERIFY(contents("both.html").contains("<title>Ring allreduce and Parameter server"));

@@ -218,7 +218,7 @@ private slots:
         WritingBox box(&dialog);
         const VideoExportForm form(
             box, {DisplayedRun{.recordPath = run.file, .step = 0, .lastStep = 59}}, {});
-        QTRY_VERIFY_WITH_TIMEOUT(!named<QLabel>(form, "Preview")->pixmap().isNull(), 60000);
+        QTRY_VERIFY(!named<QLabel>(form, "Preview")->pixmap().isNull());
     }
 
     void matrixLabelsAllRowsAndFollowsTheAnimation() {

@@ -3,6 +3,7 @@
 // records what a rehearsal wants, and stands still when a run is to be seen live.
 #include "engine/simulated/simulate.h"
 #include "tests/lesson/lesson_rows.h"
+#include "tests/support/waiting.h"
 #include "tests/support/word_meter.h"
 #include "views/hall/console_window.h"
 #include "views/hall/hands_box.h"
@@ -125,7 +126,7 @@ void LectureTest::pageDownLeadsThroughTheLesson() {
     console.resize(1280, 800);
     console.open(number);
     console.show();
-    QTRY_VERIFY_WITH_TIMEOUT(lecture.lesson(), 60000);
+    QTRY_VERIFY(lecture.lesson());
     const QString pictures = qEnvironmentVariable("RINGSIDE_PICTURES");
     int keys = 0;
     const auto keep = [&] {
@@ -175,7 +176,7 @@ void LectureTest::pageDownLeadsThroughTheLesson() {
         const bool runs = lecture.place().runs();
         if (runs)
             look();
-        QTRY_VERIFY_WITH_TIMEOUT(!lecture.place().runs(), 120000);
+        QTRY_VERIFY(!lecture.place().runs());
         if (runs && coordinator != "no-such-program")
             qInfo("key %d: live for %.1f s", keys, double(wall.elapsed()) / 1000);
         QVERIFY(!(lecture.place() == before));
@@ -203,7 +204,7 @@ void LectureTest::pageDownLeadsThroughTheDemonstration() {
     QElapsedTimer all;
     all.start();
     for (bool more = true; more;) {
-        QTRY_VERIFY_WITH_TIMEOUT(lecture.lesson(), 60000);
+        QTRY_VERIFY(lecture.lesson());
         lessons << lecture.lesson()->lesson().name.c_str();
         while (!lecture.place().isEnd()) {
             QElapsedTimer wall;
@@ -211,7 +212,7 @@ void LectureTest::pageDownLeadsThroughTheDemonstration() {
             QTest::keyClick(&console, Qt::Key_PageDown);
             ++keys;
             const bool runs = lecture.place().runs();
-            QTRY_VERIFY_WITH_TIMEOUT(!lecture.place().runs(), 120000);
+            QTRY_VERIFY(!lecture.place().runs());
             if (runs && coordinator != "no-such-program")
                 qInfo("%s, key %d: live for %.1f s", qPrintable(lessons.back()), keys,
                     double(wall.elapsed()) / 1000);
@@ -236,7 +237,7 @@ void LectureTest::aRunThatStandsStillIsTakenOver() {
     Lecture& lecture = console.lecture();
     lecture.setPatience(300);
     console.open(2);
-    QTRY_VERIFY_WITH_TIMEOUT(lecture.lesson(), 60000);
+    QTRY_VERIFY(lecture.lesson());
     const auto beginRun = [&] {
         lecture.startAnew();
         for (int i = 0; i < 3; ++i)
@@ -245,12 +246,12 @@ void LectureTest::aRunThatStandsStillIsTakenOver() {
     const auto runIt = [&] {
         beginRun();
         return QTest::qWaitFor(
-            [&] { return lecture.place().step() == LessonStep::Compare; }, 60000);
+            [&] { return lecture.place().step() == LessonStep::Compare; }, hangTimeoutMs);
     };
     QVERIFY(runIt());
     QCOMPARE(lecture.page().numberTitle, QString("Simulated"));
     lecture.recordings().rehearse(lecture.sharedLesson());
-    QTRY_VERIFY_WITH_TIMEOUT(!lecture.recordings().isRehearsing(), 60000);
+    QTRY_VERIFY(!lecture.recordings().isRehearsing());
     QCOMPARE(lecture.recordings().report().size(), 3); // eight, and the two of the flip
     QVERIFY(runIt());
     QCOMPARE(lecture.page().numberTitle, QString("Recorded"));
@@ -279,7 +280,7 @@ void LectureTest::handsAreTyped() {
     Lecture& lecture = console.lecture();
     console.open(2);
     console.show();
-    QTRY_VERIFY_WITH_TIMEOUT(lecture.lesson(), 60000);
+    QTRY_VERIFY(lecture.lesson());
     console.activateWindow(); // only there can a field have the keys
     QVERIFY(QTest::qWaitForWindowActive(&console));
     QTRY_VERIFY(console.findChild<QSpinBox*>()->isVisible()); // a little after the lesson is there

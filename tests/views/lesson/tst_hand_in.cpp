@@ -118,7 +118,7 @@ private slots:
         window.show();
         window.part<Lessons>().open(stragglerLesson);
         auto* lesson = window.findChild<LessonWindow*>();
-        QTRY_VERIFY_WITH_TIMEOUT(lesson->lesson(), 60000);
+        QTRY_VERIFY(lesson->lesson());
         lesson->goOn();
         lesson->findChild<AnswerBox*>()->setAnswer(GivenAnswer("B"));
         for (int page = 0; page < 12 && lesson->place().step() != LessonStep::Transfer; ++page)
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(QStringList({row->text(0), row->text(1), row->text(2)}),
             QStringList({"7. One slow worker", "B", "answer again"}));
         clickButton(list, "Answer again");
-        QTRY_VERIFY_WITH_TIMEOUT(lesson->lesson(), 60000);
+        QTRY_VERIFY(lesson->lesson());
         QVERIFY(lesson->place().step() == LessonStep::Transfer && !lesson->place().transfer());
         answerCorrectly(*lesson);
 

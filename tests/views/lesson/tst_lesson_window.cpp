@@ -7,6 +7,7 @@
 #include "tests/lesson/lesson_rows.h"
 #include "tests/support/paths.h"
 #include "tests/support/spoken.h"
+#include "tests/support/waiting.h"
 #include "tests/views/lesson/answer_by_keys.h"
 #include "views/charts/chart_catalog.h"
 #include "views/lesson/answer_book.h"
@@ -137,11 +138,11 @@ void LessonWindowTest::whatIsHandedInCanBeGraded() {
     QSignalSpy turned(&window, &LessonWindow::turned);
     window.open(2);
     window.show();
-    QVERIFY(turned.wait(60000));
+    QVERIFY(turned.wait(hangTimeoutMs));
     QTest::keyClick(&window, Qt::Key_PageDown);
     QTest::keyClick(&window, Qt::Key_A);
     QTest::keyClick(&window, Qt::Key_Return);
-    QTRY_COMPARE_WITH_TIMEOUT(window.place().step(), LessonStep::Compare, 60000);
+    QTRY_COMPARE(window.place().step(), LessonStep::Compare);
     for (int i = 0; i < 9 && window.place().step() != LessonStep::Transfer; ++i)
         QTest::keyClick(&window, Qt::Key_PageDown);
     const Lesson& lesson = window.lesson()->lesson();
@@ -163,7 +164,7 @@ void LessonWindowTest::aDoubleClickSkipsNoQuestion() {
     LessonWindow window({"no-such-program", folder.path()}, &book);
     window.open(2);
     window.show();
-    QTRY_VERIFY_WITH_TIMEOUT(window.lesson(), 60000);
+    QTRY_VERIFY(window.lesson());
     QTest::keyClick(&window, Qt::Key_PageDown);
     const auto buttons = window.findChildren<QPushButton*>();
     const auto skip
@@ -183,7 +184,7 @@ void LessonWindowTest::noKeyLeadsAstray() {
     LessonWindow window({"no-such-program", folder.path()}, &book);
     window.open(2);
     window.show();
-    QTRY_VERIFY_WITH_TIMEOUT(window.lesson(), 60000);
+    QTRY_VERIFY(window.lesson());
     const auto press = [&](Qt::Key key) {
         QTest::keyClick(window.focusWidget() ? window.focusWidget() : &window, key);
         if (!window.isVisible()) // left: everybody comes back
@@ -196,7 +197,7 @@ void LessonWindowTest::noKeyLeadsAstray() {
         Qt::Key_1, Qt::Key_F1, Qt::Key_Escape};
     for (int i = 0; i < 400; ++i)
         press(keys[std::size_t(random.bounded(int(keys.size())))]);
-    QTRY_VERIFY_WITH_TIMEOUT(window.lesson(), 60000); // it may be another one by now
+    QTRY_VERIFY(window.lesson()); // it may be another one by now
     for (int i = 0; i < 200 && !window.place().transfer(); ++i) {
         const auto& question = window.lesson()->lesson().act(actOf(window.place().step())).question;
         if (question
@@ -221,12 +222,12 @@ void LessonWindowTest::anOwnLessonIsLikeAnyOther() {
     writeFile(file.toStdString(), withScene("", scene));
     window.open(file);
     window.show();
-    QTRY_VERIFY_WITH_TIMEOUT(window.lesson(), 60000);
+    QTRY_VERIFY(window.lesson());
     QVERIFY(wordsOf(window).contains("own.md"));
     QTest::keyClick(&window, Qt::Key_PageDown);
     answerByKeys(window, *window.lesson()->lesson().act(Act::Question).question);
     QTest::keyClick(&window, Qt::Key_PageDown);
-    QTRY_COMPARE_WITH_TIMEOUT(window.place().step(), LessonStep::Compare, 60000);
+    QTRY_COMPARE(window.place().step(), LessonStep::Compare);
     QTRY_VERIFY(wordsOf(window).contains("What explains the result?")); // the page is there
     QVERIFY(!wordsOf(window).contains("It means something."));
     QTest::keyClick(&window, Qt::Key_PageDown);
@@ -249,7 +250,7 @@ void LessonWindowTest::keysAloneSuffice() {
     QSignalSpy turned(&window, &LessonWindow::turned);
     window.open(number);
     window.show();
-    QVERIFY(turned.wait(60000));
+    QVERIFY(turned.wait(hangTimeoutMs));
     const Lesson& lesson = window.lesson()->lesson();
     const QString pictures = qEnvironmentVariable("RINGSIDE_PICTURES");
     const auto keep = [&](const char* page) {
@@ -281,7 +282,7 @@ void LessonWindowTest::keysAloneSuffice() {
     QTest::keyClick(&window, Qt::Key_PageDown);
     if (coordinator != "no-such-program")
         keep("3-run");
-    QTRY_COMPARE_WITH_TIMEOUT(window.place().step(), LessonStep::Compare, 120000);
+    QTRY_COMPARE(window.place().step(), LessonStep::Compare);
     keep("4-compare");
     QVERIFY(window.place().prediction().has_value());
     const AnswerPicture& chart = window.findChild<AnswerChart*>()->picture();
@@ -301,10 +302,10 @@ void LessonWindowTest::keysAloneSuffice() {
     Scenario tried = ComparedRuns(*window.lesson(), Act::Flip).scenario();
     QVERIFY(
         tried == window.lesson()->rehearsal().scenario(window.lesson()->picture(Act::Flip).run));
-    QTRY_VERIFY_WITH_TIMEOUT(window.panels().scenario() == tried, 60000);
+    QTRY_VERIFY(window.panels().scenario() == tried);
     ++tried.seed;
     emit window.findChild<LessonControls*>()->edited(tried);
-    QTRY_VERIFY_WITH_TIMEOUT(window.panels().scenario() == tried, 60000);
+    QTRY_VERIFY(window.panels().scenario() == tried);
     QCOMPARE(window.panels().panel().toStdString(), window.lesson()->picture(Act::Flip).panel);
     for (QWidget* field : window.findChild<LessonControls*>()->findChildren<QWidget*>())
         if (field->isVisible() && (field->focusPolicy() & Qt::TabFocus) != 0) {
@@ -345,7 +346,7 @@ void LessonWindowTest::theClockStopsWithTheFirstEpoch() {
         &panels, &RunPanels::progressed, this, [&] { seconds.push_back(panels.epochSeconds()); });
     QSignalSpy finished(&panels, &RunPanels::finished);
     panels.run(scenario, 3, 3);
-    QVERIFY(finished.wait(30000));
+    QVERIFY(finished.wait(hangTimeoutMs));
     QVERIFY(panels.isEpochOver() && seconds.size() > 3);
     const double last = panels.epochSeconds();
     QVERIFY(last > 1);

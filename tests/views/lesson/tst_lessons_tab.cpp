@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Lessons tab on a single screen, operated by keyboard.
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "tests/support/word_meter.h"
 #include "views/hall/console_window.h"
 #include "views/lesson/lesson_list.h"
@@ -73,7 +74,7 @@ private slots:
         for (int index = 0, number = 0; index < list->count(); ++index)
             if (const LessonRow* row = LessonRow::from(list->item(index))) {
                 QCOMPARE(row->source.number, number++);
-                QTRY_VERIFY_WITH_TIMEOUT(!row->thumbnail.intervals.empty(), 60000);
+                QTRY_VERIFY(!row->thumbnail.intervals.empty());
                 QVERIFY(row->summary.sentence.endsWith('.'));
                 QVERIFY(row->summary.minutes >= 4 && row->summary.minutes <= 15);
             }
@@ -107,8 +108,7 @@ private slots:
         const auto* list = lessons.findChild<QListWidget*>();
         lessons.select(QString(sourcePath("resources/lessons/solo.md")));
         QCOMPARE(list->item(list->count() - 2)->text(), "Your lessons");
-        QTRY_COMPARE_WITH_TIMEOUT(
-            list->currentItem()->text(), "Solo: training without waiting", 60000);
+        QTRY_COMPARE(list->currentItem()->text(), "Solo: training without waiting");
         lessons.select(QString("missing.md"));
         QTRY_VERIFY(LessonRow::from(list->currentItem())->summary.sentence.contains("missing.md"));
     }
@@ -120,7 +120,7 @@ private slots:
             press({Qt::Key_Return});
             auto* lesson = m_window.findChild<LessonWindow*>();
             QVERIFY(lesson && lesson->isVisible() && !lesson->isWindow());
-            QTRY_VERIFY_WITH_TIMEOUT(lesson->lesson(), 60000);
+            QTRY_VERIFY(lesson->lesson());
             press({Qt::Key_PageDown});
             QCOMPARE(lesson->place().step(), LessonStep::Question);
             // The known values and four choices, but no result yet.
@@ -139,13 +139,13 @@ private slots:
         const QString file = m_folder.filePath(QString(90, 'x') + ".md");
         m_window.part<Lessons>().open(file);
         auto* lesson = m_window.findChild<LessonWindow*>();
-        QTRY_VERIFY_WITH_TIMEOUT(lesson->findChild<QPushButton*>("run"), 60000);
+        QTRY_VERIFY(lesson->findChild<QPushButton*>("run"));
         const auto* error = lesson->findChild<QLabel*>("lessonText");
         QVERIFY(error->text().contains("xxx"));
         QTRY_COMPARE(error->visibleRegion().boundingRect(), error->rect());
         QVERIFY(QFile::copy(sourcePath("resources/lessons/one-server.md"), file));
         press({Qt::Key_Return});
-        QTRY_VERIFY_WITH_TIMEOUT(lesson->lesson(), 60000);
+        QTRY_VERIFY(lesson->lesson());
     }
 
     void aClassIsLedFromTheAudienceScreen() {
@@ -153,7 +153,7 @@ private slots:
         auto* console = m_window.findChild<ConsoleWindow*>();
         const Lecture& lecture = console->lecture();
         QVERIFY(QTest::qWaitForWindowActive(&console->hall()));
-        QTRY_VERIFY_WITH_TIMEOUT(lecture.lesson(), 60000);
+        QTRY_VERIFY(lecture.lesson());
         press({Qt::Key_PageDown, Qt::Key_F5, Qt::Key_1, Qt::Key_2, Qt::Key_Return, Qt::Key_7,
             Qt::Key_9, Qt::Key_Backspace});
         QCOMPARE(lecture.answers()[0].hands, 12);
@@ -166,7 +166,7 @@ private slots:
         QVERIFY(console->findChild<QLabel*>("lessonValue"));
 
         press({Qt::Key_PageDown});
-        QTRY_COMPARE_WITH_TIMEOUT(lecture.place().step(), LessonStep::Compare, 60000);
+        QTRY_COMPARE(lecture.place().step(), LessonStep::Compare);
         const QStringList slide = textsOn(console->hall());
         QVERIFY(slide.join(' ').contains("Rounds in which worker 3 is on time"));
         QVERIFY(slide.contains("200")); // a label of the y axis
@@ -180,7 +180,8 @@ private slots:
         const Lecture& lecture = console.lecture();
         QSignalSpy moved(&lecture, &Lecture::moved);
         console.open(8);
-        QVERIFY(moved.wait(60000)); // the first slide shows a run, whose time must not carry over
+        QVERIFY(moved.wait(
+            hangTimeoutMs)); // the first slide shows a run, whose time must not carry over
         for (const auto button : {Qt::LeftButton, Qt::LeftButton, Qt::RightButton})
             QTest::mouseClick(&console.hall(), button);
         QCOMPARE(lecture.place().step(), LessonStep::Question);

@@ -93,12 +93,14 @@ void LibraryPanelTest::init() {
     keepMarks(path("2.ringside"), {"", {"lecture"}, "A remark about the hub."});
     m_panel = std::make_unique<LibraryPanel>(
         m_folder->path(), m_folder->filePath(QStringLiteral("cache.json")));
+    const QSignalSpy scanned(&m_panel->folder(), &LibraryFolder::scanned);
     m_panel->resize(420, 600);
     m_panel->show();
     m_panel->activateWindow(); // keys of the panel need it
     QVERIFY(QTest::qWaitForWindowActive(m_panel.get()));
     m_panel->findChild<QListView*>()->setFocus();
     QTRY_COMPARE(m_panel->shownRuns(), 3);
+    QTRY_VERIFY(!scanned.isEmpty()); // the folder is watched from then on
 }
 
 void LibraryPanelTest::cleanup() {
@@ -275,9 +277,8 @@ void LibraryPanelTest::opensAndDuplicates() {
 }
 
 void LibraryPanelTest::newRunAppearsByItself() {
-    QTest::qWait(50);
     makeRun("4.ringside", "Delta", ArchitectureKind::Ring, 0.1);
-    QTRY_COMPARE_WITH_TIMEOUT(m_panel->shownRuns(), 4, 10000);
+    QTRY_COMPARE(m_panel->shownRuns(), 4);
     QCOMPARE(titleAt(0), QStringLiteral("Delta"));
 }
 
@@ -285,17 +286,17 @@ void LibraryPanelTest::newRunAppearsByItself() {
 void LibraryPanelTest::theFirstRunOfAllAppearsByItself() {
     const QString later = m_folder->filePath(QStringLiteral("made/later"));
     LibraryPanel panel(later, {});
+    const QSignalSpy scanned(&panel.folder(), &LibraryFolder::scanned);
     panel.refresh();
-    QTRY_VERIFY(QFileInfo::exists(later));
-    QTest::qWait(100);
+    QTRY_VERIFY(!scanned.isEmpty() && QFileInfo::exists(later));
     makeRun("made/later/4.ringside", "First", ArchitectureKind::Ring, 0.1);
-    QTRY_COMPARE_WITH_TIMEOUT(panel.shownRuns(), 1, 10000);
+    QTRY_COMPARE(panel.shownRuns(), 1);
 }
 
 void LibraryPanelTest::damagedFileIsExplained() {
     writeBytes(path("0.ringside"), "x");
     m_panel->refresh();
-    QTRY_COMPARE_WITH_TIMEOUT(m_panel->shownRuns(), 4, 10000);
+    QTRY_COMPARE(m_panel->shownRuns(), 4);
     m_panel->setQuery(QStringLiteral("is:damaged"));
     QCOMPARE(m_panel->shownRuns(), 1);
     auto* list = m_panel->findChild<QListView*>();
@@ -332,7 +333,7 @@ void LibraryPanelTest::manyRunsDoNotBlock() {
     m_panel->resize(420, 600);
     StallMeter meter;
     m_panel->show();
-    QTRY_COMPARE_WITH_TIMEOUT(m_panel->shownRuns(), runs + 3, 30000);
+    QTRY_COMPARE(m_panel->shownRuns(), runs + 3);
     qInfo("%d runs on screen after %lld ms, longest stall %.0f ms", runs, timer.elapsed(),
         meter.worstMs());
     meter.reset();

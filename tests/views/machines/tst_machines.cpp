@@ -86,7 +86,7 @@ private slots:
         const Scenario scenario = ringOf(2);
         constexpr double pace = 1e-4;
         panel.setRun({machine("lab1", 4), machine("lab2", 4)}, scenario, 0, pace);
-        QTRY_VERIFY_WITH_TIMEOUT(panel.speeds().has_value(), 60000);
+        QTRY_VERIFY(panel.speeds().has_value());
         QVERIFY(std::min(panel.speeds()->there, panel.speeds()->here) > pace);
         QStringList words;
         for (const QLabel* label : panel.findChildren<QLabel*>())

@@ -4,6 +4,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
 #include "tests/support/tier.h"
+#include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_export_form.h"
 #include "views/page/page_writer.h"
@@ -209,7 +210,7 @@ private slots:
         const QString path = m_folder.filePath(QStringLiteral("dialog.html"));
         form.write(path);
         QVERIFY(box.isWriting());
-        QVERIFY(written.wait(60000));
+        QVERIFY(written.wait(hangTimeoutMs));
         QCOMPARE(written.front().front().toString(), QString());
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -45,7 +45,7 @@ private slots:
             {RunSource::Processes, RunSource::Simulated, RunSource::Timing})
             queue.add({{queuedScenario(2), source}});
         QCOMPARE(queue.rows()[1].state, RunState::Queued);
-        QTRY_VERIFY_WITH_TIMEOUT(!queue.running(), 60000);
+        QTRY_VERIFY(!queue.running());
         queue.add({{.source = RunSource::Saved, .file = queue.rows().front().file}});
         QTRY_VERIFY(!queue.running());
         for (const RunSetRow& row : queue.rows()) {
@@ -84,7 +84,7 @@ private slots:
         RunQueue queue(m_program, folder.path());
         QVERIFY(!queue.allows(scenario));
         queue.add({{scenario}});
-        QTRY_VERIFY_WITH_TIMEOUT(!queue.running(), 60000);
+        QTRY_VERIFY(!queue.running());
         QCOMPARE(queue.rows().front().state, RunState::Failed);
         QVERIFY(!QFile::exists(marker));
     }

@@ -6,6 +6,7 @@
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/session/session.h"
 #include "views/timeline/lanes.h"
@@ -79,7 +80,8 @@ private slots:
         connect(&session, &Session::rowsAhead, this, [&] { order << "ahead"; });
         connect(&session, &Session::rowsArrived, this, [&] { order << "rows"; });
         session.open(m_path);
-        QVERIFY(QTest::qWaitFor([&] { return session.store().newestRound().has_value(); }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.store().newestRound().has_value(); }, hangTimeoutMs));
         QCOMPARE(newest, Step(119));
         order.removeDuplicates();
         QCOMPARE(order, (QStringList{"ahead", "newest", "rows"}));
@@ -96,7 +98,8 @@ private slots:
         connect(&session, &Session::newestRoundRead, this,
             [&](const RoundSlicePointer& slice) { newest = slice; });
         session.open(path);
-        QVERIFY(QTest::qWaitFor([&] { return session.store().newestRound().has_value(); }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.store().newestRound().has_value(); }, hangTimeoutMs));
         QCOMPARE(session.store().rounds().back().step, Step(11));
         QCOMPARE(session.store().newestRound(), std::optional<Step>(10));
         QVERIFY(newest && newest->round.step == 10);
@@ -124,14 +127,15 @@ private slots:
         session.open(path);
         session.start();
         // Opening was the first; a run as short as the second can be over before anybody looks.
-        QVERIFY(QTest::qWaitFor([&] { return session.generation() == 2; }, 10000));
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 20000));
+        QVERIFY(QTest::qWaitFor([&] { return session.generation() == 2; }, hangTimeoutMs));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QCOMPARE(session.store().scenario().seed, std::uint64_t(77));
         QCOMPARE(session.store().epochs().size(), std::size_t(2));
         session.open(m_folder.filePath("missing.json"));
         session.start();
         QSignalSpy failed(&session, &Session::openFailed);
-        QVERIFY(failed.wait());
+        QVERIFY(failed.wait(hangTimeoutMs));
         QTest::qWait(50);
         QCOMPARE(session.state(), SessionState::Idle); // nothing else runs in its place
     }
@@ -144,7 +148,7 @@ private slots:
         Session session({QString(), m_folder.path()});
         QSignalSpy failed(&session, &Session::openFailed);
         session.open(damaged);
-        QVERIFY(failed.wait());
+        QVERIFY(failed.wait(hangTimeoutMs));
         QVERIFY(session.store().empty() && session.recordPath().isEmpty());
     }
 

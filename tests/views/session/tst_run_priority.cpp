@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/waiting.h"
 #include "views/session/run_process.h"
 
 #include <QSignalSpy>
@@ -29,7 +30,7 @@ private slots:
         CoordinatorCall call("nice"); // prints its own nice value
         QSignalSpy ended(&call, &CoordinatorCall::ended);
         call.start({}, 3);
-        QVERIFY(ended.wait());
+        QVERIFY(ended.wait(hangTimeoutMs));
         QCOMPARE(ended[0][1].toString().trimmed().toInt(), std::min(19, ::nice(0) + 3));
     }
 };

@@ -6,6 +6,7 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/spoken.h"
+#include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
@@ -75,7 +76,7 @@ struct RunTab {
                 return store.end() && !store.isAhead() && charts.totals()
                     && charts.totals()->elapsed >= store.end()->cluster;
             },
-            30000);
+            hangTimeoutMs);
         bar.showSession(session, true);
         return complete;
     }
@@ -190,7 +191,7 @@ void verifyCalculation(RunTab& tab, const RunResult& result) {
         QCOMPARE(button->isHidden(), button->text() != "Why?");
         button->setChecked(true);
     }
-    QTRY_VERIFY_WITH_TIMEOUT(line.text().contains("≈"), 30000);
+    QTRY_VERIFY(line.text().contains("≈"));
     const double shown
         = valueOf(line.text().section("≈ ", 1).section(u' ', 0, 1), Unit::Seconds).value_or(0);
     QVERIFY2(std::abs(shown / runMetrics(result).epochSeconds - 1) < 0.02, qPrintable(line.text()));

@@ -2,6 +2,7 @@
 #include "app/ringside/options.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "views/charts/run_tally.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
@@ -55,7 +56,8 @@ private slots:
         session.start();
         QCOMPARE(session.state(), SessionState::Starting); // at once, without a wait
         session.start(); // idempotent
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 20000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY2(session.store().end().has_value(), qPrintable(session.reason()));
         QCOMPARE(finished.count(), 1);
         QVERIFY2(session.reason().isEmpty(), qPrintable(session.reason()));
@@ -86,11 +88,13 @@ private slots:
         Session session(paths());
         session.setScenario(mood("", 100));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.store().rounds().size() > 3; }, 10000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.store().rounds().size() > 3; }, hangTimeoutMs));
         session.stop();
         session.stop();
         QCOMPARE(session.state(), SessionState::Stopping);
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY(session.store().end().has_value());
         QVERIFY(session.store().end()->outcome == Outcome::Stopped);
         QVERIFY(!session.failed());
@@ -107,17 +111,20 @@ private slots:
         QCOMPARE(answers[0][0].toBool(), false);
         session.setScenario(mood("", 100));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.store().rounds().size() > 2; }, 10000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.store().rounds().size() > 2; }, hangTimeoutMs));
         session.order(fault("worker-1", "slow"));
         session.order(fault("worker-2", "slow"));
-        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 3; }, 30000));
+        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 3; }, hangTimeoutMs));
         QCOMPARE(answers[1][0].toBool(), true);
         QCOMPARE(answers[1][2].toString(), QStringLiteral("It comes now."));
         QCOMPARE(answers[2][0].toBool(), false);
-        QVERIFY(QTest::qWaitFor([&] { return session.store().changes().size() == 1; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.store().changes().size() == 1; }, hangTimeoutMs));
         QVERIFY(session.store().changes()[0].action == ChangeAction::Slow);
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
     }
 
     void aPauseIsShownAndGoesOn() {
@@ -126,21 +133,23 @@ private slots:
         session.setPaused(true); // no run goes on
         QVERIFY(!session.paused());
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.store().rounds().size() > 2; }, 10000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.store().rounds().size() > 2; }, hangTimeoutMs));
         QSignalSpy changed(&session, &Session::stateChanged);
         session.setPaused(true);
-        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, 30000));
+        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, hangTimeoutMs));
         QCOMPARE(changed.count(), 1);
         QVERIFY(session.state() == SessionState::Running);
         QTest::qWait(3300); // longer than a coordinator may be silent while it trains
         QVERIFY2(session.warning().isEmpty(), qPrintable(session.warning()));
         session.setPaused(false);
-        QVERIFY(QTest::qWaitFor([&] { return !session.paused(); }, 30000));
+        QVERIFY(QTest::qWaitFor([&] { return !session.paused(); }, hangTimeoutMs));
         session.setPaused(true);
-        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, 30000));
+        QVERIFY(QTest::qWaitFor([&] { return session.paused(); }, hangTimeoutMs));
         session.stop(); // also from a pause
         QVERIFY(!session.paused());
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY(session.store().end()->outcome == Outcome::Stopped);
     }
 
@@ -151,18 +160,20 @@ private slots:
         session.setPace(1);
         QVERIFY(!session.canFinishNow());
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.state() == SessionState::Running; }, hangTimeoutMs));
         QCOMPARE(answers.count(), 0); // it was started with this pace
         session.setPace(10);
         session.setPace(10);
         session.finishNow();
         QCOMPARE(session.pace(), Session::fullSpeed);
         QVERIFY(!session.canFinishNow());
-        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 2; }, 30000));
+        QVERIFY(QTest::qWaitFor([&] { return answers.count() == 2; }, hangTimeoutMs));
         QCOMPARE(answers[0][2].toString(), QStringLiteral("10"));
         QCOMPARE(answers[1][2].toString(), QStringLiteral("\"full\""));
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QCOMPARE(session.pace(), 10.0); // of the next run
     }
 
@@ -184,16 +195,19 @@ private slots:
         Session session(paths());
         session.setScenario(mood("", 100));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.state() == SessionState::Running; }, hangTimeoutMs));
         session.stop();
         session.start();
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.generation() == 2; }, 30000));
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session.generation() == 2; }, hangTimeoutMs));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.state() == SessionState::Running; }, hangTimeoutMs));
         session.stop();
         session.start();
         session.stop(); // takes the remembered start back
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QTest::qWait(100);
         QCOMPARE(session.generation(), 2);
     }
@@ -203,7 +217,8 @@ private slots:
         session.setScenario(mood("slow start", 100));
         session.start();
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY(!session.failed());
     }
 
@@ -221,7 +236,8 @@ private slots:
         Session session(paths());
         session.setScenario(mood(notes.toUtf8().constData()));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 10000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY(session.failed());
         QVERIFY2(session.reason().contains(words), qPrintable(session.reason()));
     }
@@ -230,7 +246,8 @@ private slots:
         Session session({QStringLiteral("/nonexistent/ringside-cli"), m_folder.filePath("runs")});
         session.setScenario(mood(""));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY2(session.reason().contains("could not be started"), qPrintable(session.reason()));
     }
 
@@ -238,18 +255,22 @@ private slots:
         Session session(paths());
         session.setScenario(mood("deaf", 1000));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.state() == SessionState::Running; }, hangTimeoutMs));
         session.close();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
     }
 
     void stopKillsACoordinatorThatDoesNotAnswer() {
         Session session(paths());
         session.setScenario(mood("deaf", 1000));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Running; }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.state() == SessionState::Running; }, hangTimeoutMs));
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QCOMPARE(session.reason(), QStringLiteral("The run did not stop in time and was killed."));
     }
 
@@ -257,10 +278,10 @@ private slots:
         Session session(paths());
         session.setScenario(mood("worker stopped", 100));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return !session.warning().isEmpty(); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return !session.warning().isEmpty(); }, hangTimeoutMs));
         QCOMPARE(session.warning(),
             QStringLiteral("Worker-1 is stopped by a signal; the others wait for it."));
-        QVERIFY(QTest::qWaitFor([&] { return session.warning().isEmpty(); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session.warning().isEmpty(); }, hangTimeoutMs));
         QCOMPARE(session.state(), SessionState::Running);
         QVERIFY(session.store().rounds().size() > 3);
     }
@@ -269,11 +290,13 @@ private slots:
         Session session(paths());
         session.setScenario(mood("record stopped", 100));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return session.store().rounds().size() > 20; }, 10000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.store().rounds().size() > 20; }, hangTimeoutMs));
         QVERIFY2(
             session.warning().startsWith("Recording has stopped"), qPrintable(session.warning()));
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY2(session.warning().isEmpty(), qPrintable(session.warning()));
         // No warning any more, but what is wrong with the record is not forgotten.
         QVERIFY2(session.lostRecord().startsWith("Recording has stopped"),
@@ -282,17 +305,18 @@ private slots:
         session.start();
         QVERIFY(session.lostRecord().isEmpty());
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
     }
 
     void silenceIsToldUntilItEnds() {
         Session session(paths());
         session.setScenario(mood("silent", 100));
         session.start();
-        QVERIFY(QTest::qWaitFor([&] { return !session.warning().isEmpty(); }, 15000));
+        QVERIFY(QTest::qWaitFor([&] { return !session.warning().isEmpty(); }, hangTimeoutMs));
         QCOMPARE(session.warning(),
             QStringLiteral("The process that coordinates the run has not responded for 3 s."));
-        QVERIFY(QTest::qWaitFor([&] { return session.warning().isEmpty(); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session.warning().isEmpty(); }, hangTimeoutMs));
         QCOMPARE(session.state(), SessionState::Running);
     }
 
@@ -308,7 +332,8 @@ private slots:
             QTest::qWait(int(random.bounded(60)));
         }
         session.stop();
-        QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 30000));
+        QVERIFY(
+            QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
         QTest::qWait(200);
         QCOMPARE(session.state(), SessionState::Idle);
     }

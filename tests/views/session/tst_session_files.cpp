@@ -5,6 +5,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/session/session_files.h"
@@ -64,14 +65,15 @@ private slots:
             Session session(paths());
             session.setScenario(mood("quick", 2));
             session.start();
-            QVERIFY(QTest::qWaitFor([&] { return session.state() == SessionState::Idle; }, 20000));
+            QVERIFY(QTest::qWaitFor(
+                [&] { return session.state() == SessionState::Idle; }, hangTimeoutMs));
             record = session.recordPath();
         }
         QVERIFY(QFile::exists(record));
         Session session(paths());
         QSignalSpy opened(&session, &Session::fileOpened);
         session.open(record);
-        QVERIFY(QTest::qWaitFor([&] { return session.store().end().has_value(); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return session.store().end().has_value(); }, hangTimeoutMs));
         QCOMPARE(opened.count(), 1);
         QCOMPARE(session.store().rounds().size(), std::size_t(100));
         QCOMPARE(session.scenario().training.epochs, 2);
@@ -92,21 +94,21 @@ private slots:
         writeFile(scenario.toStdString(), scenarioToText(mood("", 5)));
         QProcess terminal;
         terminal.start(paths().coordinator, {"run", scenario, "--record", record});
-        QVERIFY(QTest::qWaitFor([&] { return QFile::exists(record + "-wal"); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return QFile::exists(record + "-wal"); }, hangTimeoutMs));
         Session session(paths());
         session.open(record);
         const std::vector<RoundRow>& rounds = session.store().rounds();
-        QVERIFY(
-            QTest::qWaitFor([&] { return session.reason().contains("still recording"); }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return session.reason().contains("still recording"); }, hangTimeoutMs));
         const std::size_t seen = rounds.size();
-        QVERIFY(QTest::qWaitFor([&] { return rounds.size() > seen + 3; }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return rounds.size() > seen + 3; }, hangTimeoutMs));
         terminal.write("{\"do\":\"stop\"}\n");
-        QVERIFY(
-            QTest::qWaitFor([&] { return !session.reason().contains("still recording"); }, 10000));
+        QVERIFY(QTest::qWaitFor(
+            [&] { return !session.reason().contains("still recording"); }, hangTimeoutMs));
         QVERIFY(session.store().end().has_value());
         QCOMPARE(rounds.back().step + 1, Step(rounds.size())); // each of them once
         const auto ended = [&] { return terminal.state() == QProcess::NotRunning; };
-        QVERIFY(QTest::qWaitFor(ended, 10000));
+        QVERIFY(QTest::qWaitFor(ended, hangTimeoutMs));
         QCOMPARE(terminal.exitCode(), 130);
     }
 
@@ -121,7 +123,7 @@ private slots:
         Session session(paths());
         QSignalSpy opened(&session, &Session::fileOpened);
         session.open(path);
-        QVERIFY(opened.wait(5000));
+        QVERIFY(opened.wait(hangTimeoutMs));
         QCOMPARE(session.scenario().data.path, path.toStdString());
         QCOMPARE(session.scenario().model.layers, (std::vector<int>{2, 16, 2}));
         QCOMPARE(assumedSampleCount(session.scenario()), 32); // every fifth line is for testing
@@ -136,10 +138,10 @@ private slots:
         file.write("{\"cluster\": {\"workerz\": 3}}");
         file.close();
         session.open(path);
-        QVERIFY(failed.wait(5000));
+        QVERIFY(failed.wait(hangTimeoutMs));
         QVERIFY2(failed[0][1].toString().contains("workers"), qPrintable(failed[0][1].toString()));
         session.open(m_folder.filePath("absent.ringside"));
-        QVERIFY(failed.wait(5000));
+        QVERIFY(failed.wait(hangTimeoutMs));
         QCOMPARE(session.state(), SessionState::Idle);
     }
 
@@ -149,7 +151,7 @@ private slots:
         const QString path = m_folder.filePath("pipe");
         QCOMPARE(::mkfifo(path.toUtf8().constData(), 0600), 0);
         session.open(path);
-        QVERIFY(failed.wait(5000));
+        QVERIFY(failed.wait(hangTimeoutMs));
         QVERIFY2(
             failed[0][1].toString().contains("regular file"), qPrintable(failed[0][1].toString()));
         QVERIFY(session.endReading());

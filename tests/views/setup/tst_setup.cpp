@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/layout_passes.h"
 #include "views/portable/scenario/choices.h"
 #include "views/scenario/architecture_box.h"
 #include "views/session/measurements.h"
@@ -54,7 +55,7 @@ void openAll(SetupPanel& panel, int width) {
     panel.resize(width, 420);
     panel.show();
     panel.openSearch({});
-    QTest::qWait(30);
+    waitForLayout(30);
 }
 
 bool shows(QWidget& panel, const QString& words) {
@@ -140,7 +141,7 @@ private slots:
             SetupPanel panel;
             openAll(panel, panel.minimumWidth());
             panel.setScenario(scenarioFromJson(builtIn.text), m_none);
-            QTest::qWait(10);
+            waitForLayout(10);
             auto* area = panel.findChild<QScrollArea*>();
             QString widest;
             int width = 0;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A desktop that turns dark while the program runs, on a bus of its own.
+#include "tests/support/waiting.h"
 #include "views/theme/desktop_scheme.h"
 
 #include <QDBusMessage>
@@ -36,7 +37,7 @@ private slots:
             QSKIP("There is no dbus-daemon here.");
         QProcess daemon;
         daemon.start(program, {"--session", "--nofork", "--nopidfile", "--print-address"});
-        QVERIFY(daemon.waitForReadyRead(10000));
+        QVERIFY(daemon.waitForReadyRead(hangTimeoutMs));
         const QString address = QString::fromUtf8(daemon.readLine()).trimmed();
         QDBusConnection desktop = QDBusConnection::connectToBus(address, "desktop");
         Portal portal;
@@ -61,7 +62,7 @@ private slots:
         QDBusConnection::disconnectFromBus("desktop");
         QDBusConnection::disconnectFromBus("window");
         daemon.terminate();
-        QVERIFY(daemon.waitForFinished(10000));
+        QVERIFY(daemon.waitForFinished(hangTimeoutMs));
     }
 
     void withoutABusNothingIsTold() {

@@ -29,8 +29,7 @@ struct Panels {
         QObject::connect(&session, &Session::rowsArrived, &session,
             [this](const RunBatch& batch) { loaded = !batch.more; });
         session.open(folder.filePath("run.ringside"));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            loaded && timeline.axis().rounds() == 60 && player.hasSlice(), 60000);
+        QTRY_VERIFY(loaded && timeline.axis().rounds() == 60 && player.hasSlice());
         navigator.followLatest();
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alt and a letter do one thing in each window, dialog and menu, in every language.
+#include "tests/support/layout_passes.h"
 #include "tests/support/window_texts.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/library/marks_dialog.h"
@@ -98,7 +99,7 @@ void visitEverything(MainWindow& main, const std::function<void()>& check) {
             [&] { (new ForkDialog(parent, 7, &main))->open(); }});
     for (const auto& show : stops) {
         show();
-        QTest::qWait(10);
+        waitForLayout(10);
         check();
     }
 }

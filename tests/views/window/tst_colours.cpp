@@ -2,6 +2,7 @@
 // Words can be read and states told apart in both themes, with every architecture's hue, by every
 // eye.
 #include "engine/catalog/catalog.h"
+#include "tests/support/layout_passes.h"
 #include "tests/support/paths.h"
 #include "views/window/main_window.h"
 #include "views/window/menus.h"
@@ -67,7 +68,7 @@ private slots:
         m_window->session().setScenario(scenario);
         if (std::exchange(m_theme, theme) != theme) // it dresses all anew
             m_window->bench().appearance.choose(ThemeChoice(theme));
-        QTest::qWait(30); // for the layout
+        waitForLayout(30);
         const auto inView = [](const QWidget* widget) {
             return widget->visibleRegion() == QRegion(widget->rect());
         };

@@ -4,6 +4,7 @@
 // German.
 #include "tests/support/cut_texts.h"
 #include "tests/support/painted_texts.h"
+#include "tests/support/waiting.h"
 #include "tests/support/window_tour.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
@@ -94,7 +95,8 @@ private slots:
             if (qobject_cast<QFileDialog*>(&widget)) // that one is not ours
                 return;
             QStringList faults = viewFaults(widget);
-            for (int i = 0; i < 20 && !faults.isEmpty(); ++i) { // a busy computer is still at it
+            const QDeadlineTimer deadline(found.isEmpty() ? hangTimeoutMs : 2000);
+            while (!faults.isEmpty() && !deadline.hasExpired()) { // a busy computer is still at it
                 QTest::qWait(100);
                 faults = viewFaults(widget);
             }

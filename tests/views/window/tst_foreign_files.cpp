@@ -3,7 +3,9 @@
 #include "engine/base/export_file.h"
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/layout_passes.h"
 #include "tests/support/tier.h"
+#include "tests/support/waiting.h"
 #include "tests/views/widgets/bait.h"
 #include "views/compare/compare_page.h"
 #include "views/window/compare_tab.h"
@@ -94,7 +96,7 @@ private slots:
         window.show();
         QSignalSpy opened(&window.session(), &Session::fileOpened);
         window.session().open(file);
-        QVERIFY(opened.wait());
+        QVERIFY(opened.wait(hangTimeoutMs));
         QTRY_COMPARE(window.session().store().rounds().size(), std::size_t(50));
         QTRY_VERIFY(window.session().store().end());
         window.part<CompareTab>().page().showSavedRuns({file, file});
@@ -107,7 +109,7 @@ private slots:
                     action->shortcut().toString()))
                 continue;
             action->trigger();
-            QTest::qWait(30);
+            waitForLayout(30);
             window.grab();
             for (const QPointer<QWidget>& widget : visibleWidgets())
                 if (widget && ++widgets)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What somebody has made is there at the next start.
+#include "tests/support/waiting.h"
 #include "views/window/main_window.h"
 
 #include <QAction>
@@ -61,7 +62,7 @@ private slots:
         auto window = makeWindow();
         QSignalSpy opened(&window->session(), &Session::fileOpened);
         window->session().open(QDir().relativeFilePath(file));
-        QVERIFY(opened.wait());
+        QVERIFY(opened.wait(hangTimeoutMs));
         QAction* entry = nullptr;
         QMenu* recent = nullptr;
         for (QMenu* menu : window->findChildren<QMenu*>())

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The keys of the menus work wherever the focus is, on every page.
+#include "tests/support/layout_passes.h"
+#include "tests/support/waiting.h"
 #include "views/portable/lesson/prepared_lesson.h"
 #include "views/window/compare_tab.h"
 #include "views/window/lessons.h"
@@ -59,7 +61,7 @@ class Keys : public QObject {
             [this] { actionOf(QKeySequence(Qt::Key_F1))->trigger(); }};
         for (const auto& show : pages) {
             show();
-            QTest::qWait(20);
+            waitForLayout(20);
             QVERIFY(activate(*m_window));
             check();
         }
@@ -69,7 +71,8 @@ class Keys : public QObject {
     static bool activate(QWidget& window) {
         window.raise();
         window.activateWindow();
-        return QTest::qWaitFor([&window] { return QApplication::activeWindow() == &window; });
+        return QTest::qWaitFor(
+            [&window] { return QApplication::activeWindow() == &window; }, hangTimeoutMs);
     }
 
 private slots:

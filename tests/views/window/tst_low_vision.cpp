@@ -2,10 +2,12 @@
 // Large text and the keyboard focus ring, on a 1920x1080 screen.
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/layout_passes.h"
 #include "tests/support/window_tour.h"
 #include "views/charts/chart_column.h"
 #include "views/contributions/contribution_view.h"
 #include "views/figure/chart_panel.h"
+#include "views/lesson/lesson_window.h"
 #include "views/portable/lesson/prepared_lesson.h"
 #include "views/stage/stage_view.h"
 #include "views/theme/window_style.h"
@@ -63,7 +65,7 @@ class LowVisionTest : public QObject {
     }
     /// Presses Tab once for each tab stop, and calls `visit` with the focused widget.
     void tabThrough(const std::function<void(QWidget*)>& visit) const {
-        QTest::qWait(200);
+        waitForLayout(200);
         for (qsizetype stops = controlsInLayoutOrder(m_window.get()).size(); stops > 0; --stops) {
             QTest::keyClick(m_window.get(), Qt::Key_Tab);
             visit(m_window->focusWidget());
@@ -80,7 +82,7 @@ class LowVisionTest : public QObject {
                 visit();
             }
         m_window->part<Lessons>().open(2);
-        QTest::qWait(1000);
+        QTRY_VERIFY(find<LessonWindow>()->lesson());
         visit();
     }
     static QString nameOf(const QWidget* widget) {
@@ -199,7 +201,7 @@ private slots:
         ChartPanel* panel = chart(ChartKind::Waiting);
         panel->setFocus();
         m_window->resize(1500, 900);
-        QTest::qWait(100);
+        waitForLayout(100);
         QVERIFY(ring());
         const QPoint offset = ring()->mapToGlobal(ring()->rect().center())
             - panel->mapToGlobal(panel->rect().center());

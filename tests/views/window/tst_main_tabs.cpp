@@ -2,6 +2,7 @@
 // The Run tab on a 1280x720 screen: layout, enlarged panels, presentation mode and saved settings.
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/layout_passes.h"
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
 #include "views/charts/chart_column.h"
@@ -180,9 +181,8 @@ private slots:
         for (const bool presenting : {false, true}) {
             m_window->part<Presentation>().set(presenting);
             // The verdict makes the headline taller, and each nested layout takes one more pass.
-            QTRY_VERIFY_WITH_TIMEOUT(find<Headline>()->text().contains("saves"), 60'000);
-            for (int pass = 0; pass < 10; ++pass)
-                QTest::qWait(10);
+            QTRY_VERIFY(find<Headline>()->text().contains("saves"));
+            waitForLayout(100);
             for (QWidget* panel : presenting ? QWidgetList{panels()[0], panels()[3]} : panels()) {
                 const QSize before = panel->size();
                 panel->setFocus();
@@ -297,7 +297,7 @@ private slots:
         const QSize size = m_window->size();
         const qsizetype animations = m_window->findChildren<StageView*>().size();
         m_window->bench().preloader.start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->bench().preloader.isDone(), 60000);
+        QTRY_VERIFY(m_window->bench().preloader.isDone());
         QCOMPARE(m_window->focusWidget(), focused);
         QCOMPARE(m_window->size(), size);
         const QList<StageView*> preloaded = m_window->findChildren<StageView*>();

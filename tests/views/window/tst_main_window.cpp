@@ -5,6 +5,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/spoken.h"
 #include "tests/support/timing_report.h"
+#include "tests/support/waiting.h"
 #include "views/charts/chart_column.h"
 #include "views/compare/compare_page.h"
 #include "views/figure/chart_panel.h"
@@ -101,7 +102,8 @@ private slots:
             appearance.setMinTextScale(1.5);
             const auto done = std::make_shared<bool>();
             window->afterRestyling(this, [done] { *done = true; });
-            QStringList found{QString::number(QTest::qWaitFor([&] { return *done; }, 60'000))};
+            QStringList found{
+                QString::number(QTest::qWaitFor([&] { return *done; }, hangTimeoutMs))};
             for (const QWidget* page : {static_cast<QWidget*>(window->findChild<SetupBar*>()),
                      window->findChild<QWidget*>(QStringLiteral("rail")),
                      static_cast<QWidget*>(window->findChild<LibraryPanel*>())})
@@ -171,19 +173,19 @@ private slots:
         auto* charts = window->findChild<ChartColumn*>();
         window->session().start();
         QVERIFY(QTest::qWaitFor(
-            [&] { return window->session().state() == SessionState::Idle; }, 30000));
-        QTRY_VERIFY_WITH_TIMEOUT(status->sentence().contains(" per epoch."), 30000);
+            [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
+        QTRY_VERIFY(status->sentence().contains(" per epoch."));
         const auto dotted = [&] {
             for (const FigureSeries& series : charts->panels()[0]->figure().series)
                 if (series.name == "Ring, emulated" && series.points.size() == 1)
                     return true;
             return false;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(dotted(), 30000);
+        QTRY_VERIFY(dotted());
         charts->setOpen(ChartKind::Loss, true);
         charts->setOpen(ChartKind::Accuracy, false);
         charts->setOpen(ChartKind::Waiting, false);
-        QTRY_VERIFY_WITH_TIMEOUT(!charts->panel(ChartKind::Loss)->figure().series.empty(), 30000);
+        QTRY_VERIFY(!charts->panel(ChartKind::Loss)->figure().series.empty());
         reportTiming("window-stall", meter.worstMs());
     }
 
@@ -269,7 +271,7 @@ private slots:
         Session& session = window->session();
         session.setPace(1);
         session.start();
-        QTRY_VERIFY_WITH_TIMEOUT(!session.store().epochs().empty(), 20000);
+        QTRY_VERIFY(!session.store().epochs().empty());
         const int generation = session.generation();
         for (QComboBox* list : window->findChild<SetupBar*>()->findChildren<QComboBox*>())
             if (list->accessibleName() == u"Stragglers")
@@ -277,14 +279,13 @@ private slots:
         QCOMPARE(session.state(), SessionState::Running);
         choose(*window, ArchitectureKind::Tree);
         choose(*window, ArchitectureKind::EagerSolo);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            session.generation() == generation + 1 && session.state() == SessionState::Running,
-            20000);
+        QTRY_VERIFY(
+            session.generation() == generation + 1 && session.state() == SessionState::Running);
         QVERIFY(hasSampleEpochs(session.store().scenario()));
         QCOMPARE(session.store().scenario().cluster.stragglers.size(), std::size_t(1));
-        QTRY_VERIFY_WITH_TIMEOUT(!session.store().epochs().empty(), 20000);
+        QTRY_VERIFY(!session.store().epochs().empty());
         session.stop();
-        QTRY_COMPARE_WITH_TIMEOUT(session.state(), SessionState::Idle, 20000);
+        QTRY_COMPARE(session.state(), SessionState::Idle);
         QVERIFY(window->bench().measurements.point(session.scenario()));
         choose(*window, ArchitectureKind::Ring);
         QCOMPARE(session.state(), SessionState::Idle);
@@ -346,15 +347,15 @@ private slots:
         auto window = makeWindow();
         window->show();
         window->session().open(table.fileName()); // its last column has one value
-        QTRY_VERIFY_WITH_TIMEOUT(window->findChild<TablePreview*>(), 30000);
+        QTRY_VERIFY(window->findChild<TablePreview*>());
         auto* preview = window->findChild<TablePreview*>();
         auto* label = preview->findChild<QComboBox*>();
-        QTRY_COMPARE_WITH_TIMEOUT(label->count(), 3, 30000);
+        QTRY_COMPARE(label->count(), 3);
         emit label->activated(0);
         const auto layers = [&] { return window->session().scenario().model.layers; };
-        QTRY_COMPARE_WITH_TIMEOUT(layers(), (std::vector{2, 16, 3}), 30000);
+        QTRY_COMPARE(layers(), (std::vector{2, 16, 3}));
         preview->findChild<QTreeWidget*>()->topLevelItem(2)->setCheckState(0, Qt::Unchecked);
-        QTRY_COMPARE_WITH_TIMEOUT(layers(), (std::vector{1, 16, 3}), 30000);
+        QTRY_COMPARE(layers(), (std::vector{1, 16, 3}));
         window->session().setScenario(quick("", 1));
         QVERIFY(preview->isHidden());
     }
@@ -374,7 +375,7 @@ private slots:
             click("Stop");
         }
         QVERIFY(QTest::qWaitFor(
-            [&] { return window->session().state() == SessionState::Idle; }, 10000));
+            [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
         QTest::qWait(100);
         QCOMPARE(window->session().state(), SessionState::Idle);
     }
@@ -385,11 +386,11 @@ private slots:
         window->session().setScenario(quick("", 100));
         window->session().start();
         QVERIFY(QTest::qWaitFor(
-            [&] { return window->session().state() == SessionState::Running; }, 10000));
+            [&] { return window->session().state() == SessionState::Running; }, hangTimeoutMs));
         window->close();
         QVERIFY(!window->isVisible());
         QVERIFY(QTest::qWaitFor(
-            [&] { return window->session().state() == SessionState::Idle; }, 30000));
+            [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY(window->session().store().end().has_value());
     }
 
@@ -407,15 +408,15 @@ private slots:
         QCOMPARE(amber(), 0);
         window->session().setScenario(quick("record stopped", 100));
         window->session().start();
-        QVERIFY(QTest::qWaitFor([&] { return status->warns(); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return status->warns(); }, hangTimeoutMs));
         QVERIFY2(
             status->sentence().contains("Recording has stopped"), qPrintable(status->sentence()));
         QVERIFY(amber() > 200);
         window->session().stop();
-        QVERIFY(QTest::qWaitFor([&] { return !status->warns(); }, 30000));
+        QVERIFY(QTest::qWaitFor([&] { return !status->warns(); }, hangTimeoutMs));
         QCOMPARE(amber(), 0);
         QVERIFY(QTest::qWaitFor(
-            [&] { return window->session().state() == SessionState::Idle; }, 30000));
+            [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
         QVERIFY2( // the run is over, and its record is still not whole
             status->sentence().contains("Recording has stopped"), qPrintable(status->sentence()));
         QVERIFY2(window->bench().notice->text().contains("Recording has stopped"),
@@ -431,7 +432,7 @@ private slots:
             window->session().setScenario(quick("quick", 2));
             window->session().start();
             QVERIFY(QTest::qWaitFor(
-                [&] { return window->session().state() == SessionState::Idle; }, 30000));
+                [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
             record = window->session().recordPath();
             auto* navigator = window->findChild<RunNavigator*>();
             navigator->goToPosition(2.5);
@@ -466,7 +467,7 @@ private slots:
         QTest::keyClicks(epochs, "1");
         QTest::keyClick(epochs, Qt::Key_F5);
         QCOMPARE(window->session().scenario().training.epochs, 1);
-        QTRY_COMPARE_WITH_TIMEOUT(window->session().state(), SessionState::Idle, 30000);
+        QTRY_COMPARE(window->session().state(), SessionState::Idle);
     }
 
     void theStripTellsOfASweep() {
@@ -484,8 +485,7 @@ private slots:
             {.base = window->session().scenario(), .axes = {{"cluster.workers", {"1", "2"}}}});
         QVERIFY2(told.startsWith("Sweep running"), qPrintable(told));
         sweep->pause();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            !sweep->running() && status->sentence().startsWith("Ready"), 30000);
+        QTRY_VERIFY(!sweep->running() && status->sentence().startsWith("Ready"));
     }
 
     void editingAfterARunShowsTheNewSetUp() {
@@ -494,7 +494,7 @@ private slots:
         window->session().setScenario(quick("quick", 1));
         window->session().start();
         QVERIFY(QTest::qWaitFor(
-            [&] { return window->session().state() == SessionState::Idle; }, 30000));
+            [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
         Scenario other = window->session().scenario();
         other.architecture.kind = ArchitectureKind::Ps;
         window->session().setScenario(other);

@@ -4,6 +4,7 @@
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/cut_texts.h"
+#include "tests/support/layout_passes.h"
 #include "tests/support/numbers.h"
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
@@ -128,8 +129,8 @@ private slots:
             QTRY_VERIFY(m_window->findChild<ChartColumn*>()->tried().headline().contains(u' '));
             for (const QSize screen : {QSize(960, 540), QSize(1024, 768), QSize(1280, 720)})
                 QCOMPARE(overflow(screen), "");
-            QTest::qWait(150);
-            QCOMPARE(viewFaults(*m_window).join(u'\n'), "");
+            waitForLayout(150);
+            QTRY_COMPARE(viewFaults(*m_window).join(u'\n'), "");
             const auto* headline = m_window->findChild<StatusStrip*>()->findChild<Headline*>();
             QCOMPARE(headline->fontAt(headline->width()).pixelSize(), 40); // as in a lesson
             WordMeter meter(m_window->size());

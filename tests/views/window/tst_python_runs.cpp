@@ -5,6 +5,7 @@
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "views/code/consent_dialog.h"
 #include "views/code/source_panel.h"
 #include "views/code/source_view.h"
@@ -27,7 +28,6 @@ using namespace ringside;
 
 namespace {
 
-constexpr int patienceMs = 60'000;
 constexpr int receiveLine = 6;
 
 /// Passes one array around the ring. Without the send, every worker waits for its neighbour.
@@ -100,7 +100,7 @@ private slots:
         QTRY_VERIFY(shownDialog(*window));
         shownDialog(*window)->accept();
         const StageView& stage = *window->findChild<StageView*>();
-        QTRY_VERIFY_WITH_TIMEOUT(!stage.frame().waits.empty(), patienceMs);
+        QTRY_VERIFY(!stage.frame().waits.empty());
         QVERIFY(stage.frame().waits == (std::vector<Link>{{0, 3}, {3, 2}, {2, 1}, {1, 0}}));
         QVERIFY2(
             session.reason().startsWith(u"Deadlock: W0 waits for W3 on line 6; W3 waits for W2"),
@@ -117,7 +117,7 @@ private slots:
 
         QSignalSpy finished(&session, &Session::runFinished);
         written("ring.py", passingCode(true));
-        QVERIFY(finished.wait(patienceMs));
+        QVERIFY(finished.wait(hangTimeoutMs));
         QVERIFY(!shownDialog(*window));
         QTRY_VERIFY(player.hasSlice());
         QVERIFY(stage.frame().waits.empty());
@@ -148,13 +148,13 @@ private slots:
         window->part<FileOpener>().open({written("ring.py", passingCode(true))});
         QTRY_VERIFY(shownDialog(*window));
         shownDialog(*window)->accept();
-        QTRY_VERIFY_WITH_TIMEOUT(shows("Not correct with 2 worker"), patienceMs);
+        QTRY_VERIFY(shows("Not correct with 2 worker"));
         QVERIFY(shows("Wrong sum: on W0"));
 
         written("ring.py",
             fileText(
                 sourcePath("resources/python/ring_allreduce_solution.py").toStdString(), 1 << 20));
-        QTRY_VERIFY_WITH_TIMEOUT(shows("Correct for 1 to 8 workers, 10 of 10 points"), patienceMs);
+        QTRY_VERIFY(shows("Correct for 1 to 8 workers, 10 of 10 points"));
         QVERIFY(!shows("Wrong sum"));
     }
 
@@ -171,8 +171,7 @@ private slots:
             (window->part<Lessons>().*open)(lesson);
             const auto refuses
                 = [](const QLabel* label) { return label->text().contains(u"was not run"); };
-            QTRY_VERIFY_WITH_TIMEOUT(
-                std::ranges::any_of(window->findChildren<QLabel*>(), refuses), patienceMs);
+            QTRY_VERIFY(std::ranges::any_of(window->findChildren<QLabel*>(), refuses));
         }
         QVERIFY(!QFile::exists(marker));
     }
@@ -250,7 +249,7 @@ private slots:
             session.start();
         QTRY_VERIFY(shownDialog(*window));
         shownDialog(*window)->accept();
-        QTRY_VERIFY_WITH_TIMEOUT(session.failed(), patienceMs);
+        QTRY_VERIFY(session.failed());
         QVERIFY(QFile::exists(marker));
         QVERIFY2(session.reason().contains(u"NumPy"), qPrintable(session.reason()));
     }

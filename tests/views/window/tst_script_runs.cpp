@@ -4,6 +4,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/waiting.h"
 #include "views/advice/advice_panel.h"
 #include "views/charts/chart_column.h"
 #include "views/code/script_dialog.h"
@@ -23,7 +24,6 @@ using namespace ringside;
 
 class ScriptRunsTest : public QObject {
     Q_OBJECT
-    static constexpr int patienceMs = 120'000;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
 
@@ -76,7 +76,7 @@ private slots:
              "while True:\n"
              "    model(torch.ones(300)).sum().backward()\n"
              "    optimizer.step()\n");
-        QVERIFY(finished.wait(patienceMs));
+        QVERIFY(finished.wait(hangTimeoutMs));
         QCOMPARE(int(session.store().rounds().size()), ScriptOptions().steps);
         QVERIFY(QFile::exists(m_folder->filePath("ran")));
         const auto* charts = m_window->findChild<ChartColumn*>();
@@ -102,14 +102,14 @@ private slots:
         m_window->bench().setup.edit(
             withSetting(session.scenario(), "cluster.bandwidth_bits_per_s=1e8"));
         session.start();
-        QVERIFY(finished.wait(patienceMs));
+        QVERIFY(finished.wait(hangTimeoutMs));
         QVERIFY(!session.failed() && session.store().now().seconds() > 5 * fast.seconds());
 
         m_window->bench().tabs->select(Tab::WhatIf);
         const auto* advice = m_window->findChild<AdvicePanel*>();
         for (const auto* panel : m_window->findChildren<AdvicePanel*>())
             advice = panel->isVisible() ? panel : advice;
-        QTRY_VERIFY_WITH_TIMEOUT(advice && !advice->advice().rows.empty(), patienceMs);
+        QTRY_VERIFY(advice && !advice->advice().rows.empty());
         QCOMPARE(advice->advice().rows.front().remedy, Remedy::Bandwidth);
         m_window->bench().tabs->select(Tab::Run);
 
@@ -121,7 +121,7 @@ private slots:
     void showsAndExportsADeadlockInTheFirstStep() {
         open("dist.send(torch.ones(1), (dist.get_rank() + 1) % 4)\n");
         const StageView& stage = *m_window->findChild<StageView*>();
-        QTRY_VERIFY_WITH_TIMEOUT(!stage.frame().waits.empty(), patienceMs);
+        QTRY_VERIFY(!stage.frame().waits.empty());
         QVERIFY(stage.frame().waits == (std::vector<Link>{{0, 1}, {1, 2}, {2, 3}, {3, 0}}));
         QVERIFY((m_window->findChild<SourcePanel*>()->view()->marks()
             == SourceView::Marks{{3, {0, 1, 2, 3}}}));

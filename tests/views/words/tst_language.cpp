@@ -75,8 +75,8 @@ private slots:
         scenario.cluster.stragglers = {{.kind = StragglerKind::Fixed, .worker = 1, .factor = 2}};
         window->session().setScenario(scenario);
         window->session().start();
-        QTRY_VERIFY_WITH_TIMEOUT(!window->session().store().rounds().empty(), 20000);
-        QTRY_COMPARE_WITH_TIMEOUT(window->session().state(), SessionState::Idle, 20000);
+        QTRY_VERIFY(!window->session().store().rounds().empty());
+        QTRY_COMPARE(window->session().state(), SessionState::Idle);
         window->part<Presentation>().set(true);
         QStringList widths;
         for (const QWidget* part :
