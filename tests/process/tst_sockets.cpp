@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::uint64_t nonce = 99;
 constexpr FrameLimits limits{.nonce = nonce, .nodes = 3, .maxValues = 500000};
-constexpr int patience = 10000; // ms
+constexpr int patience = 60000; // ms
 
 /// Waits the way a program does: drain, then poll, never without having drained.
 template <class Descriptors, class Receive>
@@ -181,7 +181,7 @@ private slots:
         NodeEndpoint left(directory.path(), 0, limits);
         left.connect(1);
         // The stranger's frames and the edge come over two connections, in any order.
-        QTRY_VERIFY_WITH_TIMEOUT((right.receiveData(), right.refusedCount() == 2), patience);
+        QTRY_VERIFY((right.receiveData(), right.refusedCount() == 2));
         left.sendData(1, {}, {});
         auto frame = nextData(right);
         if (frame && frame->header.type == FrameType::Edge)
@@ -228,7 +228,7 @@ private slots:
         QVERIFY(nextData(right));
         left = std::make_unique<NodeEndpoint>(directory.path(), 0, limits);
         left->connect(1);
-        QTRY_VERIFY_WITH_TIMEOUT((right.receiveData(), right.refusedCount() == 1), patience);
+        QTRY_VERIFY((right.receiveData(), right.refusedCount() == 1));
         QVERIFY(right.lastRefusal().find("rank 0") != std::string::npos);
     }
 
@@ -264,7 +264,7 @@ private slots:
         NodeEndpoint old(directory.path(), 1, limits); // a straggler of the process before
         old.connect(0);
         old.sendData(0, header, value);
-        QTRY_VERIFY_WITH_TIMEOUT((left.receiveData(), left.refusedCount() == 2), patience);
+        QTRY_VERIFY((left.receiveData(), left.refusedCount() == 2));
         QVERIFY(left.lastRefusal().find("rank 1") != std::string::npos);
     }
 
@@ -303,7 +303,7 @@ private slots:
         auto node = std::make_unique<NodeEndpoint>(directory.path(), 0, limits);
         QVERIFY(greet(hub, *node, 0));
         node.reset();
-        QTRY_VERIFY_WITH_TIMEOUT(!hub.send(0, StopMessage{}), patience);
+        QTRY_VERIFY(!hub.send(0, StopMessage{}));
     }
 
     /// A polite end loses nothing that was sent before it.

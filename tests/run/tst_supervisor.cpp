@@ -29,7 +29,7 @@ using namespace ringside;
 
 namespace {
 
-constexpr int patience = 10000; // ms
+constexpr int patience = 60000; // ms
 
 ChildCommand shell(const std::string& script, const std::string& configuration = {}) {
     return {"/bin/sh", {"-c", script}, configuration};
@@ -195,8 +195,9 @@ private slots:
         supervisor.spawn(0, shell(obedient));
         supervisor.spawn(1, shell(stubborn));
         supervisor.spawn(2, shell(obedient));
+        QTRY_VERIFY(supervisor.collect().empty() && !supervisor.output(1).empty()); // trap is set
         supervisor.spawn(3, shell("exit 7"));
-        QTest::qWait(200); // the trap of rank 1 is set
+        QTRY_VERIFY(!isRunning(supervisor.pid(3)));
         QVERIFY(supervisor.signal(2, SIGSTOP));
         QTRY_VERIFY(supervisor.isStopped(2));
         QVERIFY(!supervisor.isStopped(0));
@@ -259,7 +260,7 @@ private slots:
             QVERIFY(isRunning(pid));
         kill(parent, SIGKILL);
         for (const pid_t pid : pids)
-            QTRY_VERIFY_WITH_TIMEOUT(!isRunning(pid), 1000);
+            QTRY_VERIFY(!isRunning(pid));
         QTest::qWait(300); // their sleeps end by themselves
         while (waitpid(-1, nullptr, WNOHANG) > 0) { }
     }

@@ -146,4 +146,16 @@ bool awaitStep(QProcess& process, int step) {
     });
 }
 
+bool awaitRecordedSteps(CommandLine& cli, const QString& record) {
+    QElapsedTimer timer;
+    timer.start();
+    while (!timer.hasExpired(patience)) {
+        cli.call(words("export --what rounds --to awaited.csv") << record);
+        QFile table(cli.path(QStringLiteral("awaited.csv")));
+        if (table.open(QIODevice::ReadOnly) && table.readAll().count('\n') > 21)
+            return table.remove();
+    }
+    return false;
+}
+
 } // namespace ringside

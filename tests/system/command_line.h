@@ -51,5 +51,7 @@ bool awaitLine(QProcess& process, const std::function<bool(const QJsonObject&)>&
 bool awaitState(QProcess& process, const QString& state);
 /// Until progress tells of that many steps.
 bool awaitStep(QProcess& process, int step);
+/// Until the file of a run in progress has more than 20 steps.
+bool awaitRecordedSteps(CommandLine& cli, const QString& record);
 
 } // namespace ringside

@@ -40,7 +40,7 @@ Record recordOf(const QString& path) {
 
 QJsonObject finished(CommandLine& cli, const QStringList& arguments, int deaths) {
     const auto process = cli.start(arguments);
-    const CallResult result = ended(*process, 60000);
+    const CallResult result = ended(*process);
     const bool saysWhatADeathDoes = result.error.startsWith(
         "ringside-cli: If a worker dies during training, the others continue");
     if (!result.ended || result.code != 0

@@ -379,7 +379,7 @@ void Cli::interruptsASimulation() {
     };
     QVERIFY(QTest::qWaitFor(blocksInterrupt, 60000));
     QVERIFY(sendSignal(process->processId(), SIGINT));
-    const CallResult result = ended(*process, 60000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     QVERIFY2(result.code == 130, result.error);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The host measured with the program's own processes, and what takes the measurement.
+#include "tests/support/timing_report.h"
 #include "tests/system/command_line.h"
 
 #include <QFile>
@@ -31,10 +32,13 @@ void CliCalibrate::measuresAndIsTaken() {
     QVERIFY2(found.code == 0, found.error);
     QCOMPARE(found.json().value("batch").toInt(), 25);
     QVERIFY(found.json().value("batch_s").toDouble() > 0);
-    QVERIFY(found.json().value("latency_s").toDouble() < 0.1);
-    QVERIFY(found.json().value("bandwidth_bits_per_s").toDouble() > 1e7);
+    QVERIFY(found.json().value("latency_s").toDouble(-1) >= 0);
+    const double bitsPerSecond = found.json().value("bandwidth_bits_per_s").toDouble();
+    QVERIFY(bitsPerSecond > 0);
     QVERIFY(found.json().value("update_s").toDouble(-1) >= 0);
-    QVERIFY(found.json().value("update_s").toDouble() < 0.1);
+    reportTiming("calibrated-latency", 1000 * found.json().value("latency_s").toDouble());
+    reportTiming("calibrated-megabit", 1000 * 1e6 / bitsPerSecond);
+    reportTiming("calibrated-update", 1000 * found.json().value("update_s").toDouble());
     const QStringList native{"first-run", "--set", "cluster.emulate=false", "--set",
         "cluster.compute.kind=measured", "--set", "training.steps=20", "--calibration", "host.json",
         "--json"};

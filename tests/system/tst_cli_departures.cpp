@@ -166,7 +166,10 @@ void CliDepartures::killedFromOutside() {
             departingRun(kind, "[]", kind + "-outside.ringside") << words("--control --pace 0.2"));
         QVERIFY(awaitStep(*process, 10));
         QVERIFY(sendSignal(nodesOf(process->processId()).value(2), SIGKILL));
-        CallResult result = ended(*process, 60000);
+        QVERIFY(awaitLine(*process,
+            [](const QJsonObject& line) { return line.value("change").toString() == "depart"; }));
+        process->write("{\"do\":\"pace\",\"value\":\"full\"}\n");
+        CallResult result = ended(*process);
         QVERIFY2(result.code == 0, result.error);
         result.out = result.out.trimmed().split('\n').last(); // the result follows the progress
         const QJsonArray deaths = result.json().value("outcome")["deaths"].toArray();
@@ -282,7 +285,7 @@ void CliDepartures::deathsDuringARestart() {
         arguments << "--set"
                   << "training.steps=200";
         const auto process = m_cli.start(arguments);
-        const CallResult result = ended(*process, 90000);
+        const CallResult result = ended(*process);
         QVERIFY2(result.ended && result.code == 0, result.error);
         const Record record = recordOf(m_cli.path(path));
         std::map<Rank, Step> done;
@@ -297,7 +300,7 @@ void CliDepartures::deathsDuringARestart() {
 void CliDepartures::aServerEndsTheRun() {
     const auto process = m_cli.start(departingRun("ps-async",
         R"([{"at":{"step":20},"node":"server-0","action":"kill"}])", "server.ringside"));
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     QCOMPARE(result.code, 1);
     QVERIFY2(result.error.contains("server-0 was killed by an injected fault"), result.error);
@@ -317,7 +320,7 @@ void CliDepartures::allDie() {
                 = departingRun(kind, faults + ']', kind + "-all-" + command + ".ringside");
             arguments[0] = command;
             const auto process = m_cli.start(arguments);
-            const CallResult result = ended(*process, 30000);
+            const CallResult result = ended(*process);
             QCOMPARE(result.code, 1);
             const QJsonObject outcome = result.json().value("outcome").toObject();
             const QString reason = outcome.value("reason").toString();
@@ -362,7 +365,7 @@ void CliDepartures::aFaultThatNeverComes() {
         QStringList arguments = departingRun("eager-solo", faults, command + "-missed.ringside");
         arguments[0] = command;
         const auto process = m_cli.start(arguments);
-        const CallResult result = ended(*process, 60000);
+        const CallResult result = ended(*process);
         QCOMPARE(result.code, 0);
         QCOMPARE(result.error.contains("the planned kill of worker-2 at step 60 will never occur: "
                                        "the run has 60 steps"),

@@ -62,7 +62,8 @@ void CliExport::exportsData() {
     QFETCH(QByteArray, csv);
     QFETCH(QByteArray, json);
     if (!QFile::exists(m_cli.path(QStringLiteral("d.ringside"))))
-        QCOMPARE(m_cli.call(words("simulate first-run --record d.ringside")).code, 0);
+        QCOMPARE(
+            m_cli.call(words("simulate first-run --set epochs=3 --record d.ringside")).code, 0);
     QFile file(m_cli.path(QStringLiteral("d.csv")));
     const CallResult rows = m_cli.call({"export", "d.ringside", "--what", what, "--to", "d.csv"});
     QVERIFY2(rows.code == (csv.isEmpty() ? 2 : 0), rows.error);
@@ -103,7 +104,7 @@ void CliExport::runsHaveARowEach() {
 }
 
 void CliExport::refusesWhatItCannotWrite() {
-    QCOMPARE(m_cli.call(words("simulate first-run --record r.ringside")).code, 0);
+    QCOMPARE(m_cli.call(words("simulate first-run --set epochs=3 --record r.ringside")).code, 0);
     const auto call = [this](const char* rest) {
         return m_cli.call(words("export r.ringside --what") + words(rest));
     };
@@ -122,13 +123,12 @@ void CliExport::refusesWhatItCannotWrite() {
 }
 
 void CliExport::exportsACutRecord() {
-    const auto process = m_cli.start(
-        smallRun() << words("--set training.steps=100000 --control --record cut.ringside"));
+    const auto process = m_cli.start(smallRun()
+        << words("--set training.steps=100000 --control --pace 1 --record cut.ringside"));
     QVERIFY(awaitStep(*process, 10));
-    QVERIFY(awaitStep(*process, 200)); // unlike a fixed delay, this takes longer under load
-    QTest::qWait(200); // a commit
+    QVERIFY(awaitRecordedSteps(m_cli, "cut.ringside"));
     process->kill();
-    QVERIFY(process->waitForFinished(10000));
+    QVERIFY(process->waitForFinished(60000));
     for (const char* what : {"rounds", "waits", "trace"}) {
         const CallResult result = m_cli.call(
             {"export", "cut.ringside", "--what", what, "--to", QString(what) + ".json"});
@@ -156,7 +156,9 @@ void CliExport::exportsCharts() {
     if (!m_cli.call(words("export --help")).out.contains("chart:"))
         QSKIP("This build has no window, so nothing that draws.");
     if (!QFile::exists(m_cli.path(QStringLiteral("c.ringside"))))
-        QCOMPARE(m_cli.call(words("simulate first-run --train --record c.ringside")).code, 0);
+        QCOMPARE(
+            m_cli.call(words("simulate first-run --set epochs=3 --train --record c.ringside")).code,
+            0);
     const QString name = chart + '.' + ending;
     const CallResult result
         = m_cli.call({"export", "c.ringside", "--what", "chart:" + chart, "--to", name});

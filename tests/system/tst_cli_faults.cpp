@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Faults in real processes, planned and by live control: named, recorded, and nothing left behind.
+#include "tests/support/tier.h"
 #include "tests/support/timing_report.h"
 #include "tests/system/command_line.h"
 
@@ -65,11 +66,13 @@ void CliFaults::plannedFaultEndsTheRun_data() {
     QTest::addColumn<QString>("fault");
     QTest::addColumn<QStringList>("said");
     const QString at = R"([{"at":{"step":5},"node":"worker-1",)";
+    int index = 0; // every third row covers each fault and each architecture
     for (const char* kind : {"ring", "ps", "p2p"}) {
         const QString name = QString::fromUtf8(kind);
         const QString peer = name == "ps" ? "server-0" : "worker-2";
         const auto row = [&](const QString& what, const QString& fault, const QStringList& said) {
-            QTest::newRow(qPrintable(name + ' ' + what)) << name << at + fault + "}]" << said;
+            if (index++ % byTier(3, 3, 1) == 0)
+                QTest::newRow(qPrintable(name + ' ' + what)) << name << at + fault + "}]" << said;
         };
         row("kill", R"("action":"kill")", {"worker-1", "killed by an injected fault"});
         row("nan", R"("action":"nan")", {"worker-1", "NaN", "step 5"});
@@ -86,7 +89,7 @@ void CliFaults::plannedFaultEndsTheRun() {
     const QString record
         = QString::fromUtf8(QTest::currentDataTag()).replace(' ', '-') + ".ringside";
     const auto process = m_cli.start(run(kind, 400, fault, record));
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     QVERIFY2(result.code == 1, result.error);
     for (const QString& words : said)
@@ -140,7 +143,7 @@ void CliFaults::liveChangesAreAnsweredAndRecorded() {
     QVERIFY(awaitAnswer(*process, "fault", "refused"));
     QVERIFY(awaitStep(*process, 60));
     order(*process, R"({"do":"stop"})");
-    const CallResult result = ended(*process, 20000);
+    const CallResult result = ended(*process);
     QVERIFY2(result.code == 130, result.error);
     const QJsonArray changes = changesOf("live.ringside");
     QStringList found;
@@ -172,10 +175,10 @@ void CliFaults::liveFaultIsNamedAtOnce() {
             && line.value("reason").toString().contains("killed");
     }));
     reportTiming("kill-reported", double(timer.elapsed()));
-    const CallResult result = ended(*process, 20000);
+    const CallResult result = ended(*process);
     QVERIFY2(result.code == 1, result.error);
     QVERIFY(
-        QTest::qWaitFor([&] { return std::none_of(nodes.begin(), nodes.end(), isAlive); }, 30000));
+        QTest::qWaitFor([&] { return std::none_of(nodes.begin(), nodes.end(), isAlive); }, 60000));
 }
 
 /// Nor does the pace change anything but how long it takes.
@@ -197,7 +200,7 @@ void CliFaults::pauseStopsClusterTime() {
     QTest::qWait(1000);
     order(*process, R"({"do":"resume"})");
     QVERIFY(awaitState(*process, "running"));
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QVERIFY2(result.code == 0, result.error);
     const QJsonObject said
         = QJsonDocument::fromJson(result.out.trimmed().split('\n').last()).object();

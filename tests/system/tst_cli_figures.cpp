@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Figures written by the command line: their numbers are the run's, their sizes those that were
 // asked for, and nothing stands outside the plot.
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "tests/system/figure_files.h"
 
@@ -128,7 +129,9 @@ void CliFigures::svgHasItsSizeAndNothingOutside_data() {
     for (const char* chart :
         {"epoch-time", "accuracy", "loss", "waiting", "bytes", "throughput", "blame", "arrivals"})
         for (const char* size : {"85mm", "175mm"})
-            QTest::addRow("%s %s", chart, size) << chart << size << (size[0] == '8' ? 8.0 : 9.5);
+            if (isFullTier() || size[0] == '8' || qstrcmp(chart, "waiting") == 0)
+                QTest::addRow("%s %s", chart, size)
+                    << chart << size << (size[0] == '8' ? 8.0 : 9.5);
 }
 
 void CliFigures::svgHasItsSizeAndNothingOutside() {

@@ -54,7 +54,7 @@ void CliFreezes::aDeathWaitsForWhoIsFrozen() {
     for (const QString& kind :
         {QStringLiteral("eager-majority"), QStringLiteral("gossip"), QStringLiteral("ps-async")}) {
         const auto process = m_cli.start(departingRun(kind, faults, kind + "-both.ringside"));
-        const CallResult result = ended(*process, 60000);
+        const CallResult result = ended(*process);
         QCOMPARE(result.code, 0);
         const auto waits
             = result.error.indexOf("As long as worker-2 is frozen, training cannot continue");
@@ -69,7 +69,7 @@ void CliFreezes::nobodyResumesWhoIsFrozen() {
     const QString faults = R"([{"at":{"cluster_s":0.2},"node":"worker-2","action":"freeze"},
         {"at":{"cluster_s":0.3},"node":"worker-1","action":"kill"}])";
     const auto process = m_cli.start(departingRun("eager-solo", faults, "held.ringside"));
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QCOMPARE(result.code, 1);
     const QJsonObject outcome = result.json().value("outcome").toObject();
     const QString reason = outcome.value("reason").toString();
@@ -99,7 +99,7 @@ void CliFreezes::whoeverWatchesIsWaitedForButNotForEver() {
         return reason.contains("; worker-1 killed by an injected fault in step ")
             && reason.endsWith("without worker-2 the other workers cannot recover");
     }));
-    QCOMPARE(ended(*process, 30000).code, 1); // its standard input is open all the time
+    QCOMPARE(ended(*process).code, 1); // its standard input is open all the time
 }
 
 /// Everything stands still for a while, as when a lid is closed: nobody is blamed, cluster time has

@@ -3,6 +3,7 @@
 // says why, the exit code is 3. A new way of saving is a new row here.
 #include "tests/support/full_disk.h"
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 
 #include <QJsonArray>
@@ -60,9 +61,11 @@ private slots:
         add("fork r.ringside --round 3 --simulate --record DISK/new.ringside");
         add("sweep first-run --simulate --vary cluster.workers=2,3 --out DISK/sweep");
         add("sweep --resume --out DISK/begun");
-        add("calibrate first-run --out DISK/old.json");
         add("lesson grade s1.answers --to DISK/feedback");
-        add("lesson page one-server --to DISK/old.html");
+        if (isFullTier()) { // these compute for many seconds before they write
+            add("calibrate first-run --out DISK/old.json");
+            add("lesson page one-server --to DISK/old.html");
+        }
         add("export study --what runs --to DISK/old.csv");
         add("export study --what chart:study --plain --to DISK/old.pdf");
         add("report study --to DISK/report");
@@ -135,7 +138,9 @@ private slots:
         QTest::addColumn<QByteArray>("size");
         QTest::addColumn<QByteArray>("epochs");
         QTest::addColumn<int>("rounds");
-        QTest::newRow("rows are missing") << QByteArray("size=4m") << QByteArray("1,30") << 750;
+        const int many = byTier(10, 10, 30);
+        QTest::newRow("rows are missing")
+            << QByteArray("size=4m") << QByteArray("1," + QByteArray::number(many)) << 25 * many;
         QTest::newRow("in two files") << QByteArray("size=2600k") << QByteArray("1,2") << 50;
     }
     void runOfASweepThatHadNoRoom() {

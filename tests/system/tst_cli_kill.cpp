@@ -15,7 +15,7 @@ namespace {
 
 /// Waits for the nodes' processes; they come one after the other.
 QList<qint64> awaitNodes(const QProcess& process, int count) {
-    for (int i = 0; i < 3000; ++i) {
+    for (int i = 0; i < 24000; ++i) {
         const auto nodes = nodesOf(process.processId());
         if (nodes.size() >= count)
             return nodes;
@@ -26,7 +26,7 @@ QList<qint64> awaitNodes(const QProcess& process, int count) {
 
 bool allGone(const QList<qint64>& processes) {
     return QTest::qWaitFor(
-        [&] { return std::none_of(processes.begin(), processes.end(), isAlive); }, 30000);
+        [&] { return std::none_of(processes.begin(), processes.end(), isAlive); }, 60000);
 }
 
 } // namespace
@@ -53,24 +53,21 @@ void CliKill::killedNodeIsNamed() {
     QFETCH(QString, moment);
     const QString record = moment + ".ringside";
     const auto process = m_cli.start(smallRun() << "--set"
-                                                << "training.steps=200"
+                                                << "training.steps=40"
                                                 << "--pace"
-                                                << "0.25"
+                                                << "0.05"
                                                 << "--control"
                                                 << "--record" << record);
     QList<qint64> nodes = awaitNodes(*process, moment == "started" ? 1 : 2);
     QVERIFY(!nodes.isEmpty());
     if (moment == "running")
-        QVERIFY(awaitStep(*process, 50));
-    if (moment == "ending") {
-        QVERIFY(awaitStep(*process, 120));
-        process->write("{\"do\":\"pace\",\"value\":0.05}\n"); // the last 15 steps take 1.5 s
-        QVERIFY(awaitStep(*process, 185));
-    }
+        QVERIFY(awaitStep(*process, 5));
+    if (moment == "ending")
+        QVERIFY(awaitStep(*process, 25));
     QVERIFY(sendSignal(nodes.last(), SIGKILL));
     QElapsedTimer timer;
     timer.start();
-    const CallResult result = ended(*process, 20000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     reportTiming("exit-after-kill", double(timer.elapsed()));
     QVERIFY2(result.code == 1, result.error);
@@ -92,7 +89,7 @@ void CliKill::killedWhileStopping() {
     const auto nodes = nodesOf(process->processId());
     QVERIFY(sendSignal(process->processId(), SIGINT));
     sendSignal(nodes.value(0), SIGKILL); // it may have ended by now
-    const CallResult result = ended(*process, 20000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     // Whichever the coordinator saw first.
     QVERIFY2(
@@ -106,15 +103,16 @@ void CliKill::killedCoordinatorTakesItsNodesAlong() {
     const auto process = m_cli.start(smallRun() << "--set"
                                                 << "training.steps=100000"
                                                 << "--control"
+                                                << "--pace"
+                                                << "1"
                                                 << "--record"
                                                 << "cut.ringside");
     QVERIFY(awaitStep(*process, 10));
     const auto nodes = nodesOf(process->processId());
     QCOMPARE(nodes.size(), 2);
-    QVERIFY(awaitStep(*process, 200)); // unlike a fixed delay, this takes longer under load
-    QTest::qWait(200); // a commit
+    QVERIFY(awaitRecordedSteps(m_cli, "cut.ringside"));
     process->kill();
-    QVERIFY(process->waitForFinished(10000));
+    QVERIFY(process->waitForFinished(60000));
     QVERIFY(allGone(nodes));
     const CallResult inspected = m_cli.call({"inspect", "cut.ringside"});
     QVERIFY2(inspected.code == 0, inspected.error);

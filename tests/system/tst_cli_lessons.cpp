@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lessons on the command line. That real processes tell the same numbers as their simulation is
-// checked of all lessons by hand: ringside-cli lesson check --processes
+// Lessons on the command line.
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 
 #include <QDir>
@@ -14,8 +14,9 @@ class TestCliLessons : public QObject {
 private slots:
     void processesGiveTheSameNumbers_data() {
         QTest::addColumn<QString>("lesson");
-        for (const char* lesson : {"one-slow-worker", "solo"})
-            QTest::newRow(lesson) << lesson;
+        QTest::newRow("solo") << "solo";
+        if (isFullTier())
+            QTest::newRow("one-slow-worker") << "one-slow-worker";
     }
     void processesGiveTheSameNumbers() {
         QFETCH(QString, lesson);
@@ -24,6 +25,14 @@ private slots:
         QVERIFY2(result.code == 0, result.out + result.error);
         QVERIFY2(result.out.contains("all as simulated"), result.out);
         QVERIFY(m_commands.runtimeFolders().isEmpty());
+    }
+
+    void allLessonsPassWithProcesses() {
+        if (!isFullTier())
+            QSKIP(fullTierOnly);
+        const auto process = m_commands.start(words("lesson check --seeds 1 --processes"));
+        const CallResult result = ended(*process, 3'600'000);
+        QVERIFY2(result.code == 0, result.out + result.error);
     }
 
     /// Also where their names become the same in the name of a file.

@@ -2,6 +2,7 @@
 // One run over several machines. They are on one computer here, but share nothing that they would
 // not share: each has sockets and, where this test may, shared memory and a name of its own.
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "tests/system/joined_machine.h"
 #include "tests/system/row_difference.h"
@@ -89,6 +90,15 @@ QStringList withProgram(const CommandLine& commands, const QString& name, const 
         "PATH=" + commands.path("") + ':' + buildPath("bin:") + qEnvironmentVariable("PATH")};
 }
 
+/// Below the full tier, each row runs with one number of machines.
+QList<int> machineCounts(const QByteArray& row) {
+    if (isFullTier())
+        return {1, 2, 3};
+    if (row == "ring")
+        return {1};
+    return {row == "a node a machine" ? 3 : 2};
+}
+
 int countAlive(const QList<qint64>& processes) {
     return static_cast<int>(std::ranges::count_if(processes, isAlive));
 }
@@ -125,15 +135,17 @@ void TestCliMachines::rowsDoNotDependOnMachines_data() {
     const QStringList uneven{R"(cluster.compute={"kind":"lognormal","mean_s":0.01,"cv":0.4})",
         "cluster.jitter_s=0.002", "cluster.loss=0.01"};
     for (const char* kind : {"ring", "ps", "p2p", "eager-majority", "ps-async", "gossip"})
-        QTest::newRow(kind) << QStringList{QString("architecture.kind=") + kind};
+        if (isFullTier() || QStringList{"ring", "ps"}.contains(QString(kind))) // others: below
+            QTest::newRow(kind) << QStringList{QString("architecture.kind=") + kind};
     QTest::newRow("data, pipeline and tensor parallelism")
         << QStringList{"architecture.kind=pipeline", "architecture.schedule=zb-h1",
                "cluster.workers=8", "architecture.data_parallel=2",
                "architecture.tensor_parallel=2", "model.layers=[196,9,8,9,10]", "training.batch=24"}
             + uneven;
     for (const char* kind : {"eager-majority", "ps-async"})
-        QTest::newRow((std::string(kind) + ", uneven").c_str())
-            << QStringList{QString("architecture.kind=") + kind} + uneven;
+        if (isFullTier())
+            QTest::newRow((std::string(kind) + ", uneven").c_str())
+                << QStringList{QString("architecture.kind=") + kind} + uneven;
     // Late gradients end when all have finished, and nobody else is there to be heard of.
     QTest::newRow("a node a machine") << QStringList{"architecture.kind=eager-solo",
         "cluster.workers=3", "seed=1", "training.steps=8", "model.layers=[196,10]",
@@ -165,7 +177,7 @@ void TestCliMachines::rowsDoNotDependOnMachines() {
         = commands.call(QStringList{"simulate", "--train", "--record", twin} + arguments);
     const int code = QByteArray(QTest::currentDataTag()) == "killed" ? 1 : 0;
     QVERIFY2(simulated.code == code, simulated.error.constData());
-    for (const int machines : {1, 2, 3}) {
+    for (const int machines : machineCounts(QTest::currentDataTag())) {
         const QString record = commands.path(QString("run%1.ringside").arg(machines));
         Lab lab(QStringList{"--record", record} + arguments, machines);
         const CallResult ran = ended(*lab.run);
@@ -184,7 +196,10 @@ void TestCliMachines::nodesOfMachinesReachEachOther() {
     const QStringList arguments = QStringList{"first-run", "--json"}
         + set({"cluster.emulate=false", "training.steps=100", "model.layers=[196,16,10]"});
     CommandLine commands;
-    const CallResult alone = commands.call(QStringList{"run"} + arguments);
+    // --control skips the calibration of this host.
+    CallResult alone = ended(*commands.start(QStringList{"run", "--control"} + arguments));
+    QVERIFY2(alone.code == 0, alone.error.constData());
+    alone.out = alone.out.trimmed().split('\n').last();
     Lab lab(arguments, 3);
     const CallResult ran = ended(*lab.run);
     QVERIFY2(ran.code == 0, qPrintable(lab.said + ran.error));

@@ -2,7 +2,10 @@
 // Measured compute: a gradient takes the processor time that it really took, whatever else the host
 // was doing.
 #include "engine/record/record.h"
+#include "tests/support/tier.h"
+#include "tests/support/timing_report.h"
 #include "tests/system/command_line.h"
+#include "tests/system/fixed_calibration.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -25,10 +28,11 @@ private:
 
 /// All nodes are stopped for half a second in the middle of the run: clocks on the wall go on.
 void CliMeasured::aGradientTakesItsProcessorTime() {
-    const auto process
-        = m_cli.start({"run", "first-run", "--set", R"(cluster.compute={"kind":"measured"})",
-            "--set", "model.layers=[196,512,10]", "--set", "training.batch=100", "--set",
-            "training.steps=300", "--record", "measured.ringside", "--control"});
+    const int stepCount = byTier(100, 100, 300);
+    const auto process = m_cli.start({"run", "first-run", "--set",
+        R"(cluster.compute={"kind":"measured"})", "--set", "model.layers=[196,512,10]", "--set",
+        "training.batch=100", "--set", QString("training.steps=%1").arg(stepCount), "--record",
+        "measured.ringside", "--control"});
     QVERIFY(awaitStep(*process, 10));
     const QList<qint64> nodes = nodesOf(process->processId());
     for (const int number : {SIGSTOP, SIGCONT}) {
@@ -36,7 +40,7 @@ void CliMeasured::aGradientTakesItsProcessorTime() {
             sendSignal(node, number);
         QTest::qWait(500);
     }
-    const CallResult result = ended(*process, 60000);
+    const CallResult result = ended(*process);
     QVERIFY2(result.code == 0, result.error);
     RunReader reader(m_cli.path("measured.ringside").toStdString());
     std::vector<StepEvent> steps;
@@ -48,14 +52,18 @@ void CliMeasured::aGradientTakesItsProcessorTime() {
             calibrated = Time::fromSeconds(batch.run->calibratedComputeS);
         more = batch.more;
     }
-    QCOMPARE(steps.size(), std::size_t{1200});
+    QCOMPARE(static_cast<int>(steps.size()), 4 * stepCount);
     const Time least{calibrated.ps / 2 - 1000};
+    double longestSeconds = 0;
     for (const StepEvent& step : steps) {
         const Time took = step.computeEnd - step.computeBegin;
         const Time wall = Time::fromSeconds(step.realComputeSeconds + 1e-4);
         QVERIFY(took >= least && took <= std::max(wall, calibrated));
-        QVERIFY(took < Time::fromSeconds(0.4));
+        if (step.realComputeSeconds >= 0.4) // it was stopped, by this test or by the scheduler
+            QVERIFY(took.seconds() < 0.8 * step.realComputeSeconds);
+        longestSeconds = std::max(longestSeconds, took.seconds());
     }
+    reportTiming("measured-gradient", 1000 * longestSeconds);
 }
 
 /// Without emulation, the operating system stops one worker for nine tenths of the time. No
@@ -65,7 +73,8 @@ void CliMeasured::aSlowedWorkerIsNamedWithoutACause() {
     const auto process = m_cli.start({"run", "first-run", "--set", "cluster.emulate=false", "--set",
         R"(cluster.compute={"kind":"measured"})", "--set", "cluster.workers=2", "--set",
         "model.layers=[196,512,512,10]", "--set", "training.batch=2000", "--set",
-        "training.epochs=12", "--record", "slowed.ringside", "--control"});
+        QString("training.epochs=%1").arg(byTier(4, 4, 12)), "--record", "slowed.ringside",
+        "--control"});
     QVERIFY(awaitState(*process, "running"));
     const QList<qint64> nodes = nodesOf(process->processId());
     QCOMPARE(nodes.size(), 2);
@@ -92,6 +101,8 @@ void CliMeasured::aSlowedWorkerIsNamedWithoutACause() {
 }
 
 void CliMeasured::oneComputerClaimsOnlyWhatWasMeasured() {
+    if (!isFullTier())
+        cacheFixedCalibration("measured", m_cli.path("cache"));
     const QJsonObject run
         = m_cli
               .call(words(

@@ -58,7 +58,7 @@ void CliReturns::startedAnewByHand() {
                      [](const QJsonObject& line) { return line.value("answer") == "accepted"; }),
             order);
     }
-    const CallResult result = ended(*process, 60000);
+    const CallResult result = ended(*process);
     QVERIFY2(result.code == 0, result.error);
     const QByteArray last = result.out.trimmed().split('\n').last();
     const QJsonObject outcome = QJsonDocument::fromJson(last).object().value("outcome").toObject();
@@ -80,9 +80,10 @@ void CliReturns::deathsByTheClock() {
             "cluster.emulate=false", "--set", "training.steps=400", "--set",
             R"(faults=[{"at":{"step":50},"node":"worker-1","action":"kill"},)"
             R"({"at":{"step":90},"node":"worker-1","action":"restart"}])",
-            "--record", kind + "-clock.ringside"});
-        const CallResult result = ended(*process, 60000);
+            "--record", kind + "-clock.ringside", "--control"}); // --control skips the calibration
+        CallResult result = ended(*process);
         QVERIFY2(result.code == 0, result.error);
+        result.out = result.out.trimmed().split('\n').last();
         const QJsonObject outcome = result.json().value("outcome").toObject();
         QCOMPARE(outcome.value("restarts").toArray().size(), 1);
     }

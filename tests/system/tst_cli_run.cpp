@@ -203,7 +203,7 @@ void CliRun::controlStops() {
             && line.value("record").toString() == "stopped.ringside";
     }));
     QCOMPARE(reason, QStringLiteral("stopped by the user"));
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QCOMPARE(result.code, 130);
     QCOMPARE(result.out.count('\n'), 1); // the result, in one line, is the last
     QCOMPARE(result.json().value("outcome")["state"].toString(), QStringLiteral("stopped"));
@@ -216,7 +216,7 @@ void CliRun::controlStopsWhoHasTooMuchToTake() {
     QVERIFY(awaitState(*process, "running"));
     QTest::qWait(4000);
     process->write("{\"do\":\"stop\"}\n");
-    QCOMPARE(ended(*process, 60000).code, 130);
+    QCOMPARE(ended(*process).code, 130);
 }
 
 void CliRun::controlRefusesWhatItDoesNotKnow() {
@@ -233,7 +233,7 @@ void CliRun::controlRefusesWhatItDoesNotKnow() {
     }
     QVERIFY(awaitStep(*process, 1)); // the run has gone on
     process->write("\n{\"do\":\"stop\"}\n");
-    QCOMPARE(ended(*process, 30000).code, 130);
+    QCOMPARE(ended(*process).code, 130);
 }
 
 void CliRun::endOfInputStops() {
@@ -241,7 +241,7 @@ void CliRun::endOfInputStops() {
                                                << "left.ringside");
     QVERIFY(awaitStep(*process, 1));
     process->closeWriteChannel();
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     QCOMPARE(result.code, 130);
     QVERIFY(m_cli.call({"inspect", "left.ringside"}).out.contains("standard input ended"));
@@ -262,7 +262,7 @@ void CliRun::signalsStop() {
     const auto nodes = nodesOf(process->processId());
     QCOMPARE(nodes.size(), 2);
     QVERIFY(sendSignal(process->processId(), number));
-    const CallResult result = ended(*process, 30000);
+    const CallResult result = ended(*process);
     QVERIFY(result.ended);
     QCOMPARE(result.code, 130);
     for (const qint64 node : nodes)

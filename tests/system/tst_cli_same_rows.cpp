@@ -2,10 +2,12 @@
 // Processes that are coupled in virtual time do what the simulator does: their records are equal
 // row by row, whatever the host was doing.
 #include "engine/record/record.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "tests/system/row_difference.h"
 
 #include <QJsonObject>
+#include <QSet>
 #include <QTest>
 
 using namespace ringside;
@@ -25,8 +27,14 @@ private:
 
 void TestCliSameRows::runEqualsSimulation_data() {
     QTest::addColumn<QStringList>("settings");
-    const auto add
-        = [](const char* name, const QStringList& settings) { QTest::newRow(name) << settings; };
+    // Below the full tier, a row runs only if it has a value that no earlier row has.
+    QSet<QString> covered;
+    const auto add = [&covered](const char* name, const QStringList& settings) {
+        const QSet<QString> values(settings.begin(), settings.end());
+        if (isFullTier() || !covered.contains(values))
+            QTest::newRow(name) << settings;
+        covered.unite(values);
+    };
     for (const char* kind : {"ring", "ps", "p2p", "p2p-sharded", "recursive-doubling",
              "halving-doubling", "eager-solo", "eager-majority", "eager-quorum", "ps-async",
              "gossip", "local-sgd", "tree", "hierarchical", "sharded"})

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // After each choice in the GUI, the headline compares two scenarios that differ in that choice
 // alone. The expected times come from the command line, for scenarios that this test writes.
-// RINGSIDE_NUMBERS="FIRST COUNT" runs other sequences.
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/estimator.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/numbers.h"
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "views/charts/chart_column.h"
 #include "views/explore/explore_window.h"
@@ -239,7 +239,7 @@ class FairComparison : public QObject {
 
     /// A live change needs some epochs of its own.
     void prepareChoice() {
-        if (session().store().epochs().size() > 3 || m_random() % 3 == 0)
+        if (m_random() % 3 == 0 || session().store().epochs().size() > 3)
             finishRun();
         ++(session().state() == SessionState::Idle ? m_afterRuns : m_duringRuns);
     }
@@ -267,7 +267,7 @@ private slots:
 
     void eachChoiceIsOneComparison_data() {
         QTest::addColumn<qulonglong>("seed");
-        for (const std::uint64_t number : scenarioNumbers(1))
+        for (const std::uint64_t number : scenarioNumbers(byTier(1U, 1U, 2U)))
             QTest::addRow("%d", static_cast<int>(number)) << static_cast<qulonglong>(number);
     }
     void eachChoiceIsOneComparison() {
@@ -277,6 +277,8 @@ private slots:
         for (const Architecture& row : catalog())
             choices.emplace_back(row.kind);
         std::ranges::shuffle(choices, m_random);
+        if (!isFullTier())
+            choices.resize(7);
         for (const std::optional<ArchitectureKind>& kind : choices) {
             if (kind == session().scenario().architecture.kind)
                 continue;

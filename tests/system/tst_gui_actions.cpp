@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // After any sequence of actions, the GUI describes the step on screen as its run file has it.
-// RINGSIDE_NUMBERS="FIRST COUNT" runs other sequences.
 #include "engine/export/csv_cells.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/numbers.h"
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/recorded_facts.h"
 #include "views/charts/chart_column.h"
 #include "views/export/export_dialog.h"
@@ -26,9 +26,11 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
 #include <cmath>
 #include <functional>
 #include <memory>
@@ -67,7 +69,7 @@ std::optional<double> headlineSeconds(const QString& headline) {
 
 class GuiActions : public QObject {
     Q_OBJECT
-    static constexpr int patienceMs = 30000;
+    static constexpr int patienceMs = 120'000;
     /// The screen has three digits, and a whole run's time includes its start-up.
     static constexpr double tolerance = 0.01;
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -184,9 +186,12 @@ class GuiActions : public QObject {
 
     void toggleFreeze() {
         const auto facts = factsOnScreen();
-        if (facts && session().state() == SessionState::Running)
-            session().order({{"do", "fault"}, {"node", "worker-0"},
-                {"action", facts->frozenAtEnd ? "resume" : "freeze"}});
+        if (!facts || session().state() != SessionState::Running)
+            return;
+        QSignalSpy answers(&session(), &Session::orderAnswered);
+        session().order({{"do", "fault"}, {"node", "worker-0"},
+            {"action", facts->frozenAtEnd ? "resume" : "freeze"}});
+        QTRY_VERIFY(!answers.isEmpty() || session().state() != SessionState::Running);
     }
 
     void reopen() {
@@ -238,7 +243,7 @@ class GuiActions : public QObject {
         }
         QFile file(m_folder->filePath(QString("epochs-%1.csv").arg(m_history.size())));
         form->write(file.fileName());
-        QTRY_VERIFY_WITH_TIMEOUT(file.exists(), patienceMs);
+        QTRY_VERIFY(file.exists());
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto rows = csvRows(file.readAll().toStdString());
         QCOMPARE(std::ssize(rows), std::ssize(facts->epochEnds) + 1);
@@ -299,15 +304,16 @@ class GuiActions : public QObject {
     void letTrain() {
         const std::size_t epochs = session().store().epochs().size();
         const int generation = session().generation();
-        QTest::qWait(150);
-        std::ignore = QTest::qWaitFor(
+        const bool hasTrained = QTest::qWaitFor(
             [&] {
+                QCoreApplication::processEvents(); // a restart is queued
                 const std::size_t wanted = (session().generation() == generation ? epochs : 0) + 2;
                 return !session().isGrowing() || session().paused()
                     || !session().warning().isEmpty()
                     || session().store().epochs().size() >= wanted;
             },
-            3000);
+            patienceMs);
+        QVERIFY2(hasTrained, qPrintable(m_history.join(", ")));
     }
 
 private slots:
@@ -324,7 +330,7 @@ private slots:
     }
     void cleanup() {
         session().stop();
-        QTRY_COMPARE_WITH_TIMEOUT(session().state(), SessionState::Idle, patienceMs);
+        QTRY_COMPARE(session().state(), SessionState::Idle);
         m_window.reset();
     }
     void cleanupTestCase() {
@@ -338,12 +344,11 @@ private slots:
             withSetting(bench().setup.scenario(), "cluster.compute.seconds=30"));
         session().setPace(1);
         session().start();
-        QTRY_VERIFY_WITH_TIMEOUT(session().store().run().has_value(), patienceMs);
+        QTRY_VERIFY(session().store().run().has_value());
         session().stop();
-        QTRY_COMPARE_WITH_TIMEOUT(session().state(), SessionState::Idle, patienceMs);
+        QTRY_COMPARE(session().state(), SessionState::Idle);
         QVERIFY(session().store().rounds().empty());
-        QTRY_COMPARE_WITH_TIMEOUT(
-            QDir(m_folder->filePath("runs")).entryList(QDir::Files), QStringList(), patienceMs);
+        QTRY_COMPARE(QDir(m_folder->filePath("runs")).entryList(QDir::Files), QStringList());
     }
 
     /// The slow steps fall into the two partial epochs of the second phase.
@@ -354,8 +359,8 @@ private slots:
                 [{"kind": "bursty", "factor": 3, "probability": 0.02, "mean_steps": 10}]}])");
         bench().setup.loadExample(scenario);
         session().start();
-        QTRY_COMPARE_WITH_TIMEOUT(session().store().epochs().size(), 3U, patienceMs);
-        QTRY_COMPARE_WITH_TIMEOUT(session().state(), SessionState::Idle, patienceMs);
+        QTRY_COMPARE(session().store().epochs().size(), 3U);
+        QTRY_COMPARE(session().state(), SessionState::Idle);
         bench().navigator->goToPosition(149.5);
         const auto check = [this] {
             const std::optional<RecordedFacts> facts = factsOnScreen();
@@ -367,16 +372,19 @@ private slots:
 
     void theScreenAgreesWithTheRunFile_data() {
         QTest::addColumn<qulonglong>("seed");
-        for (const std::uint64_t number : scenarioNumbers(2))
+        for (const std::uint64_t number : scenarioNumbers(byTier(1U, 1U, 4U)))
             QTest::addRow("%d", static_cast<int>(number)) << static_cast<qulonglong>(number);
     }
     void theScreenAgreesWithTheRunFile() {
         QFETCH(qulonglong, seed);
-        m_random.seed(seed);
+        // Actions draw from m_random depending on the run's progress, so each gets its own seed.
+        std::mt19937_64 seeds(seed);
+        auto sequence = actions() + actions();
+        std::shuffle(sequence.begin(), sequence.end(), seeds);
         session().start();
         letTrain();
-        for (int count = 0; count < 30; ++count) {
-            const auto [name, act] = oneOf(actions());
+        for (const auto& [name, act] : sequence) {
+            m_random.seed(seeds());
             m_history << name;
             act();
             letTrain();

@@ -86,6 +86,7 @@ private slots:
         heal.insert("peer", "worker-1");
         session->order(cut);
         QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Cut); }, 60000));
+        QTRY_VERIFY(session->warning().contains(u"stalled"));
         waitForLateRounds(*session);
         const std::size_t stood = session->store().rounds().size();
         QTest::qWait(700);

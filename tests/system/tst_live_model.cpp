@@ -2,7 +2,9 @@
 // Real runs drawn against the model in the main window.
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
+#include "tests/system/fixed_calibration.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/live_epoch.h"
 #include "views/figure/chart_panel.h"
@@ -92,6 +94,8 @@ private slots:
     }
 
     void oneClickStartsATestOfTheModel() {
+        if (!isFullTier())
+            cacheFixedCalibration("measured", m_cli->path("cache"));
         open().start();
         const ChartPanel* chart = m_window->findChild<ChartColumn*>()->panel(ChartKind::EpochTime);
         QTRY_VERIFY_WITH_TIMEOUT(chart->figure().note.contains("by construction"), timeoutMs);

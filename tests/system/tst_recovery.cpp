@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The coordinator and the window killed with SIGKILL at random moments: every row that a reader has
 // seen stays readable, no process is left, and the library offers the run as an unfinished one.
-// RINGSIDE_KILLS sets how often each is killed (50 take some minutes).
 #include "engine/base/random.h"
 #include "engine/library/library_catalogue.h"
 #include "engine/record/record.h"
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 
 #include <QDir>
@@ -75,9 +75,7 @@ private:
         return QDir(folder).entryList({QStringLiteral("*.ringside")}).value(0);
     }
 
-    int m_kills = qEnvironmentVariableIsSet("RINGSIDE_KILLS")
-        ? qEnvironmentVariableIntValue("RINGSIDE_KILLS")
-        : 2;
+    int m_kills = byTier(2, 2, 50);
     Random m_random{1, Purpose::SyntheticData, 7};
     qint64 m_longestLeftMs = 0;
     std::size_t m_rows = 0;
@@ -99,7 +97,7 @@ void Recovery::killOnce(const QString& program, const QStringList& arguments, co
     process.start(program, arguments);
     QVERIFY(process.waitForStarted());
     const auto file = [&] { return runs + QLatin1Char('/') + soleRun(runs); };
-    QVERIFY2(QTest::qWaitFor([&] { return !soleRun(runs).isEmpty(); }, 30000),
+    QVERIFY2(QTest::qWaitFor([&] { return !soleRun(runs).isEmpty(); }, 60000),
         process.readAll().constData());
     Seen seen;
     std::unique_ptr<RunReader> reader;
@@ -122,9 +120,9 @@ void Recovery::killOnce(const QString& program, const QStringList& arguments, co
         QTest::qWait(15);
     }
     ::kill(pid_t(process.processId()), SIGKILL);
-    QVERIFY(process.waitForFinished(10000));
+    QVERIFY(process.waitForFinished(60000));
     timer.restart();
-    QVERIFY(QTest::qWaitFor([&] { return processesBelow(home).isEmpty(); }, 10000));
+    QVERIFY(QTest::qWaitFor([&] { return processesBelow(home).isEmpty(); }, 60000));
     m_longestLeftMs = std::max(m_longestLeftMs, timer.elapsed());
     reader.reset();
     // A process that ends has no words left some time before the kernel takes its locks back.
@@ -134,7 +132,7 @@ void Recovery::killOnce(const QString& program, const QStringList& arguments, co
             entries = scanLibrary(runs.toStdString(), {}, false);
             return entries.size() == 1 && entries[0].standing != RunStanding::Growing;
         },
-        10000));
+        60000));
     const Seen kept = readWhole(file().toStdString());
     QVERIFY2(seen <= kept, qPrintable(file()));
     m_rows += kept.messages + kept.states + kept.steps + kept.rounds;

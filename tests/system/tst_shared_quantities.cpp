@@ -2,6 +2,7 @@
 // A quantity that several outputs show has the same value in all of them, for every architecture.
 #include "engine/catalog/catalog.h"
 #include "engine/explain/residuals.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_figures.h"
@@ -148,15 +149,19 @@ private slots:
         QTest::addColumn<QString>("settings");
         const QString slow
             = R"( --set cluster.stragglers=[{"kind":"fixed","worker":3,"factor":2}])";
+        bool hasStraggler = false; // alternates, so that each architecture runs once
         for (const Architecture& row : catalog()) {
             const QString kind = QString::fromUtf8(row.id);
             const QString split = splitsModel(row.kind) // the same global batch
                 ? QString(" --set model.layers=196-8-8-8-10 --set training.batch=%1")
                       .arg(workers * batch)
                 : QString();
-            QTest::newRow(qPrintable(kind)) << kind << split;
-            QTest::newRow(qPrintable(kind + ", straggler")) << kind << QString(slow + split);
-            if (isEager(row.kind))
+            hasStraggler = !hasStraggler;
+            if (isFullTier() || !hasStraggler)
+                QTest::newRow(qPrintable(kind)) << kind << split;
+            if (isFullTier() || hasStraggler)
+                QTest::newRow(qPrintable(kind + ", straggler")) << kind << QString(slow + split);
+            if (isFullTier() ? isEager(row.kind) : row.kind == ArchitectureKind::EagerSolo)
                 QTest::newRow(qPrintable(kind + ", equal samples"))
                     << kind << QString(slow + " --set training.epoch_by=samples");
         }

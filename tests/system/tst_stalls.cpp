@@ -3,6 +3,7 @@
 // touched. In the real window, with real processes.
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
+#include "tests/system/fixed_calibration.h"
 #include "views/playback/playback_bar.h"
 #include "views/portable/moment/stall.h"
 #include "views/session/status_sentence.h"
@@ -39,7 +40,7 @@ class StallsTest : public QObject {
     ClusterControls& controls() { return *stage().findChild<ClusterControls*>(); }
     QString sentence() { return StatusSentence::ofRun(store(), nullptr); }
     static bool eventually(const std::function<bool()>& holds) {
-        return QTest::qWaitFor(holds, 30000);
+        return QTest::qWaitFor(holds, 120000);
     }
     bool says(const QString& text) {
         const bool said = eventually([&] { return sentence() == text; });
@@ -57,9 +58,7 @@ class StallsTest : public QObject {
         session().allowCode(session().scenario().python.value_or(PythonCode()));
         session().setPace(1);
         session().start();
-        // The first measured run waits for a calibration.
-        return QTest::qWaitFor(
-            [this] { return store().rounds().size() > 2 && player().hasSlice(); }, 180000);
+        return eventually([this] { return store().rounds().size() > 2 && player().hasSlice(); });
     }
     QToolButton* button(const QString& text) {
         for (QToolButton* found : controls().findChildren<QToolButton*>())
@@ -101,7 +100,10 @@ class StallsTest : public QObject {
     }
 
 private slots:
-    void initTestCase() { QApplication::setQuitOnLastWindowClosed(false); }
+    void initTestCase() {
+        QApplication::setQuitOnLastWindowClosed(false);
+        cacheFixedCalibration("first-run", m_folder.filePath("cache"));
+    }
     void init() {
         QFile::remove(m_folder.filePath("settings.json"));
         m_window = std::make_unique<MainWindow>(
@@ -243,7 +245,8 @@ private slots:
         pressPause();
         pressPause();
         pressPause(); // faster than the coordinator answers
-        QTest::qWait(400);
+        const std::size_t rounds = store().rounds().size();
+        QVERIFY(eventually([&] { return store().rounds().size() > rounds + 5; }));
         QVERIFY(player().isPlaying() && waitForPause(false));
         QCOMPARE(store().changes().size(), std::size_t(1)); // a pause is no change
     }

@@ -2,6 +2,7 @@
 // A sweep that the window started, killed again and again, must end with the table of one that was
 // left alone: the child is killed, or the window is gone and another one goes on from the folder.
 #include "tests/support/paths.h"
+#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "views/compare/compare_page.h"
 #include "views/session/measurements.h"
@@ -115,7 +116,8 @@ private slots:
             program, folder.filePath(QStringLiteral("killed")), QString());
         QRandomGenerator random(1);
         int begun = 0;
-        for (int kill = 0; kill < 20; ++kill) {
+        const int kills = byTier(10, 10, 20);
+        for (int kill = 0; kill < kills; ++kill) {
             window->isOpen() ? window->resume() : window->start(planOfTest());
             QVERIFY(window->running());
             constexpr int early = 5; // kills of a child that may not have written anything yet
@@ -135,7 +137,7 @@ private slots:
                 program, folder.filePath(QStringLiteral("killed")), QString());
             QCOMPARE(window->open(sweep), QString());
         }
-        QVERIFY2(begun >= 10, qPrintable(QString::number(begun)));
+        QVERIFY2(begun >= kills / 2, qPrintable(QString::number(begun)));
         window->resume();
         QSignalSpy ended(window.get(), &SweepRunner::ended);
         QVERIFY(waitForEnd(*window));

@@ -21,6 +21,13 @@ private:
             folder, {QStringLiteral("*.ringside")}, QDir::Files, QDirIterator::Subdirectories);
         return files.hasNext() ? files.next() : QString();
     }
+    static bool hasTrained(const QString& record) {
+        try {
+            return !record.isEmpty() && RunReader(record.toStdString()).read().rounds.size() > 2;
+        } catch (const FileError&) {
+            return false; // the file is still being created
+        }
+    }
     static int coloursOf(const QImage& picture) {
         QSet<QRgb> colours;
         for (int y = 0; y < picture.height(); y += 5)
@@ -38,7 +45,7 @@ private slots:
             QProcess program;
             program.setProcessEnvironment(environment);
             program.start(buildPath("bin/ringside"), {QLatin1String(option)});
-            QVERIFY(program.waitForFinished(20000));
+            QVERIFY(program.waitForFinished(60000));
             QVERIFY2(program.exitStatus() == QProcess::NormalExit && program.exitCode() == 0,
                 program.readAllStandardError().constData());
             QVERIFY(program.readAllStandardOutput().contains("ringside"));
@@ -90,8 +97,9 @@ private slots:
                 QStringLiteral("--size"),
                 QStringLiteral("%1x%2").arg(size.width()).arg(size.height()),
                 QStringLiteral("--theme"), theme, QStringLiteral("--screenshot"),
-                picture + QStringLiteral("@9"), QStringLiteral("--exit-after"),
-                QStringLiteral("10")});
+                picture + QStringLiteral("@3")});
+        QTRY_VERIFY(QFile::exists(picture) && hasTrained(soleRunFile(home.path())));
+        window.terminate();
         QVERIFY2(window.waitForFinished(60000), "the window must close itself");
         QVERIFY2(window.exitStatus() == QProcess::NormalExit && window.exitCode() == 0,
             window.readAll().constData());

@@ -53,7 +53,7 @@ std::unique_ptr<MainWindow> windowOn(const Disk& disk, const QString& settings) 
 
 QString noticeOf(MainWindow& window) {
     const WindowNotice& notice = *window.bench().notice;
-    const bool said = QTest::qWaitFor([&] { return !notice.text().isEmpty(); }, 20000);
+    const bool said = QTest::qWaitFor([&] { return !notice.text().isEmpty(); }, 60000);
     return said ? notice.text() : QString();
 }
 
@@ -80,7 +80,7 @@ QString startRun(const Disk& disk) {
     const auto window = windowOn(disk, elsewhere.filePath("settings.json"));
     window->session().start();
     const bool ended
-        = QTest::qWaitFor([&] { return window->session().state() == SessionState::Idle; }, 20000);
+        = QTest::qWaitFor([&] { return window->session().state() == SessionState::Idle; }, 60000);
     return ended && window->session().failed() ? window->session().reason() : QString();
 }
 
@@ -130,7 +130,7 @@ QString compare(const Disk& disk) {
     const Measurements none;
     ComparePage page(none, {}, {});
     page.showSavedRuns({disk.run(), disk.run()});
-    return QTest::qWaitFor([&] { return !page.exportItems().empty(); }, 20000)
+    return QTest::qWaitFor([&] { return !page.exportItems().empty(); }, 60000)
         ? page.exportItems().at(0).save(disk.path("old.csv"))
         : QString();
 }
