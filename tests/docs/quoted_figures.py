@@ -12,7 +12,7 @@ QUOTES, SLOW_QUOTES = [], []
 
 
 def quotes(page, slow=False):
-    """Slow ones need minutes of sweeps, so they are compared only with RINGSIDE_SLOW_FIGURES=1."""
+    """Slow ones need minutes of sweeps, so only the full tier compares them."""
     def register(function):
         (SLOW_QUOTES if slow else QUOTES).append((page, function))
         return function
@@ -168,7 +168,7 @@ def eager_accuracy(manual):
     return [manual.sweep_of("reference/benchmarks.md", name) for name in ("rounds", "samples")]
 
 
-@quotes("reference/benchmarks.md")
+@quotes("reference/benchmarks.md", slow=True)
 def benchmarks(manual):
     sweeps = eager_accuracy(manual)
     yield ("reaches {} % in {}, {} and {} s", 100 * sweeps[0]("test_accuracy", "ring"),
@@ -185,7 +185,7 @@ def benchmarks(manual):
             yield f"| {variant} | {cv} |" + " {} | {} | {} ± {} |" * 2, *values
 
 
-@quotes("../../README.md")
+@quotes("../../README.md", slow=True)
 def readme(manual):
     samples = eager_accuracy(manual)[1]
     yield "is {} times as fast as ring", samples("cluster_s", "ring", 2) / samples("cluster_s", "eager-solo", 2)
@@ -234,7 +234,7 @@ def eager_scenarios(manual):
     yield "`light-imbalance` | {} with 8 workers", light.ratio("step_s", ["ring"], ["eager-solo"])
 
 
-@quotes("guide/papers.md")
+@quotes("guide/papers.md", slow=True)
 def equal_gradients(manual):
     options = re.search(r"gradients \(`(--set .*?)`\)", manual.text("guide/papers.md"))[1]
     gradients = []

@@ -21,6 +21,7 @@ sys.path.insert(0, str(ROOT / "tests/system"))
 from ddp_traces import Job  # noqa: E402
 from pytorch_support import TORCH_PYTHON, needs_pytorch  # noqa: E402
 from test_import import OSU, nccl  # noqa: E402
+from tiers import IS_FULL, full_tier_only  # noqa: E402
 
 DOCS = ROOT / "resources/docs"
 PAGES = sorted(DOCS.rglob("*.md"))
@@ -28,7 +29,9 @@ TOP = [ROOT / "README.md", ROOT / "ARCHITECTURE.md"]
 PYTHON_API = DOCS / "reference/python-api.md"
 NEEDS_PYTORCH = re.compile(r"^ringside-cli (torchrun|check homework\.py)", re.M)
 BIN = os.environ["RINGSIDE_BIN"]
-SLOW_FIGURES = os.environ.get("RINGSIDE_SLOW_FIGURES")
+# Only the full tier runs these commands.
+SLOW_COMMANDS = re.compile(r"^ringside-cli (sweep eager-accuracy|lesson page|lesson check \S+ --processes"
+                           r"|(run|explain) measured).*\n", re.M)
 VIDEO_EXPORT = re.compile(r"^ringside-cli export .* --to \S+\.(?:mp4|gif)\n", re.M)
 
 
@@ -100,6 +103,10 @@ class Outputs:
     def printed(self, page):
         # The sandbox is optional, and has tests of its own.
         script = VIDEO_EXPORT.sub("", scripts()[(DOCS / page).resolve()]).replace(" --require-sandbox", "")
+        if not IS_FULL:
+            script = SLOW_COMMANDS.sub("", script)
+            if page == "guide/class-tutorial.md":  # its quoted times do not depend on the weights
+                script = script.replace(" --train", "")
         return shell(NEEDS_PYTORCH.split(script.replace(" /autograder/", " autograder/"))[0], self.folder(page))
 
     def cli(self, arguments, page=None):
@@ -198,6 +205,7 @@ assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 
             self.assertTrue((ROOT / "resources/assignments" / assignment).is_dir(), assignment)
 
     @needs_pytorch
+    @full_tier_only
     def test_pytorch_commands_of_the_guides_succeed(self):
         for page, script in scripts().items():
             if found := NEEDS_PYTORCH.search(script):
@@ -206,7 +214,7 @@ assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 
 
     def test_quoted_figures_are_current(self):
         count = 0
-        for page, passages in quoted_figures.QUOTES + (quoted_figures.SLOW_QUOTES if SLOW_FIGURES else []):
+        for page, passages in quoted_figures.QUOTES + (quoted_figures.SLOW_QUOTES if IS_FULL else []):
             with self.subTest(passages.__name__):
                 wrong = []
                 for passage, *values in passages(self.outputs):
@@ -222,17 +230,18 @@ assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 
         self.assertRaises(AssertionError, quoted_figures.mismatches, text, "needs {} s", 1024.5)
 
     def test_the_example_with_a_dead_worker_claims_no_drift_bound(self):
-        output = self.shell(re.search(r".*on_death=continue.*\n.*", scripts()[DOCS / "guide/faults.md"])[0])
+        output = self.outputs.printed("guide/faults.md")
         self.assertIn("until worker-3 died", output)
         self.assertNotIn("holds", output)
 
     @unittest.skipUnless(shutil.which("ffmpeg"), "needs ffmpeg")
     def test_video_commands_of_the_guides_succeed(self):
-        """Each needs the commands before it."""
-        videos = [script[:found.end()] for script in scripts().values() for found in VIDEO_EXPORT.finditer(script)]
+        videos = [(os.path.relpath(page, DOCS), command)
+                  for page, script in scripts().items() for command in VIDEO_EXPORT.findall(script)]
         self.assertTrue(videos)
-        for script in videos:
-            self.shell(script)
+        for page, command in videos:
+            self.outputs.printed(page)  # writes the run files
+            shell(command if IS_FULL else command.strip() + " --fps 1", self.outputs.folder(page))
 
 
 if __name__ == "__main__":
