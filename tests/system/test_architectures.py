@@ -12,6 +12,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from tiers import IS_FULL, full_tier_only, not_in_quick_tier
+
 CLI = os.environ["RINGSIDE_CLI"]
 KINDS = (
     "ps p2p p2p-sharded ring sharded recursive-doubling halving-doubling tree hierarchical eager-solo "
@@ -42,7 +44,26 @@ class Case(unittest.TestCase):
         self.assertAlmostEqual(value / expected, 1, delta=tolerance)
 
 
-class Adapting(Case):
+class Training(Case):
+    def test_worker_processes_train_under_every_architecture(self):
+        # Four layers suit every architecture. Unlike ReLU, tanh does not amplify rounding differences.
+        small = "--set workers=4 --set layers=196-16-16-16-10 --set model.activation=tanh --set batch=60 --set epochs=2"
+        (self.folder / "s.json").write_text(self.cli(f"scenario show one-slow-worker {small}").stdout)
+        ring = self.json("simulate s.json")
+        alone = self.json("simulate s.json --train --set stragglers=[] --set workers=1 --set batch=240")
+        for kind in KINDS:
+            with self.subTest(kind):
+                run = self.json(f"run s.json --architecture {kind} --set layers=196-16-16-16-10")
+                last = run["evaluations"][-1]
+                self.assertNear(run["samples_processed"], alone["samples_processed"], 0.02)
+                self.assertGreater(last["test_accuracy"], 0.65)
+                # Synchronous training equals one worker's training on the global batch.
+                is_exact = not kind.startswith(("eager", "ps-async", "gossip", "local-sgd"))
+                self.assertNear(last["test_loss"], alone["evaluations"][-1]["test_loss"], 1e-4 if is_exact else 0.15)
+                if kind in ("ps-async", "eager-solo"):
+                    self.assertLess(run["mean_epoch_s"], 0.8 * ring["mean_epoch_s"])
+
+    @full_tier_only
     def test_every_architecture_trains_on_the_same_samples(self):
         ring = self.json("simulate one-slow-worker --set epochs=2 --train")
         for kind in KINDS:
@@ -53,6 +74,9 @@ class Adapting(Case):
                 if kind in ("ps-async", "eager-solo"):
                     self.assertLess(run["mean_epoch_s"], 0.8 * ring["mean_epoch_s"])
 
+
+@not_in_quick_tier
+class Adapting(Case):
     def test_adapted_scenarios_still_learn(self):
         for kind in ("ps-async", "sharded"):
             run = self.json(f"simulate server-bottleneck --architecture {kind} --train")
@@ -122,6 +146,7 @@ class Adapting(Case):
         self.assertIn("different global batches", text)
 
 
+@not_in_quick_tier
 class PredictedKinds(Case):
     def row(self, command):
         row = self.json("predict " + command)["rows"][0]
@@ -129,7 +154,8 @@ class PredictedKinds(Case):
 
     def test_kind_agrees_with_architecture(self):
         deep = "one-slow-worker --set layers=196-64-64-64-64-64-64-64-10"
-        for given, kind in itertools.product((deep, deep + " --set workers=8 --set batch=40"), KINDS):
+        scenarios = deep, deep + " --set workers=8 --set batch=40"
+        for given, kind in itertools.product(scenarios, KINDS) if IS_FULL else zip(itertools.cycle(scenarios), KINDS):
             with self.subTest(given=given, kind=kind):
                 self.assertEqual(self.row(f"{given} --kind {kind}"), self.row(f"{given} --architecture {kind}"))
 
@@ -170,6 +196,7 @@ class PredictedKinds(Case):
         )
 
 
+@not_in_quick_tier
 class RareStalls(Case):
     """Each of 32 workers stalls for 1 s in 1 % of its steps of 55 ms."""
 
@@ -195,6 +222,7 @@ class RareStalls(Case):
         self.assertEqual(gossip["model"]["source"], "approximate")
 
 
+@not_in_quick_tier
 class Epochs(Case):
     def test_steps_never_limit_a_prediction(self):
         for scenario in ("first-run", "paper-a", "resnet-50"):
@@ -234,6 +262,7 @@ class Epochs(Case):
         self.assertEqual(len(result["rows"]) + len(result["omitted"]), 3 * len(KINDS))
 
 
+@not_in_quick_tier
 class Settings(Case):
     def test_communication_under_a_staleness_bound_costs_what_free_links_save(self):
         command = "simulate one-slow-worker --architecture ps-async --set staleness_bound=3"
@@ -311,6 +340,7 @@ class Settings(Case):
         self.assertIn("cannot compute faster", self.cli(command + '[{"kind":"video_like"}]').stderr)
 
 
+@not_in_quick_tier
 class Sweeps(Case):
     def test_valid_points_run_and_the_others_are_listed(self):
         command = "sweep first-run --simulate --set epochs=1 --vary architecture.kind=tree,ring"

@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Changing a scenario field changes a simulation's result, or the change is refused, adjusted or reported.
 
-A seeded sample of fields x architectures x workloads runs by default. RINGSIDE_SETTINGS=PATTERN runs all
-whose "workload kind settings" match it; a dot selects all.
+The full tier runs all fields x architectures x workloads, and the standard tier a seeded sample.
 """
 
 import functools
@@ -19,8 +18,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from test_architectures import CLI, KINDS
+from tiers import IS_FULL
 
-SAMPLE = 400
 RELEASE = Path(__file__).parents[1] / "compat/releases/a235a982/files.tar.xz"
 # Unequal, varying workers and slow links, so that every policy has something to decide.
 CLUSTER = {
@@ -268,10 +267,13 @@ class EverySetting(unittest.TestCase):
     def test_no_setting_is_ignored_in_silence(self):
         self.assertGreater(len(self.bases), 2 * len(KINDS))
         cases = [(base, *trial) for trial in trials() for base in self.bases]
-        if pattern := os.environ.get("RINGSIDE_SETTINGS"):
-            cases = [case for case in cases if re.search(pattern, " ".join([case[0], *case[1], case[2]]))]
-        else:
-            cases = random.Random(1).sample(cases, SAMPLE)
+        if not IS_FULL:  # one case per field, and one for each workload and architecture that these miss
+            random.Random(1).shuffle(cases)
+            # Small segments of a large model take half a minute.
+            cases = [case for case in cases if case[0].startswith("mlp") or "segment_bytes" not in case[2]]
+            sample = list({case[2].split("=")[0]: case for case in cases}.values())
+            covered = {case[0] for case in sample}
+            cases = sample + list({case[0]: case for case in cases if case[0] not in covered}.values())
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             faults = list(filter(None, pool.map(self.fault, cases)))
         self.assertEqual(len(faults), 0, f"of {len(cases)} cases:\n" + "\n".join(faults))

@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from xml.etree import ElementTree
 
 from test_architectures import CLI, Case
+from tiers import IS_FULL
 
 STRAGGLER = 'stragglers=[{"kind":"fixed","worker":1,"factor":3}]'
 RANDOM = 'stragglers=[{"kind":"random","count":1,"delay_s":0.011}]'
@@ -92,14 +93,16 @@ class Captions(Case):
 
     def test_a_caption_holds_for_every_run(self):
         generator = random.Random(int(os.environ.get("RINGSIDE_SEED", "1")))
-        cases = []
+        cases, covered = [], set()
         for along in FIELDS:
             chosen = [along]
             for path in generator.sample(list(FIELDS), len(FIELDS)):
                 if len(chosen) < 6 and not any(conflicts(path, other) for other in chosen):
                     chosen.append(path)
-            cases.append((f"s{len(cases)}", along, chosen[1],
-                          {path: generator.choice(list(FIELDS[path][1])) for path in chosen[2:]}))
+            fixed = {path: generator.choice(list(FIELDS[path][1])) for path in chosen[2:]}
+            if IS_FULL or along not in covered:
+                cases.append((f"s{len(cases)}", along, chosen[1], fixed))
+                covered.update(chosen)
         with ThreadPoolExecutor(2) as pool:
             list(pool.map(lambda case: self.check_sweep(*case), cases))
 
@@ -262,7 +265,7 @@ EXPORTS = [*((f"ring.ringside --what {what}", "csv") for what in
 
 
 class Options(Case):
-    """Successive values of RINGSIDE_OPTIONS_SEED try all pairs, 48 at a time; RINGSIDE_ALL_OPTIONS=1 at once."""
+    """Tries each export and each option at least once. The full tier tries all pairs."""
 
     def export(self, number, export, ending, options):
         folder = self.folder / str(number)
@@ -297,11 +300,8 @@ class Options(Case):
         self.cli("export ring.ringside --what chart:loss --to loss.svg")
         (self.folder / "recipe.json").write_text(
             '{"ringside_figure": 1, "chart": "loss", "style": {"font_pt": 13, "names": ["R"]}}')
-        pairs = [(*export, option) for export in EXPORTS for option in OPTIONS]
-        if not os.environ.get("RINGSIDE_ALL_OPTIONS"):
-            seed = int(os.environ.get("RINGSIDE_OPTIONS_SEED", "0"))
-            random.Random(1).shuffle(pairs)
-            pairs = [pairs[(48 * seed + index) % len(pairs)] for index in range(48)]
+        pairs = [(*export, option) for index, export in enumerate(EXPORTS)
+                 for option in (OPTIONS if IS_FULL else [OPTIONS[index % len(OPTIONS)]])]
 
         def context(option):
             return ("--size=slide",) if option == "--plain" else ()  # only a slide has a title to omit
