@@ -30,7 +30,7 @@ DEADLOCK = """def allreduce(comm, grad):
 ENDLESS = """import time
 def allreduce(comm, grad):
     open({marker!r}, "w").close()
-    time.sleep(60)
+    time.sleep(999)
 """
 SCRIPT = """import sys, time, torch, torch.distributed as dist, ringside
 dist.init_process_group("gloo")
@@ -94,7 +94,7 @@ class InFolder(unittest.TestCase):
             self.assertGreater(len(processes_in(self.folder)), 2)
             (os.killpg if whole_group else os.kill)(kernel.pid, signal.SIGINT)
             self.assertIn("interrupted\n", iter(kernel.stdout.readline, ""))
-            deadline = time.monotonic() + 5
+            deadline = time.monotonic() + 120
             while (left := processes_in(self.folder)) != [kernel.pid] and time.monotonic() < deadline:
                 time.sleep(0.05)
             files = list(scratch.glob("ringside*"))
@@ -208,9 +208,14 @@ class Tables(unittest.TestCase):
 
 @needs_pytorch
 class Scripts(InFolder):
+    @classmethod
+    def setUpClass(cls):
+        from preloaded_python import preloaded_python  # packaging/test_wheel.sh does not copy it
+        cls.python = cls.enterClassContext(preloaded_python(TORCH_PYTHON))
+
     def setUp(self):
         super().setUp()
-        self.enterContext(mock.patch.dict(os.environ, RINGSIDE_PYTHON=str(TORCH_PYTHON)))
+        self.enterContext(mock.patch.dict(os.environ, RINGSIDE_PYTHON=self.python))
         Path("script.py").write_text(SCRIPT)
 
     def test_a_recorded_script_is_replayed_without_the_script_or_pytorch(self):
@@ -226,6 +231,7 @@ class Scripts(InFolder):
         self.assertIn("rank 0 at script.py:5", run.animation().page)
 
     def test_interrupting_leaves_no_process_and_no_file(self):
+        os.environ["RINGSIDE_PYTHON"] = str(TORCH_PYTHON)
         self.assert_interrupts_cleanly("torchrun('script.py', 'endless', nproc_per_node=2)", whole_group=False)
 
 

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A RINGSIDE_PYTHON for tests, whose processes are forks of one that has imported PyTorch. Each start saves 3 s.
 
-It supports only `-c CODE`, and does not work in a sandbox or inherit resource limits."""
+It supports only `-c CODE [ARGUMENTS]`, and does not work in a sandbox or inherit resource limits."""
+import atexit
 import contextlib
 import gc
 import importlib
@@ -27,7 +28,7 @@ import json, os, socket, sys
 numbers = [n for n in range({limit}) if os.path.exists(f"/proc/self/fd/{{n}}")]
 server = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
 server.connect({address!r})
-socket.send_fds(server, [json.dumps([sys.argv[2], numbers, os.getcwd(), dict(os.environ)]).encode()], numbers)
+socket.send_fds(server, [json.dumps([sys.argv[2:], numbers, os.getcwd(), dict(os.environ)]).encode()], numbers)
 for number in numbers:
     os.close(number)
 os._exit(int(server.recv(8) or 1))
@@ -50,7 +51,8 @@ def preloaded_python(python: str) -> Iterator[str]:
 
 
 def run_code(request: bytes, descriptors: list[int]) -> NoReturn:
-    code, numbers, folder, variables = json.loads(request)
+    (code, *arguments), numbers, folder, variables = json.loads(request)
+    sys.argv = ["-c", *arguments]
     os.setsid()
     copies = [os.dup2(one, 2 * MAX_DESCRIPTORS + index) for index, one in enumerate(descriptors)]
     os.closerange(3, 2 * MAX_DESCRIPTORS)
@@ -62,6 +64,7 @@ def run_code(request: bytes, descriptors: list[int]) -> NoReturn:
     sys.path[0] = ""
     try:
         exec(code, {})
+        atexit._run_exitfuncs()
     except SystemExit as request_to_exit:
         os._exit(int(bool(request_to_exit.code)))
     except BaseException:

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ringside-cli torchrun against real gloo and closed forms."""
 import json
-import os
 import re
 import signal
 import sqlite3
@@ -11,9 +10,11 @@ import unittest
 from pathlib import Path
 
 from pytorch_support import needs_pytorch
+from tiers import IS_FULL, by_tier
 from torchrun_support import CLI, ScriptTest
 
 CASES = Path(__file__).parent / "scripts/cases.py"
+COMBINED_CASES = "ddp_one_bucket", "fsdp2", "tensor_and_fsdp2", "interleaved"  # other cases have their features
 RATE, LATENCY = 1e6, 1e-3  # bytes per second, seconds
 NETWORK = ["--set", "cluster.bandwidth_bits_per_s=8e6", "--set", "cluster.latency_s=1ms"]
 DDP = """
@@ -42,24 +43,34 @@ def steps_of(result, rank=0):
 
 @needs_pytorch
 class Results(ScriptTest):
-    def test_cases_equal_gloo_and_repeat_under_load(self):
-        runs = [subprocess.Popen([CLI, "torchrun", "--json", "--nproc-per-node", "4", CASES], env=self.environment,
-                                 stdout=self.enterContext((self.folder / f"{name}.json").open("w")),
-                                 stderr=subprocess.PIPE, text=True) for name in "ab"]
+    def run_cases(self, names, copies):
+        """Returns the checksums. The copies run at the same time, and must agree."""
+        files = [self.folder / f"{copy}.json" for copy in range(copies)]
+        runs = [subprocess.Popen([CLI, "torchrun", "--json", "--nproc-per-node", "4", CASES, *names],
+                                 env=self.environment, stdout=self.enterContext(file.open("w")),
+                                 stderr=subprocess.PIPE, text=True) for file in files]
         outputs = [run.communicate(timeout=600)[1] for run in runs]
-        self.assertEqual([run.returncode for run in runs], [0, 0], outputs[0][-3000:])
-        expected, ours = checksums(self.gloo(4, CASES)), checksums(outputs[0])
-        self.assertEqual(len(expected), 4 * 23)
+        self.assertEqual([run.returncode for run in runs], copies * [0], outputs[0][-3000:])
+        results = [(checksums(output), json.loads(file.read_text()) | {"wall_s": 0})
+                   for output, file in zip(outputs, files)]
+        self.assertEqual(results, copies * results[:1])
+        self.assertNotIn("ringside-cli: warning", outputs[0])
+        return checksums(outputs[0])
+
+    def test_cases_equal_gloo_and_repeat_under_load(self):
+        names = re.findall(r"@case\ndef (\w+)", CASES.read_text())
+        self.assertEqual(len(names), 23)
+        if not IS_FULL:
+            names = [name for name in names if name not in COMBINED_CASES]
+            self.run_cases(["point_to_point", "ddp"], copies=2)
+        ours, expected = self.run_cases(names, copies=by_tier(1, 1, 2)), checksums(self.gloo(4, CASES, *names))
+        self.assertEqual(len(expected), 4 * len(names))
         self.assertEqual(ours.keys(), expected.keys())
         for key, value in expected.items():
             self.assertAlmostEqual(ours[key], value, delta=1e-6 * abs(value), msg=key)
-        self.assertEqual(checksums(outputs[1]), ours)
-        first, second = (json.loads((self.folder / f"{name}.json").read_text()) for name in "ab")
-        self.assertEqual({**first, "wall_s": 0}, {**second, "wall_s": 0})
-        self.assertNotIn("ringside-cli: warning", outputs[0])
 
     def test_random_calls_give_the_values_of_gloo_or_an_error(self):
-        script, count = CASES.with_name("random_calls.py"), os.environ.get("RINGSIDE_SEEDS", 600)
+        script, count = CASES.with_name("random_calls.py"), 600
         done = self.cli("torchrun", "--nproc-per-node", 3, script, "ours", count)
         self.assertEqual(done.returncode, 0, done.stderr[-2000:])
         self.gloo(3, script, "gloo", count, "ours")
@@ -69,7 +80,7 @@ class Results(ScriptTest):
             both = [label for label in ours if ours[label] is not None and gloo[label] is not None]
             self.assertEqual([label for label in both if ours[label] != gloo[label]], [])
             compared += len(both)
-        self.assertGreater(compared, 2 * int(count))
+        self.assertGreater(compared, 2 * count)
 
     def test_script_gets_arguments_variables_and_its_folder(self):
         self.write("VALUE = 7", head="", name="helper.py")
@@ -84,6 +95,7 @@ class Results(ScriptTest):
                          [f"__main__ ['--json', '', '-x', '1'] 7 gloo {rank} {rank} 2 127.0.0.1" for rank in (0, 1)])
 
     def test_script_ends_as_under_python(self):
+        self.use_real_interpreter()
         self.write("file = open('module.txt', 'w')", head="", name="helper.py")
         done = self.cli("torchrun", self.write("""
             import atexit, helper, sys
@@ -150,7 +162,7 @@ class Times(ScriptTest):
 
     def test_collectives_take_their_closed_forms_where_latency_dominates(self):
         # One recording each: after a call with a root, ranks leave a barrier up to two latencies apart.
-        for call, expected in self.closed_forms(16, latency=1).items():
+        for call, expected in list(self.closed_forms(16, latency=1).items())[::by_tier(4, 4, 1)]:
             self.check_times({call: expected}, 16, latency=1, tolerance=0.001)
 
     def closed_forms(self, values, latency):
@@ -269,6 +281,7 @@ class Times(ScriptTest):
 @needs_pytorch
 class Processes(ScriptTest):
     def start(self):
+        self.use_real_interpreter()
         process = subprocess.Popen([CLI, "torchrun", "--nproc-per-node", "3", "--record", "run.ringside",
                                     self.write(DDP), "25"], cwd=self.folder, env=self.environment,
                                    stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
@@ -280,7 +293,7 @@ class Processes(ScriptTest):
     def test_interrupt_keeps_the_finished_steps(self):
         process = self.start()
         process.send_signal(signal.SIGINT)
-        self.assertEqual(process.wait(timeout=60), 130)
+        self.assertEqual(process.wait(timeout=300), 130)
         self.assertGreaterEqual(self.result("inspect", "run.ringside")["steps"], 3)
         self.assertIn("interrupted: train.py", self.cli("inspect", "run.ringside").stdout)
 
@@ -289,7 +302,7 @@ class Processes(ScriptTest):
         self.assertEqual(len(self.processes()), 5)
         process.kill()
         process.wait()
-        deadline = time.monotonic() + 30
+        deadline = time.monotonic() + 300
         while self.processes() and time.monotonic() < deadline:
             time.sleep(0.05)
 

@@ -6,6 +6,7 @@ import unittest
 
 from pytorch_support import needs_pytorch
 from test_torchrun import steps_of
+from tiers import IS_FULL
 from torchrun_support import ScriptTest
 
 PLAIN = "import os, time, torch, ringside, torch.distributed as dist\nfrom torch import nn\n"
@@ -26,6 +27,11 @@ TRAIN = """
 
 @needs_pytorch
 class EmulatedGpus(ScriptTest):
+    def setUp(self):
+        super().setUp()
+        if IS_FULL:  # the emulation patches modules, so the order of imports can matter
+            self.use_real_interpreter()
+
     def run_script(self, body, *options, ranks=2):
         done = self.cli("torchrun", "--nproc-per-node", ranks, *options, self.write(body, PLAIN))
         self.assertEqual(done.returncode, 0, done.stderr)

@@ -91,10 +91,12 @@ class Mistakes(ScriptTest):
         self.explain("x = (", "train.py:3: SyntaxError")
 
     def test_crash(self):
+        self.use_real_interpreter()
         self.explain("dist.barrier(); rank and os.kill(os.getpid(), 9)\ndist.barrier()",
                      "rank 1: crashed or was killed", "train.py:3")
 
     def test_endless_loop(self):
+        self.use_real_interpreter()
         self.explain("while rank: pass", "raise --timeout", options=["--timeout", 2])
 
     def test_cuda(self):

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The notes of ringside-cli torchrun on wrong training, and their absence from correct scripts.
 
-Every rank is a process, so the less common cases run only with ALL_TRAINING_CASES=1."""
-import os
+Every rank is a process, so the less common cases run only in the full tier."""
 import re
 import unittest
 from pathlib import Path
 
 from pytorch_support import needs_pytorch
+from tiers import full_tier_only
 from torchrun_support import ScriptTest
 
 CASES = Path(__file__).resolve().parent / "scripts/training_cases.py"
@@ -16,7 +16,6 @@ CORRECT = ("sharded_by_hand", "tensor_parallel", "pipeline", "local_sgd")
 MORE_CORRECT = ("by_hand", "without_optimizer", "rounding", "accumulation", "scaler", "frozen_and_unused", "gan",
                 "warm_up", "uneven_inputs", "zero", "fsdp1", "fsdp2", "dtensor", "mesh:4", "experts",
                 "averaged_at_the_end", "local_sgd_in_ddp", "gossip", "parameter_server", "one_batch")
-on_request = unittest.skipUnless(os.environ.get("ALL_TRAINING_CASES"), "set ALL_TRAINING_CASES=1")
 
 
 @needs_pytorch
@@ -35,7 +34,7 @@ class Training(ScriptTest):
     def test_correct_scripts_get_no_note(self):
         self.expect(CORRECT)
 
-    @on_request
+    @full_tier_only
     def test_more_correct_scripts_get_no_note(self):
         self.expect(MORE_CORRECT)
 
@@ -48,7 +47,7 @@ class Training(ScriptTest):
         replay = self.cli("simulate", "run.ringside")
         self.assertEqual(NOTE.findall(replay.stdout + replay.stderr), notes)
 
-    @on_request
+    @full_tier_only
     def test_different_starts_without_an_optimizer(self):
         self.expect(["wrong_start_without_optimizer"], "before the first update, so the ranks train different models")
 
@@ -62,18 +61,18 @@ class Training(ScriptTest):
                     "rank 2: 4 of the optimizer's 4 parameters belong to no module",
                     "wrong_nan.2.weight first contains NaN or infinity on rank 4 after step 6.")
 
-    @on_request
+    @full_tier_only
     def test_different_schedules(self):
         self.expect(["wrong_schedule"], "after step 4, in which their learning rates are 0.1 and 0.05")
 
     def test_only_the_loss_is_exchanged(self):
         self.expect(["wrong_logged"], "after step 1, and they exchange neither gradients nor weights. If")
 
-    @on_request
+    @full_tier_only
     def test_one_gradient_is_left_out(self):
         self.expect(["wrong_left_out"], "wrong_left_out.2.bias first differs between ranks 0 and 1 after step 1, while")
 
-    @on_request
+    @full_tier_only
     def test_a_stopped_run_may_yet_average_or_warm_up(self):
         self.expect(["local_sgd", "warm_up", "scaler"], "do not average it later", options=["--steps", 3])
 
