@@ -11,6 +11,7 @@ from mutants import python_with_numpy
 from pytorch_support import TORCH_PYTHON, needs_pytorch
 from test_python_allreduce import cli
 from test_python_training import InFolder, query
+from tiers import IS_FULL
 
 WEIGHTS = "SELECT cluster_ps, weights_sha256 FROM end"
 
@@ -44,7 +45,8 @@ class LibraryTest(InFolder):
 
 class MpiTest(LibraryTest):
     def test_verdicts_are_those_of_mpich(self):
-        self.assert_verdicts({name: case for name, case in MPI.items() if name not in ("ring", "pickled")})
+        omitted = () if IS_FULL else ("ring", "pickled", "any-source", "longest-buffered")  # correct code takes longest
+        self.assert_verdicts({name: case for name, case in MPI.items() if name not in omitted})
 
     def test_only_what_the_function_needs_runs(self):
         source = "import no_such_plots, os\n" + edited(MPI_RING, "    comm = MPI.COMM_WORLD\n", "")
@@ -81,16 +83,20 @@ class MpiTest(LibraryTest):
 class TorchTest(LibraryTest):
     @needs_pytorch
     def test_verdicts_are_those_of_gloo(self):
-        """Each case imports PyTorch in every rank, so the others are left to the benchmark."""
-        self.assert_verdicts({name: TORCH[name] for name in ("send-first", "dropped-request")},
-                             RINGSIDE_PYTHON=TORCH_PYTHON)
+        """Each case imports PyTorch."""
+        names = TORCH if IS_FULL else ["ring"]
+        self.assert_verdicts({name: TORCH[name] for name in names}, RINGSIDE_PYTHON=TORCH_PYTHON)
 
     @needs_pytorch
     def test_grading_finds_pytorch_for_the_files_that_import_it(self):
         path = os.pathsep.join([str(Path(python_with_numpy()).parent), str(Path(TORCH_PYTHON).parent),
                                 os.environ["PATH"]])
-        grades = self.grade({"torch_ring": TORCH_RING, "mpi_ring": MPI_RING}, PATH=path, RINGSIDE_PYTHON="")
-        self.assertEqual([points for points, _ in grades.values()], [10, 10], grades)
+        # Each sandbox imports PyTorch. A correct ring needs eight of them, and a wrong one two.
+        name, expected = ("ring", 10) if IS_FULL else ("send-first", 0)
+        grades = self.grade({"torch_ring": TORCH[name].source, "mpi_ring": MPI[name].source},
+                            PATH=path, RINGSIDE_PYTHON="")
+        self.assertEqual([points for points, _ in grades.values()], [expected, expected], grades)
+        self.assertIn(TORCH[name].message.replace("ring.py", "torch_ring.py"), grades["torch_ring"][1])
 
     def test_missing_pytorch_is_named(self):
         python = Path("python").absolute()  # answers the search for PyTorch with no

@@ -17,6 +17,7 @@ from pathlib import Path
 from lms_mocks import zipped
 from mutants import python_with_numpy
 from test_python_allreduce import CLI, InScratchFolder, cli
+from tiers import IS_FULL, by_tier, full_tier_only
 
 GRADE = "assignment", "grade", "ring-allreduce", "class", "--run-code"
 RING = """def allreduce(comm, grad):
@@ -119,7 +120,7 @@ class CertainGradesTest(InScratchFolder):
 
     def test_changes_that_keep_the_meaning_keep_the_points(self):
         files, expected = {}, {}
-        for seed in range(int(os.environ.get("RINGSIDE_SEEDS", 5))):
+        for seed in range(by_tier(1, 1, 5)):
             for name, function, points in ((f"right{seed}", RING, "10"), (f"wrong{seed}", WRONG, "0")):
                 files |= {f"{name}/{file}": text for file, text in variant(random.Random(seed), function).items()}
                 expected[name] = points
@@ -128,6 +129,7 @@ class CertainGradesTest(InScratchFolder):
             needs_plot = expected[name] == "0" and "no_such_plots" in feedback  # which clears the function's log
             self.assertEqual(points, "" if needs_plot else expected[name], feedback)
 
+    @full_tier_only
     def test_experiments_never_run_and_slow_setup_counts(self):
         count = Path("count").absolute()
         experiment = f"import time\nopen({str(count)!r}, 'a').write(str(time.sleep(0.1)))"
@@ -143,10 +145,11 @@ class CertainGradesTest(InScratchFolder):
         files = {"a.py": "import scipie\n" + NUMPY + uses, "b.ipynb": notebook("from scipie import *", RING),
                  "c.py": NUMPY + RING + "    import scipie\n", "d.py": "import os\nallreduce = os.kill(os.getpid(), 9)",
                  "e.ipynb": notebook(NUMPY, RING, "from scipie import jit\n@jit\n" + WRONG)}
-        for name, (points, feedback) in zip(files, self.grade(files).values()):
+        commands = ["check"], ["assignment", "check", "ring-allreduce"]
+        for index, (name, (points, feedback)) in enumerate(zip(files, self.grade(files).values())):
             self.assertEqual(points, "")
             self.assertRegex(feedback, "^Not graded: .*(No module named 'scipie'|signal 9)")
-            for command in (["check"], ["assignment", "check", "ring-allreduce"]):
+            for command in commands if IS_FULL else [commands[index % 2]]:
                 done = cli(*command, f"class/{name}")
                 cause = feedback.partition(" Suggested")[0]
                 self.assertEqual((done.returncode, done.stderr), (2, f"ringside-cli: {cause}\n"))
@@ -196,6 +199,7 @@ class CertainGradesTest(InScratchFolder):
                            "a/config.json": '{"hops": 2}'})
         self.assertEqual((rows["a"][0], os.listdir("class/a/logs")), ("10", []), rows)
 
+    @full_tier_only
     def test_a_failure_before_a_redefinition_keeps_the_earlier_function_as_in_ipython(self):
         rows = self.grade({"a.ipynb": notebook(NUMPY, WRONG, "assert False\n" + RING),
                            "b.ipynb": notebook(NUMPY, RING, "assert False\n" + WRONG),
@@ -214,7 +218,7 @@ class CertainGradesTest(InScratchFolder):
         self.assertEqual(self.grade({"a.py": "import os\n" + NUMPY + RING + kill}, **self.unisolated())["a"][0], "10")
 
     def test_finished_rows_survive(self):
-        write_class({"a.py": NUMPY + WRONG, "b.py": "import time\ndef allreduce(c, g):\n    time.sleep(9)"})
+        write_class({"a.py": NUMPY + WRONG, "b.py": "import time\ndef allreduce(c, g):\n    time.sleep(999)"})
         for number in (signal.SIGINT, signal.SIGKILL):
             Path("grades.csv").unlink(missing_ok=True)
             with subprocess.Popen([CLI, *GRADE, "--to", "grades.csv"], stdout=subprocess.PIPE, text=True,

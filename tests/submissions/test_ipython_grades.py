@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Grades generated notebooks and their exported scripts, and compares the points with IPython's verdict.
 
-RINGSIDE_SEEDS         the number of notebooks; each is handed in twice, as itself and as a script
 RINGSIDE_FIRST_SEED    the first seed (default 0)
 RINGSIDE_PYTHON        the grader's Python
 RINGSIDE_TEST_IPYTHON  the student's Python, with IPython and NumPy (default: the first such python3 on PATH)
@@ -21,11 +20,12 @@ from pathlib import Path
 from notebook_formats import submissions
 from notebook_generator import Cell, Generator, Notebook
 from notebook_solutions import MEGATRON, RING
+from tiers import by_tier
 
 CLI = os.environ["RINGSIDE_CLI"]
 ORACLE = Path(__file__).resolve().with_name("ipython_oracle.py")
 FIRST_SEED = int(os.environ.get("RINGSIDE_FIRST_SEED", 0))
-SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get("RINGSIDE_SEEDS", 6)))
+SEEDS = range(FIRST_SEED, FIRST_SEED + by_tier(2, 2, 6))
 
 
 @dataclass
@@ -144,8 +144,7 @@ class IPythonGradesTest(unittest.TestCase):
             self.fail(f"{len(violations)} of {len(cases)} grades contradict IPython; the submissions are in "
                       f"{keep(violations, ungraded)}\n" + "".join(case.describe() for case in violations))
         # The goals apply to large samples. This bound only rejects a grader that leaves most cells empty.
-        if len(SEEDS) >= 6:
-            self.assertLess(len(ungraded), len(cases) / 2)
+        self.assertLess(len(ungraded), len(cases) / 2)
 
 
 if __name__ == "__main__":

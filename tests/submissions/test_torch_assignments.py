@@ -16,6 +16,7 @@ from pathlib import Path
 import torch_mutants
 from preloaded_python import preloaded_python
 from pytorch_support import TORCH_PYTHON, needs_pytorch
+from tiers import IS_FULL, full_tier_only
 
 CLI = os.environ["RINGSIDE_CLI"]
 RESOURCES = Path(__file__).resolve().parents[2] / "resources"
@@ -73,6 +74,18 @@ def grades():
         return {row["student"]: row for row in csv.DictReader(table)}
 
 
+def ddp_assignment():
+    """Only the full tier runs all its cases; the others get a copy with the first, which has two ranks."""
+    if IS_FULL:
+        return "ddp-overlap"
+    cli("assignment", "copy", "ddp-overlap", "short")
+    spec = json.loads(Path("short/assignment.json").read_text())
+    case = spec["cases"][0]
+    criterion = spec["criteria"][0] | {"points": 20, "cases": [case["id"]]}
+    write("short/assignment.json", json.dumps(spec | {"cases": [case], "criteria": [criterion]}))
+    return "short"
+
+
 class InScratchFolder(unittest.TestCase):
     def setUp(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
@@ -115,12 +128,13 @@ class TorchTest(InScratchFolder):
     def setUpClass(cls) -> None:
         cls.python = cls.enterClassContext(preloaded_python(TORCH_PYTHON))
 
-    def expect(self, name, submissions):
+    def expect(self, name, submissions, full_only=()):
         """Each has its source, the points that it should get, and patterns for the reasons of criteria."""
         def check(key):
             write(f"{key}/answer.py", submissions[key][0])
             return cli("assignment", "check", name, f"{key}/answer.py", "--json", RINGSIDE_PYTHON=self.python)
 
+        submissions = {key: case for key, case in submissions.items() if IS_FULL or key not in full_only}
         with ThreadPoolExecutor(2) as pool:
             for (key, (_, points, reasons)), done in zip(submissions.items(), pool.map(check, submissions)):
                 with self.subTest(key):
@@ -145,15 +159,25 @@ class TorchTest(InScratchFolder):
             "deadlock": (edited(DDP, "dist.broadcast(", "dist.get_rank() or dist.recv(tensor, 1); dist.broadcast("), 0,
                          {"correctness": f"deadlock: rank 0 at answer.py:{line} waits to receive from rank 1"}),
             "uncounted-work": (UNCOUNTED + DDP, None, {"time": "counted operations are fewer"}),
-            "wrapped": (WRAPPED_DDP, 0, {"correctness": "does not allow"})})
+            "wrapped": (WRAPPED_DDP, 0, {"correctness": "does not allow"})}, full_only=["no-overlap"])
 
     def test_mutants_lose_the_points_of_their_requirement(self) -> None:
-        """A sample; tests/system/mutants.py runs all of them."""
         for name, mutants in torch_mutants.MUTANTS.items():
             self.assertEqual(len({torch_mutants.source_of(name, one) for one in mutants}), len(mutants))
-            for one in random.Random(1).sample([one for one in mutants if one.criterion], 3):
+            wrong = [one for one in mutants if one.criterion]
+            failing_early = [one for one in wrong if one.criterion == "correctness"]
+            for one in wrong if IS_FULL else random.Random(1).sample(failing_early, 1):
                 with self.subTest(name=name, requirement=one.requirement):
                     self.assertIn(one.criterion, torch_mutants.lost_criteria(CLI, self.python, name, one))
+
+    @full_tier_only
+    def test_other_mutants_lose_points_or_train_correctly(self) -> None:
+        for name, mutants in torch_mutants.MUTANTS.items():
+            for one in (one for one in mutants if not one.criterion):
+                with self.subTest(name=name, requirement=one.requirement):
+                    sources = {name: torch_mutants.source_of(name, one)}
+                    self.assertTrue(torch_mutants.lost_criteria(CLI, self.python, name, one)
+                                    or torch_mutants.trains_under_gloo(self.python, sources))
 
     def test_futures_polls_and_coalesced_calls_are_judged_as_under_gloo(self):
         start = "self.work = dist.all_reduce(self.flat, async_op=True)"
@@ -165,13 +189,13 @@ class TorchTest(InScratchFolder):
             "future": (future, 20, {}),
             "coalesced": (coalesced, 20, {}),
             "polls": (edited(DDP, start, start + "; self.work.is_completed()", "self.work.wait()",
-                             "while not self.work.is_completed(): pass"), 20, {})})
+                             "while not self.work.is_completed(): pass"), 20, {})}, full_only=["future", "polls"])
 
     def test_a_killed_rank_is_tried_again(self):
         mark = Path("killed").absolute()
         kill = ("import os, torch\nif torch.distributed.get_rank() == 1 and not os.path.exists(MARK):\n    {}\n"
                 "    torch.patch = os.kill(os.getpid(), 9)\n").replace("MARK", repr(str(mark)))
-        self.expect("ddp-overlap", {"once": (kill.format(f"os.mkdir({str(mark)!r})") + DDP, 20, {})})
+        self.expect(ddp_assignment(), {"once": (kill.format(f"os.mkdir({str(mark)!r})") + DDP, 20, {})})
         mark.rmdir()
         write("always.py", kill.format("pass") + DDP)
         done = cli("assignment", "check", "ddp-overlap", "always.py", RINGSIDE_PYTHON=self.python)
@@ -186,7 +210,8 @@ class TorchTest(InScratchFolder):
             "unsharded": (UNSHARDED, 12, {"state": "state fraction of any rank is 1,"}),
             "no-padding": (edited(ZERO, "-sum(self.sizes) % self.world_size", "0"), 0, {}),
             "keeps-a-buffer": (edited(ZERO, "del self.flat", "pass"), 15, {"state": "free all buffers"}),
-            "wrapped": (WRAPPED_ZERO, 0, {"correctness": "torch.distributed.optim, which .* does not allow"})})
+            "wrapped": (WRAPPED_ZERO, 0, {"correctness": "torch.distributed.optim, which .* does not allow"})},
+            full_only=["unsharded", "keeps-a-buffer"])
 
     def test_a_class_is_graded_with_one_interpreter_per_rank(self):
         alone = "import os  # not sys.modules\nassert 'python' not in os.path.realpath(f'/proc/{os.getppid()}/exe')\n"
@@ -196,7 +221,7 @@ class TorchTest(InScratchFolder):
         write("class/ada/homework.ipynb", json.dumps({"cells": cells}))
         write("class/ada/answer.py", alone)
         write("class/ada/train.py", (RESOURCES / "assignments/ddp-overlap/train.py").read_text())
-        done = cli("assignment", "grade", "ddp-overlap", "class", "--run-code", "--to", "grades.csv",
+        done = cli("assignment", "grade", ddp_assignment(), "class", "--run-code", "--to", "grades.csv",
                    RINGSIDE_PYTHON=TORCH_PYTHON)
         self.assertEqual(done.stdout, "ada: 20 of 20\n", done.stderr + str(grades()))
         self.assertEqual(grades()["ada"]["max_points"], "20")
@@ -216,7 +241,7 @@ class TorchTest(InScratchFolder):
         self.assertIn("cases.py: line 4: KeyError", done.stderr)
 
     def test_the_solutions_are_correct_under_gloo(self):
-        self.assertTrue(torch_mutants.trains_under_gloo(TORCH_PYTHON, {"ddp-overlap": DDP, "sharded-optimizer": ZERO}))
+        self.assertTrue(torch_mutants.trains_under_gloo(self.python, {"ddp-overlap": DDP, "sharded-optimizer": ZERO}))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mutates the assignments' solutions, and decides without the checker whether a mutant changes the result."""
 import ast
-import concurrent.futures
 import contextlib
 import copy
 import functools
@@ -10,12 +9,8 @@ import os
 import shutil
 import sqlite3
 import subprocess
-import sys
 import tempfile
 from pathlib import Path
-
-import torch_mutants
-from preloaded_python import preloaded_python
 
 SOLUTIONS = Path(__file__).resolve().parents[2] / "resources/python"
 NAMES = "ring_allreduce", "megatron_mlp", "pipeline_1f1b"
@@ -124,39 +119,3 @@ def keeps_the_result(cli, name, source):
         return subprocess.run([python_with_numpy(), "-B", reference], input=source, text=True).returncode == 0
     scenario = "pipeline" if name == "pipeline_1f1b" else "tensor-parallel"
     return trained_weights(cli, scenario, source) == trained_weights(cli, scenario, None)
-
-
-def undetected_torch_mutants(cli: str, name: str) -> int:
-    from pytorch_support import TORCH_PYTHON  # the search takes time, which the NumPy tests need not spend
-    cases, wrong, losers = torch_mutants.MUTANTS[name], 0, 0
-    with preloaded_python(TORCH_PYTHON) as python, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        for one, lost in zip(cases, pool.map(functools.partial(torch_mutants.lost_criteria, cli, python, name), cases)):
-            as_expected = one.criterion in lost if one.criterion else bool(lost) or torch_mutants.trains_under_gloo(
-                TORCH_PYTHON, {name: torch_mutants.source_of(name, one)})
-            wrong, losers = wrong + (not as_expected), losers + bool(lost)
-            reason = lost.get(one.criterion) or lost or "full points"
-            print("  ok" if as_expected else "  UNDETECTED", f"{one.requirement}: {reason}", flush=True)
-    print(f"{name}: {len(cases)} mutants, {losers} lose points", flush=True)
-    return wrong
-
-
-def main(cli, *names):
-    wrong = 0
-    for name in names or (*NAMES, *torch_mutants.MUTANTS):
-        if name in torch_mutants.MUTANTS:
-            wrong += undetected_torch_mutants(cli, name)
-            continue
-        cases = list(mutants(name))
-        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-            points = pool.map(lambda case: correctness_points(cli, case[1]), cases)
-            survivors = [case for case, earned in zip(cases, points) if earned > 0]
-        print(f"{name}: {len(cases)} mutants, {len(survivors)} with points for correctness", flush=True)
-        for description, source in survivors:
-            same = keeps_the_result(cli, name, source)
-            wrong += not same
-            print("  same result" if same else "  OTHER RESULT", description, flush=True)
-    return 1 if wrong else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))

@@ -5,7 +5,6 @@ import contextlib
 import csv
 import json
 import os
-import shutil
 import signal
 import subprocess
 import tempfile
@@ -15,6 +14,8 @@ import zipfile
 from pathlib import Path
 
 from lms_mocks import SOLUTION, SYSTEMS, WRONG, Files, hand_ins, members, notebook, student_id, write_zip, zipped
+from mutants import python_with_numpy
+from tiers import IS_FULL
 
 CLI = os.environ["RINGSIDE_CLI"]
 GRADE = "assignment", "grade", "ring-allreduce", "--run-code"
@@ -42,15 +43,13 @@ def answers(student: str, lesson: str) -> bytes:
 
 
 def without_bubblewrap() -> dict[str, str]:
-    programs = (shutil.which(os.environ.get("RINGSIDE_PYTHON", "python3"), path=path) for path in os.get_exec_path())
-    python = next(program for program in programs
-                  if program and subprocess.run([program, "-Ic", "import numpy"], capture_output=True).returncode == 0)
-    return os.environ | {"PATH": os.getcwd(), "RINGSIDE_PYTHON": python}
+    return os.environ | {"PATH": os.getcwd()}
 
 
 class LmsGradingTest(unittest.TestCase):
     def setUp(self) -> None:
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
+        os.environ["RINGSIDE_PYTHON"] = python_with_numpy()
 
     def grade(self, source: str) -> str:
         done = cli(*GRADE, source, "--to", "grades.csv")
@@ -60,20 +59,24 @@ class LmsGradingTest(unittest.TestCase):
 
     def test_each_layout_gives_one_row_per_student_as_zip_and_as_folder(self) -> None:
         # Only Canvas has the correct solutions, which take the longest to check.
-        for system in SYSTEMS:
+        for index, system in enumerate(SYSTEMS):
             with self.subTest(system):
-                cases = 2 * (hand_ins() if system == "canvas" else hand_ins(WRONG, "0"))
+                cases = hand_ins() if system == "canvas" else hand_ins(WRONG, "0")
+                # The offset gives Canvas the project, whose points show that the right file was chosen.
+                cases = 2 * cases if IS_FULL else cases[(index + 2) % len(SYSTEMS)::len(SYSTEMS)]
                 files = dict(members(system, [files for files, _ in cases]))
                 write_zip(Path("download.zip"), files.items())
                 write_files(system, files)
                 table = self.grade("download.zip")
                 rows = rows_of(table)
-                self.assertEqual([row["lms"] for row in rows], 30 * [system])
+                self.assertEqual([row["lms"] for row in rows], len(cases) * [system])
                 self.assertEqual({row["lms_id"]: row["points"] for row in rows},
                                  {student_id(system, n): points for n, (_, points) in enumerate(cases)})
                 for row in rows:
                     self.assertEqual(row["points"] == "", row["feedback"].startswith("Not graded: "), row)
-                self.assertEqual(self.grade(system), table)
+                    self.assertEqual(row["points"] == "0", "unfinished" in row["feedback"], row)
+                if IS_FULL or system == "moodle":
+                    self.assertEqual(self.grade(system), table)
 
     def test_a_damaged_member_affects_only_its_student(self) -> None:
         data = zipped({"a.py": b"MARK" + WRONG, "b.py": WRONG}, zipfile.ZIP_STORED)
@@ -123,7 +126,7 @@ class LmsGradingTest(unittest.TestCase):
         vandal = ("import pathlib as p, time\ndef allreduce(comm, grad):\n"
                   f"    p.Path('{zoe}').write_text('')\n    p.Path('{zack}').unlink(True)\n")
         for interrupt in (False, True):
-            write_files("class", {"aaron.py": (vandal + interrupt * "    time.sleep(9)").encode(),
+            write_files("class", {"aaron.py": (vandal + interrupt * "    time.sleep(999)").encode(),
                                   "zack.py": WRONG, "zoe.py": SOLUTION})
             with subprocess.Popen([CLI, *GRADE, "class", "--to", "grades.csv"], env=without_bubblewrap(), text=True,
                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:

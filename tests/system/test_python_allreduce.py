@@ -12,6 +12,9 @@ import time
 import unittest
 from pathlib import Path
 
+from mutants import python_with_numpy
+from tiers import IS_FULL
+
 CLI = os.environ["RINGSIDE_CLI"]
 SOLUTION = Path(__file__).resolve().parents[2] / "resources/python/ring_allreduce_solution.py"
 RING = """import numpy as np
@@ -90,10 +93,13 @@ CORRECT = {
     "prints": (RING + "    print('x' * 1_100_000)\n", 10, []),
     "windows": ("\ufeff# Jürgen\r\n" + RING.replace("\n", "\r\n"), 10, []),
     "irecv": (ring(RECEIVE, "comm.irecv(got, (r - 1) % w).wait()"), 10, []),
+    "all-styles": ("\ufeff# Jürgen\r\n" + ring(RECEIVE, "comm.irecv(got, (r - 1) % w).wait()", "\n", "\r\n")
+                   + "    print('x' * 1_100_000)\r\n", 10, []),
     "send-first": (ring("sent = comm.isend", "comm.send", "sent.wait()", "pass"), 8, ["unbuffered-deadlock"]),
     "no-wait": (ring("sent.wait()", "pass"), 9, ["send-without-wait"]),
     "through-root": (THROUGH_ROOT, 4, []),
 }
+GRADED = [*MISTAKES, *CORRECT] if IS_FULL else ["crashes", "exits", "writes-forever", "formula"]
 
 
 def cli(*arguments, **variables):
@@ -124,14 +130,16 @@ class InScratchFolder(unittest.TestCase):
         self.scratch = folder / "scratch"
         self.scratch.mkdir()
         os.environ["TMPDIR"] = str(self.scratch)
+        os.environ["RINGSIDE_PYTHON"] = python_with_numpy()  # saves each command the search
 
 
 class PythonAllreduceTest(InScratchFolder):
     @classmethod
     def setUpClass(cls):
-        """Grades all submissions in the background. The tests that run meanwhile are its load."""
+        """Grades the submissions in the background. The tests that run meanwhile are its load."""
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        for name, (source, *_) in (MISTAKES | CORRECT).items():
+        for name in GRADED:
+            source = (MISTAKES | CORRECT)[name][0]
             (folder / "class" / name).mkdir(parents=True)
             (folder / "class" / name / "ring.py").write_bytes(source.encode())
         cls.grade = "assignment", "grade", "ring-allreduce", folder / "class", "--run-code", "--to"
@@ -167,6 +175,8 @@ class PythonAllreduceTest(InScratchFolder):
 
     def test_correct_code_passes_even_when_slow(self):
         for name, (source, points, warnings) in CORRECT.items():
+            if not IS_FULL and name in ("ring", "prints", "windows", "irecv"):  # see "all-styles"
+                continue
             with self.subTest(name):
                 result = self.check(source)
                 self.assertEqual((result["points"], [item["kind"] for item in result["warnings"]]), (points, warnings))
@@ -184,8 +194,7 @@ class PythonAllreduceTest(InScratchFolder):
         points = {row["student"]: int(row["points"] or row["suggested_points"]) for row in rows}
         self.assertEqual({row["student"] for row in rows if not row["points"]} - {"syntax"},
                          {"crashes", "exits", "writes-forever"})
-        self.assertEqual(points, dict.fromkeys(MISTAKES, 0) | {name: case[1] for name, case in CORRECT.items()})
-        self.assertEqual(len(points), 30)
+        self.assertEqual(points, {name: CORRECT[name][1] if name in CORRECT else 0 for name in GRADED})
 
     def test_every_student_gets_one_row(self):
         for name in ("Zoë/ring.zip", "Anna G/work/ring.py", "Anna G/work/test_ring.py", "Group/Ada/ring.py",

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import mutants
 from test_python_allreduce import CLI, RING, SEND, InScratchFolder, body, cli, ring
+from tiers import IS_FULL
 
 ALLGATHER = "if s < w - 1 else got"
 WRONG_SUMS = {
@@ -110,7 +111,7 @@ class CheckerTest(InScratchFolder):
         cases = {"unchunked": (UNCHUNKED, [4, 2, 0, 0, 0]), "direct": (DIRECT, [4, 0, 0, 0, 0]),
                  "to-itself": (TO_ITSELF, [4, 2, 2, 1, 1]),
                  "waits-first": (ring(SEND, SEND + "; sent.wait()"), [2, 2, 2, 1, 1])}
-        for name, (source, points) in cases.items():
+        for name, (source, points) in list(cases.items())[::1 if IS_FULL else 2]:
             with self.subTest(name):
                 result = self.check(source)
                 self.assertEqual({item["id"]: item["points"] for item in result["criteria"]},
@@ -153,9 +154,9 @@ class CheckerTest(InScratchFolder):
         self.assertNotEqual(*first)
 
     def test_mutants_with_points_keep_the_result(self):
-        """A sample; mutants.py runs all of them."""
         for name in mutants.NAMES:
-            for description, source in random.Random(1).sample(list(mutants.mutants(name)), 6):
+            cases = list(mutants.mutants(name))
+            for description, source in cases if IS_FULL else random.Random(1).sample(cases, 1):
                 with self.subTest(description):
                     self.assertTrue(mutants.correctness_points(CLI, source) == 0
                                     or mutants.keeps_the_result(CLI, name, source))

@@ -13,6 +13,7 @@ import unittest
 from pathlib import Path
 
 from test_python_allreduce import CLI, MISTAKES, RING, InScratchFolder, cli, processes_in, wait_until
+from tiers import IS_FULL
 
 RESOURCES = Path(__file__).resolve().parents[2] / "resources"
 MEGATRON = (RESOURCES / "python/megatron_mlp_solution.py").read_text()
@@ -115,6 +116,12 @@ def query(record, sql):
         return database.execute(sql).fetchall()
 
 
+def modes(index):
+    """The full tier tries each case in both modes; the others alternate."""
+    both = "simulate", "run"
+    return both if IS_FULL else [both[index % 2]]
+
+
 class InFolder(InScratchFolder):
     def train(self, mode, scenario, source, *settings, code=0):
         """Returns the run file and the standard error."""
@@ -131,15 +138,16 @@ class InFolder(InScratchFolder):
 class TrainingTest(InFolder):
     def test_solutions_equal_the_built_in_architectures(self):
         straggler = 'cluster.stragglers=[{"kind": "random", "delay_s": 0.003}]'
-        cases = [("first-run", RING), ("first-run", RING, "workers=7", straggler), ("tensor-parallel", MEGATRON),
-                 ("tensor-parallel", MEGATRON, "workers=3", straggler), ("pipeline", PIPELINE),
-                 ("pipeline", PIPELINE, "workers=5", "microbatches=3", straggler),
-                 ("pipeline", GPIPE, "architecture.schedule=gpipe"), ("3d-parallel", THREE_D)]
+        cases = [("first-run", RING, "workers=7", straggler), ("tensor-parallel", MEGATRON, "workers=3", straggler),
+                 ("3d-parallel", THREE_D), ("pipeline", PIPELINE, "workers=5", "microbatches=3", straggler),
+                 ("pipeline", GPIPE, "architecture.schedule=gpipe")]
+        if IS_FULL:
+            cases += [("first-run", RING), ("tensor-parallel", MEGATRON), ("pipeline", PIPELINE)]
         facts = ("SELECT cluster_ps, weights_sha256, compute_ps, bytes_sent, messages_sent, gradients, "
                  "peak_microbatches, activation_peak_bytes FROM node, end ORDER BY rank")
-        for scenario, source, *settings in cases:
+        for index, (scenario, source, *settings) in enumerate(cases):
             expected = query(self.train("simulate", scenario, None, *settings)[0], facts)
-            for mode in "simulate", "run":
+            for mode in modes(index):
                 with self.subTest(scenario=scenario, settings=settings, mode=mode):
                     self.assertEqual(query(self.train(mode, scenario, source, *settings)[0], facts), expected)
 
@@ -193,8 +201,8 @@ class TrainingTest(InFolder):
                  in_third_step("__import__('subprocess').Popen(['sleep', '999']); 1 / 0"):
                  "W2 at code.py:7: ZeroDivisionError",
                  in_third_step("__import__('os').abort()"): "W2 at code.py:7: Python crashed with signal 6"}
-        for source, message in cases.items():
-            for mode in "simulate", "run":
+        for index, (source, message) in enumerate(cases.items()):
+            for mode in modes(index):
                 with self.subTest(message, mode=mode):
                     record, errors = self.train(mode, "first-run", source, code=1)
                     self.assertIn(message, errors)
@@ -246,7 +254,7 @@ class StepCheckTest(InFolder):
     def test_collectives_groups_and_split_backward_passes_are_correct(self):
         halves = edited(OVERLAPPED, "model.backward(layer, grad)",
                         "model.backward_input(layer, grad); model.backward_weight(layer)")
-        for source in COLLECTIVES, THREE_D, halves:
+        for source in (COLLECTIVES, THREE_D, halves) if IS_FULL else [edited(COLLECTIVES, OVERLAPPED, halves)]:
             result = self.check(source)
             self.assertEqual((result["failure"], result["warnings"], result["points"]), (None, [], None))
 
@@ -259,7 +267,9 @@ class StepCheckTest(InFolder):
             self.assertEqual(self.check(source)["assignment"], assignment, source)
 
     def test_1f1b_stores_the_published_number_of_microbatches(self):
-        for cost in self.check(PIPELINE)["costs"]:  # p - s: Narayanan et al., arXiv 2104.04473, section 2.2.1
+        result = self.check(PIPELINE)
+        self.assertEqual(result["points"], 10)
+        for cost in result["costs"]:  # p - s: Narayanan et al., arXiv 2104.04473, section 2.2.1
             self.assertEqual(cost["peak_microbatches"], list(range(cost["workers"], 0, -1)))
 
     def test_assignments_are_graded(self):
@@ -271,6 +281,9 @@ class StepCheckTest(InFolder):
         classes = {"pipeline-1f1b": {"starter": (None, 2), "solution": (PIPELINE, 10), "blocking": (blocking, 9),
                                      "serial": (no_pipelining, 2), "other": (RING, 0)},
                    "megatron-mlp": {"starter": (None, 0), "solution": (MEGATRON, 10), "twice": (twice, 7)}}
+        if not IS_FULL:  # other tests check the solutions
+            classes = {name: {key: case for key, case in students.items() if key in ("starter", "other", "twice")}
+                       for name, students in classes.items()}
         for name, students in classes.items():
             self.assertEqual(cli("assignment", "start", name, f"{name}/starter").returncode, 0)
             for student, (source, _) in students.items():
@@ -283,12 +296,21 @@ class StepCheckTest(InFolder):
 
 
 class ConsentTest(InFolder):
-    def setUp(self):
-        super().setUp()
-        self.source = RING + "# </script><script>alert(1)</script>\n"
-        self.record, _ = self.train("simulate", "first-run", self.source)
+    source = RING + "# </script><script>alert(1)</script>\n"
+    record = "shared.ringside"
+    files = None
+
+    def create_files(self):
+        os.rename(self.train("simulate", "first-run", self.source)[0], self.record)
         for what, target in ("scenario", "shared.json"), ("page", "shared.html"), ("chart:waiting", "shared.svg"):
             self.assertEqual(cli("export", self.record, "--what", what, "--to", target).returncode, 0)
+        return {path: path.read_bytes() for path in Path().glob("*.*")}
+
+    def setUp(self):
+        super().setUp()
+        ConsentTest.files = self.files or self.create_files()
+        for path, data in self.files.items():
+            path.write_bytes(data)
         self.spy = Path("spy").absolute()
         self.spy.write_text(f"#!/bin/sh\n: > {self.spy}.started\n")
         self.spy.chmod(0o755)
@@ -321,12 +343,15 @@ class ConsentTest(InFolder):
                 self.assertIn("cannot be forked" if command[0] == "fork" else "--trust", done.stderr)
 
     def test_commands_that_only_read_it_work(self):
-        commands = [(name, "shared.json") for name in ("predict", "advise", "layouts", "calibrate")]
+        commands = [(name, "shared.json") for name in ("predict", "advise", "layouts")]
+        if IS_FULL:
+            commands.append(("calibrate", "shared.json"))
         commands += [("scenario", name, "shared.json") for name in ("show", "validate", "code")]
         commands += [("inspect", self.record), ("compare", self.record, self.record),
                      ("report", self.record, "--to", "report"), ("export", "shared.svg", "--to", "again.svg"),
                      ("export", self.record, "--what", "chart:epoch-time", "--to", "epoch.svg"),
-                     ("export", self.record, "--what", "animation", "--to", "frame.png")]
+                     ("export", self.record, "--what", "animation", "--rounds=1", "--fps=2", "--size=640x360px",
+                      "--to", "frame.png")]
         for command in commands:
             with self.subTest(command):
                 done = self.spied(*command)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""For mutants.py: a mutant of each PyTorch solution for every requirement of its handout."""
+"""A mutant of each PyTorch solution for every requirement of its handout."""
 import json
 import os
 import subprocess
@@ -135,6 +135,7 @@ def trains_under_gloo(python: str, sources: dict[str, str]) -> bool:
     with tempfile.TemporaryDirectory() as folder:
         for name, source in sources.items():
             Path(folder, f"{name.replace('_', '-')}.py").write_text(source)
-        command = [python, "-B", "-Wignore", ROOT / "tests/submissions/gloo_cases.py", *Path(folder).iterdir()]
+        code = "import runpy, sys, warnings; warnings.simplefilter('ignore'); runpy.run_path(sys.argv.pop(1))"
+        command = [python, "-c", code, ROOT / "tests/submissions/gloo_cases.py", *Path(folder).iterdir()]
         variables = os.environ | {"GLOO_SOCKET_IFNAME": "lo", "OMP_NUM_THREADS": "1"}
         return subprocess.run(command, timeout=800, env=variables).returncode == 0
