@@ -1,2 +1,2 @@
-ringside_depends()
+ringside_depends(engine/base)
 ringside_room(LINK Qt6::Widgets)

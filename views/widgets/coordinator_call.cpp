@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/widgets/coordinator_call.h"
 
+#include "engine/base/priority.h"
+
 #include <csignal>
 #include <sys/prctl.h>
 #include <unistd.h>
@@ -58,6 +60,8 @@ void CoordinatorCall::start(const QStringList& arguments, int niceness) {
     m_errors.clear();
     m_output.clear();
     m_told = 0;
+    if (!mayLowerPriority())
+        niceness = 0;
     m_process.setChildProcessModifier([window = ::getpid(), niceness] {
         ::prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (::getppid() != window)
