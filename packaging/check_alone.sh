@@ -45,6 +45,8 @@ named_since() {
     if [ "$1" = --all ]; then
         git ls-files
     else
+        git ls-files --others --exclude-standard
+        git diff --name-only --diff-filter=A "$1" # added files have never been compiled alone
         git diff --name-only HEAD
         git log --format= --name-only "$1..HEAD"
     fi
@@ -73,5 +75,5 @@ from=${1:-$(base)}
 files=$(changed_since "$from")
 count=$(printf '%s' "$files" | grep -c . || true)
 if [ "$from" = --all ]; then most=$count; fi
-if [ "$count" -gt "$most" ]; then say "checking the newest $most of $count changed files; skipping $((count - most))"; fi
+if [ "$count" -gt "$most" ]; then say "checking $most of $count changed files; skipping $((count - most))"; fi
 printf '%s\n' "$files" | head -n "$most" | xargs -r -n 1 -P "${JOBS:-$(nproc)}" packaging/check_alone.sh --one

@@ -14,10 +14,11 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from clang_tidy import ClangTidy, cache_directory
+from clang_tidy import ClangTidy
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
+LINTERS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringside/linters/bin"
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".js": "javascript", ".mjs": "javascript", ".sh": "shell"}
 
 
@@ -73,7 +74,7 @@ class Check:
     covers_exempt: bool = False
 
     def find_program(self) -> str | None:
-        for directory in (str(HERE / "node_modules/.bin"), *os.get_exec_path(), str(cache_directory() / "linters/bin")):
+        for directory in (str(HERE / "node_modules/.bin"), *os.get_exec_path(), str(LINTERS)):
             for name in (f"{self.tool}-{self.major_version}", self.tool):
                 if (program := shutil.which(name, path=directory)) and self.accepts(program):
                     return program

@@ -3,6 +3,7 @@
 """Plants errors in a scratch project and checks that packaging/lint/lint.py reports them."""
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -14,7 +15,24 @@ ROOT = Path(__file__).resolve().parents[2]
 BAD_CPP = "inline double half(int n) { return 1.0 * (n / 2); }\n"
 GOOD_CPP = "inline double half(int n) { return n / 2.0; }\n"
 WORKFLOW = "on: push\njobs:\n  a:\n    runs-on: ubuntu-24.04\n    steps:\n      - run: ls\n"
-LINTERS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringside/linters"
+# Each line with a check's name has a fault. Three of these checks read only the main file.
+PLANTED = """#include <optional>
+#include <utility>
+namespace n { struct X { X(); X(const X&); X(X&&); void f() const; }; int g(); struct B { virtual void v(); }; }
+using n::g; // misc-unused-using-decls
+namespace m = n; // misc-unused-alias-decls
+#ifndef Q
+#ifndef Q // readability-redundant-preprocessor
+#endif
+#endif
+int a(std::optional<int> o) { return *o; } // bugprone-unchecked-optional-access
+void b(n::X x) { n::X y = std::move(x); x.f(); } // bugprone-use-after-move
+int c(int unused) { return 1; } // misc-unused-parameters
+struct D : n::B { virtual void v(); }; // modernize-use-override
+void e() { b({}); return; } // readability-redundant-control-flow
+double h(int i) { return 1.0 * (i / 2); } // bugprone-integer-division
+void k(const n::X& r) { const n::X copy = r; copy.f(); } // performance-unnecessary-copy-initialization
+"""
 # Tool, file, correct text, faulty text, expected diagnostic.
 CASES = [
     ("clang-format", "engine/a.cpp", "int a;\n", "int  a;\n", "clang-format-violations"),
@@ -32,9 +50,6 @@ CASES = [
 class LintTest(unittest.TestCase):
     def setUp(self) -> None:
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.cache = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (self.cache / "ringside").mkdir()
-        (self.cache / "ringside/linters").symlink_to(LINTERS)
         scripts = self.root / "packaging/lint"
         shutil.copytree(ROOT / "packaging/lint", scripts, ignore=shutil.ignore_patterns("node_modules"))
         (scripts / "node_modules").symlink_to(ROOT / "packaging/lint/node_modules")
@@ -49,14 +64,14 @@ class LintTest(unittest.TestCase):
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
-    def lint(self, tool: str, code: int, expected: str, **environment: str) -> None:
+    def lint(self, tool: str, code: int, expected: str, **environment: str) -> str:
         done = subprocess.run([sys.executable, self.root / "packaging/lint/lint.py", "--only", tool],
-                              capture_output=True, text=True,
-                              env=os.environ | {"XDG_CACHE_HOME": str(self.cache)} | environment)
+                              capture_output=True, text=True, env=os.environ | environment)
         if "Skipped check" in done.stdout and not environment:
             self.skipTest(done.stdout.strip())
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         self.assertIn(expected, done.stdout)
+        return done.stdout
 
     def test_planted_errors_fail(self) -> None:
         for tool, name, correct, faulty, diagnostic in CASES:
@@ -75,31 +90,35 @@ class LintTest(unittest.TestCase):
         self.write("resources/a.js", "Math.abs(old);\n")
         self.lint("tsc", 0, "passed on 1 file")
 
-    def test_header_edit_invalidates_the_cache(self) -> None:
-        self.write("engine/a.cpp", '#include "engine/a.h"\n')
-        self.write("engine/a.h", GOOD_CPP)
-        self.lint("clang-tidy", 0, "passed on 2 file")
-        self.write("engine/a.h", BAD_CPP)
-        self.lint("clang-tidy", 1, "bugprone-integer-division")
+    def write_unit(self, sources: dict[str, str]) -> None:
+        for name, text in sources.items():
+            self.write(name, text)
+        self.write("build/ci/Unity/unit.cxx", "".join(f'#include "{name}"\n' for name in sources))
+        entry = {"file": str(self.root / "build/ci/Unity/unit.cxx"), "command": "c++ -std=c++20"}
+        self.write("build/ci/compile_commands.json", json.dumps([entry]))
 
-    def test_new_header_and_new_configuration_are_checked_with_a_warm_cache(self) -> None:
-        self.write("engine/a.cpp", "int* a = 0;\n")
-        self.lint("clang-tidy", 0, "passed on 1 file")
+    def assert_planted_faults_are_found(self, file: str) -> None:
+        found = re.findall(r"(?m)^(\S+):(\d+):\d+: error: .*\[([a-z-]+)", self.lint("clang-tidy", 1, "FAILED"))
+        self.assertEqual(found, [(file, str(number), line.partition("// ")[2])
+                                 for number, line in enumerate(PLANTED.splitlines(), 1) if "//" in line])
+
+    def test_faults_in_a_unit_have_their_own_file_and_line(self) -> None:
+        """The last source compiles only if the three are read together."""
+        self.write_unit({"engine/a.cpp": GOOD_CPP + "// no final newline", "engine/b.cpp": PLANTED,
+                         "engine/c.cpp": "double last = half(1);\n"})
+        self.assert_planted_faults_are_found("engine/b.cpp")
+
+    def test_tests_in_a_batch_may_define_the_same_names(self) -> None:
+        neighbour = "#include <optional>\nint main() { return 0; }\n"
+        self.write_unit({"tests/tst_a.cpp": neighbour, "tests/tst_b.cpp": PLANTED, "tests/tst_c.cpp": neighbour})
+        self.assert_planted_faults_are_found("tests/tst_b.cpp")
+
+    def test_a_header_of_two_units_is_reported_once(self) -> None:
         self.write("engine/new.h", BAD_CPP)
-        self.lint("clang-tidy", 1, "bugprone-integer-division")
-        (self.root / "engine/new.h").unlink()
-        for configuration in ("engine/.clang-tidy", ".clang-tidy"):
-            self.write(configuration, "Checks: modernize-use-nullptr\n")
-            self.lint("clang-tidy", 1, "modernize-use-nullptr")
-            (self.root / configuration).unlink()
-
-    def test_clones_share_cached_results(self) -> None:
-        self.write("engine/a.cpp", GOOD_CPP)
-        self.lint("clang-tidy", 0, "passed on 1 file")
-        clone = Path(self.enterContext(tempfile.TemporaryDirectory()), "clone")
-        self.root = Path(shutil.copytree(self.root, clone, symlinks=True))
-        self.lint("clang-tidy", 0, "passed on 1 file")
-        self.assertEqual(len(list((self.cache / "ringside/clang-tidy-results").iterdir())), 1)
+        self.write("engine/old.h", '#include "engine/new.h"\n')
+        for source in ("engine/a.cpp", "views/a.cpp"):
+            self.write(source, '#include "engine/old.h"\n')
+        self.assertEqual(self.lint("clang-tidy", 1, "engine/new.h:1:").count("error:"), 1)
 
     def test_missing_or_wrong_tool_fails_only_when_required(self) -> None:
         self.write("bin/clang-format", "#!/bin/sh\necho clang-format version 19.1.7\n")
