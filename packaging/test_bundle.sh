@@ -26,7 +26,8 @@ trap '[ -z "$server" ] || kill "$server" 2>/dev/null; rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 
 bytes=$(stat -c %s "$1")
-[ "$bytes" -lt 55000000 ] || fail "the archive has $bytes bytes; the limit is 55 MB"
+# A student should be able to download it in a minute at 10 Mbit/s.
+[ "$bytes" -lt 75000000 ] || fail "the archive has $bytes bytes; the limit is 75 MB"
 mkdir -m 700 "$work/home" "$work/with space"
 top="$work/with space"
 tar -xf "$1" -C "$top" --strip-components=1

@@ -26,7 +26,9 @@ if [ $# -ne 1 ] || [ ! -f "$1" ]; then fail "usage: packaging/test_wheel.sh WHEE
 [ "$(id -u)" -eq 0 ] || fail "changing to the user nobody needs root"
 [ -x "$pytorch/bin/python3" ] || fail "run packaging/install_pytorch.sh first"
 bytes=$(stat -c %s "$1")
-[ "$bytes" -lt 70000000 ] || fail "the wheel has $bytes bytes; the limit is 70 MB"
+# By default, the Python Package Index refuses files over 100 MB (its documentation, "Storage limits").
+# This fails earlier, while a release is still possible.
+[ "$bytes" -lt 90000000 ] || fail "the wheel has $bytes bytes; the limit is 90 MB"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
