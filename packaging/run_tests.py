@@ -16,6 +16,9 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 QT_RESULT = re.compile(r"^(PASS|FAIL!|SKIP) +: (\w+::\w+)\((?:\)|.*?\))(.*)$")
 PYTHON_RESULT = re.compile(r"\(__main__\.(\w+\.\w+)\)|\.\.\. skipped ['\"](.*)['\"]$")
+# By tier. A timeout only ends a test that hangs, so it leaves room for a slow or busy machine.
+TIMEOUTS_S = {"quick": 900, "standard": 1800, "full": 7200}
+HIGHER_TIER = re.compile(r"only in the (standard|full) tier")
 
 
 @dataclass
@@ -55,16 +58,20 @@ def selected_tests(preset: str, arguments: list[str]) -> list[str]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
     parser.add_argument("preset")
+    parser.add_argument("--tier", choices=TIMEOUTS_S, default="standard")
     parser.add_argument("--without-root", action="store_true", help="omit the tests that need root and start servers")
     parser.add_argument("--no-skips", action="store_true", help="fail if a function is skipped")
     parser.add_argument("--print-targets", action="store_true",
                         help="only print the build targets of the selected tests")
     options, arguments = parser.parse_known_args()
     functions = Functions()
+    if options.tier == "quick":
+        arguments += ["--label-regex", "^quick$"]
     if options.without_root:
-        arguments += ["--label-exclude", "^root$"]
-        for program in selected_tests(options.preset, ["-L", "^root$"]):
+        for program in selected_tests(options.preset, [*arguments, "-L", "^root$"]):
             functions.skipped[program] = "needs root, network namespaces, sshd and Slurm; .ci/run runs it"
+        # Several --label-exclude options would exclude only the tests that match them all.
+        arguments += ["--label-regex", "^(fast|slow|system)$"]
     if options.print_targets:
         print(*(f"tst_{name}" for name in selected_tests(options.preset, arguments)))
         return 0
@@ -74,14 +81,21 @@ def main() -> int:
     jobs = os.environ.get("JOBS") or str(len(os.sched_getaffinity(0)))
     # The tests expect English text and numbers, unless they choose a language themselves.
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("LC_", "LANG"))}
-    status = subprocess.call(["ctest", "--preset", options.preset, "--parallel", jobs, *arguments], cwd=ROOT,
-                             env=environment | {"LANG": "C.UTF-8"})
+    timeout = TIMEOUTS_S["full" if options.preset in ("asan", "tsan") else options.tier]
+    command = ["ctest", "--preset", options.preset, "--parallel", jobs, "--timeout", str(timeout), *arguments]
+    status = subprocess.call(command, cwd=ROOT, env=environment | {"LANG": "C.UTF-8", "RINGSIDE_TIER": options.tier})
     functions.read(log.read_text(errors="replace") if log.exists() else "")
 
-    print(f"\n{len(functions.executed)} test functions ran. Skipped:{'' if functions.skipped else ' none.'}")
-    for name, reason in sorted(functions.skipped.items()):
+    skipped = {name: reason for name, reason in functions.skipped.items() if not HIGHER_TIER.match(reason)}
+    print(f"\n{len(functions.executed)} test functions ran in the {options.tier} tier. "
+          f"Skipped:{'' if skipped else ' none.'}")
+    for name, reason in sorted(skipped.items()):
         print(f"  {name} ({reason})")
-    return status or int(options.no_skips and bool(functions.skipped))
+    if options.tier == "quick":
+        print("To run every test program: packaging/test.sh --tier standard")
+    if options.tier != "full":
+        print("To run every case: packaging/test.sh --tier full")
+    return status or int(options.no_skips and bool(skipped))
 
 
 if __name__ == "__main__":

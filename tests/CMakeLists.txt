@@ -21,9 +21,11 @@ target_link_libraries(test-libraries INTERFACE test-paths Qt6::Test Qt6::Widgets
 ringside_precompiled_headers(test-headers <QApplication> <QWidget> <QtTest> <fstream> <nlohmann/json.hpp> <random> LINK test-libraries)
 
 # The suites follow the layers in ARCHITECTURE.md.
-ringside_suite(core house scenario catalog trace theory nn data node collectives strategies)
-ringside_suite(runtime sim coupling process run hosts hostile)
-ringside_suite(analysis record results library export compare prediction advice explain sweep fork lesson import python script submissions)
+ringside_suite(core house scenario catalog trace theory nn data node collectives strategies REST engine_slow)
+ringside_suite(runtime sim coupling process run hosts hostile REST engine_slow)
+ringside_suite(analysis record results library export compare prediction advice explain sweep fork lesson import python script submissions
+  REST engine_slow)
+ringside_suite(engine_slow)
 ringside_suite(system system)
 foreach(folder compat lint packaging qt_subset bench soak)
   add_subdirectory(${folder})

@@ -8,13 +8,21 @@ permissions:
   contents: read
 
 jobs:
-  build:
+  test:
     uses: ./.github/workflows/test.yml
+
+  full:
+    uses: ./.github/workflows/full.yml
+
+  portable:
+    uses: ./.github/workflows/stages.yml
     with:
-      portable: true
+      stages: install portable
+      minutes: 120
+      artifact: portable
 
   attach:
-    needs: build
+    needs: [test, full, portable]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -23,6 +31,11 @@ jobs:
         with:
           name: packages
           path: dist
+      - uses: actions/download-artifact@v8
+        with:
+          name: portable
+          path: portable
+      - run: mv portable/*.tar.xz portable/*.whl dist
       # A published release may be immutable, so the packages go into a draft.
       - run: gh release create "$TAG" dist/* --draft --verify-tag --title "Ringside $TAG" --notes "" --repo "$GITHUB_REPOSITORY"
         env:

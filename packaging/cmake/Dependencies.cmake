@@ -27,6 +27,10 @@ find_package(SQLite3 QUIET)
 ringside_require(SQLite3_FOUND "SQLite 3")
 pkg_check_modules(ZeroMQ QUIET IMPORTED_TARGET libzmq>=4.3.3)
 ringside_require(ZeroMQ_FOUND "ZeroMQ (libzmq) 4.3.3 or later")
+if(ZeroMQ_FOUND) # FindPkgConfig reorders -isystem only on its first run, so a second run would recompile every user
+  set_target_properties(PkgConfig::ZeroMQ PROPERTIES INTERFACE_INCLUDE_DIRECTORIES "$CACHE{ZeroMQ_INCLUDE_DIRS}"
+    INTERFACE_COMPILE_OPTIONS "$CACHE{ZeroMQ_CFLAGS_OTHER}")
+endif()
 find_file(CPPZMQ_HEADER zmq.hpp HINTS ${ZeroMQ_INCLUDE_DIRS})
 ringside_require(CPPZMQ_HEADER "cppzmq (zmq.hpp)")
 pkg_check_modules(Utf8proc QUIET IMPORTED_TARGET libutf8proc)

@@ -1,6 +1,6 @@
 # Writes OUTPUT, one source that compiles the Qt Test programs TESTS. Each gets a namespace, which keeps its helpers and
 # its main() apart from the others'. Their headers are included first, so that they stay outside of these namespaces.
-set(includes "#include \"tests/support/suite.h\"")
+set(includes "#include \"tests/support/suite.h\"" "#include \"tests/support/waiting.h\"")
 if(QT_VERSION VERSION_GREATER_EQUAL 6.5) # its moc files include this
   list(APPEND includes "#include <QtCore/qtmochelpers.h>")
 endif()

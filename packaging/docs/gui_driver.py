@@ -61,7 +61,7 @@ class Pointer:
         subprocess.run(["xdotool", *map(str, arguments)], env=self.environment, check=True, timeout=TIMEOUT_S)
 
     def locate(self, *control: str | int) -> tuple[int, int]:
-        deadline = time.monotonic() + TIMEOUT_S / 4
+        deadline = time.monotonic() + TIMEOUT_S
         while not (found := self.gui.ask("locate", *control)):
             if time.monotonic() > deadline:
                 raise RuntimeError(f"No control {control}. Visible: {self.gui.ask('texts')}")

@@ -1,5 +1,5 @@
 ringside_test(what_if)
-ringside_test(advice)
+ringside_test(advice LABELS slow)
 ringside_test(alternatives)
-ringside_test(layouts)
+ringside_test(layouts LABELS slow)
 ringside_test(transformer_layouts)

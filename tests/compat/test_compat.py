@@ -12,11 +12,14 @@ from unittest import mock
 
 from interface import SCENARIO, SWEEP, cli, csv_lines, exported, interface_names, sql
 from pytorch_support import TORCH_PYTHON, needs_pytorch
+from tiers import by_tier, not_in_quick_tier
 
 RELEASES = Path(__file__).resolve().parent / "releases"
 INTERFACES = {path.parent.name: json.loads(path.read_text()) for path in RELEASES.glob("*/interface.json")}
 V1, V2, V3 = "3fda99e", "0eae6ae4", "8e6d637e"  # by run file version
 V3_OPTIONAL_TABLES, WITH_SCRIPTS = "fe3c38d6", "649fa7d1"
+# These have every kind of stored file between them.
+SAMPLED = by_tier([V1, WITH_SCRIPTS], list(INTERFACES), list(INTERFACES))
 # The commands that must accept a stored file, by its suffix. The file is their last argument.
 READERS = {
     ".ringside": [["simulate"]],
@@ -59,6 +62,7 @@ class CompatibilityTest(unittest.TestCase):
     def assert_contains(self, row: dict[str, str], old: dict[str, str]) -> None:
         self.assertEqual({column: row.get(column) for column in old}, old)
 
+    @not_in_quick_tier
     def test_no_name_is_lost(self) -> None:
         self.assertLessEqual({V1, V3, V3_OPTIONAL_TABLES, WITH_SCRIPTS}, set(INTERFACES))
         names = interface_names(self.work)
@@ -67,13 +71,17 @@ class CompatibilityTest(unittest.TestCase):
 
     def test_every_stored_file_is_read_and_left_unchanged(self) -> None:
         """The sweep folder has its own test. A file of an unknown kind fails this one."""
-        scenarios = set()
-        for release in INTERFACES:
+        scenarios, read = set(), set()
+        for release in SAMPLED:
             old = self.unpack(release)
             scenarios |= {path.stem for path in old.glob("*.json")}
             for path in sorted(set(old.iterdir()) - {old / "sweep"}):
+                content = path.read_bytes()
+                # Many files are equal in several releases. The quick tier reads one of each kind per release.
+                if (key := (path.suffix, by_tier(release, content, content))) in read:
+                    continue
+                read.add(key)
                 with self.subTest(release=release, file=path.name):
-                    content = path.read_bytes()
                     for command in READERS[path.suffix]:
                         cli(*command, path)
                     self.assertTrue(path.read_bytes() == content, "the file was modified")
@@ -81,9 +89,9 @@ class CompatibilityTest(unittest.TestCase):
             cli("scenario", "show", name)
 
     def test_run_files_open_whole(self) -> None:
-        for release, saved in INTERFACES.items():
+        for release in SAMPLED:
             old = self.unpack(release)
-            for kind, counts in saved["rows"].items():
+            for kind, counts in INTERFACES[release]["rows"].items():
                 run = old / f"{kind}.ringside"
                 self.assertEqual({table: len(exported(run, table)) for table in counts}, counts, run)
             for run in old.rglob("*.ringside"):
@@ -97,6 +105,7 @@ class CompatibilityTest(unittest.TestCase):
             for key in ("cluster_s", "steps"):
                 self.assertEqual(replayed[key], stored[key], run)
 
+    @not_in_quick_tier
     @needs_pytorch
     def test_script_is_recorded_as_before(self) -> None:
         old = self.unpack(WITH_SCRIPTS)
@@ -147,7 +156,7 @@ class CompatibilityTest(unittest.TestCase):
         self.assertEqual(sql(run, "SELECT text FROM change"), [(by_column(exported(run, "changes"))[0]["text"],)])
 
     def test_sweeps_resume_and_keep_their_cells(self) -> None:
-        for release in INTERFACES:
+        for release in SAMPLED:
             sweep = self.unpack(release) / "sweep"
             before, means_columns = sweep_rows(sweep), csv_lines(sweep / "sweep-means.csv")[0]
             cli(*SWEEP, "--resume", "--out", sweep)

@@ -1,1 +1,1 @@
-ringside_test(coupling SOURCES stepped_run.cpp)
+ringside_test(coupling SOURCES stepped_run.cpp LABELS slow)

@@ -1,2 +1,2 @@
-ringside_python_test(manual TIMEOUT 1200 ENVIRONMENT RINGSIDE_BIN=${CMAKE_BINARY_DIR}/bin)
+ringside_python_test(manual ENVIRONMENT RINGSIDE_BIN=${CMAKE_BINARY_DIR}/bin)
 add_dependencies(tst_manual ringside)

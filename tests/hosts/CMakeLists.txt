@@ -4,6 +4,6 @@ ringside_test(bounds)
 ringside_test(clock_fit)
 ringside_test(link_probes)
 ringside_test(lab SOURCES test_hosts.cpp ../system/command_line.cpp ../system/row_difference.cpp LINK engine-simulated Qt6::Core
-  LABELS system root TIMEOUT 600)
+  LABELS root)
 add_dependencies(tst_lab command-line)
 ringside_test_without_avx512(lab)

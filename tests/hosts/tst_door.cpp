@@ -11,6 +11,7 @@
 #include "engine/hosts/supplies.h"
 #include "engine/process/run_directory.h"
 #include "engine/process/socket.h"
+#include "tests/support/waiting.h"
 
 #include <QElapsedTimer>
 #include <QTest>

@@ -136,6 +136,24 @@ class Install(unittest.TestCase):
             self.call(script, argument, code=code)
         self.assertEqual(self.installed(), ["base"])
 
+    def test_wrong_test_options_are_named_before_anything_is_installed(self):
+        for arguments, message in [("--tier slow", "quick, standard or full"), ("-R a --tier", "--tier needs a value"),
+                                   ("full", "unknown argument full"), ("--edit a.cpp", "no file 'a.cpp'"),
+                                   ("--edit=packaging/run.sh", "takes a .cpp file")]:
+            self.assertIn(message, self.call("test.sh", *arguments.split(), code=2))
+        self.assertEqual(self.installed(), ["base"])
+
+    def test_the_tier_chooses_the_packages_and_reaches_the_tests(self):
+        (self.root / "packaging/debian-packages.txt").write_text("[build]\n[run]\n[test]\n[test-standard]\nbig\n")
+        for program in ("python3", "../packaging/build.sh"):
+            self.stand_in(program, "true")
+        self.stand_in("../packaging/run_tests.py", 'echo target; echo "$*" >&2')
+        for arguments, passed in [("", "quick"), ("-E a", "quick -E a"), ("-R a --tier=quick", "quick -R a"),
+                                  ("-R a", "standard -R a"), ("-L fast", "standard -L fast"), ("--tier full", "full")]:
+            self.state.write_text("base\n")
+            self.assertIn(f"--tier {passed}\n", self.call("test.sh", *arguments.split()))
+            self.assertEqual("big" in self.installed(), "quick" not in passed)
+
     def test_unknown_section_is_refused(self):
         self.assertIn("no section [bild]", self.call("install.sh", "bild", code=2))
 
@@ -187,19 +205,20 @@ class MissingLibraries(unittest.TestCase):
 
 
 class Selection(unittest.TestCase):
-    def test_every_test_has_a_target_and_fast_ones_leave_out_the_system_suite(self):
+    def test_every_test_has_a_target_and_the_quick_tier_leaves_out_the_other_suites(self):
         build = os.environ["RINGSIDE_BUILD"]
         with tempfile.TemporaryDirectory() as copy:  # ctest writes a log into the folder that it lists
             Path(copy, "CTestTestfile.cmake").write_text(f"subdirs({json.dumps(build)})\n")
-            every, fast = ([f"tst_{name}" for name in selected_tests(copy, options)]
-                           for options in ([], ["-L", "fast"]))
+            every, quick = ([f"tst_{name}" for name in selected_tests(copy, options)]
+                            for options in ([], ["-L", "quick"]))
 
         def commands(targets):
             return subprocess.check_output(["ninja", "-C", build, "-t", "commands", *targets], text=True)
 
-        self.assertGreater(len(fast), 100)
-        self.assertIn("suite_system", commands(every))
-        self.assertNotIn("suite_system", commands(fast))
+        self.assertGreater(len(quick), 100)
+        for suite in ("suite_system", "suite_engine_slow", "suite_views_slow"):
+            self.assertIn(suite, commands(every))
+            self.assertNotIn(suite, commands(quick))
 
 
 class Summary(unittest.TestCase):

@@ -1,3 +1,3 @@
-ringside_test(prediction)
+ringside_test(prediction LABELS slow)
 ringside_test(estimator)
-ringside_test(calculation)
+ringside_test(calculation LABELS slow)

@@ -10,15 +10,15 @@ target_link_libraries(qt_subset_rejections PRIVATE qt-subset)
 add_executable(qt_cases cases.cpp)
 target_link_libraries(qt_cases PRIVATE Qt6::Gui)
 
-ringside_register_test(qt_subset_matches_qt DEPENDS qt_cases qt_subset_cases
+ringside_register_test(qt_subset_matches_qt DEPENDS qt_cases qt_subset_cases LABELS slow
   COMMAND sh -c [["$0" > qt.txt && "$1" > subset.txt && test -s qt.txt && diff qt.txt subset.txt]]
   $<TARGET_FILE:qt_cases> $<TARGET_FILE:qt_subset_cases>)
-ringside_register_test(qt_subset_rejections COMMAND qt_subset_rejections DEPENDS qt_subset_rejections)
+ringside_register_test(qt_subset_rejections COMMAND qt_subset_rejections DEPENDS qt_subset_rejections LABELS slow)
 
 # The compiler must reject the expression with an error that matches `reason`.
 function(rejected_by_compiler name expression reason)
   ringside_register_test(qt_subset_rejects_${name} COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${PROJECT_SOURCE_DIR}
-    "-DEXPRESSION=${expression}" ${CMAKE_CURRENT_SOURCE_DIR}/expression.cpp)
+    "-DEXPRESSION=${expression}" ${CMAKE_CURRENT_SOURCE_DIR}/expression.cpp LABELS slow)
   set_tests_properties(qt_subset_rejects_${name} PROPERTIES PASS_REGULAR_EXPRESSION "${reason}")
 endfunction()
 rejected_by_compiler(format "QLocale().toString(1.5, 'e', 2)" "number formats other than")

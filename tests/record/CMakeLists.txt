@@ -1,6 +1,6 @@
-ringside_test(damaged_record)
+ringside_test(damaged_record LABELS slow)
 ringside_test(full_disk)
-ringside_test(growing_record)
+ringside_test(growing_record LABELS slow)
 ringside_test(overview)
 ringside_test(record)
 ringside_test(record_throughput LABELS slow)

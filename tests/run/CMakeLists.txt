@@ -1,5 +1,5 @@
 ringside_test(stop_while_starting)
 ringside_test(supervisor)
-ringside_test(last_rows STANDALONE LINK engine-simulated LABELS system TIMEOUT 300)
+ringside_test(last_rows STANDALONE LINK engine-simulated LABELS system)
 add_dependencies(tst_last_rows ringside-node)
 target_compile_definitions(tst_last_rows PRIVATE RINGSIDE_VERSION="${PROJECT_VERSION}")

@@ -1,4 +1,4 @@
-ringside_test(adaptation)
+ringside_test(adaptation LABELS slow)
 ringside_test(compute_times)
 ringside_test(planned_changes)
 ringside_test(scenario_faults)

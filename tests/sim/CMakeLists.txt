@@ -1,4 +1,4 @@
-ringside_test(activation_window LINK engine-simulated engine-theory)
+ringside_test(activation_window LINK engine-simulated engine-theory LABELS slow)
 ringside_test(asynchronous_schedules)
 ringside_test(asynchronous_weights)
 ringside_test(closed_forms LINK engine-theory)

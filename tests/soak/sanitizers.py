@@ -14,7 +14,7 @@ PRESETS = ["asan", "tsan"]
 
 def trial(home, draw, seed):
     preset = PRESETS[(seed - 1) % len(PRESETS)]
-    done = subprocess.run(["packaging/test.sh", "-L", os.environ.get("LABEL", "fast")], cwd=soak.ROOT,
+    done = subprocess.run(["packaging/test.sh", "-L", os.environ.get("LABEL", "fast|slow")], cwd=soak.ROOT,
                           env=os.environ | {"RINGSIDE_PRESET": preset}, capture_output=True, text=True, check=False)
     if done.returncode != 0 and "FAILED" not in done.stdout:
         return [f"{preset}: {(done.stdout + done.stderr)[-600:]}"], {}

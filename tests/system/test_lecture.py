@@ -9,8 +9,10 @@ import time
 import unittest
 from pathlib import Path
 
+from tiers import not_in_quick_tier
+
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "packaging/docs"))
-from gui_driver import Pointer, open_gui, virtual_display  # noqa: E402
+from gui_driver import TIMEOUT_S, Pointer, open_gui, virtual_display  # noqa: E402
 
 PROGRAMS = Path(os.environ["RINGSIDE_CLI"]).parent
 BUILD = Path(os.environ.get("RINGSIDE_BUILD", PROGRAMS.parent))
@@ -30,7 +32,7 @@ class Lecture(unittest.TestCase):
         self.pointer = Pointer(self.gui, self.display)
 
     def until(self, condition):
-        deadline = time.monotonic() + 90
+        deadline = time.monotonic() + TIMEOUT_S
         while not condition():
             self.assertLess(time.monotonic(), deadline, self.results())
             time.sleep(0.2)
@@ -48,8 +50,8 @@ class Lecture(unittest.TestCase):
         self.pointer.move(self.pointer.locate(name), steps=1)
         self.pointer.send("click", 1)
 
-    def shows(self, pattern, seconds=20):
-        deadline = time.monotonic() + seconds
+    def shows(self, pattern):
+        deadline = time.monotonic() + 2 * TIMEOUT_S  # a price needs ten trainings
         while True:
             texts = self.gui.ask("texts")
             if any(re.search(pattern, text) for text in texts):
@@ -83,9 +85,9 @@ class Lecture(unittest.TestCase):
         self.shows(r"^2\.21 s per epoch: 3\.1× as long")
         pointer.choose("Architecture", "Eager, solo", TOOLTIP_S)
         self.shows(r"^7\d\d ms per epoch: 2\.8× as fast as Ring")
-        self.shows("^No clear difference in accuracy", seconds=120)
+        self.shows("^No clear difference in accuracy")
         pointer.click("Compare two", rest_s=TOOLTIP_S)
-        self.shows(r"2\.8\d? ?(×|times)", seconds=90)
+        self.shows(r"2\.8\d? ?(×|times)")
         pointer.press("alt+1")
         pointer.choose("Architecture", "Ring allreduce")
         pointer.choose("Training", "momentum 0.9")
@@ -93,11 +95,11 @@ class Lecture(unittest.TestCase):
         self.shows(r"^1\.58 s per epoch")
         pointer.choose("Architecture", "Eager, solo")
         self.shows(r"^9\d\d ms per epoch: 1\.7× as fast as Ring \(1\.58 s\)")
-        self.shows(r"^Accuracy is [\d.]+ points lower after 20 epochs: (6|7[0-5])[\d.]* % against 8[34]", seconds=120)
+        self.shows(r"^Accuracy is [\d.]+ points lower after 20 epochs: (6|7[0-5])[\d.]* % against 8[34]")
         pointer.press("ctrl+z")
         pointer.choose("Architecture", "Eager, majority")
         self.shows(r"^1\.3\d? s per epoch: 1\.2× as fast as Ring \(1\.58 s\)")
-        self.shows(r"after 20 epochs: (79|8[0-3])\.\d % against 8[34]", seconds=120)
+        self.shows(r"after 20 epochs: (79|8[0-3])\.\d % against 8[34]")
         self.resume_after_a_crash()
 
     def resume_after_a_crash(self):
@@ -120,6 +122,7 @@ class Lecture(unittest.TestCase):
         self.until(lambda: f"of {rows - 1} rows" in self.results()[1])
         self.assertEqual(self.results()[0], before[0])
 
+    @not_in_quick_tier
     def test_what_a_class_calls_out_works_from_the_picture(self):
         pointer = self.pointer
         pointer.choose("Architecture", "Parameter server")
@@ -148,6 +151,7 @@ class Lecture(unittest.TestCase):
         pointer.click("Kill (the others continue", rest_s=0.5)
         self.shows(r"s per epoch: 1\.3× as long as with 4 workers")  # 4 / 3
 
+    @not_in_quick_tier
     def test_a_series_is_stopped_and_a_quit_is_no_crash(self):
         self.pointer.press("F9")
         self.pointer.press("ctrl+F5")
@@ -157,11 +161,12 @@ class Lecture(unittest.TestCase):
         self.pointer.press("ctrl+F5")
         self.shows(r"^run [2-9] of")
         self.pointer.press("ctrl+q")
-        self.assertEqual(self.gui.process.wait(20), 0)
+        self.assertEqual(self.gui.process.wait(TIMEOUT_S), 0)
         self.start()
         time.sleep(2)
         self.assertNotIn("terminated", " ".join(self.gui.ask("texts")))
 
+    @not_in_quick_tier
     def test_an_architecture_is_compared_on_the_same_racks_and_layers(self):
         self.pointer.choose("Workers", "8 workers")
         self.pointer.click("Run")
@@ -176,6 +181,7 @@ class Lecture(unittest.TestCase):
             self.shows(rf"^{seconds}? s per epoch: .* Ring \(1\.07 s\)")
             self.pointer.press("ctrl+z")
 
+    @not_in_quick_tier
     def test_a_link_is_cut_after_resting_on_it(self):
         pointer = self.pointer
         pointer.click("Run")
@@ -185,7 +191,7 @@ class Lecture(unittest.TestCase):
         pointer.move(((x0 + x1) // 2, (y0 + y1) // 2), rest_s=2, steps=1)
         self.assertTrue(self.gui.ask("locate", "Cut"), "Cut is hidden")
         pointer.click("Cut", rest_s=0.6)
-        self.shows("link.* cut|cut.* link", seconds=10)
+        self.shows("link.* cut|cut.* link")
 
 
 if __name__ == "__main__":

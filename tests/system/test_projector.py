@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "packaging/docs"))
-from gui_driver import Pointer, open_gui, virtual_display  # noqa: E402
+from gui_driver import TIMEOUT_S, Pointer, open_gui, virtual_display  # noqa: E402
 
 PROGRAMS = Path(os.environ["RINGSIDE_CLI"]).parent
 BUILD = Path(os.environ.get("RINGSIDE_BUILD", PROGRAMS.parent))
@@ -57,7 +57,7 @@ class Projector(unittest.TestCase):
         return found
 
     def until(self, condition):
-        deadline = time.monotonic() + 30
+        deadline = time.monotonic() + TIMEOUT_S
         while not condition():
             if time.monotonic() > deadline:
                 self.fail(f"{self.windows()} {self.gui.ask('texts')}")
@@ -97,7 +97,7 @@ class Projector(unittest.TestCase):
                 self.pointer.press("F9")
                 self.shows(text)
         self.press_in(PROJECTOR, "ctrl+q")
-        self.assertEqual(self.gui.process.wait(20), 0)
+        self.assertEqual(self.gui.process.wait(TIMEOUT_S), 0)
 
     def test_a_lesson_follows_its_display_and_keeps_its_answer_hidden(self):
         self.pointer.press("alt+4")

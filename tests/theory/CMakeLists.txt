@@ -1,5 +1,5 @@
 ringside_test(eager_theory)
-ringside_test(model_parallel_theory LINK engine-prediction)
+ringside_test(model_parallel_theory LINK engine-prediction LABELS slow)
 ringside_test(predicted_quantities LINK engine-prediction)
 ringside_test(theory)
 ringside_test(theory_golden)

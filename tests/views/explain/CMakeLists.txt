@@ -1,1 +1,1 @@
-ringside_test(explain_views LINK views-report views-window)
+ringside_test(explain_views LINK views-report views-window LABELS slow)

@@ -1,7 +1,7 @@
 ringside_test(shared_labels LINK recorded-run views-page views-setup)
-ringside_test(state_colours LINK recorded-run views-export)
-ringside_test(export_dialog LINK recorded-run views-window)
+ringside_test(state_colours LINK recorded-run views-export LABELS slow)
+ringside_test(export_dialog LINK recorded-run views-window LABELS slow)
 add_dependencies(tst_export_dialog command-line)
 ringside_test(paper_figures LINK engine-simulated recorded-run views-compare views-explore
-  views-sweep)
-ringside_test(rebuilt_captions LINK engine-simulated views-compare views-explore views-export)
+  views-sweep LABELS slow)
+ringside_test(rebuilt_captions LINK engine-simulated views-compare views-explore views-export LABELS slow)

@@ -1,1 +1,1 @@
-ringside_test(lecture TIMEOUT 300)
+ringside_test(lecture LABELS slow)

@@ -1,1 +1,1 @@
-ringside_test(help)
+ringside_test(help LABELS slow)

@@ -1,1 +1,1 @@
-ringside_test(lesson_page LINK browser LABELS slow TIMEOUT 600)
+ringside_test(lesson_page LINK browser engine-data LABELS slow)

@@ -1,3 +1,3 @@
-ringside_test(page LINK recorded-run TIMEOUT 300)
+ringside_test(page LINK recorded-run LABELS slow)
 ringside_fixture(browser ${PROJECT_SOURCE_DIR}/tests/support/browser.cpp LINK Qt6::Test)
-ringside_test(page_browser LINK recorded-run browser LABELS slow TIMEOUT 600)
+ringside_test(page_browser LINK recorded-run browser LABELS slow)

@@ -1,1 +1,1 @@
-ringside_test(playground LINK views-charts)
+ringside_test(playground LINK views-charts LABELS slow)

@@ -1,8 +1,9 @@
 ringside_test(open_run LINK recorded-run views-timeline)
 ringside_test(run_priority)
-ringside_test(run_tab_texts LINK recorded-run views-window)
+set_property(TEST run_priority APPEND PROPERTY ENVIRONMENT RINGSIDE_KEEP_PRIORITY=0)
+ringside_test(run_tab_texts LINK recorded-run views-window LABELS slow)
 ringside_test(run_warnings)
-ringside_test(session SOURCES ${PROJECT_SOURCE_DIR}/app/ringside/options.cpp LINK views-window)
+ringside_test(session SOURCES ${PROJECT_SOURCE_DIR}/app/ringside/options.cpp LINK views-window LABELS slow)
 ringside_test(session_files)
 ringside_test(status_sentence LINK recorded-run views-charts)
 

@@ -1,1 +1,1 @@
-ringside_test(setup LINK views-window)
+ringside_test(setup LINK views-window LABELS slow)
