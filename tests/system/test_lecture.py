@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Gives the class of resources/docs/guide/class-tutorial.md with real X input, in the real GUI."""
+import base64
+import json
 import os
 import re
 import shutil
@@ -102,10 +104,17 @@ class Lecture(unittest.TestCase):
         self.shows(r"after 20 epochs: (79|8[0-3])\.\d % against 8[34]")
         self.resume_after_a_crash()
 
+    def has_saved(self, architecture):
+        settings = json.loads(Path(self.home, ".config/ringside/ringside.json").read_text())
+        row = json.loads(Path(self.home, ".local/share/ringside/tried.json").read_text())["rows"][-1]
+        scenarios = base64.b64decode(settings["window/setup"].removeprefix("base64:")), row["settings"]["scenario"]
+        return all(json.loads(scenario)["architecture"]["kind"] == architecture for scenario in scenarios)
+
     def resume_after_a_crash(self):
         self.pointer.press("shift+F5")
         self.until(lambda: self.gui.ask("enabled", "Run"))
-        time.sleep(3)  # the list and the settings are saved within two seconds
+        self.until(lambda: self.has_saved("eager-majority"))
+        time.sleep(3)  # a timer saves the stopped run's last update, and nothing shows when it has
         before = self.results()
         self.assertTrue(all(before), before)
         self.gui.process.kill()

@@ -277,8 +277,6 @@ private slots:
         for (const Architecture& row : catalog())
             choices.emplace_back(row.kind);
         std::ranges::shuffle(choices, m_random);
-        if (!isFullTier())
-            choices.resize(7);
         for (const std::optional<ArchitectureKind>& kind : choices) {
             if (kind == session().scenario().architecture.kind)
                 continue;

@@ -3,7 +3,6 @@
 // playground.
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
-#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "views/compare/compare_page.h"
 #include "views/compare/compare_toolbar.h"
@@ -62,9 +61,8 @@ private slots:
 
     void numbersAgree_data() {
         QTest::addColumn<int>("pair");
-        const std::vector<ReadyMadePair> pairs = readyMadePairs(m_base);
-        for (std::size_t index = 0; index < pairs.size(); index += byTier(3U, 3U, 1U))
-            QTest::newRow(qPrintable(pairs[index].title)) << static_cast<int>(index);
+        for (int index = 0; const ReadyMadePair& pair : readyMadePairs(m_base))
+            QTest::newRow(qPrintable(pair.title)) << index++;
     }
 
     void numbersAgree() {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list Tried, captions and the library give each phase its own settings and time.
+#include "engine/base/file_text.h"
 #include "engine/library/library_entry.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/settings_caption.h"
+#include "views/charts/tried_file.h"
 #include "views/charts/tried_panel.h"
 #include "views/figure/figure_caption.h"
 #include "views/library/library_words.h"
@@ -85,6 +88,19 @@ private slots:
     void initTestCase() { BackgroundEstimates::instance().setBlocking(true); }
     void cleanupTestCase() { BackgroundEstimates::instance().setBlocking(false); }
     void init() { m_log = {}; }
+
+    void aReleasedListOpensWhole() {
+        const QString path = sourcePath("tests/compat/releases/44e9bb04/tried.json");
+        const SavedList list = readSavedList(fileText(path.toStdString(), 1 << 20));
+        QCOMPARE(list.rows.size(), 3U);
+        QCOMPARE(list.rows[0].seconds.value_or(0), 1.348192);
+        const TriedRow& last = list.rows.back();
+        QVERIFY(last.phase.scenario.architecture.kind == ArchitectureKind::Ps);
+        QCOMPARE(last.phase.scenario.cluster.workers, 8);
+        QCOMPARE(last.seconds.value_or(0), 2.147704);
+        QCOMPARE(last.baselineEstimate.value_or(0), 2.660464);
+        QVERIFY(last.setup->baseline.has_value());
+    }
 
     /// The ring: 25 steps of 20 ms, or 80 ms with the straggler, and 14 hops of 0.63 ms.
     void eachPhaseAndRunHasARow() {

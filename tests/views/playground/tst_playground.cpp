@@ -164,12 +164,7 @@ private slots:
             desktop.totals.phases.front().epochSeconds.value_or(0));
     }
 
-    void curvesEqualTheDesktops_data() {
-        QTest::addColumn<int>("architecture");
-        for (const Architecture& row : catalog())
-            if (isSampled(int(row.kind), 5))
-                QTest::newRow(std::string(row.id).c_str()) << int(row.kind);
-    }
+    void curvesEqualTheDesktops_data() { barsAndTimeEqualTheDesktops_data(); }
     void curvesEqualTheDesktops() {
         QFETCH(const int, architecture);
         Scenario start = scenarioFromLink("first-run");
