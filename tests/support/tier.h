@@ -8,7 +8,8 @@ namespace ringside {
 
 /// The value for the tier that `packaging/test.sh --tier` chose. A test program that is started
 /// directly runs the standard tier.
-template <class Value> Value byTier(Value quick, Value standard, Value full) {
+template <class Value>
+Value byTier(Value quick, Value standard, Value full) {
     const QByteArray tier = qgetenv("RINGSIDE_TIER");
     if (tier == "quick")
         return quick;
