@@ -17,7 +17,7 @@ from tiers import by_tier, not_in_quick_tier
 RELEASES = Path(__file__).resolve().parent / "releases"
 INTERFACES = {path.parent.name: json.loads(path.read_text()) for path in RELEASES.glob("*/interface.json")}
 V1, V2, V3 = "3fda99e", "0eae6ae4", "8e6d637e"  # by run file version
-V3_OPTIONAL_TABLES, WITH_SCRIPTS = "fe3c38d6", "649fa7d1"
+V3_OPTIONAL_TABLES, WITH_SCRIPTS, WITH_PAGE = "fe3c38d6", "649fa7d1", "f786032a"
 # These have every kind of stored file between them.
 SAMPLED = by_tier([V1, WITH_SCRIPTS], list(INTERFACES), list(INTERFACES))
 # The commands that must accept a stored file, by its suffix. The file is their last argument.
@@ -217,6 +217,17 @@ class CompatibilityTest(unittest.TestCase):
             self.assertEqual(csv_lines(self.work / "again.csv")[1:], redrawn(figure.with_suffix(".csv")))
         self.assertEqual([line[1:] for line in exported(old / "recipe.ringside", "figure:loss")[1:]],
                          [line[1:] for line in redrawn(old / "loss.csv")])
+
+    def test_exported_page_gives_its_scenario(self) -> None:
+        scenario = json.loads(cli("scenario", "show", self.unpack(WITH_PAGE, "documents") / "page.html"))
+        self.assertEqual((scenario["cluster"]["workers"], scenario["training"]["steps"]), (3, 3))
+
+    def test_assignment_folder_gives_a_solution_all_points(self) -> None:
+        folder = self.unpack(WITH_SCRIPTS, "assignment") / "ring-allreduce"
+        solution = RELEASES.parents[2] / "resources/python/ring_allreduce_solution.py"
+        criteria = json.loads((folder / "assignment.json").read_text())["criteria"]
+        result = json.loads(cli("assignment", "check", folder, solution, "--json"))
+        self.assertEqual(result["points"], sum(criterion["points"] for criterion in criteria))
 
     def test_hand_ins_get_the_same_points(self) -> None:
         old = self.unpack(V3, "documents")

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window remembers survives a full disk, and nothing strange in its place holds it up.
+#include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/paths.h"
 #include "views/window/window_settings.h"
 
 #include <QFile>
@@ -19,6 +21,15 @@ class WindowSettingsTest : public QObject {
 private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
+    void storedSettingsOpenWhole() {
+        QVERIFY(QFile::copy(sourcePath("tests/compat/releases/f786032a/settings.json"), path()));
+        const WindowSettings settings(path());
+        QVERIFY(settings.theme() == ThemeChoice::Dark);
+        QVERIFY(!settings.geometry().isEmpty() && !settings.request().isEmpty());
+        const Scenario setup = scenarioFromJson(settings.setup().toStdString());
+        QVERIFY(setup.architecture.kind == ArchitectureKind::Ps);
+        QCOMPARE(setup.cluster.workers, 8);
+    }
     void everyKindOfValueComesBack() {
         QByteArray bytes;
         for (int i = 0; i < 256; ++i)
