@@ -67,8 +67,7 @@ class Projector(unittest.TestCase):
         self.until(lambda: any(text in shown for shown in self.gui.ask("texts")))
 
     def press_in(self, area, key):
-        self.x("xdotool", "windowfocus", self.windows()[area])
-        time.sleep(0.3)
+        self.x("xdotool", "windowfocus", "--sync", self.windows()[area])
         self.pointer.press(key)
 
     def test_keys_work_in_both_windows_and_the_picture_follows_its_display(self):

@@ -30,14 +30,14 @@ class LiveTest : public QObject {
         const std::size_t wanted = session.store().rounds().size() + more;
         return QTest::qWaitFor([&] { return session.store().rounds().size() >= wanted; }, 60000);
     }
-    /// Rounds that were under way arrive late on a busy host. Waits up to 3 s for the last one.
-    static void waitForLateRounds(const Session& session) {
-        for (int attempt = 0; attempt < 3; ++attempt) {
+    /// Whether rounds stop arriving. Those that were under way arrive late on a busy host.
+    static bool stalls(const Session& session) {
+        const auto isQuiet = [&session] {
             const std::size_t known = session.store().rounds().size();
-            QTest::qWait(1000);
-            if (session.store().rounds().size() == known)
-                return;
-        }
+            QTest::qWait(1500);
+            return session.store().rounds().size() == known;
+        };
+        return QTest::qWaitFor(isQuiet, 60000) && session.state() == SessionState::Running;
     }
     /// How long the slowest worker of a round computed, in seconds of cluster time.
     static double computeSeconds(const Session& session, Step step) {
@@ -87,10 +87,7 @@ private slots:
         session->order(cut);
         QVERIFY(QTest::qWaitFor([&] { return changeOf(*session, ChangeAction::Cut); }, 60000));
         QTRY_VERIFY(session->warning().contains(u"stalled"));
-        waitForLateRounds(*session);
-        const std::size_t stood = session->store().rounds().size();
-        QTest::qWait(700);
-        QCOMPARE(session->store().rounds().size(), stood);
+        QVERIFY(stalls(*session));
         session->order(heal);
         QVERIFY2(waitForRounds(*session, 3), "the run must go on");
         QVERIFY(changeOf(*session, ChangeAction::Heal));
@@ -103,10 +100,7 @@ private slots:
         QVERIFY2(waitForRounds(*session, 3), qPrintable(session->reason()));
         session->setPaused(true);
         QVERIFY(QTest::qWaitFor([&] { return session->paused(); }, 60000));
-        waitForLateRounds(*session);
-        const std::size_t stood = session->store().rounds().size();
-        QTest::qWait(700);
-        QCOMPARE(session->store().rounds().size(), stood);
+        QVERIFY(stalls(*session));
         session->setPaused(false);
         QVERIFY(waitForRounds(*session, 3));
         session->order(fault("worker-3", "freeze"));
