@@ -8,6 +8,7 @@ from pathlib import Path
 
 from library_cases import MPI, MPI_ANY_SOURCE, MPI_RING, TORCH, TORCH_RING, edited
 from mutants import python_with_numpy
+from preloaded_python import preloaded_python
 from pytorch_support import TORCH_PYTHON, needs_pytorch
 from test_python_allreduce import cli
 from test_python_training import InFolder, query
@@ -45,8 +46,7 @@ class LibraryTest(InFolder):
 
 class MpiTest(LibraryTest):
     def test_verdicts_are_those_of_mpich(self):
-        omitted = () if IS_FULL else ("ring", "pickled", "any-source", "longest-buffered")  # correct code takes longest
-        self.assert_verdicts({name: case for name, case in MPI.items() if name not in omitted})
+        self.assert_verdicts(MPI)
 
     def test_only_what_the_function_needs_runs(self):
         source = "import no_such_plots, os\n" + edited(MPI_RING, "    comm = MPI.COMM_WORLD\n", "")
@@ -83,9 +83,8 @@ class MpiTest(LibraryTest):
 class TorchTest(LibraryTest):
     @needs_pytorch
     def test_verdicts_are_those_of_gloo(self):
-        """Each case imports PyTorch."""
-        names = TORCH if IS_FULL else ["ring"]
-        self.assert_verdicts({name: TORCH[name] for name in names}, RINGSIDE_PYTHON=TORCH_PYTHON)
+        with preloaded_python(TORCH_PYTHON) as python:
+            self.assert_verdicts(TORCH, RINGSIDE_PYTHON=TORCH_PYTHON if IS_FULL else python)
 
     @needs_pytorch
     def test_grading_finds_pytorch_for_the_files_that_import_it(self):

@@ -128,13 +128,12 @@ class TorchTest(InScratchFolder):
     def setUpClass(cls) -> None:
         cls.python = cls.enterClassContext(preloaded_python(TORCH_PYTHON))
 
-    def expect(self, name, submissions, full_only=()):
+    def expect(self, name, submissions):
         """Each has its source, the points that it should get, and patterns for the reasons of criteria."""
         def check(key):
             write(f"{key}/answer.py", submissions[key][0])
             return cli("assignment", "check", name, f"{key}/answer.py", "--json", RINGSIDE_PYTHON=self.python)
 
-        submissions = {key: case for key, case in submissions.items() if IS_FULL or key not in full_only}
         with ThreadPoolExecutor(2) as pool:
             for (key, (_, points, reasons)), done in zip(submissions.items(), pool.map(check, submissions)):
                 with self.subTest(key):
@@ -159,7 +158,7 @@ class TorchTest(InScratchFolder):
             "deadlock": (edited(DDP, "dist.broadcast(", "dist.get_rank() or dist.recv(tensor, 1); dist.broadcast("), 0,
                          {"correctness": f"deadlock: rank 0 at answer.py:{line} waits to receive from rank 1"}),
             "uncounted-work": (UNCOUNTED + DDP, None, {"time": "counted operations are fewer"}),
-            "wrapped": (WRAPPED_DDP, 0, {"correctness": "does not allow"})}, full_only=["no-overlap"])
+            "wrapped": (WRAPPED_DDP, 0, {"correctness": "does not allow"})})
 
     def test_mutants_lose_the_points_of_their_requirement(self) -> None:
         for name, mutants in torch_mutants.MUTANTS.items():
@@ -189,7 +188,7 @@ class TorchTest(InScratchFolder):
             "future": (future, 20, {}),
             "coalesced": (coalesced, 20, {}),
             "polls": (edited(DDP, start, start + "; self.work.is_completed()", "self.work.wait()",
-                             "while not self.work.is_completed(): pass"), 20, {})}, full_only=["future", "polls"])
+                             "while not self.work.is_completed(): pass"), 20, {})})
 
     def test_a_killed_rank_is_tried_again(self):
         mark = Path("killed").absolute()
@@ -210,8 +209,7 @@ class TorchTest(InScratchFolder):
             "unsharded": (UNSHARDED, 12, {"state": "state fraction of any rank is 1,"}),
             "no-padding": (edited(ZERO, "-sum(self.sizes) % self.world_size", "0"), 0, {}),
             "keeps-a-buffer": (edited(ZERO, "del self.flat", "pass"), 15, {"state": "free all buffers"}),
-            "wrapped": (WRAPPED_ZERO, 0, {"correctness": "torch.distributed.optim, which .* does not allow"})},
-            full_only=["unsharded", "keeps-a-buffer"])
+            "wrapped": (WRAPPED_ZERO, 0, {"correctness": "torch.distributed.optim, which .* does not allow"})})
 
     def test_a_class_is_graded_with_one_interpreter_per_rank(self):
         alone = "import os  # not sys.modules\nassert 'python' not in os.path.realpath(f'/proc/{os.getppid()}/exe')\n"

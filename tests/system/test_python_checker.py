@@ -111,7 +111,7 @@ class CheckerTest(InScratchFolder):
         cases = {"unchunked": (UNCHUNKED, [4, 2, 0, 0, 0]), "direct": (DIRECT, [4, 0, 0, 0, 0]),
                  "to-itself": (TO_ITSELF, [4, 2, 2, 1, 1]),
                  "waits-first": (ring(SEND, SEND + "; sent.wait()"), [2, 2, 2, 1, 1])}
-        for name, (source, points) in list(cases.items())[::1 if IS_FULL else 2]:
+        for name, (source, points) in cases.items():
             with self.subTest(name):
                 result = self.check(source)
                 self.assertEqual({item["id"]: item["points"] for item in result["criteria"]},

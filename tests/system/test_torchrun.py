@@ -14,7 +14,6 @@ from tiers import IS_FULL, by_tier
 from torchrun_support import CLI, ScriptTest
 
 CASES = Path(__file__).parent / "scripts/cases.py"
-COMBINED_CASES = "ddp_one_bucket", "fsdp2", "tensor_and_fsdp2", "interleaved"  # other cases have their features
 RATE, LATENCY = 1e6, 1e-3  # bytes per second, seconds
 NETWORK = ["--set", "cluster.bandwidth_bits_per_s=8e6", "--set", "cluster.latency_s=1ms"]
 DDP = """
@@ -61,7 +60,6 @@ class Results(ScriptTest):
         names = re.findall(r"@case\ndef (\w+)", CASES.read_text())
         self.assertEqual(len(names), 23)
         if not IS_FULL:
-            names = [name for name in names if name not in COMBINED_CASES]
             self.run_cases(["point_to_point", "ddp"], copies=2)
         ours, expected = self.run_cases(names, copies=by_tier(1, 1, 2)), checksums(self.gloo(4, CASES, *names))
         self.assertEqual(len(expected), 4 * len(names))
@@ -162,7 +160,7 @@ class Times(ScriptTest):
 
     def test_collectives_take_their_closed_forms_where_latency_dominates(self):
         # One recording each: after a call with a root, ranks leave a barrier up to two latencies apart.
-        for call, expected in list(self.closed_forms(16, latency=1).items())[::by_tier(4, 4, 1)]:
+        for call, expected in self.closed_forms(16, latency=1).items():
             self.check_times({call: expected}, 16, latency=1, tolerance=0.001)
 
     def closed_forms(self, values, latency):

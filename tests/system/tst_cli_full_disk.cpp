@@ -62,10 +62,8 @@ private slots:
         add("sweep first-run --simulate --vary cluster.workers=2,3 --out DISK/sweep");
         add("sweep --resume --out DISK/begun");
         add("lesson grade s1.answers --to DISK/feedback");
-        if (isFullTier()) { // these compute for many seconds before they write
-            add("calibrate first-run --out DISK/old.json");
-            add("lesson page one-server --to DISK/old.html");
-        }
+        add("calibrate first-run --out DISK/old.json");
+        add("lesson page one-server --to DISK/old.html");
         add("export study --what runs --to DISK/old.csv");
         add("export study --what chart:study --plain --to DISK/old.pdf");
         add("report study --to DISK/report");

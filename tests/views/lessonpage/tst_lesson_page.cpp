@@ -157,7 +157,10 @@ private slots:
     void init() { QLocale::setDefault(QLocale(QLocale::English)); }
     /// In German, whose words are longer.
     void isSmallAndOffersItsVariation_data() {
-        addLessonRows({"second-server", "bill-a-batch", "watching-quorum", "gpipe-and-1f1b"});
+        std::set<std::string_view> sample{"gpipe-and-1f1b"}; // its variation asks no question
+        for (const auto& [name, condition] : answerable)
+            sample.insert(name);
+        addLessonRows(sample);
     }
     void isSmallAndOffersItsVariation() {
         QFETCH(int, number);

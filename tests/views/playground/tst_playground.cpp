@@ -222,10 +222,9 @@ private slots:
         for (int index = 0; const PlaygroundQuestion& asked : playgroundQuestions()) {
             Json request{{"op", "curve"}, {"scenario", scenarioLink(asked.scenario)},
                 {"question", index++}, {"simulates", true}};
-            if (isSampled(index - 1, 3))
-                QVERIFY2(ask(request)["answersQuestion"]
-                        == (asked.question.result != WhatIfResult::Memory),
-                    qPrintable(asked.text));
+            QVERIFY2(
+                ask(request)["answersQuestion"] == (asked.question.result != WhatIfResult::Memory),
+                qPrintable(asked.text));
             request["simulates"] = false;
             request["axis"]
                 = asked.question.axis == Slider::Workers ? "training.batch" : "cluster.workers";
