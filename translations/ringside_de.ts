@@ -343,6 +343,37 @@
     </message>
 </context>
 <context>
+    <name>Baseline</name>
+    <message>
+        <source>%1 cannot have these settings, so it is not the baseline.</source>
+        <translation>%1 ist mit diesen Einstellungen nicht möglich und daher nicht die Vergleichsbasis.</translation>
+    </message>
+    <message>
+        <source>Undoing the last change alone gives no fair baseline.</source>
+        <translation>Nur die letzte Änderung zurückzunehmen, ergibt keine faire Vergleichsbasis.</translation>
+    </message>
+    <message>
+        <source>%1 (last change undone)</source>
+        <translation>%1 (ohne die letzte Änderung)</translation>
+    </message>
+    <message>
+        <source>no baseline (last change undone)</source>
+        <translation>keine Vergleichsbasis (ohne die letzte Änderung)</translation>
+    </message>
+    <message>
+        <source>always %1</source>
+        <translation>immer %1</translation>
+    </message>
+    <message>
+        <source>the synchronous server</source>
+        <translation>der synchrone Server</translation>
+    </message>
+    <message>
+        <source>gradients of %1</source>
+        <translation>Gradienten von %1</translation>
+    </message>
+</context>
+<context>
     <name>CalibrationText</name>
     <message>
         <source>the run itself</source>
@@ -1640,28 +1671,12 @@
         <translation>Leistungsmodell</translation>
     </message>
     <message>
-        <source> (speedup %1×)</source>
-        <translation> (Speedup %1×)</translation>
-    </message>
-    <message>
         <source>%1 after %2</source>
         <translation>%1 nach %2</translation>
     </message>
     <message>
         <source>missed the target; ended at %1</source>
         <translation>Ziel verfehlt; zuletzt %1</translation>
-    </message>
-    <message>
-        <source>no complete step</source>
-        <translation>kein vollständiger Schritt</translation>
-    </message>
-    <message>
-        <source>%1 per epoch</source>
-        <translation>%1 pro Epoche</translation>
-    </message>
-    <message>
-        <source>%1 per step</source>
-        <translation>%1 pro Schritt</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -1965,10 +1980,6 @@
         <translation>Der globale Batch ist beide Male %1.</translation>
     </message>
     <message>
-        <source>The lone worker is no straggler.</source>
-        <translation>Der einzelne Worker ist kein Straggler.</translation>
-    </message>
-    <message>
         <source>smaller</source>
         <translation>kleiner</translation>
     </message>
@@ -2053,36 +2064,12 @@
         <translation>%1, ohne Schranke</translation>
     </message>
     <message>
-        <source>without the slowdown</source>
-        <translation>ohne die Verlangsamung</translation>
-    </message>
-    <message>
-        <source>Out of memory, while %1 can fit (%2)</source>
-        <translation>Zu wenig Speicher, aber %1 kann passen (%2)</translation>
-    </message>
-    <message>
         <source>The workers do not divide the global batch, so it is %1, against %2.</source>
         <translation>Der globale Batch ist nicht durch die Worker teilbar und daher %1 statt %2.</translation>
     </message>
     <message>
         <source>The global batch of %1 leaves %2 per worker, against %3.</source>
         <translation>Vom globalen Batch %1 bleiben %2 pro Worker statt %3.</translation>
-    </message>
-    <message>
-        <source>without recomputation</source>
-        <translation>ohne Neuberechnung</translation>
-    </message>
-    <message>
-        <source>with recomputation</source>
-        <translation>mit Neuberechnung</translation>
-    </message>
-    <message>
-        <source>Before this change, it did not fit into memory.</source>
-        <translation>Vor dieser Änderung reichte der Speicher nicht.</translation>
-    </message>
-    <message>
-        <source>There is no factor, because the earlier setup is impossible here.</source>
-        <translation>Es gibt keinen Faktor, weil das frühere Setup hier nicht möglich ist.</translation>
     </message>
     <message>
         <source>This is a tight fit into %1: it needs fused kernels, or leaves little reserve.</source>
@@ -2099,6 +2086,10 @@
     <message>
         <source>This computer&apos;s calibration does not cover these settings. Run them, or choose a network.</source>
         <translation>Die Kalibrierung dieses Rechners deckt diese Einstellungen nicht ab. Starten Sie einen Lauf oder wählen Sie ein Netz.</translation>
+    </message>
+    <message>
+        <source>The baseline does not reach it with every seed.</source>
+        <translation>Die Vergleichsbasis erreicht es nicht mit jedem Seed.</translation>
     </message>
 </context>
 <context>
@@ -7179,6 +7170,10 @@
         <source>%1 (provisional)</source>
         <translation>%1 (vorläufig)</translation>
     </message>
+    <message>
+        <source>Baseline</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
 </context>
 <context>
     <name>PlaygroundText</name>
@@ -9909,6 +9904,22 @@
         <source>no emulation</source>
         <translation>ohne Emulation</translation>
     </message>
+    <message>
+        <source>delays by rank</source>
+        <translation>gestaffelte Verzögerung</translation>
+    </message>
+    <message>
+        <source>late gradients added up</source>
+        <translation>verspätete Gradienten addiert</translation>
+    </message>
+    <message>
+        <source>late gradients dropped</source>
+        <translation>verspätete Gradienten verworfen</translation>
+    </message>
+    <message>
+        <source>late gradients replaced</source>
+        <translation>verspätete Gradienten ersetzt</translation>
+    </message>
 </context>
 <context>
     <name>SettingsCaption</name>
@@ -10200,6 +10211,10 @@
     <message>
         <source>All workers share one node.</source>
         <translation>Alle Worker teilen sich einen Knoten.</translation>
+    </message>
+    <message>
+        <source>In addition: %1</source>
+        <translation>Zusätzlich: %1</translation>
     </message>
 </context>
 <context>
@@ -11988,6 +12003,10 @@
     <message>
         <source>The time is for as many samples as before.</source>
         <translation>Die Zeit gilt für gleich viele Samples wie zuvor.</translation>
+    </message>
+    <message>
+        <source>Earlier in this run, with %1.</source>
+        <translation>Früher in diesem Lauf, mit %1.</translation>
     </message>
 </context>
 <context>
@@ -14449,6 +14468,38 @@ Kein einzelner Worker war Letzter.</translation>
         <source>Rows %1</source>
         <translation>Zeilen %1</translation>
     </message>
+    <message>
+        <source>The baseline does not fit into memory.</source>
+        <translation>Die Vergleichsbasis passt nicht in den Speicher.</translation>
+    </message>
+    <message>
+        <source>The baseline has no result yet, so there is no factor.</source>
+        <translation>Die Vergleichsbasis hat noch kein Ergebnis, daher gibt es keinen Faktor.</translation>
+    </message>
+    <message>
+        <source>The baseline takes %1, but for other work, so there is no factor.</source>
+        <translation>Die Vergleichsbasis braucht %1, aber für andere Arbeit, daher gibt es keinen Faktor.</translation>
+    </message>
+    <message>
+        <source>choose a baseline</source>
+        <translation>Vergleichsbasis wählen</translation>
+    </message>
+    <message>
+        <source>always</source>
+        <translation>immer</translation>
+    </message>
+    <message>
+        <source>baseline: always %1</source>
+        <translation>Vergleichsbasis: immer %1</translation>
+    </message>
+    <message>
+        <source>baseline: %1</source>
+        <translation>Vergleichsbasis: %1</translation>
+    </message>
+    <message>
+        <source>The baseline fits.</source>
+        <translation>Die Vergleichsbasis passt in den Speicher.</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -14853,6 +14904,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>* changes the training. Dashed bars are simulated, and solid ones are runs.</source>
         <translation>* verändert das Training. Gestrichelte Balken sind simuliert, gefüllte sind Läufe.</translation>
     </message>
+    <message>
+        <source>Provisional, until the simulations have finished …</source>
+        <translation>Vorläufig, bis die Simulationen fertig sind …</translation>
+    </message>
 </context>
 <context>
     <name>ringside::AnswerBook</name>
@@ -14958,6 +15013,17 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Calibrate again</source>
         <translation>Erneut kalibrieren</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::BaselineButton</name>
+    <message>
+        <source>Choose what the result is compared with</source>
+        <translation>Wählen, womit das Ergebnis verglichen wird</translation>
+    </message>
+    <message>
+        <source>Baseline</source>
+        <translation>Vergleichsbasis</translation>
     </message>
 </context>
 <context>
@@ -16565,6 +16631,13 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Votes for %1</source>
         <translation>Stimmen für %1</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::Headline</name>
+    <message>
+        <source>Baseline: %1</source>
+        <translation>Vergleichsbasis: %1</translation>
     </message>
 </context>
 <context>
@@ -19718,10 +19791,6 @@ bei %2</translation>
         <source>Measuring the network: %1 of %2 links.</source>
         <translation>Das Netz wird gemessen: %1 von %2 Links.</translation>
     </message>
-    <message>
-        <source>Baseline: %1. %2</source>
-        <translation>Vergleichsbasis: %1. %2</translation>
-    </message>
 </context>
 <context>
     <name>ringside::StudentDialog</name>
@@ -20256,10 +20325,6 @@ bei %2</translation>
         <translation>läuft</translation>
     </message>
     <message>
-        <source>finished after %1</source>
-        <translation>fertig nach %1</translation>
-    </message>
-    <message>
         <source>Other settings …</source>
         <translation>Weitere Einstellungen …</translation>
     </message>
@@ -20334,6 +20399,10 @@ bei %2</translation>
     <message>
         <source>Phase</source>
         <translation>Phase</translation>
+    </message>
+    <message>
+        <source>whole run: %1</source>
+        <translation>ganzer Lauf: %1</translation>
     </message>
 </context>
 <context>

@@ -3,40 +3,13 @@
 
 #include "engine/record/measured_scenario.h"
 #include "engine/record/throughput.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/schema/settings.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <algorithm>
 
 namespace ringside {
-
-std::string setupKey(const Scenario& scenario) {
-    Scenario key = withoutEffect(scenario, Effect::Neither);
-    key.python.reset();
-    key.seed = 0;
-    if (key.faults.empty())
-        key.architecture.onDeath = OnDeath::Stop;
-    if (!isEager(key.architecture.kind))
-        key.training.epochBy = EpochBy::Rounds;
-    static const Scenario defaults;
-    for (const Setting& field : settings()) // options of other architectures have no effect
-        if (field.path.starts_with("architecture.") && !field.acts(scenario)
-            && !field.path.starts_with("architecture.outer"))
-            field.set(key, field.value(defaults));
-    key.earlierRules = key.earlierRules && dependsOnEarlierRules(scenario);
-    key.architecture.kind = ArchitectureKind::Ring;
-    key.cluster.workers = 0;
-    key.training.epochs = 1;
-    key.training.steps.reset();
-    // Among equal workers it does not matter which one is slow.
-    if (key.cluster.nodes.empty() && key.cluster.machines.empty())
-        for (Straggler& straggler : key.cluster.stragglers)
-            straggler.worker = 0;
-    return jsonText(scenarioToJson(key));
-}
 
 Scenario scenarioOfSetupKey(const std::string& key, int workers) {
     try {

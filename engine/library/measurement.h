@@ -3,6 +3,7 @@
 
 #include "engine/record/record.h"
 #include "engine/results/phase_times.h"
+#include "engine/scenario/equivalence.h"
 
 #include <optional>
 #include <string>
@@ -33,9 +34,6 @@ struct Measurement {
 /// Whether a simulated run yields a Measurement.
 enum class SimulatedRuns { Skip, Measure };
 
-/// Everything in the scenario that two runs must share to stand on one chart: all but the
-/// architecture, the number of workers, seed, name, notes and length.
-std::string setupKey(const Scenario& scenario);
 /// The settings in such a key. Its architecture is the ring.
 Scenario scenarioOfSetupKey(const std::string& key, int workers);
 /// What a calibrated batch time depends on.

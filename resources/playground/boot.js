@@ -109,8 +109,9 @@ function connectNavigation(lessons, language) {
 async function loadLab(shell, text, example) {
   // Links of earlier releases name a row of Tried instead.
   const baseline = pageAddress.get('baseline') ?? pageAddress.getAll('tried')[Number(pageAddress.get('before') ?? -1)];
+  const undone = pageAddress.get('undone') ?? '', rival = pageAddress.get('rival') ?? '';
   if (!pageAddress.has('scenario')) shell.slots.push(example);
-  for (const request of [{ scenario: pageAddress.get('scenario'), baseline }, { scenario: pageAddress.get('compare') }])
+  for (const request of [{ scenario: pageAddress.get('scenario'), baseline, undone, rival }, { scenario: pageAddress.get('compare') }])
     if (request.scenario !== null)
       await shell.loadSlot(request).then(slot => shell.slots.push(slot), error => showError(`${text['bad-link']} ${error.message}`));
   if (!shell.slots.length) shell.slots.push(example);
@@ -154,7 +155,7 @@ async function boot(runLab, runLesson) {
     engine, startEngine, address: pageAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
     async loadSlot(request) {
       const scenario = await engine.ask({ op: 'edit', ...request });
-      return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, effort: 'quick' }), effort: 'quick' };
+      return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, baseline: scenario.baseline, effort: 'quick' }), effort: 'quick' };
     },
   };
   const lesson = pageAddress.get('lesson');

@@ -7,15 +7,16 @@ interface LayoutRow {
   memory: number[]; memoryText: string; verdict: string; time: number[]; timeText: string;
 }
 interface LayoutsData { answer: string; remark: string; capacity: number; capacityText: string; memoryParts: string[][]; timeParts: string[][]; rows: LayoutRow[] }
-interface EditedScenario { link: string; choices: string; baseline: string; workload: string; file: string; name: string; notes: string; warnings: string; trainable: boolean; controls: Control[]; layouts: LayoutsData | null }
+interface BaselineLinks { baseline?: string; undone?: string; rival?: string }
+interface EditedScenario extends BaselineLinks { link: string; choices: string; workload: string; file: string; name: string; notes: string; warnings: string; trainable: boolean; controls: Control[]; layouts: LayoutsData | null }
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
   page: RunData; hue: number; complete: boolean; summary: string; extent: string; calculation: string;
   settings: string; time: RunTime; epochsDiffer: boolean; epochs: string[]; nodes: string[];
 }
 interface RunTime { seconds: number; shares: number[] }
-interface TriedRow { scenario: string; baseline?: string; choices?: string; time?: RunTime; isFinal?: boolean }
-interface TriedAnswer { headline: string; caption: string; rows: { name: string; time: string; bar: number[] }[] }
+interface TriedRow extends BaselineLinks { scenario: string; choices?: string; time?: RunTime; isFinal?: boolean }
+interface TriedAnswer { headline: [string, string, string]; tag: string; note: string; caption: string; rows: { name: string; time: string; bar: number[] }[] }
 interface CurveData {
   title: string; source: string; axis: string; conclusion: string; details: string; note: string; settings: string; pending: boolean; version: number;
   xTicks: [number, string][]; yTicks: [number, string][]; cursor?: [number, string]; limit: [number, string] | null; marks: [number, number, string][];
@@ -24,7 +25,7 @@ interface CurveData {
 }
 interface PriceAnswer { text: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
 interface Change {
-  request: { control?: string; index?: number; set?: string; scenario?: string; baseline?: string; choices?: string; layout?: number; slow?: number };
+  request: BaselineLinks & { control?: string; index?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
   /** Starts the message if the engine refuses it. */
   failure: string;
   continues: boolean;

@@ -114,22 +114,24 @@ class Lecture(unittest.TestCase):
         self.pointer.press("shift+F5")
         self.until(lambda: self.gui.ask("enabled", "Run"))
         self.until(lambda: self.has_saved("eager-majority"))
-        time.sleep(3)  # a timer saves the stopped run's last update, and nothing shows when it has
         before = self.results()
         self.assertTrue(all(before), before)
         self.gui.process.kill()
         self.start()
         self.pointer.press("F9")
-        self.until(lambda: self.results() == before)
+        self.until(lambda: self.results()[:2] == before[:2])
+        before = self.results()  # the chart's last point may be from a second before the crash
         self.pointer.click("Menu")
         self.pointer.click("Clear Tried")
         self.until(lambda: not self.results()[0] and "Ring" not in self.results()[1])
         self.pointer.click("Undo")
         self.until(lambda: self.results() == before)
-        rows = int(re.search(r"of (\d+) rows", before[1])[1])
-        min(Path(self.home).rglob("*.ringside"), key=lambda file: file.stat().st_mtime).unlink()
-        self.until(lambda: f"of {rows - 1} rows" in self.results()[1])
-        self.assertEqual(self.results()[0], before[0])
+        self.pointer.press("ctrl+q")
+        self.assertEqual(self.gui.process.wait(TIMEOUT_S), 0)
+        for file in Path(self.home).rglob("*.ringside"):
+            file.unlink()
+        self.start()
+        self.until(lambda: self.results()[0] == before[0] and self.results()[1] == before[1])
 
     @not_in_quick_tier
     def test_what_a_class_calls_out_works_from_the_picture(self):
@@ -180,7 +182,7 @@ class Lecture(unittest.TestCase):
         self.pointer.choose("Workers", "8 workers")
         self.pointer.click("Run")
         for entry, headline in [
-                ("Hierarchical", r"1\.74 s per epoch: 1\.4× as fast as Ring \(2\.36 s\)"),
+                ("Hierarchical", r"1\.74 s per epoch: 1\.4× as fast as Ring, 2 racks \(2\.36 s\)"),
                 ("Ring allreduce", r"2\.36 s per epoch: 1\.4× as long as Hierarchical \(1\.74 s\)")]:
             self.pointer.choose("Architecture", entry)
             self.shows(headline)

@@ -106,7 +106,7 @@ class FairComparison : public QObject {
 
     Session& session() { return m_window->session(); }
     ChartColumn& charts() { return *m_window->findChild<RunPage*>()->charts(); }
-    QString headline() { return charts().tried().headline(); }
+    QString headline() { return m_window->bench().results.answer().headline(); }
     QUndoStack& undoStack() { return m_window->bench().setup.undoStack(); }
     QComboBox* list(const QString& name) {
         const auto lists = m_window->findChild<SetupBar*>()->findChildren<QComboBox*>();
@@ -293,13 +293,14 @@ private slots:
     }
 
     void aResultKeepsItsBaseline() {
-        const QString hierarchical = "1.74 s per epoch: 1.4× as fast as Ring (2.36 s)";
+        const QString hierarchical = "1.74 s per epoch: 1.4× as fast as Ring, 2 racks (2.36 s)";
         pick("Workers", "8 workers");
         chooseArchitecture(ArchitectureKind::Hierarchical);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), hierarchical, patienceMs);
         chooseArchitecture(ArchitectureKind::Ring);
         QTRY_COMPARE_WITH_TIMEOUT(headline(),
-            QString("2.36 s per epoch: 1.4× as long as Hierarchical (1.74 s)"), patienceMs);
+            QString("2.36 s per epoch: 1.4× as long as Hierarchical, 2 racks (1.74 s)"),
+            patienceMs);
         QCOMPARE(list("Network")->currentText(), "2 racks, 10 Mbit/s");
         undoStack().undo();
         QTRY_COMPARE_WITH_TIMEOUT(headline(), hierarchical, patienceMs);

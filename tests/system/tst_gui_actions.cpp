@@ -128,7 +128,7 @@ class GuiActions : public QObject {
         if (!charts.panel(ChartKind::Tried) || !facts.epochSeconds)
             return;
         const FigureTable table = figureTable(charts.upToDate(ChartKind::Tried).whole());
-        const std::vector<TriedRow> rows = charts.tried().listedRows();
+        const std::vector<TriedRow> rows = bench().results.tried().listedRows();
         const auto index = static_cast<std::size_t>(
             std::ranges::find(rows, true, &TriedRow::isDisplayed) - rows.begin());
         if (index >= table.rows.size())

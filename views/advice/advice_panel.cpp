@@ -82,9 +82,10 @@ void AdvicePanel::setTheme(const Theme& theme) {
     refresh();
 }
 
-void AdvicePanel::setAdvice(const Advice& advice) {
+void AdvicePanel::setAdvice(const Advice& advice, bool isProvisional) {
     m_advice = asReported(advice);
-    m_list->parentWidget()->setEnabled(true);
+    m_isProvisional = isProvisional;
+    m_list->parentWidget()->setEnabled(!isProvisional);
     refresh();
 }
 
@@ -117,6 +118,8 @@ std::vector<const Advised*> AdvicePanel::visibleRows() const {
 QString AdvicePanel::summaryText(bool hasRows) const {
     if (m_advice.setup.isOneComputer)
         return QString::fromStdString(oneComputerSentence(engineLanguage()));
+    if (m_isProvisional && (isExpanded() || !hasRows))
+        return tr("Provisional, until the simulations have finished …");
     const QString best = m_advice.rows.empty() || !(m_advice.epochSeconds > 0)
         ? QString()
         : QString::fromStdString(bestSentence(m_advice, engineLanguage()));

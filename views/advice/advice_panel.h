@@ -25,7 +25,8 @@ public:
     AdvicePanel(
         const Measurements& measurements, const RunQueue& trials, QWidget* parent = nullptr);
 
-    void setAdvice(const Advice& advice);
+    /// Provisional advice is greyed out.
+    void setAdvice(const Advice& advice, bool isProvisional = false);
     /// Greys the rows out until the next advice.
     void markOutdated();
     void setTheme(const Theme& theme);
@@ -52,6 +53,7 @@ private:
     const RunQueue& m_trials;
     Theme m_theme = Theme::light();
     Advice m_advice;
+    bool m_isProvisional = false;
     QPushButton* m_all;
     QLabel* m_summary;
     QVBoxLayout* m_list;

@@ -45,7 +45,7 @@ void ScriptAdvicePage::showAdvice() {
     const ScriptTrace* script = scriptOf(scenario);
     if (!script)
         return;
-    m_panel->setAdvice(advice);
+    m_panel->setAdvice(advice, m_advisor.busy());
     QStringList notes;
     if (advice.rows.empty())
         notes << (m_advisor.busy() ? tr("Replaying the script …")

@@ -209,9 +209,11 @@ constexpr std::array<ChartInfo, 19> rows{{
     {ChartKind::Tried, "tried", QT_TRANSLATE_NOOP("ChartCatalog", "Tried"),
         QT_TRANSLATE_NOOP("ChartCatalog", "The epoch time of every run and change"),
         [](const ChartData& data, const ChartChoice&) {
-            return triedFigure(data.tried ? data.tried->listedRows() : std::vector<TriedRow>());
+            return data.tried
+                ? triedFigure(data.tried->listedRows(), &data.tried->shownSetup()->scenario)
+                : triedFigure({});
         },
-        ChartScope::Sitting, OnTotals | OnEpochTime | OnPhase},
+        ChartScope::Sitting, OnTotals | OnEpochTime | OnPhase | OnAnswer},
 }};
 
 /// What kind of run it is, and whether it is whole.

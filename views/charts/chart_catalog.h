@@ -48,6 +48,7 @@ enum ChartTrigger : std::uint8_t {
     OnEpochTime = 4, ///< a measured or predicted epoch time has changed
     OnPhase = 8, ///< another phase is displayed
     OnStep = 16, ///< another step is displayed
+    OnAnswer = 32, ///< a simulated time or the price has come in
 };
 
 /// What a chart's numbers describe, and so what its caption names.

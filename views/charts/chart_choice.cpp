@@ -131,13 +131,14 @@ void ChartColumn::setTimeline(QWidget* panel) {
 }
 
 void ChartColumn::openPrice() {
-    const ChartKind kind = m_price.isMemory() ? ChartKind::Memory : learningChart();
+    const ChartKind kind = m_results.price().isMemory() ? ChartKind::Memory : learningChart();
     if (!chartInfo(kind).appliesTo(m_session.scenario()))
         return;
-    if (!m_price.isMemory())
-        m_price.acceptOffer();
+    if (!m_results.price().isMemory())
+        m_results.price().acceptOffer();
     choose(kind, true);
     m_showsPair = !m_lecture;
+    requestPairCurves();
 }
 
 void ChartColumn::setLecture(bool lecture) {
@@ -353,6 +354,7 @@ void ChartColumn::fillColumn() {
         if (action->isCheckable()) // the window adds others
             action->setChecked(isShown(ChartKind(action->data().toInt())));
     fitHeights();
+    requestPairCurves();
     wanted({});
 }
 

@@ -9,7 +9,6 @@
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
-#include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/theme/system_font.h"
@@ -59,10 +58,10 @@ int minimumHeightOf(ChartKind kind) {
 
 } // namespace
 
-ChartColumn::ChartColumn(const Session& session, const Measurements& measurements, QWidget* parent)
+ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     : QWidget(parent)
-    , m_session(session)
-    , m_measurements(measurements)
+    , m_results(results)
+    , m_session(results.session())
     , m_chooser(new QMenu(tr("C&harts"), this))
     , m_chooserButton(new QToolButton(this))
     , m_tabs(new QTabBar(this))
@@ -88,113 +87,87 @@ ChartColumn::ChartColumn(const Session& session, const Measurements& measurement
     box->addWidget(m_chooserButton, 0, Qt::AlignRight);
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
-    connect(&m_feed, &TallyFeed::changed, this, [this] {
-        const QString before = m_tried.headline();
-        updateTried();
-        invalidate(OnTotals | OnEpochTime);
-        if (const ChartPanel* list = panel(ChartKind::Tried);
-            list && list->isVisible() && m_tried.headline() != before)
-            draw(ChartKind::Tried); // at once, so that it never differs from the headline
-        emit totalsChanged();
-    });
-    connect(&session, &Session::runLeaves, this, &ChartColumn::updateTried);
-    connect(&session, &Session::runReplaced, this, &ChartColumn::beginRun);
-    connect(&session, &Session::scenarioChanged, this, &ChartColumn::setupChanged);
-    connect(&session, &Session::batchArrived, this, &ChartColumn::addRows);
-    connect(&session, &Session::stallProgressed, this, [this] { wanted({ChartKind::Waiting}); });
-    connect(&session, &Session::rowsAhead, this, &ChartColumn::learningChanged);
-    connect(&measurements, &Measurements::changed, this, &ChartColumn::setupChanged);
-    connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, [this] {
-        const QString before = m_tried.headline();
-        m_tried.updatePredictions();
-        if (m_tried.headline() != before)
-            emit totalsChanged();
-        invalidate(OnEpochTime);
-    });
-    connect(&m_price, &PriceModel::changed, this, [this] {
-        wanted({learningChart()});
-        emit totalsChanged();
-    });
+    connect(&results, &RunResults::outdated, this, &ChartColumn::invalidate);
+    connect(&results, &RunResults::changed, this, &ChartColumn::onResultsChanged);
+    connect(&m_session, &Session::runReplaced, this,
+        [this] { openAutomaticCharts(!m_session.store().empty()); });
+    connect(&m_session, &Session::scenarioChanged, this, [this] { openAutomaticCharts(false); });
+    connect(&m_session, &Session::stallProgressed, this, [this] { wanted({ChartKind::Waiting}); });
     setOpenCharts({});
 }
 
-/// It starts with the run, before that has a row.
-void ChartColumn::updatePrice() {
-    const std::shared_ptr<const ComparedSetup> setup
-        = showsRun() || m_tried.displayed() ? m_tried.shownSetup() : nullptr;
-    if (std::exchange(m_pricedSetup, setup) == setup)
-        return;
-    m_price.clear();
-    if (const std::optional<Baseline> baseline = setup ? setup->baseline : std::nullopt) {
-        Scenario current = setup->request.adapted().scenario;
-        clearPlans(current);
-        m_price.setPair(baseline->scenario, current);
+void ChartColumn::onResultsChanged() {
+    if (!m_triedWasOpened && m_results.tried().rows().size() > 1
+        && std::ranges::none_of(panels(), &ChartPanel::isEnlarged)) {
+        m_triedWasOpened = true;
+        setOpen(ChartKind::Tried, true);
     }
+    requestPairCurves();
+    const SetupAnswer& answer = m_results.answer();
+    const QString shown = answer.headline() + answer.price.text
+        + QString::number(static_cast<int>(m_results.price().state()));
+    if (std::exchange(m_shownAnswer, shown) == shown)
+        return;
     wanted({learningChart(), ChartKind::Memory});
+    if (const ChartPanel* list = panel(ChartKind::Tried); list && list->isVisible())
+        draw(ChartKind::Tried); // at once, so that it never differs from the headline
+}
+
+void ChartColumn::requestPairCurves() {
+    if ((m_lecture || m_showsPair) && isShown(learningChart()))
+        m_results.price().requestRuns();
 }
 
 std::optional<Figure> ChartColumn::pairFigure(ChartKind kind) {
-    const std::optional<PricePair<Scenario>>& pair = m_price.pair();
-    if (!pair || !(m_lecture || m_showsPair)
-        || (kind != learningChart() && kind != ChartKind::Memory))
+    const PriceModel& price = m_results.price();
+    const SetupAnswer& answer = m_results.answer();
+    const std::optional<PricePair<Scenario>>& pair = price.pair();
+    const bool isTrained = kind == learningChart() && price.state() == PriceModel::State::Trained;
+    if (!pair || !answer.baseline || !(m_lecture || m_showsPair)
+        || !(isTrained || kind == ChartKind::Memory))
         return std::nullopt;
-    if (kind != ChartKind::Memory) {
-        m_price.requestRuns();
-        if (m_price.state() != PriceModel::State::Trained)
-            return std::nullopt;
-    }
     const ResultNames named = nameResults(std::vector(pair->begin(), pair->end()),
-        {.style = NameStyle::Brief, .showsLearning = true});
+        {.style = NameStyle::Brief, .showsLearning = true, .current = 1});
     QStringList names = named.names;
     const QStringList main{named.differences[0].value(0), named.differences[1].value(0)};
     if (kind == ChartKind::Memory && main[0] != main[1] && !main.contains(QString()))
         names = main; // longer names would leave no space for the bars
     if (kind == ChartKind::Memory)
         return memoryPurposeFigure(*pair, names);
-    Figure figure = learningFigure(
-        m_price.runs(), names, m_price.hasTimes() ? m_pairClock : LearningClock::Epochs);
-    if (!m_price.hasTimes())
+    Figure figure
+        = learningFigure(price.runs(), names, {answer.baseline->colour, answer.own.colour},
+            price.hasTimes() ? m_pairClock : LearningClock::Epochs);
+    if (!price.hasTimes())
         figure.subjects.clear(); // they have a stand-in for the cluster
     return figure;
 }
 
-void ChartColumn::setSetup(const ComparedSetup& setup) {
-    m_tried.setSetup(setup);
-    invalidate(OnEpochTime);
-}
-
 ChartChoice ChartColumn::choice() const {
-    ChartChoice chosen = m_choice;
-    if (m_lecture || m_showsPair)
-        chosen.clock = m_pairClock;
-    chosen.requests = m_selection.curvesFor(*m_tried.shownSetup(), m_measurements);
+    ChartChoice chosen = drawingChoice();
+    chosen.requests = m_results.curveRequests();
     return chosen;
 }
 
-const EpochCurves& ChartColumn::curves() {
-    if (std::exchange(m_curvesSetup, m_tried.shownSetup()) != m_tried.shownSetup()) {
-        const std::optional<Baseline>& baseline = m_curvesSetup->baseline;
-        m_curves = curvesOfRequests(
-            choice().requests, m_measurements, baseline ? baseline->scenario.cluster.workers : 0);
-    }
-    return m_curves;
-}
-
-bool ChartColumn::showsRun() const {
-    return m_session.state() != SessionState::Idle || m_session.showsScenario();
+ChartChoice ChartColumn::drawingChoice() const {
+    ChartChoice chosen = m_choice;
+    chosen.equation = m_results.showsEquation();
+    if (m_lecture || m_showsPair)
+        chosen.clock = m_pairClock;
+    return chosen;
 }
 
 Figure ChartColumn::waiting() const {
     const RunStore& store = m_session.store();
-    return waitingFigure(store, showsRun() ? totals().get() : nullptr, store.phaseOf(m_step));
+    return waitingFigure(store, m_results.showsRun() ? m_results.totals().get() : nullptr,
+        store.phaseOf(m_results.step()));
 }
 
 /// The newest run behind a dot of the curves.
 void ChartColumn::explainPoint(ArchitectureKind kind, int workers, int variant) {
     QString file;
-    for (const EpochCurves::Line& line : curves().lines)
+    for (const EpochCurves::Line& line : m_results.curves().lines)
         if (line.kind == kind && line.variant == variant && line.points.contains(workers))
-            for (const Measurement* run : m_measurements.runs(line.points.at(workers)))
+            for (const Measurement* run : m_results.measurements().runs(line.points.at(workers)))
                 if (!run->path.empty())
                     file = QString::fromStdString(run->path);
     if (!file.isEmpty())
@@ -283,59 +256,6 @@ void ChartColumn::setClock(LearningClock clock) {
     wanted({ChartKind::Accuracy, ChartKind::Loss});
 }
 
-void ChartColumn::setStep(std::optional<Step> step) {
-    const RunStore& store = m_session.store();
-    const std::optional<Step> before = std::exchange(m_step, step);
-    if (before == step)
-        return;
-    invalidate(OnStep);
-    if (store.phaseOf(before) != store.phaseOf(step) || !before || !step)
-        phaseChanged();
-}
-
-void ChartColumn::markDisplayedRow() {
-    const RunStore& store = m_session.store();
-    if (store.empty())
-        m_tried.displayChosen();
-    else
-        m_tried.setDisplayedPhase(showsRun() ? std::optional(store.phaseOf(m_step)) : std::nullopt);
-    updatePrice();
-}
-
-void ChartColumn::restoreList(SavedList list, bool replaces) {
-    if (replaces)
-        m_tried.clear();
-    if (!list.rows.empty())
-        m_tried.restore(std::move(list.rows), m_measurements);
-    m_selection = std::move(list.curves);
-    m_choice.equation = list.showsEquation;
-    updateTried();
-    setupChanged();
-}
-
-void ChartColumn::setMissingFiles(const QStringList& files) {
-    m_tried.setMissingFiles(files);
-    wanted({ChartKind::Tried});
-    phaseChanged();
-}
-
-void ChartColumn::phaseChanged() {
-    markDisplayedRow();
-    invalidate(OnPhase);
-    emit totalsChanged();
-}
-
-void ChartColumn::updateTried() {
-    if (const RunTotalsPointer& totals = m_feed.totals())
-        m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements);
-    markDisplayedRow();
-    if (m_triedWasOpened || m_tried.rows().size() < 2
-        || std::ranges::any_of(panels(), &ChartPanel::isEnlarged))
-        return;
-    m_triedWasOpened = true;
-    setOpen(ChartKind::Tried, true);
-}
-
 void ChartColumn::setTheme(const Theme& theme) {
     m_theme = theme;
     for (const auto& [kind, panel] : m_panels)
@@ -375,42 +295,6 @@ void ChartColumn::fitHeights() {
     }
 }
 
-void ChartColumn::beginRun() {
-    m_epochsDrawn = 0;
-    m_phasesDrawn = 1;
-    m_step.reset();
-    m_feedHasHost = false;
-    m_tried.endRun();
-    if (!m_session.store().empty())
-        m_feed.begin(m_session.store().scenario(), {});
-    openAutomaticCharts(!m_session.store().empty());
-    setupChanged();
-}
-
-void ChartColumn::addRows(const std::shared_ptr<const RunBatch>& batch) {
-    if (!std::exchange(m_feedHasHost, true)) // the head of the run file has been read now
-        m_feed.begin(m_session.store().scenario(), m_session.store().host());
-    m_feed.add(batch);
-    learningChanged();
-}
-
-void ChartColumn::learningChanged() {
-    invalidate(OnRows);
-    const RunStore& store = m_session.store();
-    if (std::exchange(m_phasesDrawn, store.phases().size()) != store.phases().size())
-        phaseChanged();
-    if (std::exchange(m_epochsDrawn, store.epochs().size()) != store.epochs().size()
-        || store.epochs().empty() || store.end())
-        invalidate(OnEpochTime);
-}
-
-void ChartColumn::setupChanged() {
-    m_curvesSetup.reset();
-    openAutomaticCharts(false);
-    invalidate(~0);
-    phaseChanged();
-}
-
 bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize && watched == m_scroll->viewport())
         fitHeights();
@@ -436,7 +320,7 @@ void ChartColumn::showOnScreen(Figure& epochTimes, const ShownPhase& phase) cons
     epochTimes.title = chartTitle(ChartKind::EpochTime); // the header has no room for more
     if (!epochTimes.labelsAtEnds)
         return;
-    epochTimes.subtitle = m_curves.caption.join(QStringLiteral(", "));
+    epochTimes.subtitle = m_results.curves().caption.join(QStringLiteral(", "));
     for (FigureSeries& series : epochTimes.series)
         if (series.line == Qt::DashLine)
             series.line = Qt::SolidLine;
@@ -446,7 +330,7 @@ void ChartColumn::showOnScreen(Figure& epochTimes, const ShownPhase& phase) cons
         else if (entry.marker != Marker::None && entry.filling != MarkerFilling::None)
             entry = {entry.filling == MarkerFilling::Half ? tr("half filled: %1").arg(entry.word)
                                                           : tr("points: %1").arg(entry.word)};
-    const QString readout = epochReadout(phase, m_measurements);
+    const QString readout = epochReadout(phase, m_results.measurements());
     if (showsEmulatedResult())
         epochTimes.note = m_lecture ? tr("Points = model, by construction.")
                                     : tr("Emulated = predicted, by construction.");
@@ -460,12 +344,12 @@ void ChartColumn::showOnScreen(Figure& epochTimes, const ShownPhase& phase) cons
 
 bool ChartColumn::showsEmulatedResult() const {
     const RunStore& store = m_session.store();
-    if (const TriedRow* saved = store.empty() ? m_tried.displayed() : nullptr)
+    if (const TriedRow* saved = store.empty() ? m_results.tried().displayed() : nullptr)
         return saved->kind == RunKind::Emulated && !saved->phase.isDisrupted()
             && supports(saved->phase.scenario, Capability::BuiltInMessages);
-    return showsRun() && store.run() && store.run()->kind == RunKind::Emulated
+    return m_results.showsRun() && store.run() && store.run()->kind == RunKind::Emulated
         && supports(store.scenario(), Capability::BuiltInMessages)
-        && !store.phases()[store.phaseOf(m_step)].isDisrupted();
+        && !store.phases()[store.phaseOf(m_results.step())].isDisrupted();
 }
 
 void ChartColumn::draw(ChartKind kind) {
@@ -473,15 +357,12 @@ void ChartColumn::draw(ChartKind kind) {
     ChartPanel* shown = m_panels[kind];
     std::vector<ArchitectureKind> learningCurves = relevantArchitectures(m_session.scenario());
     std::ranges::transform(
-        curves().lines, std::back_inserter(learningCurves), &EpochCurves::Line::kind);
-    const ChartData input{m_session.scenario(), showsRun() ? m_session.store() : noRun,
-        m_measurements, showsRun() ? m_feed.totals().get() : nullptr, learningCurves, {}, m_step,
-        true, &m_tried, {}, &m_curves};
-    ChartChoice chosen = m_choice;
-    if (m_lecture || m_showsPair)
-        chosen.clock = m_pairClock;
+        m_results.curves().lines, std::back_inserter(learningCurves), &EpochCurves::Line::kind);
+    const ChartData input{m_session.scenario(), m_results.showsRun() ? m_session.store() : noRun,
+        m_results.measurements(), m_results.showsRun() ? m_results.totals().get() : nullptr,
+        learningCurves, {}, m_results.step(), true, &m_results.tried(), {}, &m_results.curves()};
     std::optional<Figure> ofPair = pairFigure(kind);
-    Figure figure = ofPair ? *std::move(ofPair) : makeFigure(kind, input, chosen);
+    Figure figure = ofPair ? *std::move(ofPair) : makeFigure(kind, input, drawingChoice());
     if (m_lecture)
         figure.headline.clear(); // which would replace the axes
     if (auto* clock = shown->findChild<QPushButton*>(); clock && kind == learningChart()) {
@@ -493,13 +374,14 @@ void ChartColumn::draw(ChartKind kind) {
     if (kind == ChartKind::Memory && m_lecture)
         figure.subtitle.clear();
     if (kind == ChartKind::EpochTime)
-        showOnScreen(figure, {input.store, input.totals, input.store.phaseOf(m_step)});
+        showOnScreen(figure, {input.store, input.totals, input.store.phaseOf(m_results.step())});
     if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && shown->isAncestorOf(m_tabs))
         shortenEpochHistory(figure);
     if (kind == ChartKind::Waiting && !shown->isEnlarged() && !figure.bars.rows.isEmpty()) {
         figure = withoutCauses(figure);
         if (figure.bars.rows.size() > input.store.scenario().cluster.workers)
-            figure = withServerLinks(figure, input.totals->phases[input.store.phaseOf(m_step)]);
+            figure = withServerLinks(
+                figure, input.totals->phases[input.store.phaseOf(m_results.step())]);
     }
     shown->setWhole(whole);
     shown->setFigure(figure);

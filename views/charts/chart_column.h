@@ -2,11 +2,7 @@
 #pragma once
 
 #include "views/charts/chart_catalog.h"
-#include "views/charts/curve_selection.h"
-#include "views/charts/price_model.h"
-#include "views/charts/run_tally.h"
-#include "views/charts/tried_file.h"
-#include "views/charts/tried_log.h"
+#include "views/charts/run_results.h"
 #include "views/portable/theme/theme.h"
 
 #include <QTimer>
@@ -25,7 +21,6 @@ class QVBoxLayout;
 namespace ringside {
 
 class ChartPanel;
-class Measurements;
 class Session;
 
 /// The charts at the right of the window. People choose which of them are open; each is drawn anew
@@ -33,8 +28,8 @@ class Session;
 class ChartColumn : public QWidget {
     Q_OBJECT
 public:
-    ChartColumn(
-        const Session& session, const Measurements& measurements, QWidget* parent = nullptr);
+    /// `results` outlives it.
+    explicit ChartColumn(RunResults& results, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
     void setClock(LearningClock clock);
@@ -54,38 +49,22 @@ public:
     std::optional<ChartKind> current() const;
     /// Asks for the current chart as a file.
     void exportCurrent();
-    /// The step of the animation, for the charts of one step or phase; none = the newest.
-    void setStep(std::optional<Step>);
-    std::optional<Step> step() const { return m_step; }
     /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
     void setEpochTimeControl(QWidget* control, QMenu* options);
     /// The panel that the lecture view offers beside its charts.
     void setTimeline(QWidget* panel);
     /// Shows the chart of the price, or starts the training that it offers.
     void openPrice();
-    const PriceModel& price() const { return m_price; }
     /// Shows only the curves and one panel below them, in large type.
     void setLecture(bool lecture);
-    /// What the setup bar shows, before the session gets its adaptation.
-    void setSetup(const ComparedSetup&);
     /// With the curves that are shown.
     ChartChoice choice() const;
     /// Of the displayed phase; see waitingFigure().
     Figure waiting() const;
-    /// The totals behind the charts; null until the first rows of a run have been added up.
-    const RunTotalsPointer& totals() const { return m_feed.totals(); }
-    const TriedLog& tried() const { return m_tried; }
-    SavedList savedList() const { return {m_tried.savedRows(), m_selection, m_choice.equation}; }
-    /// Its rows go before the present ones, or replace them.
-    void restoreList(SavedList, bool replaces = false);
-    void setMissingFiles(const QStringList&);
 
 signals:
     void openChartsChanged();
-    void curvesChanged();
     void modelTestWanted();
-    /// Also when another phase is shown.
-    void totalsChanged();
     /// Somebody wants this chart as a file.
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);
     /// Somebody wants to know why a measured epoch took what it took.
@@ -101,13 +80,13 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void beginRun();
-    void phaseChanged();
-    void updateTried();
-    void markDisplayedRow();
-    void updatePrice();
+    void onResultsChanged();
+    /// The learning curves of the pair need training, even if its price does not.
+    void requestPairCurves();
     /// The chart for the displayed result and its baseline, where it replaces that of the run.
     std::optional<Figure> pairFigure(ChartKind kind);
+    /// choice() without the curves, which the results keep.
+    ChartChoice drawingChoice() const;
     ChartKind learningChart() const;
     void addClockButton(ChartPanel* panel);
     void openTab(ChartKind kind);
@@ -124,17 +103,9 @@ private:
     void reopenReplacedCharts();
     void choose(ChartKind kind, bool open);
     void closePanel(ChartPanel* panel);
-    /// Rows of the run on screen are added up here for the charts of totals.
-    void addRows(const std::shared_ptr<const RunBatch>& batch);
-    /// Rows have come: the charts of the run are due.
-    void learningChanged();
-    /// The set-up or the measured points are others: everything is due.
-    void setupChanged();
     void addOptionMenus(ChartKind kind, ChartPanel* chart);
-    const EpochCurves& curves();
     void fillCurves(QMenu* menu);
     void explainPoint(ArchitectureKind, int workers, int variant);
-    bool showsRun() const;
     bool showsEmulatedResult() const;
     void showOnScreen(Figure& epochTimes, const ShownPhase&) const;
     void makeChooser();
@@ -148,22 +119,16 @@ private:
 
     void fitHeights();
 
+    RunResults& m_results;
     const Session& m_session;
-    const Measurements& m_measurements;
-    TallyFeed m_feed;
-    ChartChoice m_choice{.equation = false};
+    ChartChoice m_choice;
     Theme m_theme = Theme::light();
 
-    TriedLog m_tried;
-    PriceModel m_price;
-    std::shared_ptr<const ComparedSetup> m_pricedSetup;
+    QString m_shownAnswer; ///< the headline and the price when the charts last heard of them
     LearningClock m_pairClock = LearningClock::Epochs;
     bool m_showsPair = false; ///< outside the lecture view too, after a click on the price
     QWidget* m_timeline = nullptr;
     bool m_showsTimeline = false; ///< in place of m_currentTab
-    CurveSelection m_selection;
-    EpochCurves m_curves;
-    std::shared_ptr<const ComparedSetup> m_curvesSetup; ///< of m_curves; null if they are outdated
     bool m_triedWasOpened = false; ///< it opens by itself only once
     ChartKind m_currentTab = ChartKind::Tried;
 
@@ -174,7 +139,6 @@ private:
     QVBoxLayout* m_column;
     std::map<ChartKind, ChartPanel*> m_panels;
     std::set<ChartKind> m_due;
-    std::optional<Step> m_step;
     /// Open because of the run on screen, each with the chart that it replaces.
     std::map<ChartKind, ChartKind> m_automatic;
     std::map<ChartKind, bool> m_replaced; ///< closed for an automatic chart; true = was a table
@@ -182,9 +146,6 @@ private:
     QWidget* m_epochTimeControl = nullptr;
     QMenu* m_epochTimeOptions = nullptr;
     ChartKind m_lastDrawn = ChartKind::StepTimes;
-    std::size_t m_epochsDrawn = 0;
-    std::size_t m_phasesDrawn = 1;
-    bool m_feedHasHost = false;
     QTimer m_timer;
 };
 

@@ -70,29 +70,29 @@ void ChartColumn::fillCurves(QMenu* menu) {
     const auto add = [this](QMenu* parent, QString text, auto change) {
         return parent->addAction(
             text.replace(u'&', QStringLiteral("&&")), this, [this, change](bool on) {
-                change(on);
-                m_curvesSetup.reset();
-                emit curvesChanged();
-                wanted({ChartKind::EpochTime, ChartKind::Accuracy, ChartKind::Loss});
+                CurveSelection selection = m_results.curveSelection();
+                change(selection, on);
+                m_results.setCurves(selection, m_results.showsEquation());
             });
     };
-    const ComparedSetup& setup = *m_tried.shownSetup();
+    const ComparedSetup& setup = *m_results.tried().shownSetup();
     const ScenarioRequest request = setupOfCurves(setup.request);
     const Scenario own = request.adapted().scenario;
-    const std::vector<EpochCurves::Line>& lines = curves().lines;
+    const std::vector<EpochCurves::Line>& lines = m_results.curves().lines;
     QMenu *pins = menu->addMenu(tr("P&in")), *removals = menu->addMenu(tr("&Remove"));
     for (const EpochCurves::Line& line : lines) {
         if (line.isFaint)
             continue;
         const Scenario curve = line.setup;
-        QAction* pin
-            = add(pins, line.name, [this, curve](bool on) { m_selection.setPinned(curve, on); });
+        QAction* pin = add(pins, line.name,
+            [curve](CurveSelection& selection, bool on) { selection.setPinned(curve, on); });
         pin->setCheckable(true);
-        pin->setChecked(m_selection.isPinned(curve));
-        const bool isCompared = line.contains(own, m_measurements)
-            || (setup.baseline && line.contains(setup.baseline->scenario, m_measurements));
-        add(removals, line.name, [this, curve](bool) {
-            m_selection.remove(curve);
+        pin->setChecked(m_results.curveSelection().isPinned(curve));
+        const bool isCompared = line.contains(own, m_results.measurements())
+            || (setup.baseline
+                && line.contains(setup.baseline->scenario, m_results.measurements()));
+        add(removals, line.name, [curve](CurveSelection& selection, bool) {
+            selection.remove(curve);
         })->setEnabled(!isCompared);
     }
     QMenu* additions = menu->addMenu(tr("&Add"));
@@ -104,16 +104,17 @@ void ChartColumn::fillCurves(QMenu* menu) {
         for (const ArchitectureKind kind : family.kinds) {
             const Adaptation rival = request.withValues(oneServer, {}).under(kind).adapted();
             const auto isShown = [&](const EpochCurves::Line& line) {
-                return line.contains(rival.scenario, m_measurements);
+                return line.contains(rival.scenario, m_results.measurements());
             };
-            add(additions, architectureName(kind), [this, curve = rival.scenario](bool) {
-                m_selection.setPinned(curve, true);
-            })->setEnabled(isFairRival(own, rival) && std::ranges::none_of(lines, isShown));
+            add(additions, architectureName(kind),
+                [curve = rival.scenario](
+                    CurveSelection& selection, bool) { selection.setPinned(curve, true); })
+                ->setEnabled(isFairRival(own, rival) && std::ranges::none_of(lines, isShown));
         }
-    QAction* equation = add(menu, tr("Published equation (arXiv 1909.02061)"),
-        [this](bool on) { m_choice.equation = on; });
+    QAction* equation = menu->addAction(tr("Published equation (arXiv 1909.02061)"), this,
+        [this](bool on) { m_results.setCurves(m_results.curveSelection(), on); });
     equation->setCheckable(true);
-    equation->setChecked(m_choice.equation);
+    equation->setChecked(m_results.showsEquation());
 }
 
 } // namespace ringside

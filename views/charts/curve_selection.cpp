@@ -58,7 +58,7 @@ CurveRequests CurveSelection::curvesFor(
         if (const Scenario same = rival.adapted().scenario;
             measurements.isSamePoint(same, baseline->scenario))
             curves.emplace(keyOf(same), rival);
-        else if (!differOnlyInLearning(same, baseline->scenario))
+        else if (!shareCurve(same, baseline->scenario))
             requests.faint = setupOfCurves(baseline->request);
     }
     for (const ScenarioRequest& curve : curves | std::views::values)

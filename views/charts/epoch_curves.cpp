@@ -63,9 +63,8 @@ EpochCurves namedLines(const std::vector<Scenario>& setups, bool hasFixedStyles)
 }
 
 EpochCurves::Line faintLine(const Scenario& setup, const std::vector<Scenario>& others) {
-    constexpr int sameStyle = 1000; // see Figure::fixedStyles
     return {setup, setup.architecture.kind, baselineCurveName(setup, others),
-        mainOptionVariant(setup) + sameStyle, true};
+        colourOfSetup(setup, true).variant, true};
 }
 
 } // namespace
@@ -132,17 +131,6 @@ EpochCurves curvesOfRuns(const std::vector<Scenario>& runs, const Measurements& 
     addCurvePoints(curves, measurements,
         [&](std::size_t index, int workers) { return resized(setups[index], workers); });
     return curves;
-}
-
-int mainOptionVariant(const Scenario& scenario) {
-    constexpr int maxVariants = 100;
-    const std::vector<ArchitectureOption> options = mainOptions(scenario);
-    if (options.empty())
-        return 0;
-    Scenario usual = scenario;
-    usual.architecture = {.kind = scenario.architecture.kind};
-    const std::vector<Choice>& values = options.front().choices;
-    return (matching(values, scenario) - matching(values, usual) + maxVariants) % maxVariants;
 }
 
 } // namespace ringside

@@ -44,7 +44,4 @@ EpochCurves curvesOfArchitectures(
 /// The same, with one curve for the runs that differ only in their workers, seed or length.
 EpochCurves curvesOfRuns(const std::vector<Scenario>&, const Measurements&);
 
-/// Numbers the values of the architecture's main option, from 0 for the default.
-int mainOptionVariant(const Scenario&);
-
 } // namespace ringside

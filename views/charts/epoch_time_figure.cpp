@@ -52,7 +52,7 @@ struct DrawnCurve {
             .filling = filling,
             .variant = curve.variant};
     }
-    double strength() const { return curve.isFaint ? 0.4 : 1; }
+    double strength() const { return curve.isFaint ? SetupColour::faintStrength : 1; }
 };
 
 std::vector<ModelPoint> modelPoints(

@@ -206,17 +206,18 @@ FigureSeries meanOfSeeds(const SeededRuns& runs, LearningClock clock) {
 
 } // namespace
 
-Figure learningFigure(
-    const PricePair<SeededRuns>& pair, const QStringList& names, LearningClock clock) {
+Figure learningFigure(const PricePair<SeededRuns>& pair, const QStringList& names,
+    const PricePair<SetupColour>& colours, LearningClock clock) {
     const bool isLoss = isRegression(pair[1].scenario);
     Figure figure{
         .title = isLoss ? LearningFigureText::tr("Loss") : LearningFigureText::tr("Test accuracy")};
     for (int side = 0; const SeededRuns& runs : pair) {
         FigureSeries series = meanOfSeeds(runs, clock);
         series.name = series.endLabel = names.value(side);
+        const SetupColour& colour = colours[static_cast<std::size_t>(side)];
+        series.variant = colour.variant;
+        series.strength = colour.isFaint ? SetupColour::faintStrength : 1;
         series.width = side++ == 0 ? 1.8 : 2.8;
-        series.variant
-            = side == 1 && series.architecture == pair[1].scenario.architecture.kind ? 1 : 0;
         if (series.points.size() == 1)
             series.marker = markerOf(runs.scenario.architecture.kind);
         if (series.points.isEmpty())

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/price_model.h"
 
+#include "engine/base/processor_time.h"
 #include "engine/base/side_by_side.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
-#include "views/portable/charts/result_headline.h"
-#include "views/portable/scenario/same_updates.h"
+#include "views/charts/evaluation_store.h"
 #include "views/portable/words/number_text.h"
 
 #include <cmath>
-#include <ctime>
 
 namespace ringside {
 
@@ -17,37 +16,15 @@ namespace {
 
 constexpr double automaticProcessorSeconds = 10;
 
-double threadProcessorSeconds() {
-    timespec now{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-    return static_cast<double>(now.tv_sec) + 1e-9 * static_cast<double>(now.tv_nsec);
-}
-
-/// Whether the known runs have the weights of `wanted`, bit for bit, at the ends of its epochs.
-bool differsOnlyInTimes(const SeededRuns& known, const Scenario& wanted) {
-    const Scenario& other = known.scenario;
-    return makeSameUpdates(other, wanted) && other.architecture == wanted.architecture
-        && other.training == wanted.training && other.cluster.racks == wanted.cluster.racks
-        && !wanted.training.steps && !wanted.training.evaluateEverySteps;
-}
-
-/// Much faster than training again.
-void simulateTimes(SeededRuns& runs, const std::function<bool()>& keepGoing) {
-    Scenario scenario = runs.scenario;
-    for (auto& [seed, rows] : runs.bySeed) {
-        scenario.seed = seed;
-        const RunResult result = simulate(scenario, {.causes = false, .keepGoing = keepGoing});
-        for (EvaluationRow& row : rows)
-            if (row.epoch > 0 && row.epoch <= std::ssize(result.epochs))
-                row.at = result.epochs[static_cast<std::size_t>(row.epoch - 1)].end;
-    }
+Scenario withSeedIndex(Scenario scenario, std::size_t index) {
+    scenario.seed += index;
+    return scenario;
 }
 
 void trainSeeds(SeededRuns& runs, const std::function<bool()>& keepGoing) {
     const auto trainOne = [&](std::size_t index) {
-        Scenario scenario = runs.scenario;
-        scenario.seed += index;
-        return trainedEvaluations(scenario, keepGoing);
+        return EvaluationStore::instance().evaluations(
+            withSeedIndex(runs.scenario, index), keepGoing);
     };
     sideBySide(priceSeeds, trainOne, [&](std::size_t index, std::vector<EvaluationRow> rows) {
         if (!rows.empty())
@@ -66,10 +43,10 @@ double processorSecondsToTrain(const Scenario& scenario, const std::function<boo
     SimulateOptions options{.train = true, .causes = false};
     options.progress = [&](Step done, const RunRow& run, Time) {
         if (start == 0) {
-            start = threadProcessorSeconds();
+            start = threadSeconds();
             firstStep = done;
         }
-        spent = threadProcessorSeconds() - start;
+        spent = threadSeconds() - start;
         share = static_cast<double>(done - firstStep) / static_cast<double>(run.steps);
     };
     options.keepGoing = [&] { return keepGoing() && (spent < probeSeconds || share == 0); };
@@ -126,52 +103,27 @@ void PriceModel::acceptOffer() {
 }
 
 void PriceModel::train(double maxSeconds) {
-    std::vector<std::size_t> missing, untimed;
-    for (std::size_t side = 0; side < m_runs.size(); ++side) {
-        const auto known = std::ranges::find_if(m_known, [&](const SeededRuns& runs) {
-            return haveSameSettings(runs.scenario, m_runs[side].scenario);
-        });
-        const auto similar = std::ranges::find_if(m_known, [&](const SeededRuns& runs) {
-            return differsOnlyInTimes(runs, m_runs[side].scenario);
-        });
-        if (known != m_known.end()) {
-            m_runs[side] = *known;
-        } else if (similar != m_known.end()) {
-            m_runs[side].bySeed = similar->bySeed;
-            untimed.push_back(side);
-        } else {
-            missing.push_back(side);
-        }
-    }
     m_state = State::Training;
-    m_job.start(
-        [this, missing, untimed, maxSeconds, wanted = m_runs](const LatestJob::Control& job) {
-            PricePair<SeededRuns> runs = wanted;
-            double seconds = 0;
-            for (const std::size_t side : missing)
-                seconds += processorSecondsToTrain(runs[side].scenario, job.keepGoing);
-            if (seconds > maxSeconds)
-                return job.post([this, seconds] {
-                    m_expectedSeconds = seconds;
-                    m_state = State::Offered;
-                });
-            for (const std::size_t side : missing)
-                trainSeeds(runs[side], job.keepGoing);
-            for (const std::size_t side : untimed)
-                simulateTimes(runs[side], job.keepGoing);
-            job.post([this, runs] { takeRuns(runs); });
+    m_job.start([this, maxSeconds, wanted = m_runs](const LatestJob::Control& job) {
+        PricePair<SeededRuns> runs = wanted;
+        double seconds = 0;
+        for (const SeededRuns& side : runs)
+            if (!EvaluationStore::instance().knows(withSeedIndex(side.scenario, priceSeeds - 1)))
+                seconds += processorSecondsToTrain(side.scenario, job.keepGoing);
+        if (seconds > maxSeconds)
+            return job.post([this, seconds] {
+                m_expectedSeconds = seconds;
+                m_state = State::Offered;
+            });
+        for (SeededRuns& side : runs)
+            trainSeeds(side, job.keepGoing);
+        job.post([this, runs] {
+            m_runs = runs;
+            m_state = State::Trained;
+            if (!m_hasSameUpdates)
+                m_text = qualityPriceText(runs);
         });
-}
-
-void PriceModel::takeRuns(const PricePair<SeededRuns>& runs) {
-    constexpr std::size_t maxKnown = 100;
-    m_runs = runs;
-    m_state = State::Trained;
-    if (runs[0].scenario.data.path.empty()) // a file may change
-        m_known.insert(m_known.begin(), runs.begin(), runs.end());
-    m_known.resize(std::min(m_known.size(), maxKnown));
-    if (!m_hasSameUpdates)
-        m_text = qualityPriceText(runs);
+    });
 }
 
 QString PriceModel::text() const {

@@ -2,17 +2,16 @@
 #pragma once
 
 #include "views/portable/charts/price.h"
+#include "views/portable/charts/setup_answer.h"
 #include "views/widgets/latest_job.h"
-
-#include <deque>
 
 namespace ringside {
 
 /// For five seeds, extrapolated from the first steps of one.
 double processorSecondsToTrain(const Scenario&, const std::function<bool()>& keepGoing);
 
-/// The price of the displayed result against its baseline. It trains both in the simulator, in the
-/// background and without files.
+/// The price of the displayed result against its baseline. It has EvaluationStore train both in the
+/// background.
 class PriceModel : public QObject {
     Q_OBJECT
 public:
@@ -37,13 +36,13 @@ public:
     bool isMemory() const { return m_hasSameUpdates; }
     /// Empty if there is no price.
     QString text() const;
+    PriceLine line() const { return {text(), !m_hasSameUpdates && m_state == State::Offered}; }
 
 signals:
     void changed();
 
 private:
     void train(double maxSeconds);
-    void takeRuns(const PricePair<SeededRuns>&);
 
     std::optional<PricePair<Scenario>> m_pair;
     PricePair<SeededRuns> m_runs;
@@ -51,7 +50,6 @@ private:
     bool m_hasSameUpdates = false, m_canTrain = false, m_hasTimes = false;
     QString m_text;
     double m_expectedSeconds = 0; ///< of the offered training; 0 if unknown
-    std::deque<SeededRuns> m_known; ///< newest first
     LatestJob m_job{8}; ///< yields to the GUI thread, but not to the estimates
 };
 

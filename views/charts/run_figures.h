@@ -8,6 +8,7 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
+#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/charts/price.h"
 #include "views/portable/scenario/result_names.h"
 
@@ -41,7 +42,8 @@ Figure learningFigure(const RunStore& store, const Measurements& measurements,
 
 /// The same for a baseline and the current setup, which lies on top: the mean and the range of
 /// their seeds.
-Figure learningFigure(const PricePair<SeededRuns>&, const QStringList& names, LearningClock);
+Figure learningFigure(const PricePair<SeededRuns>&, const QStringList& names,
+    const PricePair<SetupColour>&, LearningClock);
 /// Test accuracy against epochs, for curves that may coincide.
 Figure learningFigure(
     const std::vector<std::pair<QString, QList<QPointF>>>& percentages, LearningClock);

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "views/figure/figure_caption.h"
+#include "views/portable/charts/setup_answer.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/theme/theme.h"
@@ -93,15 +94,25 @@ QStringList settingsOf(const TriedRow& row) {
 
 } // namespace
 
-TriedPicture::TriedPicture(std::vector<TriedRow> rows, std::optional<ResultNames> names)
+TriedPicture::TriedPicture(
+    std::vector<TriedRow> rows, std::optional<Phase> current, std::optional<ResultNames> names)
     : m_rows(std::move(rows))
+    , m_current(std::move(current))
     , m_names(std::move(names)) { }
 
 const ResultNames& TriedPicture::names() const {
     if (!m_names) {
         std::vector<Phase> phases;
         std::ranges::transform(m_rows, std::back_inserter(phases), &TriedRow::phase);
-        m_names = nameResults(phases, triedNaming());
+        NamingOptions options = triedNaming();
+        const auto isCurrent = [this](const Phase& phase) {
+            return m_current && haveSameSettings(phase.scenario, m_current->scenario);
+        };
+        if (m_current && std::ranges::none_of(phases, isCurrent))
+            phases.push_back(*m_current);
+        if (m_current)
+            options.current = std::ranges::find_if(phases, isCurrent) - phases.begin();
+        m_names = nameResults(phases, options);
     }
     return *m_names;
 }
@@ -112,20 +123,16 @@ bool TriedPicture::hasPredictions() const {
 }
 
 QString TriedPicture::unitText() const {
-    const auto perStep = std::ranges::count(m_rows, true, &TriedRow::perStep);
-    if (perStep == 0)
-        return TriedText::tr("per epoch");
-    return perStep == std::ssize(m_rows) ? TriedText::tr("per step") : QString();
+    return !m_rows.empty() && m_rows.front().perStep ? TriedText::tr("per step")
+                                                     : TriedText::tr("per epoch");
 }
 
-/// Epochs and steps each have their own scale.
 void TriedPicture::paintBar(
     QPainter& painter, const QRectF& area, const TriedRow& row, const Theme& theme) const {
     double longest = 0;
     for (const TriedRow& other : m_rows)
-        if (other.perStep == row.perStep)
-            longest = std::max(
-                {longest, other.seconds.value_or(0), other.predictedSeconds.value_or(0)});
+        longest
+            = std::max({longest, other.seconds.value_or(0), other.predictedSeconds.value_or(0)});
     const auto parts = triedParts(row);
     if (!parts || !(longest > 0))
         return;
@@ -154,9 +161,7 @@ void TriedPicture::paintRow(QPainter& painter, const QRectF& area, std::size_t i
     if (marksDisplayed && row.isDisplayed)
         own.setWeight(QFont::Bold);
     const double unit = area.height() / rowHeight;
-    const QString value = !row.seconds ? missingTimeText(row)
-        : unitText().isEmpty()         ? triedTimeText(row, *row.seconds)
-                                       : durationText(*row.seconds);
+    const QString value = row.seconds ? durationText(*row.seconds) : missingTimeText(row);
     const QRectF line(area.left(), area.top(), area.width(), triedTextLine * unit);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -194,8 +199,9 @@ QString TriedPicture::description(std::size_t index) const {
     const TriedRow& row = m_rows[index];
     const QString comma = QStringLiteral(", ");
     QStringList lines{settingsOf(row).join(comma)};
-    lines << (row.seconds ? triedTimeText(row, *row.seconds) + comma + runKindText(row.kind)
-                          : missingTimeText(row));
+    lines << (row.seconds
+            ? resultTimeText(row.phase.scenario, *row.seconds) + comma + runKindText(row.kind)
+            : missingTimeText(row));
     if (row.predictedSeconds)
         lines << TriedText::tr("Predicted: %1").arg(durationText(*row.predictedSeconds));
     if (const auto parts = triedParts(row))
@@ -231,7 +237,7 @@ QString TriedPicture::result() const {
     for (std::size_t index = first; index < m_rows.size(); ++index) {
         const TriedRow& row = m_rows[index];
         items << QStringLiteral("%1: %2").arg(names().names[static_cast<qsizetype>(index)],
-            row.seconds ? triedTimeText(row, *row.seconds) : missingTimeText(row));
+            row.seconds ? resultTimeText(row.phase.scenario, *row.seconds) : missingTimeText(row));
     }
     const QString list = items.join(TriedText::tr("; then "));
     return first == 0 ? list + u'.'
@@ -239,15 +245,16 @@ QString TriedPicture::result() const {
                             .arg(QString::number(maxRows), QString::number(m_rows.size()), list);
 }
 
-Figure triedFigure(const std::vector<TriedRow>& rows) {
+Figure triedFigure(const std::vector<TriedRow>& rows, const Scenario* current) {
     Figure figure{.title = TriedText::tr("Tried")};
     if (rows.empty()) {
         figure.emptyText = TriedText::tr("Each run and each change adds a row.");
         return figure;
     }
-    const auto picture = std::make_shared<TriedPicture>(rows);
+    const auto picture = std::make_shared<TriedPicture>(
+        rows, current ? std::optional(Phase{.scenario = *current}) : std::nullopt);
     figure.picture = picture;
-    figure.subtitle = TriedText::tr("time %1").arg(picture->unitText()).trimmed();
+    figure.subtitle = TriedText::tr("time %1").arg(picture->unitText());
     figure.legend = {{.word = activityWord(Activity::Computing), .fill = BarFill::Computing},
         {.word = activityWord(Activity::Sending), .fill = BarFill::Sending},
         {.word = activityWord(Activity::Waiting), .fill = BarFill::Waiting},

@@ -21,17 +21,20 @@ class TriedPicture : public FigurePicture {
 public:
     static constexpr double rowHeight = 2; ///< in multiples of the font's pixel size
 
-    /// `names`, if known, are those of the same rows.
-    explicit TriedPicture(std::vector<TriedRow> rows = {}, std::optional<ResultNames> names = {});
+    /// No name can be mistaken for one with the `current` settings. `names`, if known, are those of
+    /// the same arguments.
+    explicit TriedPicture(std::vector<TriedRow> rows = {}, std::optional<Phase> current = {},
+        std::optional<ResultNames> names = {});
 
     const std::vector<TriedRow>& rows() const { return m_rows; }
+    const std::optional<Phase>& current() const { return m_current; }
     const ResultNames& names() const;
     /// `marksDisplayed`: the displayed row is bold.
     void paintRow(QPainter&, const QRectF& area, std::size_t row, const Theme&, const QFont&,
         bool marksDisplayed) const;
     /// The row in sentences, with all its settings and values.
     QString description(std::size_t row) const;
-    /// "per epoch" or "per step"; empty if the rows differ, which then name their own.
+    /// "per epoch" or "per step".
     QString unitText() const;
     bool hasPredictions() const;
 
@@ -44,11 +47,12 @@ private:
     void paintBar(QPainter&, const QRectF& area, const TriedRow&, const Theme&) const;
 
     std::vector<TriedRow> m_rows;
+    std::optional<Phase> m_current;
     mutable std::optional<ResultNames> m_names; ///< computed when they are first needed
 };
 
 /// Without stamps, which would need the names of all rows; see withTriedStamps().
-Figure triedFigure(const std::vector<TriedRow>& rows);
+Figure triedFigure(const std::vector<TriedRow>& rows, const Scenario* current = nullptr);
 /// For a file.
 Figure withTriedStamps(Figure tried);
 

@@ -4,9 +4,11 @@
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/charts/result_headline.h"
 
 #include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <set>
 #include <span>
 #include <stdexcept>
 
@@ -18,10 +20,9 @@ using SavedJson = nlohmann::ordered_json;
 constexpr int triedFileVersion = 1;
 constexpr std::size_t maxSavedRows = 100;
 
-constexpr std::array<std::pair<const char*, std::optional<double> TriedRow::*>, 5> savedNumbers{
+constexpr std::array<std::pair<const char*, std::optional<double> TriedRow::*>, 4> savedNumbers{
     {{"time_s", &TriedRow::seconds}, {"predicted_s", &TriedRow::predictedSeconds},
-        {"baseline_s", &TriedRow::baselineEstimate}, {"compute_share", &TriedRow::computeShare},
-        {"stale_share", &TriedRow::staleShare}}};
+        {"compute_share", &TriedRow::computeShare}, {"stale_share", &TriedRow::staleShare}}};
 constexpr std::array<std::string_view, 5> savedFaults{
     "frozen", "dead", "link_cut", "message_lost", "unknown"};
 
@@ -33,16 +34,20 @@ Enum savedEnum(std::span<const std::string_view> ids, const std::string& id) {
     return static_cast<Enum>(found - ids.begin());
 }
 
+/// Earlier releases require the key "file".
 SavedJson savedSettings(const TriedRow& row) {
-    SavedJson json{{"file", row.file.toStdString()}, {"run", row.run.toStdString()},
-        {"phase", row.phaseIndex}, {"kind", runKindIds[static_cast<std::size_t>(row.kind)]},
-        {"faults", SavedJson::array()}, {"scenario", jsonText(scenarioToJson(row.phase.scenario))},
+    SavedJson json{{"file", ""}, {"run", row.run.toStdString()}, {"phase", row.phaseIndex},
+        {"kind", runKindIds[static_cast<std::size_t>(row.kind)]}, {"faults", SavedJson::array()},
+        {"scenario", jsonText(scenarioToJson(row.phase.scenario))},
         {"request", row.setup->request.toText()}};
     for (const Disruption& fault : row.phase.disruptions)
         json["faults"].push_back({{"kind", savedFaults[static_cast<std::size_t>(fault.kind)]},
             {"node", fault.node}, {"peer", fault.peer}});
     if (const std::optional<Baseline>& baseline = row.setup->baseline)
         json["baseline"] = baseline->request.toText();
+    if (const BaselineChoice& choice = row.setup->choice;
+        choice.heldRival || choice.undone != choice.chosen)
+        json["undone"] = choice.undone ? choice.undone->toText() : std::string();
     return json;
 }
 
@@ -54,12 +59,14 @@ SavedJson savedResult(const TriedRow& row) {
     return json;
 }
 
+/// A rival is no longer held. Without "undone", the baseline is the last change undone.
 ComparedSetup readSavedSetup(const SavedJson& json) {
-    const auto request = [&json](const char* key) {
-        return ScenarioRequest::fromText(json.at(key).get<std::string>());
+    const auto request = [&json](const char* key) -> std::optional<ScenarioRequest> {
+        const std::string text = json.value(key, "");
+        return text.empty() ? std::nullopt : std::optional(ScenarioRequest::fromText(text));
     };
-    ComparedSetup setup{request("request")};
-    return json.contains("baseline") ? comparedWith(setup.request, request("baseline")) : setup;
+    return ComparedSetup(ScenarioRequest::fromText(json.at("request").get<std::string>()),
+        {request("baseline"), request(json.contains("undone") ? "undone" : "baseline")});
 }
 
 TriedRow readSavedRow(const SavedJson& settings, const SavedJson& result) {
@@ -69,8 +76,7 @@ TriedRow readSavedRow(const SavedJson& settings, const SavedJson& result) {
         .kind = savedEnum<RunKind>(runKindIds, settings.at("kind")),
         .sendShare = result.at("send_share"),
         .skippedShare = result.at("skipped_share"),
-        .setup = std::make_shared<ComparedSetup>(readSavedSetup(settings)),
-        .file = QString::fromStdString(settings.at("file"))};
+        .setup = std::make_shared<ComparedSetup>(readSavedSetup(settings))};
     row.perStep = isTimedPerStep(row.phase.scenario);
     for (const SavedJson& fault : settings.at("faults"))
         row.phase.disruptions.push_back({savedEnum<Disruption::Kind>(savedFaults, fault.at("kind")),
@@ -88,27 +94,90 @@ SavedJson savedCurves(const std::vector<Scenario>& curves) {
     return list;
 }
 
+SavedJson savedHead(const SavedList& list) {
+    return {{"ringside_tried", triedFileVersion}, {"equation", list.showsEquation},
+        {"pinned", savedCurves(list.curves.pinned())},
+        {"removed", savedCurves(list.curves.removed())}};
+}
+
+using SavedRowKey = std::pair<std::string, std::size_t>;
+
+SavedRowKey keyOfRow(const SavedJson& row) {
+    return {row.at("settings").at("run"), row.at("settings").at("phase")};
+}
+
+/// Null if the text is no list that this version can read.
+SavedJson storedList(std::string_view text) {
+    try {
+        SavedJson json = parsedJson<SavedJson>(text);
+        for (const SavedJson& row : json.at("rows"))
+            keyOfRow(row);
+        return json.at("ringside_tried") == triedFileVersion ? json : SavedJson();
+    } catch (const std::exception&) {
+        return {};
+    }
+}
+
+void dropExcessRows(SavedJson& rows) {
+    const auto settingsOf = [](const SavedJson& row) {
+        const SavedJson& settings = row.at("settings");
+        return settings.value("scenario", "") + jsonText(settings.value("faults", SavedJson()));
+    };
+    std::multiset<std::string> all;
+    for (const SavedJson& row : rows)
+        all.insert(settingsOf(row));
+    while (rows.size() > maxSavedRows) {
+        auto dropped = std::find_if(rows.begin(), rows.end(),
+            [&](const SavedJson& row) { return all.count(settingsOf(row)) > 1; });
+        dropped = dropped == rows.end() ? rows.begin() : dropped;
+        all.erase(all.find(settingsOf(*dropped)));
+        rows.erase(dropped);
+    }
+}
+
 } // namespace
 
-std::string TriedWriter::text(const SavedList& list) {
-    std::string text = jsonText(SavedJson{{"ringside_tried", triedFileVersion},
-        {"equation", list.showsEquation}, {"pinned", savedCurves(list.curves.pinned())},
-        {"removed", savedCurves(list.curves.removed())}});
-    text.back() = ',';
-    text += R"("rows":[)";
-    std::map<int, std::string> known = std::exchange(m_settings, {});
-    for (const TriedRow& row :
-        std::span(list.rows).last(std::min(list.rows.size(), maxSavedRows))) {
-        if (workloadOf(row.phase.scenario) == Workload::Script
+struct TriedWriter::Memory {
+    std::set<SavedRowKey> ownRows; ///< all that this window has read or written
+    SavedJson head = savedHead({}); ///< as it last read or wrote it
+    /// By row id, because converting a scenario is slow.
+    std::map<int, std::pair<std::shared_ptr<const ComparedSetup>, SavedJson>> settings;
+};
+
+TriedWriter::TriedWriter()
+    : m_memory(std::make_unique<Memory>()) { }
+
+TriedWriter::~TriedWriter() = default;
+
+void TriedWriter::adopt(const SavedList& list) {
+    m_memory->head = savedHead(list);
+    for (const TriedRow& row : list.rows)
+        m_memory->ownRows.emplace(row.run.toStdString(), row.phaseIndex);
+}
+
+std::string TriedWriter::text(const SavedList& list, std::string_view stored) {
+    const SavedJson before = storedList(stored);
+    const bool hasNewCurves = std::exchange(m_memory->head, savedHead(list)) != savedHead(list);
+    SavedJson json = hasNewCurves || before.is_null() ? m_memory->head : before;
+    SavedJson rows = SavedJson::array();
+    adopt(list);
+    if (!before.is_null())
+        for (const SavedJson& row : before.at("rows"))
+            if (!m_memory->ownRows.contains(keyOfRow(row)))
+                rows.push_back(row);
+    for (const TriedRow& row : list.rows) {
+        if ((!row.seconds && !row.phase.isDisrupted())
+            || workloadOf(row.phase.scenario) == Workload::Script
             || workloadOf(row.setup->request.origin()) == Workload::Script)
             continue;
-        text += m_settings.empty() ? "\n" : ",\n";
-        m_settings[row.id]
-            = known.contains(row.id) ? std::move(known[row.id]) : jsonText(savedSettings(row));
-        text += R"({"result":)" + jsonText(savedResult(row)) + R"(,"settings":)"
-            + m_settings[row.id] + '}';
+        auto& [setup, settings] = m_memory->settings[row.id];
+        if (std::exchange(setup, row.setup) != row.setup)
+            settings = savedSettings(row);
+        rows.push_back({{"result", savedResult(row)}, {"settings", settings}});
     }
-    return text + "]}\n";
+    dropExcessRows(rows);
+    json["rows"] = std::move(rows);
+    return jsonText(json) + '\n';
 }
 
 SavedList readSavedList(std::string_view text) {

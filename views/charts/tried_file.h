@@ -4,7 +4,9 @@
 #include "views/charts/curve_selection.h"
 #include "views/charts/tried_log.h"
 
+#include <memory>
 #include <string>
+#include <string_view>
 
 namespace ringside {
 
@@ -15,14 +17,21 @@ struct SavedList {
     bool showsEquation = false;
 };
 
-/// Writes the latest 100 rows as JSON. It omits PyTorch scripts, whose recordings are too large.
-/// A row's settings are converted only once.
+/// Writes a list as JSON into a file that other windows write too. It omits PyTorch scripts, whose
+/// recordings are too large. Beyond 100 rows, repeats give way first, and then the oldest.
 class TriedWriter {
 public:
-    std::string text(const SavedList&);
+    TriedWriter();
+    ~TriedWriter();
+
+    /// This window has read these rows, so they leave the file if they leave its list.
+    void adopt(const SavedList&);
+    /// Keeps what other windows have added to `stored`, the present text of the file.
+    std::string text(const SavedList&, std::string_view stored);
 
 private:
-    std::map<int, std::string> m_settings; ///< by row id
+    struct Memory;
+    std::unique_ptr<Memory> m_memory;
 };
 
 /// Throws if the text is damaged or has a later version.

@@ -2,25 +2,20 @@
 #include "views/charts/tried_log.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/workload.h"
-#include "engine/sweep/deterministic_timing.h"
-
-#include "views/charts/live_epoch.h"
-#include "views/portable/moment/run_store.h"
-
-#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/scenario/workload.h"
+#include "views/charts/live_epoch.h"
 #include "views/portable/charts/node_times.h"
-#include "views/portable/charts/result_headline.h"
-#include "views/portable/words/number_text.h"
+#include "views/portable/moment/run_store.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
 #include "views/session/run_totals.h"
 
-#include <QCoreApplication>
+#include <QFileInfo>
+
 #include <algorithm>
-#include <cmath>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 namespace ringside {
@@ -77,73 +72,47 @@ bool repeats(const TriedRow& a, const TriedRow& b) {
     return a.kind == b.kind && a.phase.disruptions == b.phase.disruptions
         && settings.cluster.workers == b.phase.scenario.cluster.workers
         && haveSameSettings(settings, b.phase.scenario)
-        && (a.phase.isDisrupted() || hasDeterministicTiming(settings));
+        && (a.phase.isDisrupted() || (a.kind != RunKind::Measured && hasStatedTimes(settings)));
 }
 
-QString phaseBaselineName(const Phase& before, const Phase& after) {
-    QStringList parts;
-    if (before.disruptions != after.disruptions)
-        parts << QCoreApplication::translate("Tried", "with %1")
-                     .arg(workersText(before.scenario.cluster.workers
-                         - static_cast<int>(before.disruptions.size())));
-    if (before.scenario != after.scenario)
-        parts << baselineName(before.scenario, after.scenario);
-    return parts.isEmpty() ? QCoreApplication::translate("Tried", "before the stall")
-                           : parts.join(QStringLiteral(", "));
-}
-
-bool haveSameTiming(const Scenario& a, const Scenario& b, const Measurements& measurements) {
-    return a.seed == b.seed && a.python == b.python && measurements.isSamePoint(a, b);
+/// A run may be shorter than its choice asks for.
+bool isRunOf(const Scenario& run, const Scenario& chosen, const Measurements& measurements) {
+    return run.seed == chosen.seed && run.python == chosen.python
+        && measurements.isSamePoint(run, chosen);
 }
 
 } // namespace
 
-QString triedTimeText(const TriedRow& row, double seconds) {
-    return resultTimeText({row.phase.scenario, seconds});
-}
-
+/// If only the baseline is new, the results on screen get it.
 void TriedLog::setSetup(const ComparedSetup& setup) {
-    constexpr std::size_t maxSetups = 30;
-    if (setup.request.origin() != m_setups.front()->request.origin())
-        m_setups.clear();
-    m_setups.push_front(std::make_shared<ComparedSetup>(setup));
-    m_setups.resize(std::min(m_setups.size(), maxSetups));
+    constexpr std::size_t maxChoices = 100; // a slider makes many
+    const SetupPointer latest = m_choices.back(), next = std::make_shared<ComparedSetup>(setup);
+    if (haveSameSettings(latest->scenario, setup.scenario)) {
+        for (auto& [index, phase] : m_phaseSetups)
+            phase.second = phase.second == latest ? next : phase.second;
+        for (TriedRow& row : m_rows)
+            row.setup = row.setup == latest ? next : row.setup;
+    }
+    m_choices.push_back(next);
+    if (m_choices.size() > maxChoices)
+        m_choices.erase(m_choices.begin() + 1);
 }
 
 const std::shared_ptr<const ComparedSetup>& TriedLog::shownSetup() const {
-    const TriedRow* row = displayed();
-    return row ? row->setup : m_setups.front();
+    return m_displayedPhase ? m_phaseSetups.at(*m_displayedPhase).second : m_choices.back();
 }
 
 /// Settings that nobody chose, such as those after a planned change, have no baseline.
-std::shared_ptr<const ComparedSetup> TriedLog::setupOf(
-    const Scenario& settings, const Measurements& measurements) const {
-    for (const std::shared_ptr<const ComparedSetup>& setup : m_setups) {
-        Scenario chosen = setup->request.adapted().scenario;
-        clearPlans(chosen);
-        if (haveSameTiming(chosen, settings, measurements))
-            return setup;
-    }
-    return std::make_shared<ComparedSetup>(ComparedSetup{ScenarioRequest::exactly(settings)});
-}
-
-/// A measured time is compared only with a measured one.
-void TriedLog::timeBaseline(TriedRow& row, const Measurements& measurements) {
-    const std::optional<Baseline>& baseline = row.setup->baseline;
-    if (!baseline || row.phase.isDisrupted() || memoryExcess(baseline->scenario))
-        return;
-    const Scenario& scenario = baseline->scenario;
-    const bool isMeasured = row.kind == RunKind::Measured;
-    for (const TriedRow& other : m_rows)
-        if (other.id < row.id && other.seconds && !other.phase.isDisrupted()
-            && (other.kind == RunKind::Measured) == isMeasured
-            && haveSameTiming(other.phase.scenario, scenario, measurements))
-            row.baselineId = other.id;
-    if (row.baselineId != 0 || isMeasured || !scenario.cluster.emulate
-        || !supports(scenario, Capability::BuiltInMessages))
-        return;
-    if (const std::optional<Forecast> known = forecast(modelled(scenario, measurements), scenario))
-        m_pending.push_back({row.id, known->input, &TriedRow::baselineEstimate});
+TriedLog::SetupPointer TriedLog::setupOf(
+    const Phase& phase, std::size_t index, const Measurements& measurements) {
+    auto& [settings, setup] = m_phaseSetups[index];
+    if (setup && settings == phase.scenario)
+        return setup;
+    settings = phase.scenario;
+    for (const SetupPointer& choice : m_choices | std::views::reverse)
+        if (isRunOf(settings, choice->scenario, measurements))
+            return setup = choice;
+    return setup = std::make_shared<ComparedSetup>(ScenarioRequest::exactly(settings));
 }
 
 /// The listed row of this phase, or a new one without an id.
@@ -164,14 +133,13 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
     const std::optional<RunRow>& run = store.run();
     if (!run)
         return;
-    m_run = file + u' ' + QString::fromStdString(run->startedAt);
+    m_run = QFileInfo(file).fileName() + u' ' + QString::fromStdString(run->startedAt);
     const int knownIds = m_lastId;
     const std::size_t count = store.phases().size();
     std::vector<TriedRow> rows;
     for (std::size_t index = m_firstPhase; index < count; ++index) {
         const Phase& phase = store.phases()[index];
         TriedRow row = rowOf(phase, index, run->kind);
-        row.file = file;
         measureTriedRow(row, store, totals);
         // A change during a stall shows only afterwards, so the row after the stall names it.
         if (index > 0 && !row.seconds && phase.isDisrupted()
@@ -181,14 +149,11 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
             continue;
         if (row.id == 0) {
             row.id = ++m_lastId;
-            row.setup = setupOf(phase.scenario, measurements);
-            if (std::ranges::count(phase.disruptions, Disruption::Kind::Dead, &Disruption::kind)
-                > 0)
-                row.setup = std::make_shared<ComparedSetup>(ComparedSetup{row.setup->request});
+            row.setup = setupOf(phase, index, measurements);
             // The model knows only the built-in algorithms.
             if (std::optional<ModelInput> input = modelInputOfPhase(store, row.phase, measurements);
                 input && supports(row.phase.scenario, Capability::BuiltInMessages))
-                m_pending.push_back({row.id, std::move(*input), &TriedRow::predictedSeconds});
+                m_pending.emplace_back(row.id, std::move(*input));
         }
         rows.push_back(std::move(row));
     }
@@ -198,16 +163,29 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
         m_rows, [&](const TriedRow& row) { return row.run == m_run && row.phaseIndex < count; });
     m_rows.insert(m_rows.begin() + position, std::make_move_iterator(rows.begin()),
         std::make_move_iterator(rows.end()));
-    for (TriedRow& row : m_rows)
-        if (row.id > knownIds)
-            timeBaseline(row, measurements);
     if (m_lastId != knownIds)
         updatePredictions();
 }
 
-void TriedLog::setDisplayedPhase(std::optional<std::size_t> phase) {
+void TriedLog::display(
+    const RunStore& store, std::optional<std::size_t> phase, const Measurements& measurements) {
+    m_displayedPhase = phase;
+    if (phase)
+        setupOf(store.phases()[*phase], *phase, measurements);
     for (TriedRow& row : m_rows)
         row.isDisplayed = row.run == m_run && row.phaseIndex == phase;
+}
+
+void TriedLog::displayChosen() {
+    m_displayedPhase.reset();
+    TriedRow* latest = nullptr;
+    for (TriedRow& row : m_rows) {
+        row.isDisplayed = false;
+        if (row.seconds && !row.phase.isDisrupted() && row.setup->request == latestSetup().request)
+            latest = &row;
+    }
+    if (latest)
+        latest->isDisplayed = true;
 }
 
 const TriedRow* TriedLog::displayed() const {
@@ -215,54 +193,43 @@ const TriedRow* TriedLog::displayed() const {
     return row == m_rows.end() ? nullptr : &*row;
 }
 
-const TriedRow* TriedLog::rowWithId(int id) const {
-    const auto row = std::ranges::find(m_rows, id, &TriedRow::id);
-    return row == m_rows.end() ? nullptr : &*row;
+std::optional<double> TriedLog::secondsOf(
+    const Scenario& scenario, bool isMeasured, const Measurements& measurements) const {
+    for (const TriedRow& row : m_rows | std::views::reverse)
+        if (!row.isDisplayed && row.seconds && !row.phase.isDisrupted()
+            && (row.kind == RunKind::Measured) == isMeasured
+            && isRunOf(row.phase.scenario, scenario, measurements))
+            return row.shownSeconds();
+    return std::nullopt;
 }
 
-std::optional<double> TriedLog::baselineSeconds(const TriedRow& row) const {
-    const TriedRow* run = rowWithId(row.baselineId);
-    return run ? run->seconds : row.baselineEstimate;
-}
-
-/// The baseline of a phase in which a worker is dead.
 const TriedRow* TriedLog::phaseBefore(const TriedRow& row) const {
     const TriedRow* before = nullptr;
     for (const TriedRow& other : m_rows)
-        if (row.phase.isDisrupted() && other.run == row.run && other.phaseIndex < row.phaseIndex
-            && other.seconds)
+        if (other.run == row.run && other.phaseIndex < row.phaseIndex && other.seconds)
             before = &other;
     return before;
 }
 
-QString TriedLog::headline() const {
-    const TriedRow* row = displayed();
-    if (!row || !row->seconds)
-        return {};
-    const TimedResult result{row->phase.scenario, *row->seconds};
-    if (const TriedRow* before = phaseBefore(*row))
-        return phaseHeadline(result, {before->phase.scenario, before->seconds.value_or(0)},
-            phaseBaselineName(before->phase, row->phase));
-    const std::optional<double> seconds = baselineSeconds(*row);
-    const std::optional<Baseline>& baseline = row->setup->baseline;
-    return baseline && seconds
-        ? resultHeadline(result, {baseline->scenario, *seconds}, baseline->name)
-        : resultTimeText(result);
-}
-
-std::vector<TriedRow> TriedLog::listedRows() const {
+std::vector<TriedRow> TriedLog::distinctRows() const {
     std::vector<TriedRow> listed;
     for (const TriedRow& row : m_rows) {
-        if (row.isFileMissing)
-            continue;
         const auto earlier = std::ranges::find_if(
             listed, [&row](const TriedRow& other) { return repeats(other, row); });
         if (earlier != listed.end() && earlier->isDisplayed)
             continue;
         if (earlier != listed.end())
             listed.erase(earlier);
-        listed.push_back(row);
+        listed.emplace_back(row).seconds = row.shownSeconds();
     }
+    return listed;
+}
+
+std::vector<TriedRow> TriedLog::listedRows() const {
+    std::vector<TriedRow> listed = distinctRows();
+    std::erase_if(listed, [&shown = shownSetup()->scenario](const TriedRow& row) {
+        return !haveSameWorkload(row.phase.scenario, shown);
+    });
     return listed;
 }
 
@@ -270,30 +237,31 @@ void TriedLog::endRun() {
     std::erase_if(m_rows, [](const TriedRow& row) { return !hasResult(row); });
     m_run.clear();
     m_firstPhase = 0;
-    m_setups.resize(1);
+    m_choices.erase(m_choices.begin(), m_choices.end() - 1);
+    m_phaseSetups.clear();
+    m_displayedPhase.reset();
 }
 
 void TriedLog::updatePredictions() {
-    std::erase_if(m_pending, [this](const PendingEstimate& wanted) {
-        const auto row = std::ranges::find(m_rows, wanted.row, &TriedRow::id);
+    std::erase_if(m_pending, [this](const std::pair<int, ModelInput>& wanted) {
+        const auto row = std::ranges::find(m_rows, wanted.first, &TriedRow::id);
         if (row == m_rows.end())
             return true;
-        const Forecast known = forecast(wanted.input);
+        const Forecast known = forecast(wanted.second);
         if (!known.simulating && known.source != EstimateSource::Approximation)
-            (*row).*wanted.result = row->perStep ? known.stepSeconds : known.epochSeconds;
+            row->predictedSeconds = row->perStep ? known.stepSeconds : known.epochSeconds;
         return !known.simulating;
     });
 }
 
-std::vector<TriedRow> TriedLog::savedRows() const {
-    std::vector<TriedRow> saved;
-    for (const TriedRow& row : m_rows)
-        if (hasResult(row) && !row.isFileMissing)
-            saved.emplace_back(row).baselineEstimate = baselineSeconds(row);
-    return saved;
+void TriedLog::setSimulatedTime(const Scenario& scenario, double seconds) {
+    for (TriedRow& row : m_rows)
+        if (row.kind != RunKind::Measured && !row.phase.isDisrupted()
+            && haveSameSettings(row.phase.scenario, scenario))
+            row.simulatedSeconds = seconds;
 }
 
-void TriedLog::restore(std::vector<TriedRow> rows, const Measurements& measurements) {
+void TriedLog::restore(std::vector<TriedRow> rows) {
     std::erase_if(m_rows, [&rows](const TriedRow& row) {
         return std::ranges::any_of(rows, [&row](const TriedRow& other) {
             return other.run == row.run && other.phaseIndex == row.phaseIndex;
@@ -301,15 +269,9 @@ void TriedLog::restore(std::vector<TriedRow> rows, const Measurements& measureme
     });
     m_firstPhase = 0;
     m_firstId -= static_cast<int>(rows.size());
-    auto position = m_rows.begin();
-    for (int id = m_firstId; TriedRow & row : rows) {
+    for (int id = m_firstId; TriedRow & row : rows)
         row.id = id++;
-        row.baselineId = 0;
-        if (!row.baselineEstimate)
-            timeBaseline(row, measurements);
-        position = m_rows.insert(position, std::move(row)) + 1;
-    }
-    updatePredictions();
+    m_rows.insert(m_rows.begin(), rows.begin(), rows.end());
 }
 
 void TriedLog::clear() {
@@ -317,24 +279,6 @@ void TriedLog::clear() {
         if (row.run == m_run)
             m_firstPhase = row.phaseIndex;
     m_rows.clear();
-    m_setups.resize(1);
-}
-
-void TriedLog::setMissingFiles(const QStringList& files) {
-    for (TriedRow& row : m_rows)
-        row.isFileMissing = row.run != m_run && files.contains(row.file);
-}
-
-void TriedLog::displayChosen() {
-    TriedRow* latest = nullptr;
-    for (TriedRow& row : m_rows) {
-        row.isDisplayed = false;
-        if (row.seconds && !row.isFileMissing && !row.phase.isDisrupted()
-            && *row.setup == *m_setups.front())
-            latest = &row;
-    }
-    if (latest)
-        latest->isDisplayed = true;
 }
 
 } // namespace ringside

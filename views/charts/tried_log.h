@@ -9,7 +9,7 @@
 #include <QString>
 
 #include <cstddef>
-#include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -38,70 +38,67 @@ struct TriedRow {
     std::optional<double> predictedSeconds;
     std::optional<double> staleShare; ///< of eager-SGD's contributions
     double skippedShare = 0;
+    /// Of the headline. An emulated row shows it, so that its name has one time.
+    std::optional<double> simulatedSeconds;
     bool isDisplayed = false;
-    std::shared_ptr<const ComparedSetup> setup; ///< the choices that led to it
-    int baselineId = 0; ///< the row that ran its baseline
-    std::optional<double> baselineEstimate; ///< if there is no such row
-    QString file; ///< empty if the run has none
-    bool isFileMissing = false; ///< it is not listed then
-};
+    std::shared_ptr<const ComparedSetup> setup; ///< the choice that started it
 
-/// "721 ms per epoch" or "3.2 s per step".
-QString triedTimeText(const TriedRow&, double seconds);
+    std::optional<double> shownSeconds() const {
+        return seconds && simulatedSeconds ? simulatedSeconds : seconds;
+    }
+};
 
 /// The runs and phases that the Run tab has shown since the list was started, oldest first.
 class TriedLog {
 public:
-    /// The setup bar has these choices now. Phases that start with their settings get their
-    /// baseline.
+    /// The setup bar has these choices now. The next run starts with them, and so does a phase of
+    /// the current run that has their settings.
     void setSetup(const ComparedSetup&);
-    /// That of the displayed row, or else the latest.
+    const ComparedSetup& latestSetup() const { return *m_choices.back(); }
+    /// That of the displayed phase, or else the latest.
     const std::shared_ptr<const ComparedSetup>& shownSetup() const;
     /// Takes over the current state of the run in `file`. A phase that has ended without a result
     /// gets no row, unless a fault is the reason.
     void update(const QString& file, const RunStore&, const RunTotals&, const Measurements&);
-    /// Marks the row of this phase of the run of the last update, or no row.
-    void setDisplayedPhase(std::optional<std::size_t> phase);
+    /// Marks the row of this phase of the run, which need not have one yet.
+    void display(const RunStore&, std::optional<std::size_t> phase, const Measurements&);
+    /// Before the first run: marks the latest row that has the setup bar's choices.
+    void displayChosen();
     /// The run of the last update will not grow any more.
     void endRun();
     /// Adds the predictions whose simulation has finished. May request others.
     void updatePredictions();
+    void setSimulatedTime(const Scenario&, double seconds);
 
     /// Puts earlier rows before the present ones.
-    void restore(std::vector<TriedRow>, const Measurements&);
+    void restore(std::vector<TriedRow>);
     /// Starts a new list. A run on screen returns with its last phase.
     void clear();
-    void setMissingFiles(const QStringList&);
-    /// Before the first run: marks the latest row that has the setup bar's choices.
-    void displayChosen();
-    /// With the times of their baselines, for restore().
-    std::vector<TriedRow> savedRows() const;
 
     const std::vector<TriedRow>& rows() const { return m_rows; }
-    /// Of rows that can only repeat each other, the displayed one or else the latest.
+    /// With their shown times. Of rows that can only repeat each other, it has the displayed one or
+    /// else the latest.
+    std::vector<TriedRow> distinctRows() const;
+    /// Those of the workload on screen.
     std::vector<TriedRow> listedRows() const;
-    /// resultHeadline() of the displayed row and its baseline. Empty while there is no time.
-    QString headline() const;
-    std::optional<double> baselineSeconds(const TriedRow&) const;
     const TriedRow* displayed() const;
+    /// The latest other time of a setup that cannot be simulated. Measured times are kept apart.
+    std::optional<double> secondsOf(const Scenario&, bool isMeasured, const Measurements&) const;
+    /// What a phase with a fault is compared with; null if there is none.
+    const TriedRow* phaseBefore(const TriedRow&) const;
 
 private:
-    struct PendingEstimate {
-        int row = 0;
-        ModelInput input;
-        std::optional<double> TriedRow::*result = nullptr;
-    };
+    using SetupPointer = std::shared_ptr<const ComparedSetup>;
 
-    std::shared_ptr<const ComparedSetup> setupOf(const Scenario&, const Measurements&) const;
-    void timeBaseline(TriedRow&, const Measurements&);
+    SetupPointer setupOf(const Phase&, std::size_t index, const Measurements&);
     TriedRow rowOf(const Phase&, std::size_t index, RunKind) const;
-    const TriedRow* phaseBefore(const TriedRow&) const;
-    const TriedRow* rowWithId(int id) const;
 
     std::vector<TriedRow> m_rows;
-    /// Newest first, because a run shows a live change with a delay.
-    std::deque<std::shared_ptr<const ComparedSetup>> m_setups{std::make_shared<ComparedSetup>()};
-    std::vector<PendingEstimate> m_pending;
+    /// The choice that started the run, and those made since. A run shows them with a delay.
+    std::vector<SetupPointer> m_choices{std::make_shared<ComparedSetup>()};
+    std::map<std::size_t, std::pair<Scenario, SetupPointer>> m_phaseSetups; ///< by phase
+    std::optional<std::size_t> m_displayedPhase;
+    std::vector<std::pair<int, ModelInput>> m_pending; ///< predictions, by the id of their row
     QString m_run;
     std::size_t m_firstPhase = 0; ///< of that run; clear() has removed the earlier ones
     int m_firstId = 0, m_lastId = 0; ///< restored rows have negative ids

@@ -195,10 +195,12 @@ void TriedPanel::showVisibleRows() {
     m_firstVisible = std::min(m_list->verticalScrollBar()->value(), count);
     std::vector<TriedRow> visible(rows().begin() + m_firstVisible,
         rows().begin() + std::min(count, m_firstVisible + fitting));
+    const std::optional<Phase>&current = m_picture->current(), &named = m_visible.current();
     const bool areSame
-        = std::ranges::equal(visible, m_visible.rows(), {}, &TriedRow::id, &TriedRow::id);
+        = std::ranges::equal(visible, m_visible.rows(), {}, &TriedRow::id, &TriedRow::id)
+        && (current && named ? current->scenario == named->scenario : !current && !named);
     m_visible = TriedPicture(
-        std::move(visible), areSame ? std::optional(m_visible.names()) : std::nullopt);
+        std::move(visible), current, areSame ? std::optional(m_visible.names()) : std::nullopt);
     m_key->update();
     m_list->viewport()->update();
 }

@@ -22,6 +22,7 @@
 #include "views/sweep/sweep_view.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/enlarge_area.h"
+#include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"
 
 #include <QKeyEvent>
@@ -79,6 +80,7 @@ ComparePage::ComparePage(
     , m_sweep(paths.coordinator, sweeps, paths.runs)
     , m_toolbar(new CompareToolbar(sweeps))
     , m_variants(new VariantBar(m_comparison))
+    , m_headline(new Headline)
     , m_body(new QStackedWidget)
     , m_replay(new ReplayView(m_comparison, m_toolbar->clock()))
     , m_table(new ResultTableView(tr("Scenarios and results of the variants")))
@@ -93,7 +95,8 @@ ComparePage::ComparePage(
     column->setContentsMargins(8, 2, 8, 4);
     column->setSpacing(4);
     m_summary->setFocusPolicy(Qt::TabFocus); // for screen readers
-    for (QWidget* part : QWidgetList{m_toolbar, m_variants, m_body, m_summary, m_warnings})
+    for (QWidget* part :
+        QWidgetList{m_toolbar, m_variants, m_headline, m_body, m_summary, m_warnings})
         column->addWidget(part, part == m_body ? 1 : 0);
 
     m_refresh.setSingleShot(true);
@@ -105,6 +108,8 @@ ComparePage::ComparePage(
     };
     connect(&m_comparison, &Comparison::changed, this, schedule);
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, schedule);
+    connect(&m_answers, &AnswerModel::changed, this, &ComparePage::showAnswer);
+    connect(m_headline, &Headline::priceClicked, &m_answers.price(), &PriceModel::acceptOffer);
     connect(&m_sweep, &SweepRunner::stateChanged, this, &ComparePage::refresh);
     connect(m_variants, &VariantBar::edited, this, [this](const std::vector<Variant>& variants) {
         change([&](Comparison::Settings& settings) { settings.variants = variants; });
@@ -466,7 +471,16 @@ void ComparePage::showBody() {
         m_body->setCurrentIndex(0);
     }
     m_replay->refresh();
+    const bool hasPair = !isSweep() && m_comparison.entries().size() > 1 && m_comparison.row(0)
+        && m_comparison.row(1);
+    m_answers.ask(hasPair ? std::optional(variantQuestion(m_comparison, 1)) : std::nullopt);
+    showAnswer();
     showSummary(known);
+}
+
+void ComparePage::showAnswer() {
+    m_headline->setAnswer(m_answers.answer());
+    m_headline->setHidden(m_answers.answer().lead.isEmpty());
 }
 
 void ComparePage::showSummary(const RunSet& results) {
@@ -496,11 +510,14 @@ void ComparePage::showSummary(const RunSet& results) {
     }
     parts.removeAll(QString());
     m_summary->setText(parts.join(QStringLiteral("  ·  ")));
+    m_summary->setHidden(parts.isEmpty());
     for (QString& warning : warnings)
         warning.prepend(QStringLiteral("⚠ "));
+    const bool hasPrice = m_answers.price().state() != PriceModel::State::Idle; // of five seeds
     if (!m_grid)
         warnings << m_comparison.notes()
-                 << (results.pairs.size() == 1 ? chanceWords(results.pairs[0]) : QString());
+                 << (results.pairs.size() == 1 && !hasPrice ? chanceWords(results.pairs[0])
+                                                            : QString());
     m_warnings->setText(warnings.join(u' ').simplified());
     m_warnings->setHidden(m_warnings->text().isEmpty());
 }

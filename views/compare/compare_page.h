@@ -16,6 +16,7 @@ class QStackedWidget;
 namespace ringside {
 
 class CompareToolbar;
+class Headline;
 class ReplayView;
 class SweepForm;
 class SweepView;
@@ -92,9 +93,11 @@ private:
     void showControls();
     void showBody();
     void showSummary(const RunSet& results);
+    void showAnswer();
 
     Comparison m_comparison;
     SweepRunner m_sweep;
+    AnswerModel m_answers;
     ScenarioRequest m_current;
     QStringList m_savedFiles; ///< newest first
     Theme m_theme = Theme::light();
@@ -105,6 +108,7 @@ private:
     QTimer m_refresh;
     CompareToolbar* m_toolbar;
     VariantBar* m_variants;
+    Headline* m_headline;
     QStackedWidget* m_body;
     ReplayView* m_replay;
     ResultTableView* m_table;

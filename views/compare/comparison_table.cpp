@@ -7,6 +7,7 @@
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
+#include "views/portable/charts/simulated_result.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -104,35 +105,39 @@ void addPredictions(ResultTable& table, const Comparison& comparison, const RunS
     addQuantity(table, ComparisonText::tr("time per full epoch"), epoch);
 }
 
-QString speedupText(const std::optional<double>& baseline, const std::optional<double>& seconds) {
-    return baseline && seconds && *seconds > 0
-        ? ComparisonText::tr(" (speedup %1×)").arg(QLocale().toString(*baseline / *seconds, 'f', 2))
-        : QString();
+/// Empty without a target. What a changed run has learned belongs to none of its phases.
+QString targetText(const ComparedRun& run, double target) {
+    const RunResult& result = run.result;
+    if (!(target > 0) || result.evaluations.empty() || run.phase())
+        return {};
+    const auto seconds = secondsToTarget(result, target);
+    return seconds ? ComparisonText::tr("%1 after %2")
+                         .arg(qualityText(result.scenario, target), clusterTimeText(*seconds))
+                   : ComparisonText::tr("missed the target; ended at %1")
+                         .arg(qualityText(result.scenario,
+                             qualityOf(result.scenario, result.evaluations.back())));
 }
 
-QString resultText(const RunSet& results, std::size_t index, double target) {
-    const ComparedRun& run = runOfVariant(results, index);
-    const RunResult& result = run.result;
-    // What a changed run has learned belongs to none of its phases.
-    const QString quality = result.evaluations.empty() || run.phase()
-        ? QString()
-        : qualityText(result.scenario, qualityOf(result.scenario, result.evaluations.back()));
-    if (target > 0 && !quality.isEmpty()) {
-        const auto seconds = secondsToTarget(result, target);
-        return seconds ? ComparisonText::tr("%1 after %2")
-                             .arg(qualityText(result.scenario, target), clusterTimeText(*seconds))
-                       : ComparisonText::tr("missed the target; ended at %1").arg(quality);
-    }
-    const RunSetQuantity* time = results.quantity("whole_epoch_s");
-    const bool perEpoch = time && supports(result.scenario, Capability::Training)
-        && std::ranges::count(time->values, std::optional<double>()) == 0;
-    time = perEpoch ? time : results.quantity("round_s");
-    if (!time || !time->values[index])
-        return ComparisonText::tr("no complete step");
-    return (perEpoch ? ComparisonText::tr("%1 per epoch") : ComparisonText::tr("%1 per step"))
-               .arg(valueText(time->values[index], ComparedUnit::Seconds))
-        + speedupText(index > 0 ? time->values.front() : std::nullopt, time->values[index])
-        + (quality.isEmpty() ? QString() : QStringLiteral(", ") + quality);
+Scenario settingsOfVariant(const Comparison::Entry& entry) {
+    return entry.run ? entry.run->settings() : entry.scenario;
+}
+
+bool hasFault(const Comparison::Entry& entry) {
+    return entry.run && entry.run->phase() && !entry.run->phase()->disruptions.empty();
+}
+
+std::optional<ModelInput> inputOfVariant(const Comparison::Entry& entry) {
+    const bool isMeasured = entry.run && entry.run->result.run.kind == RunKind::Measured;
+    return hasFault(entry) || isMeasured ? std::nullopt : simulationInput(settingsOfVariant(entry));
+}
+
+SetupResult resultOfVariant(const Comparison::Entry& entry, bool isRunning) {
+    if (!entry.run)
+        return {.isPending = isRunning};
+    const RunMetrics metrics = entry.run->metrics();
+    const double seconds
+        = isTimedPerStep(entry.scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
+    return {seconds > 0 ? std::optional(seconds) : std::nullopt};
 }
 
 /// Where the phases of changed runs begin and end.
@@ -218,18 +223,35 @@ ResultTable comparisonTable(const Comparison& comparison, const RunSet& results)
     return table;
 }
 
+AnswerModel::Question variantQuestion(const Comparison& comparison, std::size_t index) {
+    const Comparison::Entry &first = comparison.entries().front(),
+                            &own = comparison.entries()[index];
+    const Scenario scenario = settingsOfVariant(own), other = settingsOfVariant(first);
+    const bool needsLabel = hasFault(first) || hasFault(own) || haveSameSettings(scenario, other);
+    AnswerFacts facts{.scenario = scenario,
+        .baseline = Baseline{.request = ScenarioRequest(other),
+            .scenario = other,
+            .name = needsLabel ? first.label() : baselineName(other, scenario)},
+        .own = resultOfVariant(own, false),
+        .other = resultOfVariant(first, comparison.running()),
+        .name = own.label()};
+    if (own.run)
+        facts.verdict = own.run->phase() ? own.run->phase()->verdict : own.run->result.verdict;
+    // The price would take cores from the runs.
+    return {facts, inputOfVariant(own), inputOfVariant(first),
+        !needsLabel && !comparison.running() && comparison.hasAllResults()};
+}
+
 QString comparisonSummary(const Comparison& comparison, const RunSet& results, double target) {
-    QStringList parts;
-    for (std::size_t index = 0; !results.pairs.empty() && index <= results.pairs.size(); ++index) {
-        const ComparedRun& run = runOfVariant(results, index);
-        std::optional<RunVerdict> verdict = run.phase() ? run.phase()->verdict : run.result.verdict;
-        if (verdict)
-            verdict->since.reset(); // the label names the phase
-        parts << QStringLiteral("%1: %2. %3")
-                     .arg(comparison.entries()[index].label(), resultText(results, index, target),
-                         verdict ? verdictWords(*verdict) : QString());
-    }
-    return parts.join(u'\n');
+    constexpr std::size_t inHeadline = 2;
+    QStringList lines;
+    for (std::size_t index = 0; !results.pairs.empty() && index <= results.pairs.size(); ++index)
+        if (const QString reached = targetText(runOfVariant(results, index), target);
+            !reached.isEmpty())
+            lines << QStringLiteral("%1: %2").arg(comparison.entries()[index].label(), reached);
+        else if (index >= inHeadline)
+            lines << makeAnswer(variantQuestion(comparison, index).facts).headline();
+    return lines.join(u'\n');
 }
 
 QStringList fairnessWarnings(const Comparison& comparison, const RunSet& results) {

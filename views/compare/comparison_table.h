@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/compare/run_set.h"
+#include "views/charts/answer_model.h"
 #include "views/compare/comparison.h"
 #include "views/figure/export_item.h"
 #include "views/runs/result_table.h"
@@ -13,7 +14,9 @@ namespace ringside {
 RunSet runSetOf(const Comparison& comparison, double target);
 /// One column per variant: the settings that differ, the predictions, and the results.
 ResultTable comparisonTable(const Comparison& comparison, const RunSet& results);
-/// Each variant's epoch time and accuracy, or its time to `target`, relative to the first.
+/// A variant against the first. The page's headline answers it for the second.
+AnswerModel::Question variantQuestion(const Comparison& comparison, std::size_t index);
+/// Each variant's time to `target`, or else the headlines of the third and fourth.
 QString comparisonSummary(const Comparison& comparison, const RunSet& results, double target);
 /// Why the variants are not directly comparable; empty if they are.
 QStringList fairnessWarnings(const Comparison& comparison, const RunSet& results);

@@ -2,10 +2,10 @@
 #include "views/compare/comparison_words.h"
 
 #include "engine/base/chance.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/test_samples.h"
 #include "views/library/library_words.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/same_updates.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/scenario/setting_text.h"
 #include "views/portable/words/catalog_words.h"

@@ -139,9 +139,10 @@ QString VariantBar::statusText(std::size_t index) const {
         return phaseWords(*run->phase());
     if (row->source == RunSource::Saved)
         return row->run ? QString::fromStdString(row->run->title) : tr("reading …");
-    if (row->isPending())
+    // The order in which the processes end says nothing about the cluster's time.
+    if (row->isPending() || m_comparison.running())
         return row->state == RunState::Queued ? tr("queued") : tr("running");
-    return tr("finished after %1").arg(clusterTimeText(row->run->result.end.cluster.seconds()));
+    return tr("whole run: %1").arg(clusterTimeText(row->run->result.end.cluster.seconds()));
 }
 
 void VariantBar::replace(std::size_t index, const Variant& variant) {

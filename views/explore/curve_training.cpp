@@ -3,10 +3,11 @@
 
 #include "engine/base/side_by_side.h"
 #include "engine/results/training_target.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
+#include "views/charts/evaluation_store.h"
 #include "views/charts/price_model.h"
-#include "views/portable/scenario/same_updates.h"
 #include "views/portable/words/number_text.h"
 
 #include <algorithm>
@@ -128,8 +129,7 @@ void addSeed(WhatIfPoint& point, std::size_t offset, double seconds) {
 
 } // namespace
 
-CurveTraining::CurveTraining(const QString& file)
-    : m_times(file) {
+CurveTraining::CurveTraining() {
     for (const LatestJob* job : {&m_job, &m_estimateJob})
         connect(job, &LatestJob::changed, this, &CurveTraining::changed);
 }
@@ -145,7 +145,8 @@ void CurveTraining::estimate(const WhatIfQuestion* question, double target) {
             double seconds = 0;
             for (const EqualUpdates& group : groupedByUpdates(planned))
                 if (job.keepGoing()
-                    && !m_times.knows(withSeedOffset(group, priceSeeds - 1).front(), target))
+                    && !EvaluationStore::instance().knows(
+                        withSeedOffset(group, priceSeeds - 1).front(), target))
                     seconds
                         += processorSecondsToTrain(group.front()->setup.scenario, job.keepGoing);
             job.post([this, seconds] { m_expectedSeconds = seconds / usableCores(); });
@@ -166,7 +167,7 @@ void CurveTraining::start(const WhatIfQuestion& question, double target) {
         if (groups.empty())
             throw Error(tr("No point of these curves can be trained.").toStdString());
         const auto train = [&](std::size_t run) {
-            return m_times.secondsOf(
+            return EvaluationStore::instance().secondsToTarget(
                 withSeedOffset(groups[run / priceSeeds], run % priceSeeds), target, job.keepGoing);
         };
         sideBySide(runs, train, [&](std::size_t run, const std::vector<double>& seconds) {
@@ -198,7 +199,7 @@ QString CurveTraining::stateText() const {
             .arg(durationText(roundedToDigits(std::ceil(m_expectedSeconds), 2)));
     if (!m_job.error().isEmpty())
         return tr("The training failed: %1").arg(m_job.error());
-    const QString unsaved = m_times.error();
+    const QString unsaved = EvaluationStore::instance().error();
     return unsaved.isEmpty() ? unsaved : tr("The trained points were not saved. %1").arg(unsaved);
 }
 

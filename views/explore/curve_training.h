@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/explore/target_times.h"
 #include "views/portable/whatif/curves.h"
 #include "views/widgets/latest_job.h"
 
@@ -11,8 +10,7 @@ namespace ringside {
 class CurveTraining : public QObject {
     Q_OBJECT
 public:
-    /// See TargetTimes for the file.
-    explicit CurveTraining(const QString& file);
+    CurveTraining();
 
     /// Finds out for stateText() how long start() would take; null forgets it.
     void estimate(const WhatIfQuestion*, double target);
@@ -30,7 +28,6 @@ signals:
     void changed();
 
 private:
-    TargetTimes m_times;
     WhatIfQuestion m_question;
     double m_target = 0, m_expectedSeconds = 0;
     std::optional<WhatIfCurves> m_curves;

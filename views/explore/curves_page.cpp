@@ -68,6 +68,9 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
     });
     connect(&m_price, &PriceModel::changed, this, &CurvesPage::showHeadline);
     connect(m_conclusion, &Headline::priceClicked, this, &CurvesPage::openPrice);
+    m_conclusion->baselines()->setEntries([this] { return m_model.question().baselines(); });
+    connect(
+        m_conclusion->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::setBaseline);
     const auto findRuns = qOverload<>(&QTimer::start);
     connect(&m_measurements, &Measurements::changed, &m_runsDelay, findRuns);
     connect(&m_model, &WhatIfModel::questionChanged, &m_runsDelay, findRuns);
@@ -139,14 +142,14 @@ void CurvesPage::showCurves() {
     const bool isTrained = question.result == WhatIfResult::TimeToTarget;
     const std::optional<WhatIfCurves>& cursor = m_model.cursor();
     if (!isTrained)
-        m_text = cursor ? conclusionText(*cursor, curves ? &*curves : nullptr)
-                        : ConclusionText{tr("Computing …")};
+        m_answer = cursor ? whatIfAnswer(*cursor, curves ? &*curves : nullptr)
+                          : SetupAnswer{.lead = tr("Computing …")};
     else if (curves && !curves->isPending)
-        m_text = conclusionText(trainedAtCursor(question, *curves), &*curves, m_model.target());
+        m_answer = whatIfAnswer(trainedAtCursor(question, *curves), &*curves, m_model.target());
     else
-        m_text
-            = {m_model.training().running() ? tr("Training …")
-                                            : tr("Only training can tell. Press “Train curve”.")};
+        m_answer = {.lead = m_model.training().running()
+                ? tr("Training …")
+                : tr("Only training can tell. Press “Train curve”.")};
     updatePrice();
     showHeadline();
 
@@ -166,8 +169,9 @@ void CurvesPage::showCurves() {
 void CurvesPage::updatePrice() {
     const std::optional<WhatIfCurves>& cursor = m_model.cursor();
     std::vector<Scenario> pair;
-    if (cursor && m_text.hasBaseline && m_model.question().result != WhatIfResult::TimeToTarget)
-        pair = {cursor->baseline.value_or(WhatIfBaseline()).point.setup.scenario,
+    if (cursor && cursor->baseline && m_answer.baseline
+        && m_model.question().result != WhatIfResult::TimeToTarget)
+        pair = {cursor->baseline.value_or(WhatIfPoint()).setup.scenario,
             cursor->curves[0].points.begin()->second.setup.scenario};
     if (std::exchange(m_priced, pair) == pair)
         return;
@@ -177,8 +181,8 @@ void CurvesPage::updatePrice() {
 
 void CurvesPage::showHeadline() {
     const bool repeats = m_price.isMemory() && m_model.question().result == WhatIfResult::Memory;
-    m_conclusion->setResult(m_text.lead, m_text.details, repeats ? QString() : m_price.text(),
-        m_price.state() == PriceModel::State::Offered);
+    m_answer.price = repeats ? PriceLine() : m_price.line();
+    m_conclusion->setAnswer(m_answer, !m_model.own().isOneComputer());
 }
 
 void CurvesPage::openPrice() {

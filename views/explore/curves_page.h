@@ -61,7 +61,7 @@ private:
     std::vector<CurveRuns> m_runs;
     WhatIfQuestion m_runsQuestion; ///< that m_runs belong to
     QTimer m_runsDelay, m_priceDelay;
-    ConclusionText m_text;
+    SetupAnswer m_answer;
     PriceModel m_price;
     std::vector<Scenario> m_priced; ///< the baseline and the cursor, or nothing
     Headline* m_conclusion;

@@ -9,11 +9,13 @@
 #include "views/explore/what_if_model.h"
 #include "views/portable/scenario/model_list.h"
 #include "views/scenario/choice_list.h"
+#include "views/widgets/plain_label.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
+#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStyle>
@@ -44,6 +46,8 @@ ExploreControls::ExploreControls(WhatIfModel& model)
             m_network = addList(tr("Network preset"),
                 [this] { return networkChoices(m_model.own().setup.scenario); });
         addSlider(info);
+        if (info.slider == Slider::Straggler)
+            column->addWidget(m_otherStragglers = wrappedLabel({}, "secondary", this));
     }
     column->addStretch();
     for (QComboBox* list : findChildren<QComboBox*>())
@@ -211,6 +215,9 @@ void ExploreControls::showQuestion() {
         slider->setValue(sliderValue(which, own));
         slider->setMarked(m_isBesideChart && which == question.axis);
     }
+    const QString others = otherStragglersText(own.scenario);
+    m_otherStragglers->setText(others);
+    m_otherStragglers->setVisible(!others.isEmpty() && !slider(Slider::Straggler).isHidden());
     m_target->setVisible(m_isBesideChart && question.result == WhatIfResult::TimeToTarget);
     m_target->setValue(100 * m_model.target());
     showLists(own.scenario, shown);

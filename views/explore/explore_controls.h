@@ -12,6 +12,7 @@
 #include <vector>
 
 class QCheckBox;
+class QLabel;
 
 namespace ringside {
 
@@ -58,6 +59,7 @@ private:
         *m_bound{};
     std::map<Slider, QuantitySlider*> m_sliders;
     QuantitySlider* m_target{};
+    QLabel* m_otherStragglers{};
 };
 
 } // namespace ringside

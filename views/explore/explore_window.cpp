@@ -15,7 +15,6 @@
 #include "views/scenario/forecast.h"
 #include "views/widgets/screen_room.h"
 
-#include <QDir>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -27,8 +26,7 @@ ExploreWindow::ExploreWindow(
     Measurements& measurements, const QString& coordinator, const QString& runs, QWidget* parent)
     : QWidget(parent)
     , m_measurements(measurements)
-    , m_model(
-          measurements, runs.isEmpty() ? runs : QDir::cleanPath(runs + "/../trained-points.txt"))
+    , m_model(measurements)
     , m_trials(coordinator, runs)
     , m_controls(new ExploreControls(m_model))
     , m_pages(new QStackedWidget)
@@ -102,8 +100,8 @@ void ExploreWindow::connectParts() {
         [this] { emit manualWanted(QStringLiteral("reference/validation.md")); });
 
     connect(&m_adviceDelay, &QTimer::timeout, this, [this] { m_advisor.ask(asked()); });
-    connect(
-        &m_advisor, &Advisor::changed, this, [this] { m_advice->setAdvice(m_advisor.advice()); });
+    connect(&m_advisor, &Advisor::changed, this,
+        [this] { m_advice->setAdvice(m_advisor.advice(), m_advisor.busy()); });
     connect(&m_measurements, &Measurements::changed, m_advice, &AdvicePanel::refresh);
     connect(&m_trials, &RunQueue::changed, m_advice, &AdvicePanel::refresh);
     connect(&m_trials, &RunQueue::rowEnded, this, [this](const RunSetRow& row) {
@@ -179,7 +177,8 @@ void ExploreWindow::setPage(Page page) {
     updateActivity();
 }
 
-void ExploreWindow::setRequest(const ScenarioRequest& request, bool replaces) {
+void ExploreWindow::setRequest(
+    const ScenarioRequest& request, const BaselineChoice& baseline, bool replaces) {
     const Scenario scenario = request.adapted().scenario;
     m_hasScenario = true;
     const Modelled model = modelled(scenario, m_measurements);
@@ -187,7 +186,7 @@ void ExploreWindow::setRequest(const ScenarioRequest& request, bool replaces) {
     m_model.setStart({model.machines ? ScenarioRequest(model.scenario) : request,
                          model.computeSeconds.value_or(
                              computeSecondsOf(scenario, m_measurements).value_or(0.02))},
-        replaces);
+        model.machines ? BaselineChoice() : baseline, replaces);
     updateActivity();
 }
 

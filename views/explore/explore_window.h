@@ -30,7 +30,7 @@ public:
     ~ExploreWindow() override;
 
     /// See WhatIfModel::setStart().
-    void setRequest(const ScenarioRequest&, bool replaces = true);
+    void setRequest(const ScenarioRequest&, const BaselineChoice& = {}, bool replaces = true);
     void setScenario(const Scenario& scenario) { setRequest(ScenarioRequest(scenario)); }
     const Scenario& scenario() const { return m_model.own().setup.scenario; }
     void setPage(Page page);

@@ -2,7 +2,8 @@
 #include "views/explore/what_if_model.h"
 
 #include "engine/node/node.h"
-#include "views/portable/charts/result_headline.h"
+#include "engine/scenario/equivalence.h"
+#include "views/portable/charts/simulated_result.h"
 #include "views/portable/scenario/choices.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
@@ -35,31 +36,36 @@ std::optional<WhatIfCurves> immediately(const Work& work) {
 /// Exchanges the model's question with the one that it holds.
 class WhatIfModel::Edit : public QUndoCommand {
 public:
-    Edit(WhatIfModel& model, WhatIfQuestion question)
+    Edit(WhatIfModel& model, WhatIfQuestion question, bool keepsRival)
         : QUndoCommand(WhatIfModel::tr("Change in What if"))
         , m_model(model)
-        , m_other(std::move(question)) { }
+        , m_other(std::move(question))
+        , m_keepsRival(keepsRival) { }
     void undo() override { redo(); }
     void redo() override {
         m_model.m_moving.reset();
+        if (m_keepsRival)
+            m_other.baseline.heldRival = m_model.m_question.baseline.heldRival;
         m_model.change(std::exchange(m_other, m_model.m_question));
     }
 
 private:
     WhatIfModel& m_model;
     WhatIfQuestion m_other;
+    bool m_keepsRival;
 };
 
-WhatIfModel::WhatIfModel(const Measurements& measurements, const QString& trainingFile)
+WhatIfModel::WhatIfModel(const Measurements& measurements)
     : m_measurements(measurements)
-    , m_own(m_question.request.adjusted())
-    , m_training(trainingFile) {
+    , m_own(m_question.request.adjusted()) {
     for (const LatestJob* job : {&m_curvesJob, &m_cursorJob})
         connect(job, &LatestJob::changed, this, &WhatIfModel::curvesChanged);
     connect(&m_training, &CurveTraining::changed, this, &WhatIfModel::takeTrainedCurves);
 }
 
-void WhatIfModel::setStart(const WhatIfRequest& start, bool replaces) {
+void WhatIfModel::setStart(
+    const WhatIfRequest& start, const BaselineChoice& baseline, bool replaces) {
+    m_startBaseline = baseline;
     const auto isShown = [this](const WhatIfRequest& request) {
         return haveSameSettings(request.adjusted().setup.scenario, m_own.setup.scenario);
     };
@@ -67,24 +73,25 @@ void WhatIfModel::setStart(const WhatIfRequest& start, bool replaces) {
     const bool isTrained
         = m_training.running() || (m_question.result == WhatIfResult::TimeToTarget && m_curves);
     if (replaces || isFirst)
-        reset();
-    else if (follows && !isTrained
-        && (!isShown(start) || !start.start().scenario.cluster.emulate)) {
-        WhatIfQuestion next = withRequest(start);
-        next.before.reset(); // several things may have changed
-        change(next);
-    }
+        ask(withStartBaseline({.request = start, .result = resultsOf(start.adjusted()).front()}));
+    else if (follows && !isTrained && (!isShown(start) || !start.start().scenario.cluster.emulate))
+        change(withStartBaseline(withRequest(start)));
     if (isFirst)
         m_undo.clear();
 }
 
-void WhatIfModel::edit(WhatIfQuestion next, bool continues) {
-    if (!continues && next.isPinned && next.request != m_question.request)
-        next.before = m_question.request;
+WhatIfQuestion WhatIfModel::withStartBaseline(WhatIfQuestion question) const {
+    question.baseline = m_startBaseline;
+    return question.compared().baseline ? question : question.againstFewestWorkers();
+}
+
+void WhatIfModel::edit(WhatIfQuestion next, bool continues, bool keepsRival) {
+    keepsRival
+        = keepsRival && !changesWorkload(m_question.request.choices(), next.request.choices());
     if (continues || next == m_question)
         change(std::move(next), continues);
     else
-        m_undo.push(new Edit(*this, std::move(next)));
+        m_undo.push(new Edit(*this, std::move(next), keepsRival));
 }
 
 void WhatIfModel::estimateTraining() {
@@ -97,14 +104,15 @@ void WhatIfModel::estimateTraining() {
 }
 
 void WhatIfModel::reset() {
-    ask({.request = m_start, .result = resultsOf(m_start.adjusted()).front()});
+    m_startBaseline.heldRival.reset();
+    ask(withStartBaseline({.request = m_start, .result = resultsOf(m_start.adjusted()).front()}));
 }
 
 void WhatIfModel::ask(const WhatIfQuestion& question) {
     m_moving.reset();
     m_curves.reset();
     m_previous.reset();
-    edit(question);
+    edit(question, false, false);
 }
 
 void WhatIfModel::touch(Slider slider) {
@@ -114,8 +122,11 @@ void WhatIfModel::touch(Slider slider) {
 }
 
 void WhatIfModel::move(Slider slider, double value) {
+    if (m_moving != slider)
+        m_beforeMove = m_question;
     WhatIfQuestion next = m_question;
     next.request = next.request.with(slider, value);
+    next.baseline = m_beforeMove.after(next.request).baseline;
     if (!isPinned())
         next.axis = slider;
     edit(next, m_moving == slider);
@@ -127,8 +138,7 @@ void WhatIfModel::setRequest(const WhatIfRequest& request) {
 }
 
 WhatIfQuestion WhatIfModel::withRequest(const WhatIfRequest& request) {
-    WhatIfQuestion next = m_question;
-    next.request = request;
+    WhatIfQuestion next = m_question.after(request);
     const AdjustedSetup own = request.adjusted();
     const Scenario &scenario = own.setup.scenario, &before = m_own.setup.scenario;
     if (scenario.architecture.kind != before.architecture.kind || scenario.model != before.model)
@@ -145,6 +155,13 @@ WhatIfQuestion WhatIfModel::withRequest(const WhatIfRequest& request) {
     return next;
 }
 
+void WhatIfModel::setBaseline(const BaselineChoice& choice) {
+    WhatIfQuestion next = m_question;
+    next.baseline = choice;
+    m_moving.reset();
+    change(next);
+}
+
 void WhatIfModel::setAxis(Slider axis) {
     WhatIfQuestion next = m_question;
     next.axis = axis;
@@ -153,7 +170,6 @@ void WhatIfModel::setAxis(Slider axis) {
 
 void WhatIfModel::setPinned(bool pinned) {
     m_question.isPinned = pinned;
-    m_question.before.reset();
     m_moving.reset();
     computeCursor();
     emit curvesChanged();
@@ -213,8 +229,6 @@ std::optional<HostProfile> WhatIfModel::hostFor(const WhatIfQuestion& question) 
 void WhatIfModel::change(WhatIfQuestion next, bool keepsPrevious) {
     next = answerable(std::move(next));
     next.host = hostFor(next);
-    if (next.host != m_question.host)
-        next.before.reset(); // its links would be another model
     const bool keepsAxes = next.axis == m_question.axis && next.result == m_question.result;
     const bool keepsCurves
         = keepsAxes && (m_curves || m_curvesJob.busy()) && haveSameCurves(next, m_question);
@@ -269,15 +283,16 @@ void WhatIfModel::computeCursor() {
     if (question.result == WhatIfResult::TimeToTarget)
         question.result = WhatIfResult::EpochTime;
     m_cursor = curvesAtCursor(question, Effort::Formula);
-    if (m_cursor->isPending)
-        m_cursorJob.start(
-            [this, question, estimates = &BackgroundEstimates::instance()](
-                const LatestJob::Control& job) {
-                job.post([this,
-                             cursor = curvesAtCursor(question, Effort::Standard,
-                                 estimates->estimator(job.keepGoing))] { m_cursor = cursor; });
-            },
-            simulationDelayMs);
+    if (question.result == WhatIfResult::Memory)
+        return;
+    m_cursorJob.start( // formulas can differ from the Run tab's headline in the last digit
+        [this, question, estimates = &BackgroundEstimates::instance()](
+            const LatestJob::Control& job) {
+            job.post([this,
+                         cursor = curvesAtCursor(question, answerEffort,
+                             estimates->estimator(job.keepGoing))] { m_cursor = cursor; });
+        },
+        simulationDelayMs);
 }
 
 /// Looking at another result meanwhile does not end it.

@@ -16,8 +16,7 @@ class Measurements;
 class WhatIfModel : public QObject {
     Q_OBJECT
 public:
-    /// See TargetTimes for the file.
-    WhatIfModel(const Measurements& measurements, const QString& trainingFile);
+    explicit WhatIfModel(const Measurements& measurements);
 
     const WhatIfQuestion& question() const { return m_question; }
     const AdjustedSetup& own() const { return m_own; }
@@ -40,7 +39,7 @@ public:
     const Setup& start() const { return m_start.start(); }
     /// Unless it `replaces` the question, the sliders follow only if they had the previous start
     /// and nothing was trained.
-    void setStart(const WhatIfRequest&, bool replaces);
+    void setStart(const WhatIfRequest&, const BaselineChoice&, bool replaces);
     void reset();
     /// Starts over, with a free axis and no previous curves.
     void ask(const WhatIfQuestion&);
@@ -48,6 +47,8 @@ public:
     void touch(Slider);
     void move(Slider, double value);
     void setRequest(const WhatIfRequest&);
+    /// Without an Undo step, as on the Run tab.
+    void setBaseline(const BaselineChoice&);
     void setAxis(Slider);
     void setPinned(bool pinned);
     void setResult(WhatIfResult);
@@ -68,7 +69,9 @@ private:
     class Edit;
 
     /// One Undo step, or a further move of the same slider.
-    void edit(WhatIfQuestion, bool continues = false);
+    void edit(WhatIfQuestion, bool continues = false, bool keepsRival = true);
+    /// With the baseline of the Run tab, or else against the fewest workers.
+    WhatIfQuestion withStartBaseline(WhatIfQuestion) const;
     WhatIfQuestion withRequest(const WhatIfRequest&);
     void estimateTraining();
     void change(WhatIfQuestion, bool keepsPrevious = false);
@@ -80,10 +83,12 @@ private:
 
     const Measurements& m_measurements;
     WhatIfRequest m_start;
+    BaselineChoice m_startBaseline;
     WhatIfQuestion m_question;
     AdjustedSetup m_own;
     std::vector<Slider> m_sliders;
     std::optional<Slider> m_moving; ///< the previous curves are from before its first move
+    WhatIfQuestion m_beforeMove; ///< all its moves are one change
     bool m_isActive = false;
     QUndoStack m_undo;
     double m_target = 0.75;

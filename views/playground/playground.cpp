@@ -3,7 +3,6 @@
 
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_layouts.h"
@@ -76,30 +75,29 @@ ComparedSetup editedSetup(const Json& request, QStringList& warnings) {
         choices = choices.withEdit(shown, edited);
         warnings = unusedFieldTexts(shown, edited);
     }
+    if (request.contains("baselineEntry"))
+        return ComparedSetup(
+            choices, baselineEntries(before).at(request.at("baselineEntry")).choice);
+    if (request.contains("layout"))
+        return ComparedSetup(choices, {before.request, before.request});
     if (request.value("control", "") != "preset")
-        return request.contains("layout") ? comparedWith(choices, before.request)
-                                          : afterChoice(before, choices);
+        return choices == before.request ? before : afterChoice(before, choices);
     const std::vector<PlaygroundQuestion> questions = playgroundQuestions();
     const std::size_t index = request.at("index");
-    return index < questions.size() ? setupOfQuestion(questions[index]) : ComparedSetup{choices};
+    return index < questions.size() ? setupOfQuestion(questions[index]) : ComparedSetup(choices);
 }
 
-/// Empty if there is none that the page can simulate.
-std::string baselineLink(const std::optional<Baseline>& baseline) {
-    if (!baseline || memoryExcess(baseline->scenario))
-        return {};
-    Scenario scenario = scenarioOfRequest(baseline->request);
-    try {
-        requirePlayable(scenario);
-    } catch (const ScenarioError&) {
-        return {};
-    }
-    return scenarioLink(scenario);
+Json baselinesJson(const Json& request) {
+    Json entries = Json::array();
+    for (const BaselineEntry& entry : baselineEntries(setupOfRequest(request)))
+        entries.push_back({{"text", entry.text.toStdString()}, {"isCurrent", entry.isCurrent}});
+    return entries;
 }
 
 Json editedJson(const Json& request) {
     QStringList warnings;
-    const auto [choices, baseline] = editedSetup(request, warnings);
+    const ComparedSetup setup = editedSetup(request, warnings);
+    const ScenarioRequest& choices = setup.request;
     const Scenario scenario = scenarioOfRequest(choices);
     requirePlayable(scenario);
     // A setting that the architecture drops is a warning. Other adjustments serve its purpose.
@@ -111,14 +109,16 @@ Json editedJson(const Json& request) {
     warnings = warnings + adjustmentTexts(dropped) + adaptationNoteTexts(adjusted);
     const QString notes
         = scenario.notes.empty() ? adjustmentTexts(adjusted).join(u' ') : notesText(scenario);
-    return {{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},
+    Json answer{{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},
         {"choices", choices.toText()}, {"name", scenario.name}, {"notes", notes.toStdString()},
-        {"warnings", warnings.join(u' ').toStdString()}, {"baseline", baselineLink(baseline)},
+        {"warnings", warnings.join(u' ').toStdString()},
         {"workload",
             (supports(scenario, Capability::Training) ? dataText(scenario) : modelText(scenario))
                 .toStdString()},
         {"trainable", supports(scenario, Capability::Training)},
         {"controls", controlsJson(choices)}, {"layouts", playgroundLayouts(scenario)}};
+    answer.update(baselineJson(setup));
+    return answer;
 }
 
 std::string errorAnswer(const QString& text) {
@@ -151,14 +151,18 @@ std::string Playground::dispatch(const Json& request) {
         return jsonText(frameJson());
     if (operation == "edit")
         return jsonText(editedJson(request));
+    if (operation == "baselines")
+        return jsonText(baselinesJson(request));
     if (operation == "run") {
-        const std::string effort = request.at("effort");
+        const std::string effort = request.at("effort"), baseline = request.value("baseline", "");
         return playgroundRun(scenarioFromLink(request.at("scenario")),
             {.effort = effort == "train" ? RunEffort::Train
                     : effort == "full"   ? RunEffort::Full
                                          : RunEffort::Quick,
                 .firstStepsOnly = request.value("compared", false),
                 .onlyTime = request.value("onlyTime", false),
+                .baseline
+                = baseline.empty() ? std::nullopt : std::optional(scenarioFromLink(baseline)),
                 .progress = m_progress});
     }
     if (operation == "tried")

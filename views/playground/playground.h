@@ -15,9 +15,10 @@ namespace ringside {
 ///
 /// * "colors": the values for the placeholders of style.css.
 /// * "frame": "text" by phrase name, "lessons" and "version".
-/// * "edit": takes a setupOfRequest(), and applies "control" with "index", the assignment "set" or
-///   the rank to "slow". It returns "link", "choices", "baseline", "workload", "file", "name",
-///   "notes", "warnings" and "controls".
+/// * "edit": takes a setupOfRequest(), and applies "control" with "index", the assignment "set",
+///   the rank to "slow" or a "baselineEntry". It returns "link", "choices", "workload", "file",
+///   "name", "notes", "warnings", "controls" and the members of baselineJson().
+/// * "baselines": the "text" of each baselineEntries() of such a setup, and whether it "isCurrent".
 /// * "price" and "evaluate": see playground_price.h.
 /// * "run": simulates "scenario" with "effort" "quick", "full" or "train"; see playgroundRun().
 /// * "tried" and "curve": see triedJson() and PlaygroundCurve.

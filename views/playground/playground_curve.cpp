@@ -8,7 +8,7 @@
 #include "views/playground/playground_scenario.h"
 #include "views/playground/plot_scale.h"
 #include "views/portable/charts/baseline_curve.h"
-#include "views/portable/charts/result_headline.h"
+#include "views/portable/charts/simulated_result.h"
 #include "views/portable/figure/figure_axis.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/layout_table.h"
@@ -122,7 +122,6 @@ Json chartJsonOf(
     };
     const double cursor = sliderValue(curves.axis, own);
     const Finding* finding = curves.isPending ? nullptr : analysis.nearest(curves.axis, own);
-    const ConclusionText conclusion = conclusionText(atCursor, &curves);
     return {{"title", resultName(curves.result).toStdString()},
         {"source", curveSourcesText(drawn).toStdString()},
         {"axis", sliderName(curves.axis).toStdString()}, {"xTicks", x.ticks(valueText)},
@@ -130,7 +129,7 @@ Json chartJsonOf(
         {"marks", findingJson(curves.axis, finding, x, y)},
         {"cursor", {x.position(cursor), valueText(cursor).toStdString()}},
         {"limit", limit ? Json{y.position(*limit), yText(*limit).toStdString()} : Json()},
-        {"conclusion", conclusion.lead.toStdString()},
+        {"conclusion", whatIfAnswer(atCursor, nullptr).headline().toStdString()},
         {"details", finding ? findingText(curves, *finding).toStdString() : ""},
         {"note", curvesNote(drawn).toStdString()},
         {"pending", drawn.isPending || atCursor.isPending}};
@@ -144,6 +143,7 @@ WhatIfQuestion questionOfRequest(const Json& request, const ComparedSetup& setup
     WhatIfQuestion question = index < examples.size() ? examples[index].question : WhatIfQuestion();
     question.request = WhatIfRequest(setup.request, ComputeTimes(scenario, 0).meanSeconds())
                            .withFixedGlobalBatch(question.request.fixedGlobalBatch() > 0);
+    question.baseline = setup.choice;
     question.axis = axisOfPath(request.value("axis", "")).value_or(question.axis);
     if (index >= examples.size() && supports(scenario, Capability::GpuCosts))
         question.result = WhatIfResult::Throughput;
@@ -179,7 +179,7 @@ std::optional<WhatIfQuestion> baselineQuestion(WhatIfQuestion question,
     for (const Curve& curve : atCursor.curves)
         for (const auto& [x, point] : curve.points)
             if (haveSameSettings(point.setup.scenario, other.scenario)
-                || differOnlyInLearning(point.setup.scenario, other.scenario))
+                || shareCurve(point.setup.scenario, other.scenario))
                 return std::nullopt;
     return question;
 }
@@ -231,7 +231,7 @@ nlohmann::json PlaygroundCurve::answer(const nlohmann::json& request) {
     const WhatIfQuestion question = questionOfRequest(request, setup);
     const bool simulates = request.value("simulates", false);
     const WhatIfCurves atCursor
-        = curvesAtCursor(question, simulates ? Effort::Standard : Effort::Formula);
+        = curvesAtCursor(question, simulates ? answerEffort : Effort::Formula);
     if (m_current.update(question, simulates))
         ++m_version;
     if (m_baseline.update(baselineQuestion(question, setup.baseline, atCursor), simulates))
@@ -277,12 +277,8 @@ std::vector<PlaygroundQuestion> playgroundQuestions() {
 
 ComparedSetup setupOfQuestion(const PlaygroundQuestion& asked) {
     if (asked.question.result == WhatIfResult::Memory) // the list of layouts answers it
-        return {ScenarioRequest::exactly(layoutScenario(asked.scenario, 0))};
-    const ScenarioRequest request(asked.scenario);
-    const std::optional<WhatIfBaseline> other
-        = curvesAtCursor(asked.question, Effort::Standard).baseline;
-    return other ? comparedWith(request, ScenarioRequest::exactly(other->point.setup.scenario))
-                 : ComparedSetup{request};
+        return ComparedSetup(ScenarioRequest::exactly(layoutScenario(asked.scenario, 0)));
+    return ComparedSetup(ScenarioRequest(asked.scenario), asked.question.baseline);
 }
 
 std::optional<Slider> axisOfPath(std::string_view path) {

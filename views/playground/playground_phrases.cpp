@@ -12,6 +12,7 @@ constexpr std::pair<const char*, const char*> ownPhrases[]{
     {"playground", QT_TRANSLATE_NOOP("Playground", "Playground")},
 
     {"lessons", QT_TRANSLATE_NOOP("Playground", "Lessons")},
+    {"baseline", QT_TRANSLATE_NOOP("Playground", "Baseline")},
     {"language-list", QT_TRANSLATE_NOOP("Playground", "Language")},
     {"settings", QT_TRANSLATE_NOOP("Playground", "Scenario")},
     {"train", QT_TRANSLATE_NOOP("Playground", "Train")},

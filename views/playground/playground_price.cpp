@@ -61,8 +61,8 @@ Json priceChartJson(const PricePair<SeededRuns>& runs, std::size_t seeds) {
         }
     const bool isLoss = isRegression(runs[1].scenario);
     const PlotScale x(niceAxis(0, last, 5), 1), y(niceAxis(isLoss ? 0 : low - 1, high, 4), 1);
-    const ResultNames names
-        = nameResults(std::vector{runs[0].scenario, runs[1].scenario}, {.style = NameStyle::Brief});
+    const ResultNames names = nameResults(
+        std::vector{runs[0].scenario, runs[1].scenario}, {.style = NameStyle::Brief, .current = 1});
     Json series;
     for (const std::size_t side : {1U, 0U}) {
         Json points;

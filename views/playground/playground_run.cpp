@@ -10,14 +10,14 @@
 #include "engine/results/run_metrics.h"
 #include "engine/results/simulation_cost.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/portable/charts/node_times.h"
-#include "views/portable/charts/result_headline.h"
+#include "views/portable/charts/simulated_result.h"
 #include "views/portable/page/page_data.h"
-#include "views/portable/scenario/layout_table.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/words/number_text.h"
 #include "views/portable/words/verdict_words.h"
@@ -36,31 +36,15 @@ namespace {
 
 using Json = nlohmann::json;
 
-/// The scenario with as many of its steps as the effort allows.
-Scenario withAffordableLength(Scenario scenario, std::int64_t samples, RunEffort effort) {
+void requireTrainableLength(const Scenario& scenario, std::int64_t samples) {
     constexpr double maxTrainedMessages = 3e6;
     const Step wanted = totalSteps(scenario, samples);
-    if (effort == RunEffort::Train) {
-        if (const auto limit = Step(maxTrainedMessages / messagesPerStep(scenario)); wanted > limit)
-            throw ScenarioError("",
-                PlaygroundText::tr("This run has %1 steps, but the playground can record only %2. "
-                                   "Use fewer epochs or workers, or the desktop program.")
-                    .arg(countText(wanted), countText(limit))
-                    .toStdString());
-        return scenario;
-    }
-    const double transfers = effort == RunEffort::Quick ? 2e4 : 6e5;
-    const Step affordable = std::max<Step>(2, Step(transfers / transfersPerStep(scenario)));
-    const Step epoch = std::max<Step>(1, stepsPerEpoch(scenario, samples));
-    const Step epochs = std::min(affordable / epoch, effort == RunEffort::Quick ? 1 : wanted);
-    if (epochs == 0 && wanted > affordable) {
-        scenario.training.steps = affordable;
-    } else if (epochs > 0 && wanted > epochs * epoch
-        && (effort == RunEffort::Quick || wanted > affordable)) {
-        scenario.training.steps.reset();
-        scenario.training.epochs = int(epochs);
-    }
-    return scenario;
+    if (const auto limit = Step(maxTrainedMessages / messagesPerStep(scenario)); wanted > limit)
+        throw ScenarioError("",
+            PlaygroundText::tr("This run has %1 steps, but the playground can record only %2. "
+                               "Use fewer epochs or workers, or the desktop program.")
+                .arg(countText(wanted), countText(limit))
+                .toStdString());
 }
 
 PageRequest animatedSteps(const Scenario& scenario, const PlaygroundRunOptions& options) {
@@ -92,16 +76,15 @@ QString calculationLine(const ModelInput& input, const EpochEstimate& estimate, 
         + (remark.isEmpty() ? QString() : QStringLiteral(". ") + remark);
 }
 
-QString runSummary(const RunResult& result) {
+QString runSummary(
+    const RunResult& result, double seconds, const std::optional<Scenario>& baseline) {
     const Scenario& scenario = result.scenario;
     QStringList sentences;
     if (result.end.outcome != Outcome::Finished)
         sentences << PlaygroundText::tr("The run ended early: %1.")
                          .arg(QString::fromStdString(reasonOf(result)).remove(u'.'));
-    if (const QString warning = memoryWarningText(scenario); !warning.isEmpty())
-        sentences << warning;
-    if (result.verdict)
-        sentences << verdictWords(*result.verdict);
+    if (result.verdict && !memoryExcess(scenario))
+        sentences << causeText(*result.verdict, scenario, seconds, baseline ? &*baseline : nullptr);
     const RunMetrics metrics = runMetrics(result);
     if (const double work
         = double(metrics.gradients) / double(metrics.steps * scenario.cluster.workers);
@@ -114,10 +97,17 @@ QString runSummary(const RunResult& result) {
     return sentences.join(u' ');
 }
 
-Json timeJson(const RunResult& result) {
+/// The time of a part of a run is provisional. The final one is that of the desktop's headline.
+Json timeJson(const RunResult& result, const Scenario& whole, RunEffort effort) {
     const Scenario& scenario = result.scenario;
     const RunMetrics metrics = runMetrics(result);
-    return {{"seconds", isTimedPerStep(scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds},
+    double seconds = isTimedPerStep(scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
+    if (const std::optional<ModelInput> input = simulationInput(whole);
+        input && effort == RunEffort::Full && scenario.training != whole.training)
+        if (const SetupResult time = timeOfEstimate(whole, estimateEpoch(*input, {answerEffort}));
+            !time.isApproximate)
+            seconds = time.value.value_or(seconds);
+    return {{"seconds", seconds},
         {"shares",
             medianWorkerShares(result.accounts, scenario.cluster.workers, result.end.cluster)}};
 }
@@ -202,12 +192,16 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
             if (const Step percent = 100 * done / std::max<Step>(1, run.steps); percent > told)
                 options.progress(std::min(1.0, double(told = percent) / 100));
         };
-    const Scenario shortened = withAffordableLength(scenario, samples, options.effort);
+    if (simulation.train)
+        requireTrainableLength(scenario, samples);
+    const Scenario shortened = simulation.train
+        ? scenario
+        : withAffordableLength(scenario, samples, options.effort == RunEffort::Quick);
     const auto wanted
         = shortened == scenario ? std::nullopt : std::optional(totalSteps(scenario, samples));
     if (options.onlyTime) {
         const RunResult result = simulate(shortened, {.causes = false, .samples = samples});
-        return jsonText(Json{{"time", timeJson(result)}});
+        return jsonText(Json{{"time", timeJson(result, scenario, options.effort)}});
     }
     const RunResult result = simulate(shortened, simulation);
     const PageRun run = readPageRun(simulation.recordPath, [] { return true; });
@@ -218,12 +212,13 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
                 .toStdString());
     const ModelInput input = modelInput(scenario, samples, 0);
     const EpochEstimate model = estimateEpoch(input, {estimateEffort(options.effort)});
+    const Json time = timeJson(result, scenario, options.effort);
     Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
-        {"summary", runSummary(result).toStdString()},
+        {"summary", runSummary(result, time.at("seconds"), options.baseline).toStdString()},
         {"calculation", calculationLine(input, model, options.effort).toStdString()},
         {"extent", runExtent(result, wanted, options.effort).toStdString()},
         {"settings", mainSettings(scenario).join(QStringLiteral(", ")).toStdString()},
-        {"time", timeJson(result)}, {"epochsDiffer", epochsDiffer(result)},
+        {"time", time}, {"epochsDiffer", epochsDiffer(result)},
         {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
     if (simulation.train)
         answer["result"] = resultToJson(result);

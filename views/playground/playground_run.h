@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 
 namespace ringside {
@@ -22,6 +23,7 @@ struct PlaygroundRunOptions {
     RunEffort effort = RunEffort::Quick;
     bool firstStepsOnly = false; ///< runs on one clock need steps without gaps
     bool onlyTime = false; ///< the answer has no other member
+    std::optional<Scenario> baseline; ///< of the headline, whose factor the summary does not repeat
     PlaygroundProgress progress;
 };
 

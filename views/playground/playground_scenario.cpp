@@ -17,6 +17,8 @@ namespace ringside {
 
 namespace {
 
+constexpr const char *noUndo = "none", *impossibleUndo = "impossible";
+
 [[noreturn]] void refuse(const char* path, const QString& reason) {
     throw ScenarioError(path,
         (reason + u' ' + PlaygroundText::tr("The desktop program can run this scenario."))
@@ -70,10 +72,43 @@ ComparedSetup setupOfRequest(const nlohmann::json& request) {
         if (auto made = ScenarioRequest::fromText(request.at("choices").get<std::string>());
             scenarioOfRequest(made) == scenario)
             choices = std::move(made);
-    const std::string baseline = request.value("baseline", "");
-    return baseline.empty()
-        ? ComparedSetup{choices}
-        : comparedWith(choices, ScenarioRequest::exactly(scenarioFromLink(baseline)));
+    const auto linked = [&request](const char* key) -> std::optional<ScenarioRequest> {
+        const std::string link = request.value(key, "");
+        if (link.empty() || link == noUndo || link == impossibleUndo)
+            return std::nullopt;
+        return ScenarioRequest::exactly(scenarioFromLink(link));
+    };
+    const std::string undone = request.value("undone", ""), rival = request.value("rival", "");
+    BaselineChoice choice{linked("baseline"), {}, undone == impossibleUndo};
+    choice.undone = undone.empty() ? choice.chosen : linked("undone");
+    for (const Architecture& row : catalog())
+        if (row.id == rival)
+            choice.heldRival = row.kind;
+    ComparedSetup setup(choices, choice);
+    if (setup.baseline && setup.baseline->isHeld) // the link's baseline was that rival
+        setup.choice.chosen = choice.undone;
+    return setup;
+}
+
+nlohmann::json baselineJson(const ComparedSetup& setup) {
+    const auto linkOf = [](const ScenarioRequest& request) {
+        const Scenario scenario = scenarioOfRequest(request);
+        try {
+            requirePlayable(scenario);
+        } catch (const ScenarioError&) {
+            return std::string();
+        }
+        return scenarioLink(scenario);
+    };
+    const BaselineChoice& choice = setup.choice;
+    const std::string baseline = setup.baseline ? linkOf(setup.baseline->request) : "";
+    std::string undone;
+    if (choice.isUndoImpossible)
+        undone = impossibleUndo;
+    else if (setup.baseline ? choice.undone != setup.baseline->request : choice.undone.has_value())
+        undone = choice.undone ? linkOf(*choice.undone) : noUndo;
+    return {{"baseline", baseline}, {"undone", undone},
+        {"rival", choice.heldRival ? architecture(*choice.heldRival).id : ""}};
 }
 
 double messagesPerStep(const Scenario& scenario) {

@@ -20,8 +20,11 @@ Scenario scenarioFromLink(const std::string& text);
 Scenario scenarioOfRequest(const ScenarioRequest& request);
 
 /// From a request of the page: its "scenario", perhaps the "choices" that led to it, and perhaps
-/// its "baseline".
+/// the members of baselineJson().
 ComparedSetup setupOfRequest(const nlohmann::json& request);
+/// The links of the "baseline" and, if that is another setup, of the last change "undone", and the
+/// id of the held "rival". Each is empty if there is none that the page can simulate.
+nlohmann::json baselineJson(const ComparedSetup&);
 
 double messagesPerStep(const Scenario& scenario);
 /// Throws ScenarioError if the scenario needs files or real clocks, or is too large to animate.

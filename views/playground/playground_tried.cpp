@@ -3,13 +3,11 @@
 
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/portable/charts/baseline.h"
-#include "views/portable/charts/result_headline.h"
+#include "views/portable/charts/setup_answer.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
-#include <array>
 
 namespace ringside {
 
@@ -19,29 +17,37 @@ bool isFinalRow(const nlohmann::json& row) {
     return row.value("isFinal", false);
 }
 
-/// A provisional time is marked, and not compared.
-QString headlineOfRows(const nlohmann::json& request) {
-    const nlohmann::json &shown = request.at("shown"),
-                         other = request.value("baseline", nlohmann::json::object());
-    const Scenario scenario = scenarioFromLink(shown.at("scenario"));
-    const TimedResult result{scenario, shown.at("time").at("seconds")};
-    if (!isFinalRow(shown))
-        return PlaygroundText::tr("%1 (provisional)").arg(resultTimeText(result));
-    if (!isFinalRow(other))
-        return resultTimeText(result);
-    const Scenario baseline = scenarioFromLink(other.at("scenario"));
-    const TimedResult before{baseline, other.at("time").at("seconds")};
-    if (!request.value("compared", false))
-        return resultHeadline(result, before, baselineName(baseline, scenario));
-    // A and B can differ in any number of settings, so all of them are named.
+/// A and B can differ in any number of settings, so all of them are named.
+Baseline sideA(const Scenario& first, const Scenario& second) {
     const QStringList parts = nameResults(
-        std::vector{baseline, scenario}, {.style = NameStyle::Brief, .namesAbsences = true})
+        std::vector{first, second}, {.style = NameStyle::Brief, .namesAbsences = true})
                                   .differences.front();
     const QString letter = QStringLiteral("A");
-    return resultHeadline(result, before,
+    return {ScenarioRequest(first), first,
         parts.isEmpty()
             ? letter
-            : letter + QStringLiteral(": ") + capital(parts.join(QStringLiteral(", "))));
+            : letter + QStringLiteral(": ") + capital(parts.join(QStringLiteral(", ")))};
+}
+
+/// A provisional time is marked, and not compared.
+SetupAnswer answerOfRows(const nlohmann::json& request) {
+    const nlohmann::json &shown = request.at("shown"),
+                         other = request.value("baseline", nlohmann::json::object());
+    const ComparedSetup setup = setupOfRequest(shown);
+    AnswerFacts facts{setup.scenario, setup.baseline, setup.note};
+    if (request.value("compared", false))
+        facts = {.scenario = setup.scenario,
+            .baseline = sideA(scenarioFromLink(other.at("scenario")), setup.scenario),
+            .name = QStringLiteral("B")};
+    facts.own = {shown.at("time").at("seconds").get<double>()};
+    if (isFinalRow(shown) && isFinalRow(other))
+        facts.other = {other.at("time").at("seconds").get<double>()};
+    else
+        facts.other.isPending = other.contains("scenario");
+    SetupAnswer answer = makeAnswer(facts);
+    if (!isFinalRow(shown) && answer.own.fits)
+        answer.lead = PlaygroundText::tr("%1 (provisional)").arg(answer.lead);
+    return answer;
 }
 
 } // namespace
@@ -54,29 +60,34 @@ nlohmann::json triedJson(const nlohmann::json& request) {
     for (const Json& row : rows)
         scenarios.push_back(scenarioFromLink(row.at("scenario")));
     const auto hasTime = [&](std::size_t index) { return isFinalRow(rows.at(index)); };
-    const auto resultOf = [&](std::size_t index) {
-        return TimedResult{scenarios.at(index), rows.at(index).at("time").at("seconds")};
-    };
-    std::array<double, 2> longest{}; // epochs and steps each have their own scale
-    const auto scaleOf
-        = [&](std::size_t index) -> double& { return longest[isTimedPerStep(scenarios[index])]; };
-    for (std::size_t index = 0; index < rows.size(); ++index)
+    const auto secondsOf
+        = [&](std::size_t index) -> double { return rows.at(index).at("time").at("seconds"); };
+    const SetupAnswer shown = answerOfRows(request);
+    NamingOptions naming{.style = NameStyle::Brief};
+    double longest = 0;
+    for (std::size_t index = 0; index < rows.size(); ++index) {
         if (hasTime(index))
-            scaleOf(index) = std::max(scaleOf(index), resultOf(index).seconds);
-
-    const ResultNames names = nameResults(scenarios, {.style = NameStyle::Brief});
+            longest = std::max(longest, secondsOf(index));
+        if (haveSameSettings(scenarios[index], shown.own.scenario))
+            naming.current = index;
+    }
+    const ResultNames names = nameResults(scenarios, naming);
     Json answer{{"caption", names.caption.join(QStringLiteral(", ")).toStdString()}};
     for (std::size_t index = 0; index < rows.size(); ++index) {
         Json row{{"name", names.names.value(static_cast<qsizetype>(index)).toStdString()},
             {"time", PlaygroundText::tr("Simulating …").toStdString()}, {"bar", Json::array()}};
         if (hasTime(index)) {
-            row["time"] = resultTimeText(resultOf(index)).toStdString();
+            row["time"] = resultTimeText(scenarios[index], secondsOf(index)).toStdString();
             for (const double share : rows[index]["time"].at("shares"))
-                row["bar"].push_back(share * resultOf(index).seconds / scaleOf(index));
+                row["bar"].push_back(share * secondsOf(index) / longest);
         }
         answer["rows"].push_back(std::move(row));
     }
-    answer["headline"] = headlineOfRows(request).toStdString();
+    answer["headline"] = {shown.lead.toStdString(),
+        shown.factor && shown.baseline ? shown.baseline->name.toStdString() : "",
+        shown.leadEnd.toStdString()};
+    answer["tag"] = shown.baselineTag().toStdString();
+    answer["note"] = shown.cause.toStdString();
     return answer;
 }
 

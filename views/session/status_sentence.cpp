@@ -14,22 +14,6 @@
 
 namespace ringside {
 
-namespace {
-
-/// Whether the verdict's main cost is measured against the same scenario as the factor.
-bool repeatsFactor(const RunVerdict& verdict, const Scenario& current, const Scenario& baseline) {
-    const ArchitectureSettings &own = current.architecture, &other = baseline.architecture;
-    if (verdict.kind != RunVerdict::Kind::EagerSaving)
-        return !current.cluster.stragglers.empty() && baseline.cluster.stragglers.empty();
-    const Topology collective
-        = own.collective == Collective::Ring ? Topology::Ring : Topology::Hypercube;
-    return familyOf(other.kind) == Family::Allreduce && topologyOf(other.kind) == collective
-        && !hasFeature(other.kind, HalvesMessages) && !isFederated(own)
-        && other.overlap == Overlap::None && other.compression == Compression::None;
-}
-
-} // namespace
-
 QString StatusSentence::beforeRun(const Scenario& scenario) {
     if (const std::vector<Fault> faults = validate(scenario); !faults.empty())
         return tr("Not ready. %1").arg(faultText(faults.front()));
@@ -43,20 +27,22 @@ QString StatusSentence::ofRun(
 }
 
 QString StatusSentence::onScreen(const RunStore& store, const RunTotals* totals,
-    std::optional<Step> step, const Scenario* baseline) {
-    const QString cause = compose(store, totals, step, false, baseline);
+    std::optional<Step> step, const std::optional<QString>& cause) {
+    const QString text = compose(store, totals, step, false, cause);
     const Scenario &shown = store.phases()[store.phaseOf(step)].scenario,
                    &latest = store.phases().last().scenario;
     const QStringList earlier = shown == latest
         ? QStringList()
         : nameResults(std::vector{shown, latest}).differences.front();
-    return earlier.isEmpty() // otherwise the setup bar describes another phase
-        ? cause
-        : tr("Earlier in this run, with %1: %2").arg(earlier.join(QStringLiteral(", ")), cause);
+    if (earlier.isEmpty()) // otherwise the setup bar describes another phase
+        return text;
+    const QString settings = earlier.join(QStringLiteral(", "));
+    return text.isEmpty() ? tr("Earlier in this run, with %1.").arg(settings)
+                          : tr("Earlier in this run, with %1: %2").arg(settings, text);
 }
 
 QString StatusSentence::compose(const RunStore& store, const RunTotals* totals,
-    std::optional<Step> step, bool withHistory, const Scenario* baseline) {
+    std::optional<Step> step, bool withHistory, const std::optional<QString>& cause) {
     // An earlier step of a run that has ended keeps its verdict.
     const bool isEarlier
         = store.end() && step && !store.rounds().empty() && *step < store.rounds().back().step;
@@ -66,7 +52,9 @@ QString StatusSentence::compose(const RunStore& store, const RunTotals* totals,
     QStringList sentences = phase + 1 == store.phases().size()
         ? departures(store.changes(), store.crew())
         : QStringList();
-    if (store.rounds().empty())
+    if (cause && !store.phases()[phase].isDisrupted())
+        sentences << *cause;
+    else if (store.rounds().empty())
         sentences << tr("Waiting for the first step.");
     else if (!totals || phase >= totals->phases.size() || totals->elapsed <= Time{})
         sentences << tr("Adding up the wait times.");
@@ -80,12 +68,9 @@ QString StatusSentence::compose(const RunStore& store, const RunTotals* totals,
             verdict.since.reset();
             verdict.earlier.reset();
         }
-        // The sentence about an earlier phase needs its cause.
-        verdict.omitsMainCost = baseline && phase + 1 == store.phases().size()
-            && repeatsFactor(verdict, store.phases()[phase].scenario, *baseline);
         sentences << verdictWords(verdict);
     }
-    return sentences.join(u' ');
+    return sentences.join(u' ').trimmed();
 }
 
 } // namespace ringside

@@ -17,16 +17,16 @@ public:
     /// null until they are known.
     static QString ofRun(
         const RunStore& store, const RunTotals* totals, std::optional<Step> step = {});
-    /// The same without the phase's place in the run, which *Tried* shows, and without a cost that
-    /// only repeats the factor against `baseline`.
-    static QString onScreen(
-        const RunStore&, const RunTotals*, std::optional<Step>, const Scenario* baseline = nullptr);
+    /// The same without the phase's place in the run, which *Tried* shows. The `cause` of a
+    /// headline replaces the verdict.
+    static QString onScreen(const RunStore&, const RunTotals*, std::optional<Step>,
+        const std::optional<QString>& cause);
     /// The set-up in words, before a run: what Run will do, or what it lacks.
     static QString beforeRun(const Scenario& scenario);
 
 private:
     static QString compose(const RunStore&, const RunTotals*, std::optional<Step>, bool withHistory,
-        const Scenario* baseline = nullptr);
+        const std::optional<QString>& cause = {});
 };
 
 } // namespace ringside

@@ -4,7 +4,7 @@
 #include "engine/scenario/test_samples.h"
 
 #include "engine/results/metric_table.h"
-#include "views/portable/scenario/same_updates.h"
+#include "engine/scenario/equivalence.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/sweep/study_conditions.h"

@@ -3,12 +3,15 @@
 #include "views/widgets/screen_reader.h"
 
 #include <QAbstractButton>
+#include <QEvent>
 #include <QFontMetrics>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QTextLayout>
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <utility>
 
 namespace ringside {
@@ -78,7 +81,9 @@ private:
 
 Headline::Headline(QWidget* parent)
     : QWidget(parent)
-    , m_price(new PriceButton(this)) {
+    , m_price(new PriceButton(this))
+    , m_baselines(new BaselineButton(this)) {
+    setTabOrder(m_baselines, m_price);
     connect(m_price, &QAbstractButton::clicked, this, &Headline::priceClicked);
     // Orca reads no description of a label, so the details are part of the name.
     PaintedAccessible::install(
@@ -88,6 +93,12 @@ Headline::Headline(QWidget* parent)
     m_settling.setSingleShot(true);
     m_settling.setInterval(settlingMilliseconds);
     connect(&m_settling, &QTimer::timeout, this, &Headline::speakSettled);
+}
+
+void Headline::continueTabOrder(QWidget* next) {
+    setTabOrder(this, m_baselines);
+    setTabOrder(m_baselines, m_price);
+    setTabOrder(m_price, next);
 }
 
 void Headline::setLive(bool live) {
@@ -114,27 +125,44 @@ void Headline::setLarge(bool large, int cornerWidth) {
         return;
     m_large = large;
     m_cornerWidth = cornerWidth;
+    placeButtons();
     updateGeometry();
     update();
 }
 
-void Headline::setResult(
-    const QString& result, const QString& sentence, const QString& price, bool isOffer) {
+void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines) {
+    const QString result = answer.headline(), &price = answer.price.text;
     const bool needsStop = !result.isEmpty() && !result.endsWith(u'.') && !result.endsWith(u'…');
-    const QString text
-        = (result + (needsStop ? ". " : " ") + (price.isEmpty() ? price : price + u' ') + sentence)
-              .trimmed();
-    if (text == m_text)
+    const QString text = (result + (needsStop ? ". " : " ")
+        + (price.isEmpty() ? price : price + u' ') + answer.cause)
+                             .trimmed();
+    QString lead = result.isEmpty() ? answer.cause : result;
+    m_listLength = m_tagLength = 0;
+    if (offersBaselines && !result.isEmpty() && (answer.own.value || !answer.own.fits)) {
+        const QString tag = answer.baselineTag(),
+                      name = answer.factor && answer.baseline ? answer.baseline->name : QString(),
+                      label = (tag + u' ' + name).trimmed();
+        const QString list = QStringLiteral(" %1 \u25be ").arg(label).replace(u' ', QChar::Nbsp);
+        lead = answer.factor ? answer.lead : answer.lead + QStringLiteral("  ");
+        m_listStart = int(lead.size());
+        m_listLength = int(list.size());
+        m_tagLength = name.isEmpty() ? m_listLength : tag.isEmpty() ? 0 : int(tag.size()) + 2;
+        lead += list + answer.leadEnd;
+        m_baselines->setAccessibleName(answer.factor ? tr("Baseline: %1").arg(label) : label);
+    }
+    m_baselines->setVisible(m_listLength > 0);
+    lead = withoutBreaksBeforeUnits(lead);
+    if (text == m_text && lead == m_lead)
         return;
     const int before = sizeHint().height();
     if (!m_live || wordingOf(text) != wordingOf(m_text))
         m_settling.start();
 
     m_text = text;
-    m_lead = withoutBreaksBeforeUnits(result.isEmpty() ? sentence : result);
-    m_below = result.isEmpty() ? QString() : withoutBreaksBeforeUnits(sentence);
-    m_price->setPrice(price, isOffer);
-    placePrice();
+    m_lead = lead;
+    m_below = result.isEmpty() ? QString() : withoutBreaksBeforeUnits(answer.cause);
+    m_price->setPrice(price, answer.price.isOffer);
+    placeButtons();
     if (sizeHint().height() != before)
         updateGeometry();
     update();
@@ -154,6 +182,7 @@ QFont Headline::scaledFont(int pixels) const {
 
 void Headline::setLargestSize(int pixels) {
     m_largestSize = pixels;
+    placeButtons();
     updateGeometry();
     update();
 }
@@ -180,7 +209,48 @@ int Headline::belowHeight(int width) const {
     return priceHeight(width) + wrappedHeight(m_below, sentenceFont(), width);
 }
 
-void Headline::placePrice() {
+double Headline::layOutLead(QTextLayout& layout, const QFont& font, int width) const {
+    constexpr double tagScale = 0.6;
+    QTextCharFormat small;
+    QFont smallFont = sentenceFont();
+    smallFont.setPixelSize(std::max(smallFont.pixelSize(), qRound(tagScale * font.pixelSize())));
+    small.setFont(smallFont);
+    layout.setText(m_lead);
+    layout.setFont(font);
+    layout.setFormats({{m_listStart, m_tagLength, small}});
+    layout.setTextOption([] {
+        QTextOption option;
+        option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+        return option;
+    }());
+    double height = 0;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width - m_cornerWidth);
+        line.setPosition({0, height});
+        height += line.height();
+    }
+    layout.endLayout();
+    return height;
+}
+
+QPointF Headline::placeLead(QTextLayout& layout) const {
+    return {
+        0, (height() - belowHeight(width()) - layOutLead(layout, fontAt(width()), width())) / 2};
+}
+
+void Headline::placeButtons() {
+    if (m_listLength > 0) {
+        QTextLayout layout;
+        const QPointF corner = placeLead(layout);
+        const QTextLine line = layout.lineForTextPosition(m_listStart);
+        const double left = line.cursorToX(m_listStart),
+                     right = line.cursorToX(std::min(
+                         m_listStart + m_listLength, line.textStart() + line.textLength()));
+        m_baselines->setGeometry(
+            QRectF(left, corner.y() + line.y(), right - left, line.height()).toRect()
+            & rect().adjusted(0, 0, 0, -belowHeight(width())));
+    }
     const QFontMetrics metrics(scaledFont(sentenceSize));
     m_price->setGeometry(0, height() - belowHeight(width()),
         std::min(width(), metrics.horizontalAdvance(m_price->text()) + metrics.height()),
@@ -194,11 +264,11 @@ int Headline::usualHeight() const {
 
 /// The line of a result is set more tightly than its font suggests.
 int Headline::leadHeight(const QFont& font, int width) const {
-    const int room = width - m_cornerWidth;
-    return belowHeight(width) > 0
-            && QFontMetrics(font).horizontalAdvance(m_lead) + font.pixelSize() / 2 <= room
+    QTextLayout layout;
+    const double height = m_lead.isEmpty() ? 0 : layOutLead(layout, font, width);
+    return belowHeight(width) > 0 && layout.lineCount() == 1
         ? qRound(resultLineHeight * font.pixelSize())
-        : wrappedHeight(m_lead, font, room);
+        : int(std::ceil(height));
 }
 
 QFont Headline::fontAt(int width) const {
@@ -238,19 +308,25 @@ void Headline::showEvent(QShowEvent*) {
     updateGeometry();
 }
 
+void Headline::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::FontChange)
+        placeButtons();
+    QWidget::changeEvent(event);
+}
+
 void Headline::resizeEvent(QResizeEvent*) {
-    placePrice();
+    placeButtons();
     if (sizeHint().height() != height())
         updateGeometry();
 }
 
 void Headline::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    painter.setFont(fontAt(width()));
     painter.setPen(m_colour.isValid() ? m_colour : palette().color(QPalette::WindowText));
     const int below = wrappedHeight(m_below, sentenceFont(), width());
-    painter.drawText(rect().adjusted(0, 0, -m_cornerWidth, -belowHeight(width())),
-        headlineFlags | Qt::TextDontClip, m_lead);
+    QTextLayout lead;
+    const QPointF corner = placeLead(lead);
+    lead.draw(&painter, corner);
     painter.setFont(sentenceFont());
     painter.drawText(rect().adjusted(0, height() - below, 0, 0), headlineFlags, m_below);
 }

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/charts/setup_answer.h"
+#include "views/widgets/baseline_button.h"
+
 #include <QColor>
 #include <QString>
 #include <QTimer>
 #include <QWidget>
 
 #include <functional>
+
+class QTextLayout;
 
 namespace ringside {
 
@@ -20,10 +25,13 @@ public:
 
     /// The result and the sentence.
     QString text() const { return m_text; }
-    void setText(const QString& text) { setResult({}, text); }
-    /// A price stands between the two, and can be clicked. An offer looks like a link.
-    void setResult(const QString& result, const QString& sentence, const QString& price = {},
-        bool isOffer = false);
+    void setText(const QString& text) { setAnswer({.cause = text}); }
+    /// The price stands between the headline and the cause, and can be clicked. With
+    /// `offersBaselines`, so can the baseline's name.
+    void setAnswer(const SetupAnswer& answer, bool offersBaselines = false);
+    BaselineButton* baselines() const { return m_baselines; }
+    /// Tab leads over its buttons to `next`.
+    void continueTabOrder(QWidget* next);
     /// The result has twice the size of the widget's font, and keeps clear of the top right corner.
     void setLarge(bool large, int cornerWidth = 0);
     /// The pixel size of a result that fits on one line; 0 derives it from the font.
@@ -48,6 +56,7 @@ signals:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
+    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
 
@@ -56,7 +65,11 @@ private:
 
     int priceHeight(int width) const;
     int belowHeight(int width) const;
-    void placePrice();
+    void placeButtons();
+    /// Returns its height.
+    double layOutLead(QTextLayout&, const QFont&, int width) const;
+    /// Lays it out as it is painted, and returns its top left corner.
+    QPointF placeLead(QTextLayout&) const;
     QFont scaledFont(int pixels) const;
     QFont largestFont() const;
     QFont sentenceFont() const;
@@ -67,9 +80,12 @@ private:
     void speakSettled();
 
     PriceButton* m_price;
+    BaselineButton* m_baselines;
     QString m_text;
     /// With no line break between a number and its unit. Without a result, the sentence leads.
     QString m_lead, m_below;
+    int m_listStart = 0, m_listLength = 0; ///< of the baseline's list in the lead
+    int m_tagLength = 0; ///< of its beginning in small type
     bool m_large = false;
     int m_cornerWidth = 0, m_largestSize = 0;
     QColor m_colour;

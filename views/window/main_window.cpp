@@ -153,7 +153,7 @@ void MainWindow::makeParts() {
     auto* controls = new RunControls(m_bench, m_runBar, m_setup);
     auto* calibration = new AutoCalibration(m_bench);
     auto* scaling = new ScalingRuns(m_bench, charts, calibration);
-    new SavedResults(m_bench, charts, m_library);
+    new SavedResults(m_bench, charts->chooser());
     new ClusterMenu(m_bench);
     auto* compare = new CompareTab(m_bench, m_library, m_setupBar);
     auto* whatIf = new WhatIfTab(m_bench);

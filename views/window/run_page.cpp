@@ -12,6 +12,7 @@
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
+#include "views/widgets/headline.h"
 #include "views/window/calculation_line.h"
 #include "views/window/status_strip.h"
 
@@ -38,11 +39,11 @@ RunPage::RunPage(Workbench& bench)
     , m_animation(new StageView)
     , m_timeline(new TimelineView(bench.navigator))
     , m_contributions(new ContributionPanel(bench.navigator))
-    , m_charts(new ChartColumn(bench.session, bench.measurements))
+    , m_charts(new ChartColumn(bench.results))
     , m_source(new SourcePanel)
     , m_waiting(new WaitingStrip)
     , m_playback(new PlaybackBar(bench.navigator))
-    , m_status(new StatusStrip(bench.session, bench.measurements, bench.navigator, m_charts))
+    , m_status(new StatusStrip(bench.results, bench.navigator))
     , m_columns(new QSplitter)
     , m_rows(new QSplitter(Qt::Vertical))
     , m_details(new QSplitter)
@@ -78,11 +79,11 @@ void RunPage::showPhase() {
     const RunStore& store = m_bench.session.store();
     if (m_lecture)
         m_waiting->setFigure(m_charts->waiting(), store.scenario().cluster.workers,
-            store.phases()[store.phaseOf(m_charts->step())].disruptions);
-    const RunTotalsPointer& totals = m_charts->totals();
-    const std::size_t index = store.phaseOf(m_charts->step());
+            store.phases()[store.phaseOf(m_bench.results.step())].disruptions);
+    const RunTotalsPointer& totals = m_bench.results.totals();
+    const std::size_t index = store.phaseOf(m_bench.results.step());
     QStringList absent;
-    if (totals && m_charts->tried().displayed() && index < totals->phases.size()) {
+    if (totals && m_bench.results.tried().displayed() && index < totals->phases.size()) {
         const PhaseSummary& phase = totals->phases[index];
         const auto lacks = [&phase](Time NodeAccount::*state) {
             return std::ranges::count(phase.accounts, Time{}, state) == std::ssize(phase.accounts);
@@ -156,12 +157,14 @@ void RunPage::connectViews() {
     m_charts->setOpenCharts(m_bench.settings.openCharts());
     connect(m_charts, &ChartColumn::openChartsChanged, this,
         [this] { m_bench.settings.openCharts = m_charts->openCharts(); });
-    connect(&m_bench.setup, &SetupEdits::setupChanged, m_charts, &ChartColumn::setSetup);
-    connect(m_charts, &ChartColumn::totalsChanged, this, &RunPage::showPhase);
+    BaselineButton* baselines = m_status->headline()->baselines();
+    baselines->setEntries([this] { return baselineEntries(m_bench.setup.current()); });
+    connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
+    connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPhase);
     connect(&m_bench.session, &Session::stallProgressed, this, &RunPage::showPhase);
     connect(m_status, &StatusStrip::priceWanted, m_charts, &ChartColumn::openPrice);
     const LensPlayer* player = m_bench.navigator->player();
-    const auto showStep = [this] { m_charts->setStep(m_bench.shownRun().step); };
+    const auto showStep = [this] { m_bench.results.setStep(m_bench.shownRun().step); };
     connect(player, &LensPlayer::sliceChanged, this, showStep);
     connect(player, &LensPlayer::modeChanged, this, showStep);
     connect(player, &LensPlayer::heldChanged, this, showStep);

@@ -3,22 +3,19 @@
 
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
-#include "views/charts/chart_column.h"
-#include "views/library/library_panel.h"
 #include "views/widgets/background.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QLockFile>
 #include <QMenu>
 
 namespace ringside {
 
 namespace {
 
-bool isMissingRunFile(const QString& file) {
-    return !file.isEmpty() && !QFileInfo::exists(file);
-}
+constexpr std::size_t maxListBytes = 64 << 20;
 
 struct LoadedList {
     SavedList list;
@@ -27,14 +24,11 @@ struct LoadedList {
 
 /// A file that cannot be read is moved aside, so that the next list does not overwrite it.
 LoadedList loadSavedList(const QString& path) {
-    constexpr std::size_t maxBytes = 64 << 20;
     QFile file(path);
     if (!QFileInfo(path).isFile())
         return {};
     try {
-        SavedList list = readSavedList(fileText(path.toStdString(), maxBytes));
-        std::erase_if(list.rows, [](const TriedRow& row) { return isMissingRunFile(row.file); });
-        return {std::move(list)};
+        return {readSavedList(fileText(path.toStdString(), maxListBytes))};
     } catch (const std::exception& error) {
         QString aside = path;
         for (int number = 1; QFileInfo::exists(aside); ++number)
@@ -49,24 +43,20 @@ LoadedList loadSavedList(const QString& path) {
 
 } // namespace
 
-SavedResults::SavedResults(Workbench& bench, ChartColumn* charts, LibraryPanel* library)
+SavedResults::SavedResults(Workbench& bench, QMenu* menu)
     : QObject(bench.window)
-    , m_bench(bench)
-    , m_charts(charts) {
-    charts->chooser()->addSeparator();
-    charts->chooser()
-        ->addAction(tr("Clear Tried"), this, &SavedResults::startNewList)
+    , m_bench(bench) {
+    menu->addSeparator();
+    menu->addAction(tr("Clear Tried"), this, &SavedResults::startNewList)
         ->setObjectName(QStringLiteral("newList"));
     m_thread.setMaxThreadCount(1);
     m_nextSave.setSingleShot(true);
     m_nextSave.setInterval(1000);
     connect(&m_nextSave, &QTimer::timeout, this, &SavedResults::save);
-    for (const auto signal : {&ChartColumn::totalsChanged, &ChartColumn::curvesChanged})
-        connect(charts, signal, this, [this] {
-            if (!m_nextSave.isActive())
-                m_nextSave.start();
-        });
-    connect(&library->folder(), &LibraryFolder::scanned, this, &SavedResults::findMissingFiles);
+    connect(&bench.results, &RunResults::changed, this, [this] {
+        if (!m_nextSave.isActive())
+            m_nextSave.start();
+    });
 }
 
 void SavedResults::open(const QString& path) {
@@ -78,6 +68,7 @@ void SavedResults::open(const QString& path) {
                 m_bench.say({tr("Cannot read the saved list Tried: %1. The file is kept as %2.")
                                  .arg(loaded.error, loaded.movedTo),
                     true});
+            m_thread.start([this, list = loaded.list] { m_writer.adopt(list); });
             resume(std::move(loaded.list));
         });
 }
@@ -89,23 +80,33 @@ void SavedResults::resume(SavedList list) {
               return row.setup->request == setup.request() && !row.phase.isDisrupted();
           });
     if (latest != list.rows.rend() && !setup.current().baseline)
-        setup.setBaseline(latest->setup->baseline);
-    m_charts->restoreList(std::move(list));
+        setup.setBaseline(latest->setup->choice);
+    m_bench.results.restoreList(std::move(list));
+}
+
+/// Another window may save its list at the same time. Where no lock can be made, the attempt to
+/// write tells why.
+QString SavedResults::write(const QString& path, const SavedList& list) {
+    constexpr int lockTimeoutMs = 2000;
+    if (list.rows.empty() && list.curves == CurveSelection() && !QFileInfo::exists(path))
+        return {};
+    QDir().mkpath(QFileInfo(path).path());
+    QLockFile lock(path + QStringLiteral(".lock"));
+    lock.tryLock(lockTimeoutMs);
+    std::string stored;
+    if (QFile file(path); QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly))
+        stored = file.read(maxListBytes).toStdString();
+    const std::string text = m_writer.text(list, stored);
+    return text == stored ? QString()
+                          : QString::fromStdString(failureToWrite(path.toStdString(), text));
 }
 
 void SavedResults::save() {
     m_nextSave.stop();
     if (m_path.isEmpty())
         return;
-    m_thread.start([this, path = m_path, list = m_charts->savedList()] {
-        std::string text = m_writer.text(list);
-        if (text == m_written
-            || (list.rows.empty() && list.curves == CurveSelection() && !QFileInfo::exists(path)))
-            return;
-        QDir().mkpath(QFileInfo(path).path());
-        const QString error = QString::fromStdString(failureToWrite(path.toStdString(), text));
-        if (error.isEmpty())
-            m_written = std::move(text);
+    m_thread.start([this, path = m_path, list = m_bench.results.savedList()] {
+        const QString error = write(path, list);
         QMetaObject::invokeMethod(this, [this, error] {
             const QString topic = QStringLiteral("tried");
             if (error.isEmpty())
@@ -125,23 +126,11 @@ void SavedResults::flush() {
 }
 
 void SavedResults::startNewList() {
-    const SavedList before = m_charts->savedList();
+    const SavedList before = m_bench.results.savedList();
     m_bench.setup.setBaseline({});
-    m_charts->restoreList({}, true);
+    m_bench.results.restoreList({}, true);
     m_bench.say({tr("Tried starts again. The runs stay in the library."), false, tr("Undo"),
         [this, before] { resume(before); }});
-}
-
-void SavedResults::findMissingFiles() {
-    QStringList files;
-    for (const TriedRow& row : m_charts->tried().rows())
-        files << row.file;
-    const auto missing = [files]() mutable {
-        files.removeIf([](const QString& file) { return !isMissingRunFile(file); });
-        return files;
-    };
-    inBackground(
-        this, missing, [this](const QStringList& found) { m_charts->setMissingFiles(found); });
 }
 
 } // namespace ringside

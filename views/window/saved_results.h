@@ -9,14 +9,12 @@
 
 namespace ringside {
 
-class ChartColumn;
-class LibraryPanel;
-
 /// Keeps *Tried*, its baseline and its curves in a file, so that a class can be resumed.
 class SavedResults : public QObject {
     Q_OBJECT
 public:
-    SavedResults(Workbench& bench, ChartColumn* charts, LibraryPanel* library);
+    /// `menu` gets the command that clears the list.
+    SavedResults(Workbench& bench, QMenu* menu);
 
     /// Reads the file in the background, and then keeps it up to date.
     void open(const QString& path);
@@ -26,16 +24,15 @@ public:
 private:
     void resume(SavedList list);
     void save();
+    /// On m_thread. Returns the error, if there is one.
+    QString write(const QString& path, const SavedList&);
     void startNewList();
-    void findMissingFiles();
 
     Workbench& m_bench;
-    ChartColumn* m_charts;
     QString m_path; ///< empty until the file has been read
     bool m_hasFailed = false;
     QTimer m_nextSave;
-    TriedWriter m_writer; ///< only for m_thread, as is m_written
-    std::string m_written;
+    TriedWriter m_writer; ///< only for m_thread
     QThreadPool m_thread;
 };
 

@@ -2,9 +2,9 @@
 #include "views/window/setup_edits.h"
 
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/charts/result_headline.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
@@ -147,7 +147,7 @@ void SetupEdits::adoptLiveChanges() {
     const ScenarioRequest request = m_setup.request.withEdit(store.scenario(), last);
     m_adapted = namedAdaptation(request);
     m_session.changeLive(m_adapted);
-    push({request}, Source::OtherScenario);
+    push(ComparedSetup(request), Source::OtherScenario);
     m_undo.setClean();
 }
 
@@ -160,12 +160,13 @@ bool SetupEdits::appliesLive(const Scenario& scenario) const {
 /// code never starts unasked.
 bool SetupEdits::needsNewRun(const Scenario& scenario, Source source) const {
     const Scenario& last = m_session.scenario();
-    return source == Source::Choice && m_session.endedByItself() && m_session.showsScenario()
+    return source != Source::OtherScenario && m_session.endedByItself() && m_session.showsScenario()
         && scenario.python == last.python && validate(scenario).empty();
 }
 
-void SetupEdits::setBaseline(const std::optional<Baseline>& baseline) {
-    m_setup.baseline = baseline;
+void SetupEdits::setBaseline(const BaselineChoice& choice) {
+    m_setup = ComparedSetup(m_setup.request, choice);
+    m_gesture.reset();
     emit setupChanged(m_setup);
 }
 
@@ -176,7 +177,7 @@ void SetupEdits::apply(const ComparedSetup& setup, Source source) {
     m_gesture.reset();
     emit setupChanged(setup);
     const bool startsRun = needsNewRun(m_adapted, source);
-    if (source == Source::Choice && appliesLive(m_adapted))
+    if (source != Source::OtherScenario && appliesLive(m_adapted))
         m_session.changeLive(m_adapted);
     else
         m_session.restartWith(m_adapted);
@@ -186,10 +187,13 @@ void SetupEdits::apply(const ComparedSetup& setup, Source source) {
 }
 
 void SetupEdits::push(const ComparedSetup& setup, Source source, const QString& text, int gesture) {
-    if (setup != m_setup)
-        m_undo.push(new RequestEdit(
-            m_setup, setup, [this, source](const ComparedSetup& next) { apply(next, source); },
-            text, gesture));
+    const bool keepsRival = source == Source::Choice && !changesWorkload(request(), setup.request);
+    const auto applyStep = [this, source, keepsRival](const ComparedSetup& next) {
+        apply(keepsRival ? next.holding(m_setup.choice.heldRival) : next, source);
+    };
+    const ComparedSetup next = setup.holding(keepsRival ? m_setup.choice.heldRival : std::nullopt);
+    if (next != m_setup)
+        m_undo.push(new RequestEdit(m_setup, next, applyStep, text, gesture));
 }
 
 const Scenario& SetupEdits::shown() const {
@@ -249,16 +253,17 @@ void SetupEdits::returnTo(const ComparedSetup& setup) {
 
 void SetupEdits::replace(const Scenario& scenario, const QString& text) {
     if (scenario != m_session.scenario())
-        push({request().followedBy(ScenarioRequest::exactly(scenario))}, Source::OtherScenario,
-            text);
+        push(ComparedSetup(request().followedBy(ScenarioRequest::exactly(scenario))),
+            Source::OtherScenario, text);
 }
 
 void SetupEdits::loadExample(const Scenario& example, const QString& text) {
-    push({request().followedBy(ScenarioRequest(example))}, Source::OtherScenario, text);
+    push(
+        ComparedSetup(request().followedBy(ScenarioRequest(example))), Source::OtherScenario, text);
 }
 
 void SetupEdits::reset() {
-    push({request().isChanged() ? request().reset() : defaultRequest()}, Source::Choice,
+    push(ComparedSetup(request().isChanged() ? request().reset() : defaultRequest()), Source::Reset,
         tr("Reset"));
 }
 
@@ -268,7 +273,7 @@ void SetupEdits::restore() {
 
 void SetupEdits::begin(const ScenarioRequest& request) {
     m_undo.clear();
-    apply({request});
+    apply(ComparedSetup(request));
 }
 
 void SetupEdits::keep() {

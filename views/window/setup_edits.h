@@ -41,8 +41,9 @@ public:
     void commit();
     /// Returns to an earlier result's settings and baseline.
     void returnTo(const ComparedSetup& setup);
-    /// Without an Undo step.
-    void setBaseline(const std::optional<Baseline>&);
+    /// Without an Undo step. A held rival stays through Undo, but not through Reset, another
+    /// scenario or another workload.
+    void setBaseline(const BaselineChoice&);
     const ComparedSetup& current() const { return m_setup; }
     /// Whether the run in progress can continue with this scenario.
     bool appliesLive(const Scenario& scenario) const;
@@ -72,7 +73,7 @@ signals:
 
 private:
     /// Where a change comes from. Undo and Redo treat a run as the change itself does.
-    enum class Source { Choice, OtherScenario };
+    enum class Source { Choice, Reset, OtherScenario };
     /// The choice that further moves of its control continue.
     struct Gesture {
         ComparedSetup start;

@@ -4,8 +4,8 @@
 #include "engine/prediction/calculation.h"
 #include "engine/results/epoch_evaluation.h"
 #include "engine/scenario/workload.h"
-#include "views/charts/chart_column.h"
 #include "views/charts/live_epoch.h"
+#include "views/charts/run_results.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/verdict_words.h"
 #include "views/scenario/background_estimates.h"
@@ -37,12 +37,11 @@ constexpr int statusGap = 14;
 
 } // namespace
 
-StatusStrip::StatusStrip(const Session& session, const Measurements& measurements,
-    const RunNavigator* navigator, const ChartColumn* charts, QWidget* parent)
+StatusStrip::StatusStrip(const RunResults& results, const RunNavigator* navigator, QWidget* parent)
     : QWidget(parent)
-    , m_session(session)
-    , m_measurements(measurements)
-    , m_charts(*charts)
+    , m_session(results.session())
+    , m_measurements(results.measurements())
+    , m_results(results)
     , m_badge(plainLabel({}, "badge", this))
     , m_line(new QFrame(this))
     , m_sign(plainLabel({}, "sign", m_line))
@@ -82,9 +81,9 @@ StatusStrip::StatusStrip(const Session& session, const Measurements& measurement
     setUpButtons();
     connect(m_sentence, &Headline::priceClicked, this, &StatusStrip::priceWanted);
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
-    connect(charts, &ChartColumn::totalsChanged, this, &StatusStrip::refresh);
-    connect(&session, &Session::warningChanged, this, &StatusStrip::refresh);
-    connect(&session.machines(), &JoinedMachines::changed, this, &StatusStrip::refresh);
+    connect(&results, &RunResults::changed, this, &StatusStrip::refresh);
+    connect(&m_session, &Session::warningChanged, this, &StatusStrip::refresh);
+    connect(&m_session.machines(), &JoinedMachines::changed, this, &StatusStrip::refresh);
 }
 
 /// In the lecture view, the cause has the whole width and the rest stands beside the result.
@@ -106,7 +105,7 @@ void StatusStrip::setUpButtons() {
     m_why->setCheckable(true);
     m_why->setToolTip(tr("Shows how this time is calculated"));
     m_calculation->hide();
-    setTabOrder(m_sentence, m_explain);
+    m_sentence->continueTabOrder(m_explain);
     setTabOrder(m_explain, m_why);
     setTabOrder(m_why, m_calculation);
     connect(m_why, &QPushButton::toggled, this, &StatusStrip::refresh);
@@ -120,7 +119,7 @@ void StatusStrip::setUpButtons() {
 void StatusStrip::showCalculation(bool isRunShown) {
     const RunStore& store = m_session.store();
     const std::optional<RunRow>& run = store.run();
-    const Phase& phase = store.phases()[store.phaseOf(m_charts.step())];
+    const Phase& phase = store.phases()[store.phaseOf(m_results.step())];
     const bool isOffered = isRunShown && run && run->kind != RunKind::Measured
         && !m_session.failed() && !phase.isDisrupted()
         && supports(store.scenario(), Capability::BuiltInMessages);
@@ -144,7 +143,7 @@ QString StatusStrip::spokenCalculation() const {
     const RunStore& store = m_session.store();
     const std::optional<ModelInput> input = m_why->isHidden() || m_warns || store.rounds().empty()
         ? std::nullopt
-        : modelInputOfPhase(store, store.phases()[store.phaseOf(m_charts.step())], m_measurements);
+        : modelInputOfPhase(store, store.phases()[store.phaseOf(m_results.step())], m_measurements);
     if (!input)
         return {};
     const auto [estimate, pending] = BackgroundEstimates::instance().estimate(*input);
@@ -212,22 +211,21 @@ void StatusStrip::refresh() {
         && !m_session.failed()
         && supports(m_session.store().scenario(), Capability::BuiltInMessages));
     showCalculation(shown);
-    m_result.clear();
-    m_price.clear();
+    m_answer = {};
     if (shown) {
         showRun();
     } else {
         m_badge->setText(m_elsewhere.isEmpty() ? tr("idle") : tr("busy"));
-        m_text
+        m_answer.cause
             = m_elsewhere.isEmpty() ? StatusSentence::beforeRun(m_session.scenario()) : m_elsewhere;
         if (const TriedRow* saved
-            = m_session.store().empty() ? m_charts.tried().displayed() : nullptr) {
+            = m_session.store().empty() ? m_results.tried().displayed() : nullptr) {
             m_badge->setText(runKindText(saved->kind));
             showResult();
         }
     }
     if (!warning.isEmpty())
-        m_text = warning;
+        m_answer.cause = warning;
     setWarns(!warning.isEmpty());
     m_sentence->setLive(!idle);
     showSentence();
@@ -240,29 +238,24 @@ void StatusStrip::showRun() {
             : needsSimulation(store.scenario()) ? RunKind::Simulated
                                                 : kindOfProcesses(store.scenario())));
     if (idle && !m_session.lostRecord().isEmpty())
-        m_text = tr("%1 The partial run is saved.").arg(m_session.lostRecord());
+        m_answer.cause = tr("%1 The partial run is saved.").arg(m_session.lostRecord());
     else if (idle && m_session.failed())
-        m_text = tr("The run failed: %1").arg(m_session.reason());
-    else if (store.rounds().empty())
-        m_text = idle ? m_session.reason() : startWords();
+        m_answer.cause = tr("The run failed: %1").arg(m_session.reason());
+    else if (store.rounds().empty() && (idle || m_results.answer().lead.isEmpty()))
+        m_answer.cause = idle ? m_session.reason() : startWords();
     else
         showResult();
 }
 
 void StatusStrip::showResult() {
-    const TriedLog& tried = m_charts.tried();
-    const TriedRow* row = tried.displayed();
-    const std::optional<Baseline>& baseline = tried.shownSetup()->baseline;
-    const bool hasFactor = row && row->seconds && tried.baselineSeconds(*row);
-    m_result = tried.headline();
-    if (!m_session.store().empty())
-        m_text = StatusSentence::onScreen(m_session.store(), m_charts.totals().get(),
-            m_charts.step(), hasFactor && baseline ? &baseline->scenario : nullptr);
-    if (m_result.isEmpty() || !baseline || !m_session.warning().isEmpty())
-        return;
-    m_price = m_charts.price().text();
-    if (!hasFactor && !m_price.isEmpty())
-        m_price = tr("Baseline: %1. %2").arg(baseline->name, m_price);
+    const QString ready = m_answer.cause;
+    m_answer = m_results.answer();
+    m_answer.cause = m_session.store().empty()
+        ? ready
+        : StatusSentence::onScreen(m_session.store(), m_results.totals().get(), m_results.step(),
+            m_answer.lead.isEmpty() ? std::nullopt : std::optional(m_answer.cause));
+    if (!m_session.warning().isEmpty())
+        m_answer.price = {};
 }
 
 QString StatusStrip::startWords() const {
@@ -301,8 +294,8 @@ void StatusStrip::setLecture(bool lecture) {
 }
 
 void StatusStrip::showSentence() {
-    m_sentence->setResult(m_result, m_text.simplified(), m_price,
-        !m_charts.price().isMemory() && m_charts.price().state() == PriceModel::State::Offered);
+    m_answer.cause = m_answer.cause.simplified();
+    m_sentence->setAnswer(m_answer, m_results.offersBaselines());
     // The facts give way to a long sentence.
     const int beside = m_facts->sizeHint().width() + 3 * statusGap;
     m_facts->setVisible(

@@ -3,7 +3,7 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "views/playback/run_navigator.h"
-#include "views/session/run_totals.h"
+#include "views/portable/charts/setup_answer.h"
 
 #include <QWidget>
 
@@ -16,18 +16,18 @@ class QPushButton;
 namespace ringside {
 
 class CalculationLine;
-class ChartColumn;
 class Measurements;
 class Headline;
+class RunResults;
 
 /// The page's headline, with the result and its cause, and what kind of numbers these are. While
 /// something is wrong, a warning replaces the cause: on amber and with a sign.
 class StatusStrip : public QWidget {
     Q_OBJECT
 public:
-    /// The arguments outlive it. The sentence takes its numbers from `charts`.
-    StatusStrip(const Session& session, const Measurements& measurements,
-        const RunNavigator* navigator, const ChartColumn* charts, QWidget* parent = nullptr);
+    /// The arguments outlive it.
+    StatusStrip(
+        const RunResults& results, const RunNavigator* navigator, QWidget* parent = nullptr);
     /// The result and its cause.
     QString sentence() const;
     void setLecture(bool lecture);
@@ -64,7 +64,7 @@ private:
 
     const Session& m_session;
     const Measurements& m_measurements;
-    const ChartColumn& m_charts;
+    const RunResults& m_results;
     QLabel* m_badge;
     QFrame* m_line; ///< the sign and the sentence
     QLabel* m_sign;
@@ -76,7 +76,7 @@ private:
     QGridLayout* m_grid;
     QBoxLayout *m_side, *m_kindRow;
     std::optional<ModelInput> m_calculated; ///< none while its estimate is pending
-    QString m_result, m_price, m_text;
+    SetupAnswer m_answer; ///< whose cause may be another sentence
     QString m_elsewhere, m_progress;
     bool m_warns = false, m_lecture = false;
 };

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/what_if_tab.h"
 
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/workload.h"
 #include "views/advice/script_advice_page.h"
 #include "views/explore/explore_window.h"
 #include "views/help/manual_window.h"
-#include "views/portable/charts/result_headline.h"
 
 #include <QMenu>
 #include <QTabBar>
@@ -132,7 +132,8 @@ void WhatIfTab::explore(const Scenario& scenario, bool replaces) {
     const ScenarioRequest& request = m_bench.setup.request();
     const bool isChosen = haveSameSettings(m_bench.setup.scenario(), scenario);
     m_explorer->content().setRequest(
-        isChosen ? request.settled() : request.followedBy(ScenarioRequest(scenario)), replaces);
+        isChosen ? request.settled() : request.followedBy(ScenarioRequest(scenario)),
+        isChosen ? m_bench.setup.current().choice : BaselineChoice(), replaces);
 }
 
 void WhatIfTab::select(int index) {

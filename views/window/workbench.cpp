@@ -3,6 +3,7 @@
 
 #include "engine/advice/what_if.h"
 #include "engine/scenario/code/python_code.h"
+#include "views/charts/evaluation_store.h"
 
 #include <QDir>
 #include <QMainWindow>
@@ -17,18 +18,26 @@ Workbench::Workbench(
     , settings(settingsFile)
     , appearance(settings, window)
     , setup(session, settings)
+    , results(session, measurements)
     , tabs(new MainTabs(window))
     , player(new LensPlayer(window))
     , navigator(new RunNavigator(session.store(), player, window))
     , notice(new WindowNotice(window))
     , menus{} {
     measurements.follow(session);
+    QObject::connect(&setup, &SetupEdits::setupChanged, &results, &RunResults::setSetup);
+    if (!paths.runs.isEmpty())
+        EvaluationStore::instance().setFile(dataFolder(QStringLiteral("trained-points.txt")));
     displayProviders[Tab::Run] = [this] { return std::vector{shownRun()}; };
     QObject::connect(&session, &Session::runReplaced, &selection, &Selection::clear);
     QObject::connect(&selection, &Selection::changed, navigator, [this](const Selected& selected) {
         if (selected.node != noRank)
             navigator->setWorker(selected.node);
     });
+}
+
+Workbench::~Workbench() {
+    EvaluationStore::instance().setFile({});
 }
 
 DisplayedRun Workbench::shownRun() const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/advice/remedies.h"
+#include "views/charts/run_results.h"
 #include "views/playback/run_navigator.h"
 #include "views/session/displayed_run.h"
 #include "views/session/measurements.h"
@@ -32,6 +33,7 @@ namespace ringside {
 struct Workbench {
     /// `settingsFile` empty = the user's.
     Workbench(StyledWindow* window, const SessionPaths& paths, const QString& settingsFile);
+    ~Workbench();
 
     /// Says something in the notice bar, without a dialog.
     void say(const WindowNotice::Message& message) { notice->say(message); }
@@ -55,6 +57,7 @@ struct Workbench {
     Selection selection; ///< what the user points at, in all views
     Appearance appearance;
     SetupEdits setup; ///< every edit of the set-up goes through it
+    RunResults results; ///< of the Run tab
     QUndoGroup undo; ///< its active stack is that of the current tab
     Preloader preloader;
     MainTabs* const tabs;

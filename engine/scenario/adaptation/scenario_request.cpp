@@ -86,25 +86,10 @@ Scenario withBatchPerWorker(const Scenario& scenario, int batch) {
     return withScaledBatch(scenario, batch * workersPerBatch(scenario));
 }
 
-bool haveSameRacks(const Scenario& a, const Scenario& b) {
-    return a.cluster.racks == b.cluster.racks
-        && a.cluster.gpusPerNode.value_or(1) == b.cluster.gpusPerNode.value_or(1);
-}
-
 bool haveSameLayout(const Scenario& a, const Scenario& b) {
     return haveSameRacks(a, b)
         && (!splitsModel(a.architecture.kind) || !scalesWithWorkers(a)
             || replicaCount(a) == replicaCount(b));
-}
-
-bool isFairRival(const Scenario& own, const Adaptation& rival) {
-    const Scenario& other = rival.scenario;
-    const bool lacksRacks = topologyOf(other.architecture.kind) == Topology::Racks
-        && other.cluster.racks == 1 && !other.cluster.gpusPerNode;
-    const bool isUnsplit = other.cluster.workers > 1
-        && std::ranges::count(rival.notes, AdaptationReason::NotSplit) > 0;
-    return rival.errors.empty() && !lacksRacks && !isUnsplit && haveSameRacks(own, other)
-        && own.cluster.workers == other.cluster.workers && globalBatch(own) == globalBatch(other);
 }
 
 ScenarioRequest::ScenarioRequest(const Scenario& example)

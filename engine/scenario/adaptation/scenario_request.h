@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/equivalence.h"
 
 namespace ringside {
 
@@ -16,7 +17,6 @@ int workersPerBatch(const Scenario&);
 int batchPerWorker(const Scenario&);
 /// The compute time follows, as in withScaledBatch().
 Scenario withBatchPerWorker(const Scenario&, int batch);
-bool haveSameRacks(const Scenario&, const Scenario&);
 /// Whether a curve may join the two: they have the same racks, and a split MLP the same replicas.
 bool haveSameLayout(const Scenario&, const Scenario&);
 
@@ -85,8 +85,5 @@ private:
     int m_workersPerBatch;
     std::string m_lastMlp; ///< as text
 };
-
-/// Whether `rival`, from under(), is valid and has the racks and the global batch of `own`.
-bool isFairRival(const Scenario& own, const Adaptation& rival);
 
 } // namespace ringside

@@ -15,8 +15,8 @@ class CurveView {
    * @param {EditedScenario} edited
    * @param {TriedRow[]} rows
    */
-  async update({ link, choices, baseline }, rows) {
-    this.#request = { op: 'curve', scenario: link, choices, baseline, tried: rows.map(row => row.scenario),
+  async update(edited, rows) {
+    this.#request = { op: 'curve', ...setupOf(edited), tried: rows.map(row => row.scenario),
       axis: this.axis ?? '', ...(this.question && { question: Number(this.question) }) };
     /** @type {CurveData | undefined} */
     const next = await shell.engine.ask(this.#request).catch(() => undefined);

@@ -84,8 +84,7 @@ class Lab {
       const slot = this.editedIndex;
       try {
         if (!next.continues) this.#beforeChoice = shell.slots[slot].scenario;
-        const { link, choices, baseline } = this.#beforeChoice;
-        shell.slots[slot] = await shell.loadSlot('scenario' in next.request ? next.request : { scenario: link, choices, baseline, ...next.request });
+        shell.slots[slot] = await shell.loadSlot('scenario' in next.request ? next.request : { ...setupOf(this.#beforeChoice), ...next.request });
         shell.showError('');
         next.onApplied?.();
         this.#tried.select((shell.slots[slot] ?? this.edited).scenario, next.continues);
@@ -128,9 +127,9 @@ class Lab {
   }
 
   #saveAddress() {
-    const { address, slots } = shell, { rows } = this.#tried;
+    const { address, slots } = shell, { rows } = this.#tried, { baseline, undone, rival } = slots[0].scenario;
     const values = { scenario: slots[0].scenario.link, compare: slots[1]?.scenario.link, axis: curveView.axis, question: curveView.question,
-      baseline: slots[0].scenario.baseline, before: '', price: priceView.isOpen ? '1' : '', trained: slots.some(slot => slot.effort === 'train') ? '1' : '',
+      baseline, undone, rival, before: '', price: priceView.isOpen ? '1' : '', trained: slots.some(slot => slot.effort === 'train') ? '1' : '',
       why: $('calculation').hidden ? '' : '1', details: $('details').hidden ? '' : '1', tried: '' };
     if (!$('suggestion').hidden) values.scenario = '';
     for (const [key, value] of Object.entries(values)) if (value) address.set(key, value); else address.delete(key);
@@ -158,7 +157,7 @@ class Lab {
 
   /** The summary changes with each refinement. A screen reader gets only the final one. */
   #announceSummary() {
-    const summary = [`${$('headline').textContent}.`, ...[...$('summary').children, $('warnings')].map(paragraph => paragraph.textContent)].join(' ');
+    const summary = [`${$('headline').textContent}.`, ...[$('baseline-note'), ...$('summary').children, $('warnings')].map(paragraph => paragraph.textContent).filter(Boolean)].join(' ');
     if (summary !== this.#announcedSummary) announce(summary);
     this.#announcedSummary = summary;
   }
@@ -205,7 +204,7 @@ class Lab {
     const due = shell.slots.filter(slot => (effort === 'full' ? slot.effort === 'quick' : slot.scenario.trainable));
     try {
       for (const [i, slot] of due.entries()) {
-        const request = { op: 'run', scenario: slot.scenario.link, effort, compared: shell.slots.length > 1 };
+        const request = { op: 'run', scenario: slot.scenario.link, baseline: slot.scenario.baseline, effort, compared: shell.slots.length > 1 };
         slot.run = await this.#background.ask(request, done => $('progress').setAttribute('value', String((i + done) / due.length)));
         slot.effort = effort;
         showRuns(true);

@@ -9,6 +9,9 @@ class TriedList {
   /** @type {TriedRow | undefined} one of the rows, if it was on screen itself */
   baseline;
   #workload = '';
+  /** @type {Map<string, TriedRow[]>} the rows of other workloads */
+  #others = new Map();
+  #headline;
   /** @type {TriedRow | undefined} */
   #shown;
   /** Whether the latest change added the shown row. */
@@ -22,6 +25,7 @@ class TriedList {
   constructor(links, onChoose) {
     this.rows = links.slice(-TriedList.#mostRows).map(scenario => ({ scenario }));
     this.#onChoose = onChoose;
+    this.#headline = new HeadlineView(onChoose);
   }
 
   /** The baseline, and then the newest rows, as far as they have no final time. */
@@ -31,14 +35,18 @@ class TriedList {
    * @param {EditedScenario} edited
    * @param {boolean} replaces whether it continues a move of a slider, whose positions on the way get no rows
    */
-  select({ link: scenario, baseline, choices, workload }, replaces) {
-    if (this.#workload && workload !== this.#workload) this.rows = [];
+  select(edited, replaces) {
+    const { link: scenario, baseline, workload } = edited;
+    if (this.#workload && workload !== this.#workload) {
+      this.#others.set(this.#workload, this.rows);
+      this.rows = this.#others.get(workload) ?? [];
+    }
     this.#workload = workload;
     if (replaces && this.#isNew) this.remove(this.#shown);
     this.#shown = this.rows.find(row => row.scenario === scenario);
     this.#isNew = !this.#shown;
     if (!this.#shown) this.rows.push(this.#shown = { scenario });
-    Object.assign(this.#shown, { baseline, choices });
+    Object.assign(this.#shown, setupOf(edited));
     if (this.rows.length > TriedList.#mostRows) this.remove(this.rows.find(row => row.scenario !== baseline && row !== this.#shown));
   }
 
@@ -58,17 +66,18 @@ class TriedList {
       if (effort !== 'quick' || !row.isFinal) Object.assign(row, { time: run.time, isFinal: effort !== 'quick' });
       return row;
     });
-    const rows = [...this.rows], several = own.length > 1, link = several ? own[0].scenario : slots[0].scenario.baseline;
-    this.baseline = link ? [...rows, this.baseline].find(row => row?.scenario === link) ?? { scenario: link } : undefined;
+    const rows = this.rows.map(({ scenario, time, isFinal }) => ({ scenario, time, isFinal })), shownRows = [...this.rows];
+    const several = own.length > 1, link = several ? own[0].scenario : slots[0].scenario.baseline;
+    this.baseline = link ? [...shownRows, this.baseline].find(row => row?.scenario === link) ?? { scenario: link } : undefined;
     /** @type {TriedAnswer} */
-    const answer = await shell.engine.ask({ op: 'tried', rows, shown: own.at(-1), baseline: this.baseline, compared: several });
-    setText($('headline'), (several ? 'B: ' : '') + answer.headline);
+    const answer = await shell.engine.ask({ op: 'tried', rows, shown: { ...own.at(-1), ...setupOf(slots[slots.length - 1].scenario) }, baseline: this.baseline, compared: several });
+    this.#headline.show(answer, !several);
     setText($('tried-caption'), answer.caption);
     $('compare-two').hidden = several || !this.baseline;
     const list = $('tried-rows'), focused = [...list.children].findIndex(row => row === document.activeElement);
-    list.replaceChildren(...answer.rows.map((texts, i) => this.#rowElement(rows[i], texts, own)));
+    list.replaceChildren(...answer.rows.map((texts, i) => this.#rowElement(shownRows[i], texts, own)));
     /** @type {HTMLElement | undefined} */ (list.children[focused])?.focus();
-    const current = /** @type {HTMLElement} */ (list.children[rows.indexOf(own[own.length - 1])]);
+    const current = /** @type {HTMLElement} */ (list.children[shownRows.indexOf(own[own.length - 1])]);
     list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
   }
 
@@ -81,7 +90,7 @@ class TriedList {
     const button = layoutElement('button', ''), letter = own.length > 1 && own.includes(row) ? `${'AB'[own.lastIndexOf(row)]}: ` : '';
     button.append(layoutElement('span', letter + name), layoutElement('span', time), layoutBar('tried', bar.map(() => ['']), bar));
     button.setAttribute('aria-pressed', String(own.includes(row)));
-    button.onclick = () => this.#onChoose({ scenario: row.scenario, baseline: row.baseline, choices: row.choices });
+    button.onclick = () => this.#onChoose({ scenario: row.scenario, choices: row.choices, baseline: row.baseline, undone: row.undone, rival: shell.slots[0].scenario.rival });
     return button;
   }
 }

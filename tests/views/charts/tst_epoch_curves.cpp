@@ -50,8 +50,9 @@ QStringList drawnNames(const ScenarioRequest& before, const ScenarioRequest& cho
     const CurveSelection& selection = {}) {
     const Measurements none;
     QStringList names;
-    for (const auto& line :
-        curvesOfRequests(selection.curvesFor(afterChoice({before}, chosen), none), none).lines)
+    for (const auto& line : curvesOfRequests(
+             selection.curvesFor(afterChoice(ComparedSetup(before), chosen), none), none)
+                                .lines)
         names << line.name + (line.isFaint ? " (faint)" : "");
     return names;
 }

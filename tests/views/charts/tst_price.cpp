@@ -2,13 +2,13 @@
 // The price of a choice: what was learned where the updates differ, and else the memory.
 #include "engine/catalog/catalog.h"
 #include "engine/compare/run_set.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/tier.h"
 #include "views/charts/price_model.h"
 #include "views/portable/charts/baseline.h"
 #include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/same_updates.h"
 
 #include <QTest>
 
@@ -26,7 +26,8 @@ ScenarioRequest ringOfEight(const std::vector<std::string>& settings = {}) {
 
 void priceChoice(PriceModel& price, const ScenarioRequest& before, const ScenarioRequest& chosen) {
     price.clear();
-    if (const std::optional<Baseline> baseline = afterChoice({before}, chosen).baseline)
+    if (const std::optional<Baseline> baseline
+        = afterChoice(ComparedSetup(before), chosen).baseline)
         price.setPair(baseline->scenario, chosen.adapted().scenario);
 }
 
@@ -81,11 +82,12 @@ private slots:
         for (const char* setting : {"compression=top-k", "overlap=within_step"}) {
             const ScenarioRequest ring = withChosen(ringOfEight(), setting),
                                   solo = ring.withArchitecture(Kind::EagerSolo);
-            const Baseline baseline = afterChoice({ring}, solo).baseline.value_or(Baseline());
+            const Baseline baseline
+                = afterChoice(ComparedSetup(ring), solo).baseline.value_or(Baseline());
             QCOMPARE(baseline.name, "Ring");
             QVERIFY(
                 baseline.scenario.architecture == ringOfEight().adapted().scenario.architecture);
-            QVERIFY(!afterChoice({solo}, solo.withArchitecture(Kind::Ring)).baseline);
+            QVERIFY(!afterChoice(ComparedSetup(solo), solo.withArchitecture(Kind::Ring)).baseline);
         }
     }
 
@@ -100,7 +102,8 @@ private slots:
             for (const Choice& second : choices) {
                 const ScenarioRequest before = choose(ringOfEight(), first),
                                       chosen = choose(before, second);
-                const std::optional<Baseline> baseline = afterChoice({before}, chosen).baseline;
+                const std::optional<Baseline> baseline
+                    = afterChoice(ComparedSetup(before), chosen).baseline;
                 QCOMPARE(baseline.has_value(), &first != &second);
                 const Scenario own = chosen.adapted().scenario;
                 QVERIFY(!baseline || baseline->scenario.data == own.data

@@ -76,13 +76,6 @@ class TriedTest : public QObject {
             texts << row[0].toString();
         return texts;
     }
-    /// Runs it, and displays its last phase.
-    QString headlineOf(const ScenarioRequest& chosen) {
-        m_log.setSetup(afterChoice(*m_log.shownSetup(), chosen));
-        addRun(chosen.adapted().scenario);
-        m_log.setDisplayedPhase(m_store.phases().size() - 1);
-        return m_log.headline();
-    }
 
 private slots:
     void initTestCase() { BackgroundEstimates::instance().setBlocking(true); }
@@ -98,8 +91,7 @@ private slots:
         QVERIFY(last.phase.scenario.architecture.kind == ArchitectureKind::Ps);
         QCOMPARE(last.phase.scenario.cluster.workers, 8);
         QCOMPARE(last.seconds.value_or(0), 2.147704);
-        QCOMPARE(last.baselineEstimate.value_or(0), 2.660464);
-        QVERIFY(last.setup->baseline.has_value());
+        QCOMPARE(last.setup->baseline.value_or(Baseline()).scenario.cluster.workers, 4);
     }
 
     /// The ring: 25 steps of 20 ms, or 80 ms with the straggler, and 14 hops of 0.63 ms.
@@ -156,16 +148,12 @@ private slots:
         QVERIFY(!m_log.rows()[1].seconds && !m_log.rows()[1].predictedSeconds);
     }
 
-    void theHeadlineNamesItsBaseline() {
+    void compareTwoOpensTheHeadlinesPair() {
         const ScenarioRequest ring(eightWorkers(ArchitectureKind::Ring, 2));
-        QCOMPARE(headlineOf(ring), "721 ms per epoch");
-        QCOMPARE(headlineOf(ring.withArchitecture(ArchitectureKind::Ps)),
-            "2.15 s per epoch: 3.0× as long as Ring (721 ms)");
-        QCOMPARE(headlineOf(ring), "721 ms per epoch: 3.0× as fast as 1 server(s) (2.15 s)");
-        QCOMPARE(labels(), QStringList({"1 server(s)", "Ring"})); // no row is repeated
         const ScenarioRequest racks = ring.withArchitecture(ArchitectureKind::Hierarchical);
-        QCOMPARE(headlineOf(racks), "1.74 s per epoch: 1.4× as fast as Ring (2.36 s)");
-
+        m_log.setSetup(afterChoice(ComparedSetup(ring), racks));
+        addRun(racks.adapted().scenario);
+        m_log.display(m_store, 0, m_measurements);
         TriedPanel panel;
         panel.setFigure(triedFigure(m_log.rows()));
         std::vector<Scenario> pair;
@@ -173,12 +161,40 @@ private slots:
             [&](const std::vector<Scenario>& both) { pair = both; });
         panel.findChild<QPushButton*>()->click();
         QCOMPARE(changedPaths(pair.at(0), pair.at(1)), PathSet{"architecture.kind"});
+    }
 
-        QCOMPARE(headlineOf(racks.withArchitecture(ArchitectureKind::Ps)), "2.15 s per epoch");
-        Scenario spiral = ring.scenario();
-        spiral.data.source = DataSource::Spiral;
-        spiral.model.layers = {2, 16, 3};
-        QVERIFY(!afterChoice({ring}, ring.withEdit(ring.scenario(), spiral)).baseline);
+    void repeatsDoNotEvictPreparedRows() {
+        addRun(eightWorkers(ArchitectureKind::Ps, 1));
+        addRun(eightWorkers(ArchitectureKind::Ring, 1));
+        SavedList list{m_log.rows()};
+        for (int repeat = 0; repeat < 150; ++repeat) { // measured repeats are separate rows
+            TriedRow& row = list.rows.emplace_back(m_log.rows().back());
+            row.run = QString::number(row.id = 100 + repeat);
+            row.kind = RunKind::Measured;
+        }
+        const std::vector<TriedRow> saved = readSavedList(TriedWriter().text(list, {})).rows;
+        QCOMPARE(saved.size(), 100U);
+        QVERIFY(saved.front().phase.scenario.architecture.kind == ArchitectureKind::Ps);
+    }
+
+    void twoWindowsKeepEachOthersRows() {
+        for (const auto kind :
+            {ArchitectureKind::Tree, ArchitectureKind::Ps, ArchitectureKind::Ring})
+            addRun(eightWorkers(kind, 1));
+        const std::vector<TriedRow>& rows = m_log.rows();
+        SavedList first{{rows[0]}}, second = first;
+        TriedWriter one, other;
+        std::string file = one.text(first, {});
+        other.adopt(readSavedList(file));
+        first.rows.push_back(rows[1]);
+        first.curves.setPinned(rows[0].phase.scenario, true);
+        second.rows.push_back(rows[2]);
+        file = other.text(second, one.text(first, file));
+        QCOMPARE(readSavedList(file).rows.size(), 3U);
+        QVERIFY(readSavedList(file).curves == first.curves);
+        const std::vector<TriedRow> cleared = readSavedList(one.text({}, file)).rows;
+        QCOMPARE(cleared.size(), 1U);
+        QCOMPARE(cleared[0].run, rows[2].run);
     }
 
     void anArchitectureIsOneChange() {

@@ -141,9 +141,10 @@ private slots:
         QVERIFY(
             results.quantity("cluster_s")->spansPhases && !results.quantity("cluster_s")->factor());
 
-        const QString summary = comparisonSummary(window.comparison(), results, 0);
-        QVERIFY2(summary.startsWith("Ring allreduce (from 1.5 s): 2.21 s per epoch. The straggler"),
-            qPrintable(summary));
+        const QString headline
+            = makeAnswer(variantQuestion(window.comparison(), 1).facts).headline();
+        QVERIFY2(headline.contains("2.8× as fast as Ring") && headline.endsWith("(2.21 s)"),
+            qPrintable(headline));
         for (const ResultRow& row : comparisonTable(window.comparison(), results).rows)
             if (row.cells[0].text == "time per full epoch") // of the model and of the run
                 QCOMPARE(row.cells[1].text, "2.21 s");

@@ -36,8 +36,8 @@ WhatIfCurves completeCurves(const WhatIfQuestion& question) {
 
 QString conclusionFor(const WhatIfQuestion& question) {
     const WhatIfCurves curves = completeCurves(question);
-    const ConclusionText text = conclusionText(curvesAtCursor(question, Effort::Standard), &curves);
-    return text.lead + ". " + text.details;
+    const SetupAnswer answer = whatIfAnswer(curvesAtCursor(question, Effort::Standard), &curves);
+    return answer.headline() + ". " + answer.cause;
 }
 
 WhatIfQuestion exampleNamed(const QString& start) {
@@ -114,7 +114,9 @@ class CurvesTest : public QObject {
 private slots:
     /// A step sends 14 chunks of W/8 one after the other, or 7 gradients at once.
     void ringAndPeerToPeerCrossWhereTheClosedFormSays() {
-        const WhatIfQuestion question{WhatIfRequest(firstRun({"workers=8"})), Slider::Latency};
+        const WhatIfQuestion question{.request = WhatIfRequest(firstRun({"workers=8"})),
+            .axis = Slider::Latency,
+            .baseline = {.heldRival = ArchitectureKind::P2p}};
         const double transfer = gradientBytes(firstRun().scenario) * 8 / 1e8;
         const double latency = (7 * transfer - 14 * transfer / 8) / 13;
         const Finding crossing = analyzeCurves(completeCurves(question)).findings.back();
@@ -128,9 +130,10 @@ private slots:
         const WhatIfRequest mlp(firstRun());
         const QString servers = conclusionFor({mlp, Slider::Servers});
         QVERIFY2(!servers.contains("faster than Ring"), qPrintable(servers));
-        const QString eager
-            = conclusionFor({mlp.with(ArchitectureKind::EagerSolo), Slider::Bandwidth});
-        QVERIFY2(eager.contains("about the same as Ring") && !eager.contains("faster than"),
+        const QString eager = conclusionFor(
+            WhatIfQuestion{mlp, Slider::Bandwidth}.after(mlp.with(ArchitectureKind::EagerSolo)));
+        QVERIFY2(eager.contains(" Ring (1.35 s)") && !eager.contains(u'×')
+                && !eager.contains("faster than"),
             qPrintable(eager));
         const WhatIfCurves pipeline
             = formulaCurves({mlp.with(ArchitectureKind::Pipeline), Slider::Batch});
@@ -165,14 +168,13 @@ private slots:
         }
     }
 
-    void aPinnedBaselineIsNeverReplacedSilently() {
+    void aBaselineIsNeverReplacedSilently() {
         const WhatIfRequest tooLong
             = exampleNamed("Does Llama").request.with(Slider::Sequence, 32768);
-        const QString text = conclusionFor({.request = tooLong.withRecomputation(true),
-            .axis = Slider::ZeroStage,
-            .result = WhatIfResult::Throughput,
-            .before = tooLong});
-        QVERIFY2(text.contains("tokens/s. Before this change, it did not fit"), qPrintable(text));
+        const QString text = conclusionFor(
+            WhatIfQuestion{tooLong, Slider::ZeroStage, WhatIfResult::Throughput}.after(
+                tooLong.withRecomputation(true)));
+        QVERIFY2(text.contains("tokens/s. The baseline does not fit"), qPrintable(text));
     }
 
     void aFasterGpuDoesNotMakeAModelFit() {
@@ -193,7 +195,8 @@ private slots:
     void workersThatHarmAreReportedAndAdvisedAgainst() {
         const WhatIfRequest slow = WhatIfRequest(firstRun()).with(Slider::Bandwidth, 1e6);
         const QString text
-            = conclusionFor({slow, Slider::Workers, WhatIfResult::EpochTime, Kinds()});
+            = conclusionFor(WhatIfQuestion{slow, Slider::Workers, WhatIfResult::EpochTime, Kinds()}
+                                .againstFewestWorkers());
         QVERIFY2(text.contains("8.2× as long as with 1 worker")
                 && text.contains("beats a single worker from 43"),
             qPrintable(text));
@@ -224,12 +227,12 @@ private slots:
         QTest::newRow("At what bandwidth") << "1 server(s) is faster than Ring from 4.86 Gbit/s";
         QTest::newRow("At what latency") << "Tree is faster than Ring from";
         QTest::newRow("How many servers") << "of its best from 8 server";
-        QTest::newRow("ResNet-50") << "10 % more than Hierarchical, InfiniBand";
+        QTest::newRow("ResNet-50") << "10 % more than with InfiniBand";
         QTest::newRow("Which bandwidth") << "of its best from";
         // The bubble is 3 / (m + 3), and m divides the batch of 84.
         QTest::newRow("How many micro-batches") << "idle under 10 % of the time from 28 micro";
         // 50 steps spend 1 s on computing and 0.35 s on the network, which a doubling halves.
-        QTest::newRow("Does a bigger batch") << "1.3× as fast as with batch size 25";
+        QTest::newRow("Does a bigger batch") << "1.3× as fast as with batch 25";
         QTest::newRow("How many workers") << "efficiency over 90 % up to";
         QTest::newRow("Does Llama") << "tight fit";
     }

@@ -4,6 +4,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
+#include "views/charts/evaluation_store.h"
 #include "views/explore/curves_page.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/explore_controls.h"
@@ -212,6 +213,22 @@ private slots:
         QCOMPARE(page.model.previous()->curves[0].points.at(1e-3).value, before);
     }
 
+    void theStragglerSliderNamesOtherDelays() {
+        const ShownPage page;
+        const auto isNamed = [&page] {
+            return std::ranges::any_of(
+                page.window.findChildren<QLabel*>(), [](const QLabel* label) {
+                    return label->isVisible() && label->text().contains("delay grows with rank");
+                });
+        };
+        QVERIFY(!isNamed());
+        page.model.setRequest(page.model.question().request.withEdit([](Scenario& scenario) {
+            scenario
+                = withSetting(scenario, R"(stragglers=[{"kind":"linear_skew","step_s":0.005}])");
+        }));
+        QVERIFY(isNamed());
+    }
+
     void anOutdatedCurveNeverLooksCurrent() {
         const ShownPage page;
         page.model.setRivals(std::vector{ArchitectureKind::Tree}, nullptr);
@@ -298,11 +315,14 @@ private slots:
         const Scenario ring = scenarioFromJson(builtInScenarios().front().text);
         const Scenario server = adapt(ring, ArchitectureKind::Ps).scenario;
         const auto always = [] { return true; };
-        const std::vector<double> both = TargetTimes(file).secondsOf({ring, server}, 0.6, always);
-        QVERIFY(std::abs(both[1] / TargetTimes({}).secondsOf({server}, 0.6, always)[0] - 1) < 0.01);
-        TargetTimes later(file);
+        EvaluationStore store, later;
+        store.setFile(file);
+        later.setFile(file);
+        const std::vector<double> both = store.secondsToTarget({ring, server}, 0.6, always);
+        const double alone = EvaluationStore().secondsToTarget({server}, 0.6, always)[0];
+        QVERIFY(std::abs(both[1] / alone - 1) < 0.01);
         QVERIFY(later.knows(ring, 0.6) && !later.knows(server, 0.6) && !later.knows(ring, 0.7));
-        QCOMPARE(later.secondsOf({ring}, 0.6, [] { return false; })[0], both[0]);
+        QCOMPARE(later.secondsToTarget({ring}, 0.6, [] { return false; })[0], both[0]);
     }
 
     void theCorrectedEquationComesBeforeThePublishedOne() {

@@ -44,15 +44,13 @@ WhatIfQuestion seededQuestion(int seed) {
     const std::vector<Slider> sliders = actingSliders(question, own);
     question.axis = pick(sliders);
     const Slider moved = random() % 3 == 0 ? pick(sliders) : question.axis;
-    if (moved != question.axis)
-        question.before = request;
     const double value = sliderValue(moved, own), reach = infoOf(moved).isWhole ? 2 : 10;
-    request = request.with(moved,
+    const WhatIfRequest changed = request.with(moved,
         std::clamp(random() % 2 == 0    ? value * reach
                 : infoOf(moved).isWhole ? std::ceil(value / reach)
                                         : value / reach,
             infoOf(moved).low, sliderMaximum(moved, own.scenario)));
-    return answerable(question);
+    return answerable(question.after(changed));
 }
 
 /// From the nodes' accounts of a simulated run, without the estimator.
@@ -89,7 +87,13 @@ double simulatedAmount(WhatIfResult result, const WhatIfPoint& point) {
 
 class HeadlinesTest : public QObject {
     Q_OBJECT
+    int m_questions = 0, m_withFactor = 0;
+
 private slots:
+    void cleanupTestCase() {
+        QVERIFY2(2 * m_withFactor >= m_questions, "over half of the changes have no baseline");
+    }
+
     void amountsHoldInTheSimulator_data() {
         QTest::addColumn<int>("seed");
         for (const std::uint64_t seed : scenarioNumbers(byTier(2, 5, 12)))
@@ -98,19 +102,20 @@ private slots:
 
     void amountsHoldInTheSimulator() {
         QFETCH(const int, seed);
+        ++m_questions;
         const WhatIfQuestion question = seededQuestion(seed);
         const WhatIfResult result = question.result;
         const WhatIfCurves cursor = curvesAtCursor(question, Effort::Standard),
                            formulas = formulaCurves(question);
         const WhatIfCurves curves = withCursorPoints(
             formulas.isPending ? simulatedCurves(question, formulas) : formulas, cursor);
-        const ConclusionText text = conclusionText(cursor, &curves);
+        const SetupAnswer answer = whatIfAnswer(cursor, &curves);
         qInfo().noquote() << resultName(result) << "against" << sliderName(question.axis)
-                          << (question.before ? "(pinned)" : "")
                           << "| cursor:" << sliderPhrase(question.axis, *cursor.values.begin())
                           << "| own curve:" << curves.curves[0].name << "|"
                           << nameResults(shownResults(curves)).caption.join(", ") << "| HEADLINE"
-                          << text.lead << "//" << text.details << "| note:" << curvesNote(curves);
+                          << answer.headline() << "//" << answer.cause
+                          << "| note:" << curvesNote(curves);
         for (const Curve& curve : curves.curves) {
             QStringList points;
             for (const auto& [x, point] : curve.points)
@@ -120,12 +125,14 @@ private slots:
                               .arg(isComparable(point, result) ? "" : "?");
             qInfo().noquote() << "   " << curve.name << points.join(' ');
         }
-        if (!text.hasBaseline)
+        if (!answer.factor)
             return;
-        std::vector<WhatIfPoint> points{cursor.curves[0].points.begin()->second,
-            cursor.baseline.value_or(WhatIfBaseline()).point};
+        ++m_withFactor;
+        std::vector<WhatIfPoint> points{
+            cursor.curves[0].points.begin()->second, cursor.baseline.value_or(WhatIfPoint())};
         for (const WhatIfPoint& point : points)
-            QVERIFY(text.lead.contains(resultText(result, point.setup.scenario, point.value)));
+            QVERIFY(
+                answer.headline().contains(resultText(result, point.setup.scenario, point.value)));
         const CurveAnalysis analysis = analyzeCurves(curves);
         if (const Finding* found = analysis.nearest(question.axis, cursor.own))
             for (const Finding::End& end : found->ends())

@@ -181,7 +181,7 @@ private slots:
         const Json chart = ask({{"op", "curve"}, {"scenario", scenarioLink(scenario)},
             {"axis", "cluster.latency_s"}, {"simulates", true}});
         QCOMPARE(QString::fromStdString(chart["conclusion"]),
-            conclusionText(curvesAtCursor(question, Effort::Standard), &curves).lead);
+            whatIfAnswer(curvesAtCursor(question, Effort::Simulation), &curves).headline());
         QCOMPARE(chart["series"].size(), curves.curves.size());
         for (std::size_t index = 0; const Curve& curve : curves.curves) {
             const Json& points = chart["series"][index++]["points"];
@@ -246,15 +246,25 @@ private slots:
         const Json edited = ask({{"op", "edit"}, {"scenario", "first-run"}, {"slow", 1}});
         QCOMPARE(edited["baseline"].get<std::string>(), "first-run");
         const auto headline = [&](bool isFinal) -> std::string {
-            const Json shown{{"scenario", edited["link"]}, {"isFinal", isFinal},
-                {"time", {{"seconds", 2}, {"shares", {1, 0, 0}}}}};
+            const Json shown{{"scenario", edited["link"]}, {"baseline", "first-run"},
+                {"isFinal", isFinal}, {"time", {{"seconds", 2}, {"shares", {1, 0, 0}}}}};
             return ask({{"op", "tried"}, {"rows", Json::array({shown})}, {"shown", shown},
                 {"baseline",
                     {{"scenario", "first-run"}, {"isFinal", true},
-                        {"time", {{"seconds", 1}}}}}})["headline"];
+                        {"time", {{"seconds", 1}}}}}})["headline"][0];
         };
         QCOMPARE(headline(false), "2 s per epoch (provisional)");
         QVERIFY(headline(true).starts_with("2 s per epoch: 2.0× as long"));
+    }
+
+    void aLinkKeepsTheHeldRival() {
+        Json state = ask({{"op", "edit"}, {"scenario", "first-run"}, {"rival", "ring"},
+            {"control", "architecture"}, {"index", int(ArchitectureKind::Tree)}});
+        state = ask({{"op", "edit"}, {"scenario", state["link"]}, {"baseline", state["baseline"]},
+            {"undone", state["undone"]}, {"rival", state["rival"]}, {"set", "workers=8"}});
+        const Scenario ring = scenarioFromLink(state["baseline"]);
+        QVERIFY(ring.architecture.kind == ArchitectureKind::Ring && ring.cluster.workers == 8);
+        QCOMPARE(scenarioFromLink(state["undone"]).cluster.workers, 4);
     }
 
     void aTappedWorkerIsSlowedTwiceAndThenNormal() {

@@ -8,8 +8,8 @@
 #include "tests/support/spoken.h"
 #include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
-#include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/run_results.h"
 #include "views/contributions/contribution_view.h"
 #include "views/contributions/contribution_words.h"
 #include "views/playback/run_scrubber.h"
@@ -73,8 +73,9 @@ struct RunTab {
         session.open(folder.filePath("run.ringside"));
         const bool complete = QTest::qWaitFor(
             [this] {
-                return store.end() && !store.isAhead() && charts.totals()
-                    && charts.totals()->elapsed >= store.end()->cluster;
+                return store.end() && !store.isAhead() && results.totals()
+                    && results.totals()->elapsed >= store.end()->cluster
+                    && !results.isAnswerPending();
             },
             hangTimeoutMs);
         bar.showSession(session, true);
@@ -93,8 +94,8 @@ struct RunTab {
     Measurements measurements;
     LensPlayer player;
     RunNavigator navigator{store, &player};
-    ChartColumn charts{session, measurements};
-    StatusStrip status{session, measurements, &navigator, &charts};
+    RunResults results{session, measurements};
+    StatusStrip status{results, &navigator};
     RunBar bar;
     RunScrubber scrubber{&navigator};
     StageView stage;
@@ -169,7 +170,7 @@ double barSeconds(const Figure& chart, Rank node, const QString& cause = {}) {
 }
 
 void verifyChart(const RunTab& tab, const Figure& chart, bool straggler) {
-    const RunTotals& totals = *tab.charts.totals();
+    const RunTotals& totals = *tab.results.totals();
     for (const NodeAccount& account : tab.store.accounts()) {
         const auto rank = std::size_t(account.node);
         QVERIFY(std::abs(barSeconds(chart, account.node) - account.wait.seconds()) < 1e-9);
@@ -258,7 +259,7 @@ private slots:
         QFETCH(bool, straggler);
         RunTab tab;
         QVERIFY(tab.show(shortScenario(ArchitectureKind(kind), straggler)));
-        const Figure chart = waitingFigure(tab.store, tab.charts.totals().get());
+        const Figure chart = waitingFigure(tab.store, tab.results.totals().get());
         const QString status = tab.status.sentence();
         const RunResult result
             = resultFromRecord(tab.folder.filePath("run.ringside").toStdString(), stepEstimator());

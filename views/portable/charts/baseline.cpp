@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/charts/baseline.h"
 
+#include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/charts/result_headline.h"
 #include "views/portable/scenario/result_names.h"
+#include "views/portable/whatif/adjusted_setup.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 
@@ -13,9 +17,13 @@ namespace ringside {
 
 namespace {
 
+struct BaselineText {
+    Q_DECLARE_TR_FUNCTIONS(Baseline)
+};
+
 /// With the compression and overlap of `current`; none if that architecture cannot have them. In a
 /// timing study, the overlap counts as part of the architecture.
-std::optional<ScenarioRequest> withArchitectureUndone(
+std::optional<ScenarioRequest> rivalRequest(
     ArchitectureKind kind, const ScenarioRequest& chosen, const Scenario& current) {
     const auto withSameOptions = [&current](Scenario other) {
         other.architecture.compression = current.architecture.compression;
@@ -45,53 +53,192 @@ ScenarioRequest withSettingUndone(
         : chosen.withEdit(current, other);
 }
 
-} // namespace
-
 std::optional<ScenarioRequest> withChoiceUndone(
     const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
-    if (before.origin() != chosen.origin())
-        return std::nullopt; // another workload, with its own cluster
     if (before.architecture() != chosen.architecture())
-        return withArchitectureUndone(before.architecture(), chosen, current);
+        return rivalRequest(before.architecture(), chosen, current);
     const int workers = before.scenario().cluster.workers;
     if (workers == chosen.scenario().cluster.workers)
         return withSettingUndone(before, chosen, current);
     const ScenarioRequest undone = chosen.settled().withWorkers(workers);
     const Scenario other = undone.adapted().scenario;
-    const bool keepsCluster = haveSameRacks(other, current)
-        && other.cluster.stragglers.size() == current.cluster.stragglers.size();
-    return keepsCluster ? std::optional(undone) : std::nullopt;
+    if (!haveSameRacks(other, current))
+        return std::nullopt;
+    // A single worker has no straggler, and settled() has forgotten it.
+    return other.cluster.stragglers.size() == before.adapted().scenario.cluster.stragglers.size()
+        ? undone
+        : before;
+}
+
+/// None if it is invalid. A global batch that exceeds the data set still has a step time.
+std::optional<Scenario> validScenario(const ScenarioRequest& request) {
+    Adaptation adapted = request.adapted();
+    if (!adapted.errors.empty())
+        if (const AdjustedSetup study = adjustedSetup(request, 1);
+            !study.exceedsData || !study.isValid)
+            return std::nullopt;
+    clearPlans(adapted.scenario);
+    return std::move(adapted.scenario);
+}
+
+std::optional<Baseline> baselineOf(
+    const std::optional<ScenarioRequest>& request, const Scenario& own) {
+    const std::optional<Scenario> other = request ? validScenario(*request) : std::nullopt;
+    if (!request || !other || haveSameSettings(*other, own))
+        return std::nullopt;
+    return Baseline{*request, *other, baselineName(*other, own)};
+}
+
+std::optional<ScenarioRequest> rivalOf(ArchitectureKind kind, const ComparedSetup& setup) {
+    return kind != setup.scenario.architecture.kind
+            && supports(setup.scenario, Capability::Reconfiguration)
+        ? rivalRequest(kind, setup.request, setup.request.adapted().scenario)
+        : std::nullopt;
+}
+
+/// After a choice of training, the question is still what the architecture costs.
+std::optional<ScenarioRequest> keptRival(const ComparedSetup& before, const ComparedSetup& after) {
+    if (!before.baseline || !differOnlyInLearning(before.scenario, after.scenario))
+        return std::nullopt;
+    const auto rival = rivalOf(before.baseline->scenario.architecture.kind, after);
+    return rival && !makeSameUpdates(rival->adapted().scenario, after.scenario) ? rival
+                                                                                : std::nullopt;
+}
+
+QString heldRivalName(ArchitectureKind kind) {
+    return isEager(kind) || hasServers(kind) ? architectureName(kind)
+                                             : capital(architectureShortName(kind));
+}
+
+/// The layers or racks that an architecture needs, and that its rival therefore has too.
+QString requirementText(const Scenario& scenario) {
+    constexpr std::size_t maxShallowWidths = 4;
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (topologyOf(kind) == Topology::Racks && !scenario.cluster.gpusPerNode)
+        return settingText("cluster.racks", scenario, NameStyle::Brief);
+    return (splitsModel(kind) || shardsState(kind)) && supports(scenario, Capability::Training)
+            && scenario.model.layers.size() > maxShallowWidths
+        ? settingText("model.layers", scenario, NameStyle::Brief)
+        : QString();
+}
+
+/// Empty unless one MLP sends gradients of two sizes, as What if allows.
+QString gradientDifference(const Scenario& baseline, const Scenario& current) {
+    if (!supports(baseline, Capability::Training) || baseline.model != current.model
+        || gradientBytes(baseline) == gradientBytes(current))
+        return {};
+    return baseline.cluster.gradientBits != current.cluster.gradientBits
+        ? settingText("cluster.gradient_bits", baseline, NameStyle::Brief)
+        : BaselineText::tr("gradients of %1").arg(bytesText(gradientBytes(baseline)));
+}
+
+} // namespace
+
+ComparedSetup::ComparedSetup(ScenarioRequest asked, BaselineChoice wanted)
+    : request(std::move(asked))
+    , choice(std::move(wanted))
+    , scenario(request.adapted().scenario) {
+    clearPlans(scenario);
+    if (choice.heldRival)
+        baseline = baselineOf(rivalOf(*choice.heldRival, *this), scenario);
+    if (baseline) {
+        baseline->isHeld = true;
+        return;
+    }
+    baseline = baselineOf(choice.chosen, scenario);
+    if (choice.heldRival && choice.heldRival != scenario.architecture.kind)
+        note = BaselineText::tr("%1 cannot have these settings, so it is not the baseline.")
+                   .arg(heldRivalName(*choice.heldRival));
+    else if (!baseline && choice.isUndoImpossible)
+        note = BaselineText::tr("Undoing the last change alone gives no fair baseline.");
+}
+
+ComparedSetup ComparedSetup::holding(std::optional<ArchitectureKind> rival) const {
+    BaselineChoice changed = choice;
+    changed.heldRival = rival;
+    return rival == choice.heldRival ? *this : ComparedSetup(request, changed);
+}
+
+bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chosen) {
+    const DataSettings &then = before.scenario().data, &now = chosen.scenario().data;
+    return before.origin() != chosen.origin() || then.source != now.source || then.path != now.path;
 }
 
 ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen) {
-    const Adaptation current = chosen.adapted();
-    if (haveSameSettings(current.scenario, before.request.adapted().scenario))
-        return {chosen, before.baseline};
-    const std::optional<ScenarioRequest> undone = current.errors.empty()
-        ? withChoiceUndone(before.request, chosen, current.scenario)
-        : std::nullopt;
-    return undone ? comparedWith(chosen, *undone) : ComparedSetup{chosen};
+    ComparedSetup alone(chosen);
+    if (haveSameSettings(alone.scenario, before.scenario))
+        return ComparedSetup(chosen, before.choice);
+    if (changesWorkload(before.request, chosen))
+        return alone;
+    const std::optional<ScenarioRequest> rival = keptRival(before, alone),
+                                         undone
+        = withChoiceUndone(before.request, chosen, chosen.adapted().scenario);
+    return ComparedSetup(
+        chosen, {rival ? rival : undone, undone, !undone.has_value(), before.choice.heldRival});
 }
 
-ComparedSetup comparedWith(const ScenarioRequest& chosen, const ScenarioRequest& baseline) {
-    Adaptation current = chosen.adapted(), other = baseline.adapted();
-    clearPlans(current.scenario);
-    clearPlans(other.scenario);
-    if (!current.errors.empty() || !other.errors.empty()
-        || !canCompareTimes(current.scenario, other.scenario))
-        return {chosen};
-    return {
-        chosen, Baseline{baseline, other.scenario, baselineName(other.scenario, current.scenario)}};
+std::optional<ScenarioRequest> withFewestWorkers(const Scenario& own, const WorkerChange& change) {
+    for (int workers = 1;
+         workers < own.cluster.workers && supports(own, Capability::Reconfiguration);
+         workers *= 2) {
+        ScenarioRequest fewer = change(workers);
+        if (const std::optional<Scenario> scenario = validScenario(fewer);
+            scenario && scenario->cluster.workers == workers && !memoryExcess(*scenario))
+            return fewer;
+    }
+    return std::nullopt;
+}
+
+std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup, WorkerChange change) {
+    if (!change)
+        change = [&setup](int workers) { return setup.request.settled().withWorkers(workers); };
+    const BaselineChoice& now = setup.choice;
+    std::vector<BaselineEntry> entries;
+    QStringList names;
+    for (const auto& request :
+        {now.undone, now.chosen, withFewestWorkers(setup.scenario, change)}) {
+        const std::optional<Baseline> other = baselineOf(request, setup.scenario);
+        const QString name = other ? other->name : QString();
+        if (!entries.empty() && (!other || names.contains(name)))
+            continue;
+        names << name;
+        entries.push_back({!entries.empty() ? name
+                : other                     ? BaselineText::tr("%1 (last change undone)").arg(name)
+                                            : BaselineText::tr("no baseline (last change undone)"),
+            {request, now.undone, now.isUndoImpossible},
+            !now.heldRival && name == (setup.baseline ? setup.baseline->name : QString())});
+    }
+    for (const Architecture& row : catalog())
+        if (row.kind == now.heldRival || rivalOf(row.kind, setup))
+            entries.push_back({BaselineText::tr("always %1").arg(heldRivalName(row.kind)),
+                {now.chosen, now.undone, now.isUndoImpossible, row.kind},
+                row.kind == now.heldRival});
+    return entries;
 }
 
 QString baselineName(const Scenario& baseline, const Scenario& current) {
-    const bool isSetting = baseline.architecture.kind == current.architecture.kind;
-    const ResultNames names = nameResults(
-        std::vector{baseline, current}, {.style = NameStyle::Brief, .namesAbsences = isSetting});
-    if (!isSetting || names.differences[0].isEmpty())
-        return names.names.first();
-    return QCoreApplication::translate("Tried", "with %1")
-        .arg(names.differences[0].join(QStringLiteral(", ")));
+    const ArchitectureKind kind = baseline.architecture.kind;
+    const bool isSetting = kind == current.architecture.kind && baseline.python == current.python;
+    NamingOptions options{.style = NameStyle::Brief, .namesAbsences = isSetting};
+    const QString gradient = isSetting ? gradientDifference(baseline, current) : QString();
+    if (!gradient.isEmpty())
+        options.ignored
+            = {"cluster.gradient_bytes", "cluster.gradient_bits", "cluster.segment_bytes"};
+    const ResultNames names = nameResults(std::vector{baseline, current}, options);
+    QStringList parts = names.differences[0];
+    if (!gradient.isEmpty())
+        parts << gradient;
+    if (isSetting && !parts.isEmpty())
+        return QCoreApplication::translate("Tried", "with %1")
+            .arg(parts.join(QStringLiteral(", ")));
+    if (kind == ArchitectureKind::Ps && hasServers(current.architecture.kind) && parts.size() == 1)
+        return BaselineText::tr("the synchronous server");
+    QString name = names.names.first();
+    for (const QString& needed : {requirementText(baseline), requirementText(current)})
+        if (!needed.isEmpty() && !name.contains(needed) && baseline.model == current.model
+            && haveSameRacks(baseline, current))
+            name += QStringLiteral(", ") + needed;
+    return name;
 }
 
 ScenarioRequest setupOfCurves(const ScenarioRequest& request) {

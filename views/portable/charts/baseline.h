@@ -5,33 +5,64 @@
 
 #include <QString>
 
+#include <functional>
 #include <optional>
+#include <vector>
 
 namespace ringside {
 
-/// What a result is compared with: its setup with the last choice undone, and nothing else.
+/// What a result is compared with: a setup that differs from it in one thing.
 struct Baseline {
     ScenarioRequest request;
     Scenario scenario; ///< as adapted, without planned faults and changes
     QString name; ///< see baselineName()
-    bool operator==(const Baseline&) const = default;
+    bool isHeld = false; ///< it is the held rival
 };
 
+/// What the user, or else the default, has chosen as the baseline.
+struct BaselineChoice {
+    std::optional<ScenarioRequest> chosen; ///< applies unless the held rival does
+    std::optional<ScenarioRequest> undone; ///< the setup with its last change undone
+    bool isUndoImpossible = false; ///< there was such a change, but it has no fair counterpart
+    std::optional<ArchitectureKind> heldRival; ///< gets every later change of the setup
+    bool operator==(const BaselineChoice&) const = default;
+};
+
+/// A setup and its baseline. All other members follow from the first two.
 struct ComparedSetup {
-    ScenarioRequest request{Scenario()};
+    explicit ComparedSetup(ScenarioRequest asked = ScenarioRequest(), BaselineChoice wanted = {});
+
+    ScenarioRequest request;
+    BaselineChoice choice;
+    Scenario scenario; ///< as adapted, without planned faults and changes
     std::optional<Baseline> baseline;
-    bool operator==(const ComparedSetup&) const = default;
+    QString note; ///< why the baseline is not the expected one
+
+    ComparedSetup holding(std::optional<ArchitectureKind> rival) const;
+    bool operator==(const ComparedSetup& other) const {
+        return request == other.request && choice == other.choice;
+    }
 };
 
-/// The setup after one choice. An earlier architecture gets the current model, cluster and global
-/// batch. There is no baseline if that is impossible, or if it would do other work.
+/// The setup after one choice, against that choice undone. An earlier architecture gets the current
+/// model, cluster and global batch. A choice of training keeps a rival whose updates differ.
 ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen);
+/// Such a change has no baseline, and releases the held rival.
+bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chosen);
 
-/// The first half of that. `current` is `chosen` as adapted.
-std::optional<ScenarioRequest> withChoiceUndone(
-    const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current);
-/// Without a baseline if either is invalid, or if they do other work.
-ComparedSetup comparedWith(const ScenarioRequest& chosen, const ScenarioRequest& baseline);
+/// Gives the setup with so many workers.
+using WorkerChange = std::function<ScenarioRequest(int)>;
+/// One worker, or the first power of two that fits into memory; none unless that is fewer.
+std::optional<ScenarioRequest> withFewestWorkers(const Scenario& own, const WorkerChange&);
+
+struct BaselineEntry {
+    QString text;
+    BaselineChoice choice;
+    bool isCurrent = false;
+};
+/// The list in the headline: the last change undone, the fewest workers, and each possible rival.
+std::vector<BaselineEntry> baselineEntries(const ComparedSetup&, WorkerChange = {});
+
 /// For the end of "as fast as": "Ring", "with 4 workers".
 QString baselineName(const Scenario& baseline, const Scenario& current);
 

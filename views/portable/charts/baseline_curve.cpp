@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/charts/baseline_curve.h"
 
-#include "views/portable/charts/result_headline.h"
+#include "engine/scenario/equivalence.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
 
@@ -9,13 +10,26 @@
 
 namespace ringside {
 
-bool differOnlyInLearning(Scenario own, const Scenario& other) {
-    own.training.optimizer = other.training.optimizer;
-    own.training.learningRate = other.training.learningRate;
-    own.training.momentum = other.training.momentum;
-    own.data.deal = other.data.deal;
+int mainOptionVariant(const Scenario& scenario) {
+    constexpr int maxVariants = 100;
+    const std::vector<ArchitectureOption> options = mainOptions(scenario);
+    if (options.empty())
+        return 0;
+    Scenario usual = scenario;
+    usual.architecture = {.kind = scenario.architecture.kind};
+    const std::vector<Choice>& values = options.front().choices;
+    return (matching(values, scenario) - matching(values, usual) + maxVariants) % maxVariants;
+}
+
+SetupColour colourOfSetup(const Scenario& scenario, bool isFaint) {
+    constexpr int sameStyle = 1000; // see Figure::fixedStyles
+    return {scenario.architecture.kind, mainOptionVariant(scenario) + (isFaint ? sameStyle : 0),
+        isFaint};
+}
+
+bool shareCurve(const Scenario& own, const Scenario& other) {
     return own.cluster.emulate && own.cluster.compute.kind == ComputeKind::Fixed
-        && haveSameSettings(own, other);
+        && differOnlyInLearning(own, other);
 }
 
 QString baselineCurveName(const Scenario& baseline, const std::vector<Scenario>& others) {

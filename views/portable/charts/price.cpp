@@ -3,11 +3,10 @@
 
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
-#include "views/portable/charts/result_headline.h"
-#include "views/portable/scenario/same_updates.h"
 #include "views/portable/scenario/workload_view.h"
 #include "views/portable/whatif/what_if_result.h"
 #include "views/portable/words/number_text.h"
@@ -42,10 +41,6 @@ void trainSamples(Scenario& scenario, std::int64_t samples) {
     trainWholeEpochs(scenario, samples);
     if (isUnequalWork(samplesTrained(scenario), samples) && !isEager(scenario.architecture.kind))
         scenario.training.steps = std::max<Step>(1, samples / globalBatch(scenario));
-}
-
-bool hasStatedTimes(const Scenario& scenario) {
-    return scenario.cluster.emulate && scenario.cluster.compute.kind != ComputeKind::Measured;
 }
 
 BySeed finalQualities(const SeededRuns& runs) {

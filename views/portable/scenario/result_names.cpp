@@ -70,12 +70,6 @@ bool isAbsence(const std::string& path, const Scenario& scenario) {
     return value == field->value(defaults) && (!value.is_number() || value == 0 || value == 1);
 }
 
-bool haveSameWorkload(const Scenario& a, const Scenario& b) {
-    return supports(a, Capability::Training) == supports(b, Capability::Training)
-        && a.data.source == b.data.source
-        && (supports(a, Capability::Training) || modelText(a) == modelText(b));
-}
-
 /// Scripts and transformers state their whole layout, so nothing follows from their architecture.
 bool isAdaptable(const Scenario& scenario) {
     return supports(scenario, Capability::Reconfiguration)
@@ -146,6 +140,7 @@ private:
     void addImplied(const Text&, const std::vector<Scenario>& starts);
     void addModel(const std::vector<Scenario>& starts, bool isChosen);
     void addDisruptions();
+    void addAbsences();
     void separateEqualNames();
     QStringList mainParts(const QStringList&, qsizetype limit) const;
     QStringList joinedNames(qsizetype limit, bool countsRest = true) const;
@@ -239,6 +234,8 @@ void ResultNamer::addImplied(const Text& text, const std::vector<Scenario>& star
     for (std::size_t index = 0; index < starts.size(); ++index)
         if (text(scenario(index)) != text(starts[index]))
             appendOnce(m_names.differences[index], text(scenario(index)));
+        else if (m_options.current)
+            appendOnce(m_absences[index], text(scenario(index)));
 }
 
 void ResultNamer::addNetwork(const std::vector<Scenario>& starts, bool isChosen) {
@@ -270,8 +267,21 @@ void ResultNamer::addNetwork(const std::vector<Scenario>& starts, bool isChosen)
 }
 
 void ResultNamer::addSetting(const std::string& path) {
-    const auto text
-        = [&](const Scenario& one) { return counts(path, one) ? textOf(path, one) : QString(); };
+    const auto holdsForAll = [this](const auto& condition) {
+        return std::ranges::all_of(m_results, condition, &Phase::scenario);
+    };
+    // Equal delays can have different names, because the listed ones depend on the compute time.
+    const bool isEqual = path == "cluster.stragglers" && holdsForAll([this](const Scenario& one) {
+        return one.cluster.stragglers == scenario(0).cluster.stragglers
+            && one.cluster.workers == scenario(0).cluster.workers;
+    });
+    const bool isPartOfPlace = (path == "cluster.jitter_s" || path == "cluster.loss")
+        && !holdsForAll([](const Scenario& one) { return networkPlaceName(one).isEmpty(); });
+    const auto text = [&](const Scenario& one) {
+        return counts(path, one) && !(isPartOfPlace && isAbsence(path, one))
+            ? textOf(path, isEqual ? scenario(0) : one)
+            : QString();
+    };
     const auto fullName = [](const Scenario& one) { return architectureName(one); };
     if (const QString shared = sharedText(text); !shared.isEmpty()) {
         const bool isBare
@@ -307,6 +317,23 @@ void ResultNamer::addDisruptions() {
                                                                       : m_names.differences[index],
                 text);
         }
+}
+
+void ResultNamer::addAbsences() {
+    for (std::size_t index = 0; index < m_results.size(); ++index) {
+        QStringList& parts = m_names.differences[index];
+        const std::size_t current = m_options.current.value_or(index);
+        const auto suitsCurrent = [&](const QString& part) {
+            return m_names.differences[current].contains(part)
+                || part == kindName(scenario(index), m_options.style);
+        };
+        if (parts.isEmpty())
+            parts = m_absences[index];
+        else if (std::ranges::all_of(parts, suitsCurrent))
+            for (const QString& absence : m_absences[index])
+                if (!m_absences[current].contains(absence))
+                    appendOnce(parts, absence);
+    }
 }
 
 /// Two results can differ in a side effect, or in a way that the short texts do not show.
@@ -438,9 +465,7 @@ ResultNames ResultNamer::name() {
     addDisruptions();
     if (m_options.onlyCaption)
         return {.caption = m_names.caption};
-    for (std::size_t index = 0; index < m_results.size(); ++index)
-        if (m_names.differences[index].isEmpty())
-            m_names.differences[index] = m_absences[index];
+    addAbsences();
     separateEqualNames();
     joinNames();
     return m_names;

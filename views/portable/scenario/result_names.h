@@ -34,6 +34,9 @@ struct NamingOptions {
     bool showsOnlyTime
         = false; ///< names omit what affects only the updates, if they stay different
     bool showsLearning = false; ///< and not time; the optimizer and its rate are then always stated
+    /// The result that the screen is about. Elsewhere on it, "Ring" means a ring with its settings,
+    /// so a name that could be read that way also says what its result lacks.
+    std::optional<std::size_t> current;
     bool operator==(const NamingOptions&) const = default;
 };
 

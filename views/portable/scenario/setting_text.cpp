@@ -64,10 +64,19 @@ QString kindText(const Scenario& scenario) {
 
 QString briefStragglerText(const Scenario& scenario) {
     const std::vector<Straggler>& all = scenario.cluster.stragglers;
+    if (all.size() == 1 && all.front().kind == StragglerKind::LinearSkew)
+        return SettingText::tr("delays by rank");
     const bool isOneSlowWorker
         = all.size() == 1 && all.front().kind == StragglerKind::Fixed && all.front().delayS == 0;
     return isOneSlowWorker ? SettingText::tr("straggler × %L1").arg(all.front().factor)
                            : stragglerText(scenario);
+}
+
+QString lateGradientText(const Scenario& scenario) {
+    const LateGradient rule = scenario.architecture.lateGradient;
+    return rule == LateGradient::Accumulate ? SettingText::tr("late gradients added up")
+        : rule == LateGradient::Drop        ? SettingText::tr("late gradients dropped")
+                                            : SettingText::tr("late gradients replaced");
 }
 
 QString modelName(const Scenario& scenario) {
@@ -221,7 +230,7 @@ constexpr PhraseRow phraseRows[]{
     {"architecture.quorum", {}, optionText, true},
     {"architecture.period", {}, optionText, true},
     {"architecture.overlap", {}, optionText},
-    {"architecture.late_gradient", {}, optionText},
+    {"architecture.late_gradient", lateGradientText, optionText},
     {"architecture.graph", {}, optionText},
     {"architecture.compression", {}, compressionPhrase},
     {"architecture.keep", {}, {}, true},

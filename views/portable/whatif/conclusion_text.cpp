@@ -2,13 +2,11 @@
 #include "views/portable/whatif/conclusion_text.h"
 
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/charts/result_headline.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/layout_table.h"
-#include "views/portable/whatif/what_if_baseline.h"
 #include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
@@ -42,37 +40,6 @@ QString findingRangeText(Slider axis, const Finding& finding) {
         : CurvesNoteText::tr("from %1 to %2").arg(first, sliderValueText(axis, ends[1].x));
 }
 
-QString cursorValueText(WhatIfResult result, const WhatIfPoint& point, double target) {
-    const QStringList patterns{QCoreApplication::translate("Tried", "%1 per epoch"),
-        QCoreApplication::translate("Tried", "%1 per step"), QStringLiteral("%1"),
-        CurvesNoteText::tr("%1 scaling efficiency"), CurvesNoteText::tr("Idle %1 of the time"),
-        CurvesNoteText::tr("%1 per worker")};
-    const QString value = resultText(result, point.setup.scenario, point.value);
-    return result == WhatIfResult::TimeToTarget
-        ? CurvesNoteText::tr("%1 to %2 accuracy").arg(value, shareText(target))
-        : patterns.value(static_cast<qsizetype>(result)).arg(value);
-}
-
-/// Two curves may come from different estimators, so a small difference between them is none.
-QString cursorHeadline(
-    WhatIfResult result, const WhatIfPoint& own, const WhatIfBaseline& baseline, double target) {
-    using enum ComparedAs;
-    constexpr std::array measures{Time, Time, Rate, Share, Share, Amount, Time};
-    const WhatIfPoint& other = baseline.point;
-    const bool isRandom = !own.seeds.empty() || hasRandomTiming(own.setup.scenario);
-    const bool isUnclear = (baseline.isRival || isRandom) && result != WhatIfResult::Memory
-        && !differClearly(result, own, other);
-    return headlineText(cursorValueText(result, own, target),
-        !isUnclear ? comparisonText(result == WhatIfResult::Efficiency && other.value < 0.1
-                ? Amount
-                : measures[static_cast<std::size_t>(result)],
-            own.value, other.value, baseline.name)
-                   : (isRandom ? CurvesNoteText::tr("not clearly better or worse than %1")
-                               : CurvesNoteText::tr("about the same as %1"))
-                         .arg(baseline.name),
-        resultText(result, other.setup.scenario, other.value));
-}
-
 QString memoryVerdictSentence(const WhatIfPoint& point) {
     const Scenario& scenario = point.setup.scenario;
     const std::optional<double> limit = limitOf(WhatIfResult::Memory, scenario);
@@ -95,11 +62,11 @@ QString noEffectSentence(Slider slider, const Scenario& scenario) {
 
 /// What the factor alone would hide.
 QString comparisonRemarks(
-    const WhatIfCurves& cursor, const WhatIfPoint& own, const WhatIfBaseline& baseline) {
+    const WhatIfCurves& cursor, const WhatIfPoint& own, const WhatIfPoint& baseline) {
     const WhatIfResult result = cursor.result;
     const Scenario& scenario = own.setup.scenario;
     QString text;
-    const Scenario& other = baseline.point.setup.scenario;
+    const Scenario& other = baseline.setup.scenario;
     const auto batch
         = [](const Scenario& one, int parts = 1) { return countText(globalBatch(one) / parts); };
     const bool isDivided
@@ -114,11 +81,11 @@ QString comparisonRemarks(
         text += CurvesNoteText::tr("The global batch of %1 leaves %2 per worker, against %3.")
                     .arg(batch(scenario), batch(scenario, scenario.cluster.workers),
                         batch(other, other.cluster.workers));
-    else if (cursor.axis == Slider::Workers)
+    else if (other.cluster.workers != scenario.cluster.workers)
         text += CurvesNoteText::tr("The global batch is %1 in both.").arg(batch(scenario));
     for (const Slider moved : {Slider::Bandwidth, Slider::Latency})
-        if (moved != cursor.axis && !baseline.isRival
-            && sliderValue(moved, own.setup) != sliderValue(moved, baseline.point.setup)) {
+        if (moved != cursor.axis
+            && sliderValue(moved, own.setup) != sliderValue(moved, baseline.setup)) {
             text += u' ' + noEffectSentence(moved, scenario);
             break;
         }
@@ -126,46 +93,50 @@ QString comparisonRemarks(
         && supports(scenario, Capability::GpuCosts))
         text += u' '
             + CurvesNoteText::tr("It exceeds 100 % because the workers share the weight update.");
-    if (other.cluster.workers == 1
-        && other.cluster.stragglers.size() < scenario.cluster.stragglers.size()
-        && result != WhatIfResult::Memory)
-        text += u' ' + CurvesNoteText::tr("The lone worker is no straggler.");
     return text;
 }
 
-ConclusionText cursorText(const WhatIfCurves& cursor, const WhatIfPoint& own, double target) {
+SetupResult resultOfPoint(const WhatIfPoint& point) {
+    return {std::isfinite(point.value) ? std::optional(point.value) : std::nullopt,
+        point.estimate.source == EstimateSource::Approximation};
+}
+
+SetupAnswer cursorAnswer(const WhatIfCurves& cursor, const WhatIfPoint& own, double target) {
     const WhatIfResult result = cursor.result;
     const Scenario& scenario = own.setup.scenario;
     if (own.exceedsData && result == WhatIfResult::EpochTime)
-        return {CurvesNoteText::tr("No epoch: the global batch of %1 exceeds the data set")
-                    .arg(countText(globalBatch(scenario)))};
-    if (!own.fits && result != WhatIfResult::Memory) {
-        const std::optional<WhatIfBaseline> rival = bestRival(cursor);
-        return {rival ? CurvesNoteText::tr("Out of memory, while %1 can fit (%2)")
-                            .arg(rival->name, cursorValueText(result, rival->point, target))
-                      : CurvesNoteText::tr("Out of memory"),
-            memoryWarningText(scenario) + u' '
-                + (cursor.axis == Slider::GradientSize
-                        ? CurvesNoteText::tr("The memory for other gradient sizes is unknown.")
-                        : QString())};
-    }
+        return {.lead = CurvesNoteText::tr("No epoch: the global batch of %1 exceeds the data set")
+                            .arg(countText(globalBatch(scenario)))};
     if (std::isinf(own.value))
-        return {CurvesNoteText::tr("%1 accuracy is not reached with every seed in %n epoch(s)",
-            nullptr, scenario.training.epochs)
-                    .arg(shareText(target))};
-    if (!isComparable(own, result))
-        return {QStringLiteral("≈ ") + cursorValueText(result, own, target),
-            CurvesNoteText::tr("This is only an approximation, so there is no factor.")};
-    ConclusionText text{cursorValueText(result, own, target),
-        result == WhatIfResult::Memory ? memoryVerdictSentence(own) : QString()};
-    const std::optional<WhatIfBaseline>& baseline = cursor.baseline;
-    text.details += u' ' + cursor.whyNoBaseline;
-    if (!baseline || !isComparable(baseline->point, result))
-        return text;
-    text.hasBaseline = true;
-    text.lead = cursorHeadline(result, own, *baseline, target);
-    text.details += comparisonRemarks(cursor, own, *baseline);
-    return text;
+        return {
+            .lead = CurvesNoteText::tr("%1 accuracy is not reached with every seed in %n epoch(s)",
+                nullptr, scenario.training.epochs)
+                        .arg(shareText(target))};
+    AnswerFacts facts{
+        .scenario = scenario, .own = resultOfPoint(own), .quantity = result, .target = target};
+    if (const std::optional<ComparedSetup>& compared = cursor.compared) {
+        facts.scenario = compared->scenario;
+        facts.baseline = compared->baseline;
+        facts.note = compared->note;
+    }
+    if (cursor.baseline) {
+        facts.other = resultOfPoint(*cursor.baseline);
+        facts.isTie = !own.seeds.empty() && !differClearly(result, own, *cursor.baseline);
+    }
+    const bool missesTarget = cursor.baseline && std::isinf(cursor.baseline->value);
+    if (missesTarget) {
+        facts.other.isPending = true; // this note replaces the usual one
+        facts.note = CurvesNoteText::tr("The baseline does not reach it with every seed.");
+    }
+    SetupAnswer answer = makeAnswer(facts);
+    if (result == WhatIfResult::Memory)
+        answer.cause = memoryVerdictSentence(own) + u' ' + answer.cause;
+    else if (!own.fits && cursor.axis == Slider::GradientSize)
+        answer.cause
+            += u' ' + CurvesNoteText::tr("The memory for other gradient sizes is unknown.");
+    if (answer.factor && cursor.baseline)
+        answer.cause += comparisonRemarks(cursor, own, *cursor.baseline);
+    return answer;
 }
 
 bool isSpeed(WhatIfResult result) {
@@ -214,35 +185,30 @@ QString findingText(const WhatIfCurves& curves, const Finding& finding) {
     return CurvesNoteText::tr("%1 can fit into memory %2.").arg(name, range);
 }
 
-ConclusionText conclusionText(
-    const WhatIfCurves& cursor, const WhatIfCurves* curves, double target) {
-    const bool isComplete = curves && !curves->isPending;
+SetupAnswer whatIfAnswer(const WhatIfCurves& cursor, const WhatIfCurves* curves, double target) {
     if (cursor.isUncalibrated)
-        return {CurvesNoteText::tr("This computer's calibration does not cover these settings. Run "
-                                   "them, or choose a network.")};
+        return {.lead
+            = CurvesNoteText::tr("This computer's calibration does not cover these settings. Run "
+                                 "them, or choose a network.")};
     if (cursor.curves[0].points.empty())
-        return {CurvesNoteText::tr("These settings are not valid together.")};
-    auto [x, own] = *cursor.curves[0].points.begin();
-    if (cursor.isPending || (!isComplete && hasRandomTiming(own.setup.scenario)))
-        return {CurvesNoteText::tr("Simulating …")};
-    if (isComplete
-        && own.seeds.empty()) // the curve knows the spread of the seeds, here for both points
-        if (const auto next = curves->curves[0].points.lower_bound(x);
-            next != curves->curves[0].points.end())
-            own.noise = 2 * next->second.noise;
-    ConclusionText text = cursorText(cursor, own, target);
+        return {.lead = CurvesNoteText::tr("These settings are not valid together.")};
+    if (cursor.isPending)
+        return {.lead = CurvesNoteText::tr("Simulating …")};
+    const auto& [x, own] = *cursor.curves[0].points.begin();
+    SetupAnswer answer = cursorAnswer(cursor, own, target);
     const Slider axis = cursor.axis;
     if (x != sliderValue(axis, cursor.own))
-        text.details
+        answer.cause
             = CurvesNoteText::tr("For the nearest trained value: %1.").arg(sliderPhrase(axis, x))
-            + u' ' + text.details;
-    const CurveAnalysis analysis = isComplete ? analyzeCurves(*curves) : CurveAnalysis();
+            + u' ' + answer.cause;
+    const CurveAnalysis analysis
+        = curves && !curves->isPending ? analyzeCurves(*curves) : CurveAnalysis();
     if (const QString unused = noEffectSentence(axis, own.setup.scenario); !unused.isEmpty())
-        text.details += u' ' + unused;
+        answer.cause += u' ' + unused;
     else if (const Finding* finding = analysis.nearest(axis, cursor.own); finding && curves)
-        text.details += u' ' + findingText(*curves, *finding);
-    text.details = text.details.simplified();
-    return text;
+        answer.cause += u' ' + findingText(*curves, *finding);
+    answer.cause = answer.cause.simplified();
+    return answer;
 }
 
 QString markedName(const WhatIfCurves& curves, const Curve& curve) {

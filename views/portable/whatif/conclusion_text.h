@@ -1,22 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/charts/setup_answer.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/whatif/curve_analysis.h"
 
 namespace ringside {
 
-/// What the curves show, in words.
-struct ConclusionText {
-    QString lead; ///< the value at the cursor, against its baseline
-    QString details; ///< what that comparison needs, and the nearest finding
-
-    bool hasBaseline = false;
-};
-
+/// The answer at the cursor. Its cause has what the comparison needs, and the nearest finding.
 /// `curves` is null or pending until they are complete. `target` is that of a time to target.
-ConclusionText conclusionText(
-    const WhatIfCurves& cursor, const WhatIfCurves* curves, double target = 0);
+SetupAnswer whatIfAnswer(const WhatIfCurves& cursor, const WhatIfCurves* curves, double target = 0);
 QString findingText(const WhatIfCurves&, const Finding&);
 /// The curve's name, with an asterisk if a shorter time need not mean faster learning.
 QString markedName(const WhatIfCurves&, const Curve&);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/whatif/curves.h"
 
+#include "engine/advice/what_if.h"
 #include "engine/prediction/estimator.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
@@ -11,7 +12,6 @@
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/whatif/curve_analysis.h"
-#include "views/portable/whatif/what_if_baseline.h"
 #include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
@@ -206,19 +206,16 @@ void CurveBuilder::trySmallSegments(const std::set<const WhatIfPoint*>& wanted, 
 void CurveBuilder::findBaseline(Effort effort) {
     if (m_own.isOneComputer())
         return; // its calibration is too coarse for a ratio
-    std::optional<BaselineSetup> other = earlierSetup(m_question, m_own.setup);
-    if (other && !other->refusal.isEmpty()) {
-        m_curves.whyNoBaseline = other->refusal;
+    const std::optional<Baseline>& baseline
+        = m_curves.compared.emplace(m_question.compared()).baseline;
+    if (!baseline)
         return;
-    }
-    if (!other)
-        m_curves.baseline = bestRival(m_curves);
-    if (!other && !m_curves.baseline)
-        other = referenceSetup(m_question, m_own.setup);
-    if (other)
-        estimate(
-            {&m_curves.baseline.emplace(WhatIfBaseline{pointOf(other->setup), other->name}).point},
-            effort);
+    AdjustedSetup other = m_question.request.adjusted(baseline->request);
+    if (other.isOneComputer()
+        || (other.exceedsData && m_question.result == WhatIfResult::EpochTime))
+        return;
+    other.setup.scenario = comparableScenario(other.setup.scenario);
+    estimate({&m_curves.baseline.emplace(pointOf(other.setup))}, effort);
 }
 
 /// Repeats the first, middle and last point of each curve with other seeds, and gives every point
@@ -399,7 +396,7 @@ bool haveSameCurves(const WhatIfQuestion& first, const WhatIfQuestion& second) {
     const auto withoutCursor = [](WhatIfQuestion question) {
         question.request = question.request.with(question.axis, infoOf(question.axis).low);
         question.isPinned = false;
-        question.before.reset();
+        question.baseline = {};
         return question;
     };
     if (first.axis != second.axis || withoutCursor(first) != withoutCursor(second))
@@ -425,20 +422,33 @@ WhatIfCurves trainedAtCursor(const WhatIfQuestion& question, const WhatIfCurves&
     WhatIfCurves cursor = trained;
     cursor.own = question.request.adjusted().setup;
     const Slider axis = question.axis;
-    const double x = std::ranges::min(trained.values, {},
-        [&](double value) { return distanceOnAxis(axis, value, sliderValue(axis, cursor.own)); });
+    const auto nearestTrained = [&](const Setup& setup) {
+        return std::ranges::min(trained.values, {},
+            [&](double value) { return distanceOnAxis(axis, value, sliderValue(axis, setup)); });
+    };
+    const double x = nearestTrained(cursor.own);
     cursor.values = {x};
     for (Curve& curve : cursor.curves)
         std::erase_if(curve.points, [x](const auto& entry) { return entry.first != x; });
-    cursor.baseline = bestRival(cursor);
-    if (cursor.baseline && axis != Slider::Workers)
+    cursor.compared = question.compared();
+    std::optional<Baseline>& baseline = cursor.compared->baseline;
+    if (!baseline || cursor.curves[0].points.empty())
         return cursor;
-    for (const auto& [value, point] : trained.curves[0].points)
-        if (value != x && std::isfinite(point.value)) {
-            cursor.baseline = {point, baselineNameAt(axis, value)};
-            if (axis != Slider::Quorum) // whose plain case is the last
-                break;
-        }
+    // The baseline has a result only if it lies on one of the trained curves.
+    const Setup wanted = question.request.adjusted(baseline->request).setup;
+    const WhatIfRequest request = question.request.with(axis, sliderValue(axis, wanted));
+    const double nearest = nearestTrained(wanted);
+    for (const Curve& curve : trained.curves)
+        if (const auto setup = rivalSetup(request, request.adjusted().setup, curve.rival); setup
+            && haveSameSettings(setup->scenario, comparableScenario(wanted.scenario))
+            && curve.points.contains(nearest) && (nearest != x || &curve != trained.curves.data()))
+            cursor.baseline = curve.points.at(nearest);
+    if (cursor.baseline && nearest != x) {
+        const auto trainedAt = [&](double value) {
+            return question.request.with(axis, value).adjusted().adaptation.scenario;
+        };
+        baseline->name = baselineName(trainedAt(nearest), trainedAt(x));
+    }
     return cursor;
 }
 

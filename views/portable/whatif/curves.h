@@ -31,12 +31,6 @@ struct Curve {
     std::map<double, WhatIfPoint> points; ///< by the value of the slider
 };
 
-struct WhatIfBaseline {
-    WhatIfPoint point;
-    QString name; ///< for the end of "as fast as"
-    bool isRival = false;
-};
-
 /// A result against one slider, for the student's scenario and its rivals.
 struct WhatIfCurves {
     Slider axis = Slider::Workers;
@@ -48,8 +42,9 @@ struct WhatIfCurves {
     QStringList impossible; ///< the chosen architectures that have no point
     bool isPending = false; ///< formulas stand in for simulations
     bool keepsGlobalBatch = false;
-    std::optional<WhatIfBaseline> baseline; ///< only of the points at the cursor
-    QString whyNoBaseline;
+    /// Only at the cursor: the setup with its baseline, and the latter's point if it has one.
+    std::optional<ComparedSetup> compared;
+    std::optional<WhatIfPoint> baseline;
     bool isUncalibrated = false; ///< see calibrationCovers()
 };
 

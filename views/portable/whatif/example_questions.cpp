@@ -24,6 +24,25 @@ WhatIfRequest builtInRequest(std::string_view name) {
     return WhatIfRequest({scenario, ComputeTimes(scenario, 0).meanSeconds()});
 }
 
+WhatIfQuestion againstRival(
+    const WhatIfRequest& request, Slider axis, WhatIfResult result, ArchitectureKind rival) {
+    return {.request = request,
+        .axis = axis,
+        .result = result,
+        .architectures = Kinds{rival},
+        .baseline = {.heldRival = rival}};
+}
+
+WhatIfQuestion againstSetup(const WhatIfRequest& request, Slider axis, WhatIfResult result,
+    const WhatIfRequest& baseline, const LinkPreset* secondNetwork = nullptr) {
+    return {.request = request,
+        .axis = axis,
+        .result = result,
+        .architectures = Kinds{},
+        .secondNetwork = secondNetwork,
+        .baseline = {.chosen = baseline.effectiveChoices()}};
+}
+
 } // namespace
 
 /// Each starts from a built-in scenario, so that its answer does not depend on earlier choices.
@@ -37,31 +56,40 @@ std::vector<ExampleQuestion> exampleQuestions() {
     // On a fast network, nearly all idle time is the bubble. 28 divides the global batch.
     const WhatIfRequest pipeline
         = mlp.with(Batch, 21).with(Kind::Pipeline).with(Bandwidth, 1e11).with(Latency, 1e-6);
+    const WhatIfRequest eightWorkers = servers.with(Workers, 8),
+                        quorum = mlp.with(Kind::EagerQuorum).with(Straggler, 4),
+                        slowLink = mlp.with(Bandwidth, 1e7),
+                        mpt = builtInRequest("mpt-7b").with(Workers, 1024);
+    const LinkPreset& infiniBand = networkNamed("infiniband-100");
+    const auto onInfiniBand = [&](Scenario& one) { one = withNetwork(one, infiniBand); };
     return {
         {ExampleText::tr("At what bandwidth does a server catch up with the ring?"),
-            {mlp.with(Workers, 8), Bandwidth, EpochTime, Kinds{Kind::Ps}}},
+            againstRival(mlp.with(Workers, 8), Bandwidth, EpochTime, Kind::Ps)},
         {ExampleText::tr("At what latency does a tree beat the ring?"),
-            {mlp.with(Workers, 16), Latency, EpochTime, Kinds{Kind::Tree}}},
+            againstRival(mlp.with(Workers, 16), Latency, EpochTime, Kind::Tree)},
         {ExampleText::tr("How many servers do I need?"),
-            {servers.with(Workers, 8).with(Servers, 2), Servers, EpochTime, Kinds{}}},
+            againstSetup(eightWorkers.with(Servers, 2), Servers, EpochTime, eightWorkers)},
         {ExampleText::tr("Does a bigger batch help?"),
-            {mlp.with(Batch, 250), Batch, EpochTime, Kinds{}}},
+            againstSetup(mlp.with(Batch, 250), Batch, EpochTime, mlp)},
         {ExampleText::tr("How slow must a straggler be before eager-SGD pays?"),
-            {mlp.with(Straggler, 2), Straggler, TimeToTarget, Kinds{Kind::EagerSolo}}},
+            againstRival(mlp.with(Straggler, 2), Straggler, TimeToTarget, Kind::EagerSolo)},
         {ExampleText::tr("Which quorum is best?"),
-            {mlp.with(Kind::EagerQuorum).with(Straggler, 4), Quorum, TimeToTarget, Kinds{}}},
+            againstSetup(quorum, Quorum, TimeToTarget, quorum.with(Quorum, 4))},
         {ExampleText::tr("Is top-k compression worth it on a slow link?"),
-            {mlp.with(Bandwidth, 1e7).withTopK(true), KeptFraction, TimeToTarget, Kinds{}}},
+            againstSetup(slowLink.withTopK(true), KeptFraction, TimeToTarget, slowLink)},
         {ExampleText::tr("How many micro-batches bring the bubble under 10 %?"),
-            {pipeline, Microbatches, IdleShare, Kinds{}}},
+            againstSetup(pipeline, Microbatches, IdleShare, pipeline.with(Microbatches, 1))},
         {ExampleText::tr("How many workers are worth it for ResNet-50?"),
-            {resNet.withFixedGlobalBatch(true), Workers, Efficiency, Kinds{}}},
+            WhatIfQuestion{resNet.withFixedGlobalBatch(true), Workers, Efficiency, Kinds{}}
+                .againstFewestWorkers()},
         {ExampleText::tr("ResNet-50: Ethernet or InfiniBand?"),
-            {resNet, Batch, EpochTime, Kinds{}, &networkNamed("infiniband-100")}},
+            againstSetup(resNet, Batch, EpochTime, resNet.withEdit(onInfiniBand), &infiniBand)},
         {ExampleText::tr("Does Llama 3 8B fit on 8 GPUs?"),
-            {builtInRequest("llama-3-8b").with(Workers, 8), Workers, Memory}},
+            WhatIfQuestion{builtInRequest("llama-3-8b").with(Workers, 8), Workers, Memory}
+                .againstFewestWorkers()},
         {ExampleText::tr("Which bandwidth does a 7B model need on 1,024 GPUs?"),
-            {builtInRequest("mpt-7b").with(Workers, 1024), Bandwidth, StepTime, Kinds{}}},
+            againstSetup(mpt, Bandwidth, StepTime,
+                mpt.with(Bandwidth, sliderValue(Bandwidth, mpt.adjusted().setup) / 2))},
     };
 }
 

@@ -10,6 +10,7 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/workload.h"
+#include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/number_text.h"
 
@@ -195,6 +196,14 @@ double sliderValue(Slider slider, const Setup& setup) {
         return static_cast<double>(architecture.stalenessBound.value_or(0));
     }
     return 0;
+}
+
+QString otherStragglersText(Scenario scenario) {
+    std::vector<Straggler>& all = scenario.cluster.stragglers;
+    if (const auto fixed = std::ranges::find(all, StragglerKind::Fixed, &Straggler::kind);
+        fixed != all.end() && fixed->delayS == 0)
+        all.erase(fixed);
+    return all.empty() ? QString() : SliderText::tr("In addition: %1").arg(stragglerText(scenario));
 }
 
 bool hasSlider(Slider slider, const Scenario& scenario) {

@@ -55,6 +55,8 @@ QString sliderValueText(Slider, double value);
 QString sliderPhrase(Slider, double value);
 
 double sliderValue(Slider, const Setup&);
+/// The stragglers that apply besides that of the slider; empty if there are none.
+QString otherStragglersText(Scenario);
 /// Why it changes nothing here, by the rule for unused settings; empty if it has an effect.
 QString whySliderHasNoEffect(Slider, Scenario);
 /// Whether this architecture and workload have the slider.

@@ -37,7 +37,42 @@ bool affects(Slider slider, WhatIfResult result) {
     return slider != GradientSize || result != WhatIfResult::TimeToTarget; // it is not trained
 }
 
+WorkerChange workerChange(const WhatIfRequest& request) {
+    return [&request](
+               int workers) { return request.with(Slider::Workers, workers).effectiveChoices(); };
+}
+
 } // namespace
+
+std::vector<BaselineEntry> WhatIfQuestion::baselines() const {
+    return baselineEntries(compared(), workerChange(request));
+}
+
+WhatIfQuestion WhatIfQuestion::againstFewestWorkers() const {
+    WhatIfQuestion question = *this;
+    if (const auto fewest
+        = withFewestWorkers(request.effectiveChoices().adapted().scenario, workerChange(request)))
+        question.baseline.chosen = fewest;
+    return question;
+}
+
+WhatIfQuestion WhatIfQuestion::after(const WhatIfRequest& changed) const {
+    WhatIfQuestion next = *this;
+    next.request = changed;
+    next.baseline = afterChoice(compared(), changed.effectiveChoices()).choice;
+    const int workers = changed.choices().scenario().cluster.workers;
+    if (workers != request.choices().scenario().cluster.workers
+        && haveSameSettings(changed.choices().adapted().scenario,
+            request.with(Slider::Workers, workers).choices().adapted().scenario)
+        && !changesWorkload(request.choices(), changed.choices())) {
+        if (changed.fixedGlobalBatch() > 0)
+            next.baseline.chosen = next.baseline.undone = request.effectiveChoices();
+        return next.againstFewestWorkers();
+    }
+    const bool changesScaling
+        = (changed.fixedGlobalBatch() > 0) != (request.fixedGlobalBatch() > 0);
+    return changesScaling && *this == againstFewestWorkers() ? next.againstFewestWorkers() : next;
+}
 
 std::vector<Rival> rivalsOf(const WhatIfQuestion& question, const Scenario& own) {
     const ArchitectureKind kind = own.architecture.kind;
@@ -50,6 +85,9 @@ std::vector<Rival> rivalsOf(const WhatIfQuestion& question, const Scenario& own)
         question.architectures ? *question.architectures : naturalRivals(own, question.axis))
         if (other != kind)
             rivals.push_back({other});
+    if (const std::optional<ArchitectureKind> held = question.baseline.heldRival;
+        held && !question.architectures && std::ranges::count(rivals, *held, &Rival::kind) == 0)
+        rivals.push_back({*held});
     return rivals;
 }
 

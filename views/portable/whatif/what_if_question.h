@@ -3,6 +3,7 @@
 
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "views/portable/charts/baseline.h"
 #include "views/portable/whatif/what_if_request.h"
 #include "views/portable/whatif/what_if_result.h"
 
@@ -33,7 +34,15 @@ struct WhatIfQuestion {
     std::optional<HostProfile> host; ///< stands for the links and compute time of the scenario
     std::optional<int> mostWorkers; ///< ends that axis early
     bool isPinned = false; ///< other sliders then leave the axis alone
-    std::optional<WhatIfRequest> before; ///< the last change, if the axis was pinned then
+    BaselineChoice baseline;
+
+    ComparedSetup compared() const { return ComparedSetup(request.effectiveChoices(), baseline); }
+    std::vector<BaselineEntry> baselines() const;
+    /// With the baseline that this change gives. More or fewer workers are compared with the
+    /// fewest.
+    WhatIfQuestion after(const WhatIfRequest& changed) const;
+    /// For a question that has no last change.
+    WhatIfQuestion againstFewestWorkers() const;
     bool operator==(const WhatIfQuestion&) const = default;
 };
 

@@ -33,6 +33,13 @@ AdjustedSetup WhatIfRequest::adjusted() const {
                              : adjustedSetup(m_choices, m_batchSeconds);
 }
 
+AdjustedSetup WhatIfRequest::adjusted(const ScenarioRequest& other) const {
+    const Scenario& scenario = other.scenario();
+    const double calibrated
+        = m_start.measuredSeconds * scenario.training.batch / m_start.scenario.training.batch;
+    return adjustedSetup(other, ComputeTimes(scenario, calibrated).meanSeconds());
+}
+
 bool WhatIfRequest::operator==(const WhatIfRequest& other) const {
     return m_batchSeconds == other.m_batchSeconds && m_globalBatch == other.m_globalBatch
         && m_choices == other.m_choices;

@@ -17,8 +17,12 @@ public:
     WhatIfRequest(const ScenarioRequest&, double batchSeconds);
 
     AdjustedSetup adjusted() const;
+    /// Another setup on the same computer, such as the baseline.
+    AdjustedSetup adjusted(const ScenarioRequest& other) const;
     const Setup& start() const { return m_start; }
     const ScenarioRequest& choices() const { return m_choices; }
+    /// The same with the batch that a fixed global batch leaves to each worker.
+    ScenarioRequest effectiveChoices() const { return withFixedGlobalBatch(false).m_choices; }
 
     WhatIfRequest with(Slider, double value) const;
     WhatIfRequest with(ArchitectureKind) const;

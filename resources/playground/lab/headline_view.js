@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+/// <reference path="../player.d.ts" />
+
+/**
+ * What the engine needs to know a scenario with its baseline.
+ * @param {EditedScenario} edited
+ * @returns {TriedRow}
+ */
+const setupOf = ({ link, choices, baseline, undone, rival }) => ({ scenario: link, choices, baseline, undone, rival });
+
+/** The headline, in which the baseline's name opens the list of baselines. */
+class HeadlineView {
+  #button = Object.assign(document.createElement('button'), { id: 'baseline', type: 'button', title: say.baseline });
+  #list = /** @type {HTMLDialogElement} */ ($('baselines'));
+  #onChoose;
+
+  /** @param {(request: Change['request']) => void} onChoose */
+  constructor(onChoose) {
+    this.#onChoose = onChoose;
+    this.#button.setAttribute('aria-haspopup', 'dialog');
+    this.#button.onclick = () => this.#openList();
+  }
+
+  /**
+   * @param {TriedAnswer} answer
+   * @param {boolean} offersList false while two scenarios are side by side
+   */
+  show({ headline: [lead, name, end], tag, note }, offersList) {
+    const button = this.#button, hadFocus = document.activeElement === button;
+    button.textContent = name;
+    button.dataset.tag = tag && name ? `${tag} ` : tag;
+    if (name) button.removeAttribute('aria-label'); else button.setAttribute('aria-label', tag);
+    $('headline').replaceChildren(lead, offersList ? button : name, end);
+    if (hadFocus) button.focus();
+    setText($('baseline-note'), note);
+  }
+
+  async #openList() {
+    /** @type {{text: string, isCurrent: boolean}[]} */
+    const entries = await shell.engine.ask({ op: 'baselines', ...setupOf(shell.slots[0].scenario) });
+    this.#list.lastElementChild?.replaceChildren(...entries.map(({ text, isCurrent }, baselineEntry) => {
+      const item = document.createElement('li'), button = item.appendChild(layoutElement('button', text));
+      button.onclick = () => { this.#list.close(); this.#onChoose({ baselineEntry }); };
+      if (isCurrent) button.setAttribute('aria-current', 'true');
+      button.autofocus = isCurrent;
+      return item;
+    }));
+    this.#list.showModal();
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/answer_model.h"
+
+#include "engine/scenario/workload.h"
+#include "views/portable/charts/simulated_result.h"
+#include "views/scenario/background_estimates.h"
+
+#include <utility>
+
+namespace ringside {
+
+AnswerModel::AnswerModel() {
+    const auto publish = [this] {
+        updatePrice();
+        compose();
+        emit changed();
+    };
+    connect(&m_job, &LatestJob::changed, this, publish);
+    connect(&m_price, &PriceModel::changed, this, publish);
+}
+
+void AnswerModel::ask(std::optional<Question> question) {
+    m_question = std::move(question);
+    const std::array inputs{m_question ? m_question->ownInput : std::nullopt,
+        m_question ? m_question->baselineInput : std::nullopt};
+    if (inputs[0] != m_sides[0].input)
+        m_verdict.reset();
+    bool isNew = false;
+    for (std::size_t side = 0; side < inputs.size(); ++side)
+        if (inputs[side] != m_sides[side].input) {
+            m_sides[side] = {inputs[side]};
+            isNew = true;
+        }
+    if (isNew)
+        simulate();
+    updatePrice();
+    compose();
+}
+
+/// The times come first, because the cause needs further simulations. A timing study's own run is
+/// such a simulation already.
+void AnswerModel::simulate() {
+    if (!m_sides[0].input && !m_sides[1].input)
+        return m_job.cancel();
+    m_job.start([this, wanted = m_sides, needsCause = !m_verdict,
+                    estimates = &BackgroundEstimates::instance()](const LatestJob::Control& job) {
+        std::array<Simulated, 2> sides = wanted;
+        for (auto& [input, result] : sides)
+            if (input && !result.value)
+                result = timeOfEstimate(input->scenario,
+                    estimates->estimator(job.keepGoing)({*input}, answerEffort).front());
+        job.post([this, sides] { m_sides = sides; });
+        if (const std::optional<ModelInput>& own = sides[0].input;
+            own && needsCause && supports(own->scenario, Capability::Training))
+            job.post(
+                [this, verdict = simulatedVerdict(*own, job.keepGoing)] { m_verdict = verdict; });
+    });
+}
+
+void AnswerModel::updatePrice() {
+    std::optional<PricePair<Scenario>> pair;
+    if (m_question && m_question->hasPrice && m_question->facts.baseline)
+        pair = {m_question->facts.baseline->scenario, m_question->facts.scenario};
+    if (pair == m_priced)
+        return;
+    m_priced = pair;
+    pair ? m_price.setPair((*pair)[0], (*pair)[1]) : m_price.clear();
+}
+
+void AnswerModel::compose() {
+    if (!m_question) {
+        m_answer = {};
+        return;
+    }
+    AnswerFacts facts = m_question->facts;
+    for (std::size_t side = 0; SetupResult * shown : {&facts.own, &facts.other})
+        if (const auto& [input, simulated] = m_sides[side++]; input && !simulated.value)
+            *shown = m_job.busy() ? SetupResult{.isPending = true} : *shown;
+        else if (input && !(simulated.isApproximate && shown->value))
+            *shown = simulated;
+    const std::optional<RunVerdict> live = facts.verdict;
+    if (m_verdict || (m_sides[0].input && m_job.busy()))
+        facts.verdict = m_verdict;
+    if (m_verdict && facts.verdict && live && live->kind != RunVerdict::Kind::TooFewSteps) {
+        facts.verdict->staleShare = live->staleShare; // these always come from the processes
+        facts.verdict->skippedShare = live->skippedShare;
+        facts.verdict->guessingAccuracy = live->guessingAccuracy;
+    }
+    m_answer = makeAnswer(facts);
+    if (m_answer.own.value || !m_answer.own.fits)
+        m_answer.price = m_price.line();
+}
+
+std::vector<std::pair<Scenario, double>> AnswerModel::simulatedTimes() const {
+    std::vector<std::pair<Scenario, double>> times;
+    for (const auto& [input, result] : m_sides)
+        if (input && result.value && !result.isApproximate)
+            times.emplace_back(input->scenario, *result.value);
+    return times;
+}
+
+} // namespace ringside

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/prediction/epoch_estimate.h"
+#include "views/charts/price_model.h"
+
+#include <array>
+#include <optional>
+
+namespace ringside {
+
+/// The answer for one setup and its baseline, as their simulations and the price come in.
+class AnswerModel : public QObject {
+    Q_OBJECT
+public:
+    struct Question {
+        AnswerFacts facts; ///< with the results of runs, as far as there are any
+        /// What is simulated in place of those results; see simulationInput().
+        std::optional<ModelInput> ownInput, baselineInput;
+        bool hasPrice = true;
+    };
+
+    AnswerModel();
+
+    /// Only what differs from the previous question is computed again.
+    void ask(std::optional<Question>);
+    /// Without a question, it has no headline.
+    const SetupAnswer& answer() const { return m_answer; }
+    /// The simulated times of the setup and of its baseline, once they are known.
+    std::vector<std::pair<Scenario, double>> simulatedTimes() const;
+    /// Whether a simulation has not finished.
+    bool isPending() const { return m_job.busy(); }
+    PriceModel& price() { return m_price; }
+    const PriceModel& price() const { return m_price; }
+
+signals:
+    /// A result has come in. ask() does not emit it.
+    void changed();
+
+private:
+    struct Simulated {
+        std::optional<ModelInput> input;
+        SetupResult result;
+    };
+
+    void simulate();
+    void updatePrice();
+    void compose();
+
+    std::optional<Question> m_question;
+    std::array<Simulated, 2> m_sides; ///< the setup, and then its baseline
+    std::optional<RunVerdict> m_verdict;
+    SetupAnswer m_answer;
+    std::optional<PricePair<Scenario>> m_priced;
+    PriceModel m_price;
+    LatestJob m_job{1};
+};
+
+} // namespace ringside

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/run_results.h"
+
+#include "views/charts/chart_catalog.h"
+#include "views/portable/charts/simulated_result.h"
+#include "views/portable/words/number_text.h"
+#include "views/scenario/background_estimates.h"
+#include "views/session/measurements.h"
+#include "views/session/session.h"
+
+#include <QCoreApplication>
+
+#include <utility>
+
+namespace ringside {
+
+namespace {
+
+constexpr int allTriggers = ~0;
+
+QString phaseBaselineName(const Phase& before, const Phase& after) {
+    QStringList parts;
+    if (before.disruptions != after.disruptions)
+        parts << QCoreApplication::translate("Tried", "with %1")
+                     .arg(workersText(before.scenario.cluster.workers
+                         - static_cast<int>(before.disruptions.size())));
+    if (before.scenario != after.scenario)
+        parts << baselineName(before.scenario, after.scenario);
+    return parts.isEmpty() ? QCoreApplication::translate("Tried", "before the stall")
+                           : parts.join(QStringLiteral(", "));
+}
+
+/// A phase with a fault is compared with the one before it.
+AnswerModel::Question questionOfFault(const TriedRow& row, const TriedRow* before) {
+    AnswerModel::Question question{
+        .facts = {.scenario = row.phase.scenario, .own = {row.seconds}}, .hasPrice = false};
+    if (before) {
+        question.facts.baseline = Baseline{.request = before->setup->request,
+            .scenario = before->phase.scenario,
+            .name = phaseBaselineName(before->phase, row.phase)};
+        question.facts.other = {before->shownSeconds()};
+    }
+    return question;
+}
+
+} // namespace
+
+RunResults::RunResults(const Session& session, const Measurements& measurements)
+    : m_session(session)
+    , m_measurements(measurements) {
+    connect(&m_feed, &TallyFeed::changed, this, &RunResults::updateTried);
+    connect(&m_answers, &AnswerModel::changed, this, [this] { publish(OnAnswer); });
+    connect(&session, &Session::runLeaves, this, &RunResults::updateTried);
+    connect(&session, &Session::runReplaced, this, &RunResults::beginRun);
+    connect(&session, &Session::scenarioChanged, this, &RunResults::onSetupChanged);
+    connect(&session, &Session::stateChanged, this, [this] { refresh(0); });
+    connect(&session, &Session::batchArrived, this, &RunResults::addRows);
+    connect(&session, &Session::rowsAhead, this, &RunResults::onRows);
+    connect(&measurements, &Measurements::changed, this, &RunResults::onSetupChanged);
+    connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, [this] {
+        m_tried.updatePredictions();
+        emit outdated(OnEpochTime);
+    });
+}
+
+void RunResults::setSetup(const ComparedSetup& setup) {
+    const bool isOtherBaseline = haveSameSettings(setup.scenario, m_tried.latestSetup().scenario);
+    m_tried.setSetup(setup);
+    if (isOtherBaseline) // otherwise the session's scenario changes next
+        refresh(OnEpochTime);
+}
+
+void RunResults::setStep(std::optional<Step> step) {
+    const RunStore& store = m_session.store();
+    const std::optional<Step> before = std::exchange(m_step, step);
+    if (before == step)
+        return;
+    emit outdated(OnStep);
+    if (store.phaseOf(before) != store.phaseOf(step) || !before || !step)
+        refresh(OnPhase);
+}
+
+bool RunResults::showsRun() const {
+    return m_session.state() != SessionState::Idle || m_session.showsScenario();
+}
+
+bool RunResults::offersBaselines() const {
+    const TriedRow* row = m_tried.displayed();
+    return !(row && row->phase.isDisrupted()) && *m_tried.shownSetup() == m_tried.latestSetup();
+}
+
+CurveRequests RunResults::curveRequests() const {
+    return m_selection.curvesFor(*m_tried.shownSetup(), m_measurements);
+}
+
+const EpochCurves& RunResults::curves() {
+    if (std::exchange(m_curvesSetup, m_tried.shownSetup()) != m_tried.shownSetup()) {
+        const std::optional<Baseline>& baseline = m_curvesSetup->baseline;
+        m_curves = curvesOfRequests(
+            curveRequests(), m_measurements, baseline ? baseline->scenario.cluster.workers : 0);
+    }
+    return m_curves;
+}
+
+void RunResults::setCurves(const CurveSelection& selection, bool showsEquation) {
+    m_selection = selection;
+    m_showsEquation = showsEquation;
+    onSetupChanged();
+}
+
+void RunResults::restoreList(SavedList list, bool replaces) {
+    if (replaces)
+        m_tried.clear();
+    if (!list.rows.empty())
+        m_tried.restore(std::move(list.rows));
+    updateTried();
+    setCurves(list.curves, list.showsEquation);
+}
+
+void RunResults::beginRun() {
+    m_epochs = 0;
+    m_phases = 1;
+    m_step.reset();
+    m_feedHasHost = false;
+    m_tried.endRun();
+    if (!m_session.store().empty())
+        m_feed.begin(m_session.store().scenario(), {});
+    onSetupChanged();
+}
+
+void RunResults::addRows(const std::shared_ptr<const RunBatch>& batch) {
+    if (!std::exchange(m_feedHasHost, true)) // the head of the run file has been read now
+        m_feed.begin(m_session.store().scenario(), m_session.store().host());
+    m_feed.add(batch);
+    onRows();
+}
+
+void RunResults::onRows() {
+    emit outdated(OnRows);
+    const RunStore& store = m_session.store();
+    if (std::exchange(m_phases, store.phases().size()) != store.phases().size())
+        refresh(OnPhase);
+    if (std::exchange(m_epochs, store.epochs().size()) != store.epochs().size()
+        || store.epochs().empty() || store.end())
+        emit outdated(OnEpochTime);
+}
+
+void RunResults::onSetupChanged() {
+    m_curvesSetup.reset();
+    refresh(allTriggers);
+}
+
+void RunResults::updateTried() {
+    if (const RunTotalsPointer& totals = m_feed.totals())
+        m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements);
+    refresh(OnTotals | OnEpochTime);
+}
+
+void RunResults::refresh(int triggers) {
+    const RunStore& store = m_session.store();
+    if (store.empty())
+        m_tried.displayChosen();
+    else
+        m_tried.display(store, showsRun() ? std::optional(store.phaseOf(m_step)) : std::nullopt,
+            m_measurements);
+    m_answers.ask(question());
+    publish(triggers);
+}
+
+void RunResults::publish(int triggers) {
+    for (const auto& [scenario, seconds] : m_answers.simulatedTimes())
+        m_tried.setSimulatedTime(scenario, seconds);
+    emit outdated(triggers);
+    emit changed();
+}
+
+/// A measured time is compared only with a measured one.
+std::optional<AnswerModel::Question> RunResults::question() const {
+    const RunStore& store = m_session.store();
+    const TriedRow* row = m_tried.displayed();
+    if (!row && (store.empty() || !showsRun()))
+        return std::nullopt;
+    const std::size_t index = store.phaseOf(m_step);
+    const Phase& phase = row ? row->phase : store.phases()[index];
+    if (phase.isDisrupted())
+        return row ? std::optional(questionOfFault(*row, m_tried.phaseBefore(*row))) : std::nullopt;
+    const ComparedSetup& setup = *m_tried.shownSetup();
+    AnswerModel::Question asked{{phase.scenario, setup.baseline, setup.note}};
+    if (row)
+        asked.facts.own = {row->seconds};
+    if (row && !store.empty() && totals() && index < totals()->phases.size())
+        asked.facts.verdict = totals()->phases[index].verdict;
+    const bool isMeasured = row ? row->kind == RunKind::Measured : !hasStatedTimes(phase.scenario);
+    if (!isMeasured)
+        asked.ownInput = simulationInput(phase.scenario);
+    if (setup.baseline && !isMeasured)
+        asked.baselineInput = simulationInput(setup.baseline->scenario);
+    if (setup.baseline && !asked.baselineInput)
+        asked.facts.other
+            = {m_tried.secondsOf(setup.baseline->scenario, isMeasured, m_measurements)};
+    return asked;
+}
+
+} // namespace ringside

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/charts/answer_model.h"
+#include "views/charts/curve_selection.h"
+#include "views/charts/run_tally.h"
+#include "views/charts/tried_file.h"
+#include "views/charts/tried_log.h"
+
+#include <QObject>
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+namespace ringside {
+
+class Measurements;
+class Session;
+
+/// The results of the Run tab: the totals of the run on screen, the list *Tried*, the curves and
+/// the answer. It has no widgets.
+class RunResults : public QObject {
+    Q_OBJECT
+public:
+    /// Both outlive it.
+    RunResults(const Session&, const Measurements&);
+
+    const Session& session() const { return m_session; }
+    const Measurements& measurements() const { return m_measurements; }
+
+    /// What the setup bar shows, before the session gets its adaptation.
+    void setSetup(const ComparedSetup&);
+    /// The step of the animation, whose phase the answer is about; none = the newest.
+    void setStep(std::optional<Step>);
+    std::optional<Step> step() const { return m_step; }
+    /// Whether the session's run has the settings of the setup bar, or is still in progress.
+    bool showsRun() const;
+
+    const SetupAnswer& answer() const { return m_answers.answer(); }
+    bool isAnswerPending() const { return m_answers.isPending(); }
+    /// Whether the answer is about the setup bar's settings, so that its baseline can be chosen.
+    bool offersBaselines() const;
+    PriceModel& price() { return m_answers.price(); }
+    /// Null until the first rows of a run have been added up.
+    const RunTotalsPointer& totals() const { return m_feed.totals(); }
+    const TriedLog& tried() const { return m_tried; }
+
+    CurveRequests curveRequests() const;
+    const EpochCurves& curves();
+    const CurveSelection& curveSelection() const { return m_selection; }
+    bool showsEquation() const { return m_showsEquation; }
+    void setCurves(const CurveSelection&, bool showsEquation);
+
+    SavedList savedList() const { return {m_tried.distinctRows(), m_selection, m_showsEquation}; }
+    /// Its rows go before the present ones, or replace them.
+    void restoreList(SavedList, bool replaces = false);
+
+signals:
+    /// The answer, the totals, the list or the displayed phase.
+    void changed();
+    /// Charts with any of these ChartTrigger flags must be drawn again.
+    void outdated(int triggers);
+
+private:
+    void beginRun();
+    void addRows(const std::shared_ptr<const RunBatch>&);
+    void onRows();
+    void onSetupChanged();
+    void updateTried();
+    /// Finds the displayed row and its answer, and tells of them.
+    void refresh(int triggers);
+    void publish(int triggers);
+    std::optional<AnswerModel::Question> question() const;
+
+    const Session& m_session;
+    const Measurements& m_measurements;
+    TallyFeed m_feed;
+    bool m_feedHasHost = false;
+    TriedLog m_tried;
+    AnswerModel m_answers;
+    CurveSelection m_selection;
+    bool m_showsEquation = false;
+    EpochCurves m_curves;
+    std::shared_ptr<const ComparedSetup> m_curvesSetup; ///< of m_curves; null if they are outdated
+    std::optional<Step> m_step;
+    std::size_t m_epochs = 0, m_phases = 1; ///< at the last rows
+};
+
+} // namespace ringside
