@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The answer to every ordinary choice, against answers.txt. RINGSIDE_WRITE_ANSWERS=1 rewrites that
+// file; read its diff as a student would.
+#include "engine/base/side_by_side.h"
+#include "engine/catalog/catalog.h"
+#include "engine/prediction/estimator.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/paths.h"
+#include "tests/support/tier.h"
+#include "views/portable/charts/simulated_result.h"
+#include "views/portable/scenario/architecture_options.h"
+#include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/model_list.h"
+#include "views/portable/whatif/conclusion_text.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
+#include "views/scenario/background_estimates.h"
+#include "views/words/window_language.h"
+
+#include <QFile>
+#include <QTest>
+
+#include <map>
+
+using namespace ringside;
+
+namespace {
+
+struct TableLine {
+    QString choice;
+    std::function<QString()> answer;
+};
+using Choices = std::vector<std::pair<QString, ScenarioRequest>>;
+
+CurveEstimator cachedEstimator() {
+    return BackgroundEstimates::instance().estimator([] { return true; });
+}
+
+QString lineOf(const SetupAnswer& answer) {
+    const QString tag = answer.baseline ? answer.baselineTag() : QString();
+    return answer.headline() + (tag.isEmpty() ? tag : " [" + tag + ']') + " | " + answer.cause;
+}
+
+QString runAnswer(const ComparedSetup& setup) {
+    const std::optional<ModelInput> input = simulationInput(setup.scenario);
+    if (!setup.request.adapted().errors.empty())
+        return "cannot be run";
+    if (!input)
+        return "measured by the run";
+    const auto timeOf = [](const ModelInput& one) {
+        return timeOfEstimate(one.scenario, cachedEstimator()({one}, answerEffort).front());
+    };
+    AnswerFacts facts{
+        setup.scenario, setup.baseline, setup.note, timeOf(*input), {}, simulatedVerdict(*input)};
+    if (const auto other
+        = setup.baseline ? simulationInput(setup.baseline->scenario) : std::nullopt)
+        facts.other = timeOf(*other);
+    return lineOf(makeAnswer(facts));
+}
+
+void addList(Choices& all, const ScenarioRequest& request, const std::vector<Choice>& list) {
+    const Scenario shown = request.adapted().scenario;
+    for (const Choice& choice : list) {
+        Scenario edited = shown;
+        choice.apply(edited);
+        all.emplace_back(choice.text, request.withEdit(shown, edited));
+    }
+}
+
+Choices optionChoices(const ScenarioRequest& request) {
+    Choices all;
+    for (const ArchitectureOption& option : mainOptions(request.adapted().scenario))
+        addList(all, request, option.choices);
+    return all;
+}
+
+/// A real model brings its own cluster, so it has the same answer from every start.
+Choices setupBarChoices(const ScenarioRequest& request, bool withRealModels) {
+    const Scenario shown = request.adapted().scenario;
+    Choices all = optionChoices(request);
+    for (const Architecture& row : catalog())
+        all.emplace_back(architectureName(row.kind), request.withArchitecture(row.kind));
+    for (int workers = 1; workers <= 32; workers += workers < 16 ? 1 : 8)
+        all.emplace_back(workersText(workers), request.withWorkers(workers));
+    addList(all, request, networkChoices(shown));
+    addList(all, request, stragglerChoices(request.scenario()));
+    addList(all, request, trainingChoices(request.origin()));
+    const ModelList models(request);
+    for (int index = 0; const Choice& model : models.choices())
+        if (const ScenarioRequest chosen = models.choose(index++);
+            withRealModels || !changesWorkload(request, chosen))
+            all.emplace_back(model.text, chosen);
+    return all;
+}
+
+std::vector<std::pair<QString, WhatIfRequest>> whatIfChoices(const WhatIfQuestion& question) {
+    const WhatIfRequest& request = question.request;
+    const Setup own = request.adjusted().setup;
+    std::vector<std::pair<QString, WhatIfRequest>> all{{"Overlap", request.withOverlap(true)},
+        {"16 bits", request.withGradientBits(16)}, {"Top-k", request.withTopK(true)},
+        {"Fixed global batch", request.withFixedGlobalBatch(true)}};
+    for (const Slider slider : actingSliders(question, own))
+        for (const double end : {infoOf(slider).low, sliderMaximum(slider, own.scenario)})
+            all.emplace_back(
+                sliderName(slider) + ' ' + sliderValueText(slider, end), request.with(slider, end));
+    return all;
+}
+
+class AnswerTable {
+public:
+    /// The start, and then each step of the class tutorial.
+    AnswerTable() {
+        ComparedSetup setup(ScenarioRequest(scenarioFromJson(builtInScenarios().front().text)));
+        addStart("first-run", setup, true);
+        for (const Architecture& row : catalog()) {
+            const ComparedSetup other
+                = afterChoice(setup, setup.request.withArchitecture(row.kind));
+            if (other.request != setup.request)
+                addChoices(architectureName(row.kind), other, optionChoices(other.request));
+        }
+        for (int step = 0; const char* text : {"Parameter server", "8 workers", "Ring allreduce",
+                               "one straggler × 4", "Eager, solo", "Ring allreduce", "momentum 0.9",
+                               "delay grows with rank", "Eager, solo", "Eager, majority"}) {
+            const Choices choices = setupBarChoices(setup.request, false);
+            setup = afterChoice(
+                setup, std::ranges::find(choices, text, &Choices::value_type::first)->second);
+            addStart(QString("step %1 (%2)").arg(++step).arg(text), setup, false);
+        }
+    }
+
+    std::vector<TableLine> lines;
+
+private:
+    void addChoices(const QString& start, const ComparedSetup& setup, const Choices& choices) {
+        for (const auto& [text, chosen] : choices)
+            if (!haveSameSettings(chosen.adapted().scenario, setup.scenario))
+                lines.push_back({start + " > " + text,
+                    [setup, chosen = chosen] { return runAnswer(afterChoice(setup, chosen)); }});
+    }
+
+    void addStart(const QString& start, const ComparedSetup& setup, bool withRealModels) {
+        lines.push_back({start, [setup] { return runAnswer(setup); }});
+        addChoices(start, setup, setupBarChoices(setup.request, withRealModels));
+        for (const BaselineEntry& entry : baselineEntries(setup))
+            if (!entry.isCurrent)
+                lines.push_back({start + " > baseline " + entry.text, [setup, entry] {
+                                     return runAnswer(ComparedSetup(setup.request, entry.choice));
+                                 }});
+        const WhatIfQuestion question{.request
+            = WhatIfRequest(setup.request.settled(), setup.scenario.cluster.compute.seconds),
+            .architectures = std::vector<ArchitectureKind>(),
+            .baseline = setup.choice};
+        for (const auto& [text, changed] : whatIfChoices(question))
+            if (!haveSameSettings(changed.effectiveChoices().adapted().scenario, setup.scenario))
+                lines.push_back({start + " > What if " + text, [question, changed = changed] {
+                                     return lineOf(
+                                         whatIfAnswer(curvesAtCursor(question.after(changed),
+                                                          answerEffort, cachedEstimator()),
+                                             nullptr));
+                                 }});
+    }
+};
+
+} // namespace
+
+class AnswerTableTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void everyChoiceHasItsAnswer() {
+        QCOMPARE(loadLanguage("en"), "en");
+        BackgroundEstimates::instance(); // on this thread
+        const std::vector<TableLine> lines = AnswerTable().lines;
+        const auto textOf = [&lines](std::size_t index) {
+            return (lines[index].choice + " | " + lines[index].answer()).trimmed();
+        };
+        QFile file(sourcePath("tests/views/charts/answers.txt"));
+        if (qEnvironmentVariableIsSet("RINGSIDE_WRITE_ANSWERS")) {
+            QVERIFY(file.open(QIODevice::WriteOnly));
+            for (const QString& text : sideBySide(lines.size(), textOf))
+                QVERIFY(file.write(text.toUtf8() + '\n') > 0);
+            return;
+        }
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QStringList expected = QString::fromUtf8(file.readAll()).trimmed().split('\n');
+        QCOMPARE(expected.size(), std::ssize(lines));
+        const std::size_t stride = byTier(29U, 7U, 1U);
+        for (std::size_t index = 0; index < lines.size(); index += stride)
+            QCOMPARE(textOf(index), expected[qsizetype(index)]);
+    }
+};
+
+QTEST_GUILESS_MAIN(AnswerTableTest)
+#include "tst_answer_table.moc"
