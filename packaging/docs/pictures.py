@@ -208,7 +208,7 @@ def side_by_side(space: Workspace, path: Path) -> None:
         gui.do("action", "Side by side")
         gui.do("choose", "Stragglers", "one straggler × 4")
         gui.do("click", "Start")
-        gui.wait_for("speedup")
+        gui.wait_for("whole run")
         gui.ask("click", "Pause")
         gui.do("slide", "Cluster time", 0.05)
         grab(gui, path)
