@@ -2,6 +2,7 @@
 #include "engine/scenario/equivalence.h"
 
 #include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/partition/parallel_grid.h"

@@ -21,11 +21,11 @@ private slots:
                 found << QFileInfo(file.path).baseName();
         found.sort();
         QCOMPARE(found.join(u' '),
-            "advice_notes "
+            "advice_notes baseline "
             "catalog_words choices common_settings compare_page compute_history main model_list "
             "page_form "
             "page_writer playground_controls presenters python_arguments python_presenter "
-            "python_runs report_writer result_headline run_command run_page run_queue "
+            "python_runs report_writer run_command run_page run_queue "
             "scenario_argument "
             "scenario_command script_advice_page "
             "script_runs script_summary session session_process setting_text setup_edits "

@@ -98,7 +98,8 @@ class Lecture(unittest.TestCase):
         pointer.choose("Architecture", "Eager, solo")
         self.shows(r"^9\d\d ms per epoch: 1\.7× as fast as Ring \(1\.58 s\)")
         self.shows(r"^Accuracy is [\d.]+ points lower after 20 epochs: (6|7[0-5])[\d.]* % against 8[34]")
-        pointer.press("ctrl+z")
+        pointer.click("BaselineButton")
+        pointer.click("always Ring", rest_s=0.5)
         pointer.choose("Architecture", "Eager, majority")
         self.shows(r"^1\.3\d? s per epoch: 1\.2× as fast as Ring \(1\.58 s\)")
         self.shows(r"after 20 epochs: (79|8[0-3])\.\d % against 8[34]")
@@ -119,13 +120,18 @@ class Lecture(unittest.TestCase):
         self.gui.process.kill()
         self.start()
         self.pointer.press("F9")
-        self.until(lambda: self.results()[:2] == before[:2])
-        before = self.results()  # the chart's last point may be from a second before the crash
+
+        def is_restored():
+            """The chart's last point may be from a second before the crash."""
+            *answer, chart = self.results()
+            return answer == before[:2] and "Ring, emulated: 1.58 at 8" in chart
+
+        self.until(is_restored)
         self.pointer.click("Menu")
         self.pointer.click("Clear Tried")
         self.until(lambda: not self.results()[0] and "Ring" not in self.results()[1])
         self.pointer.click("Undo")
-        self.until(lambda: self.results() == before)
+        self.until(is_restored)
         self.pointer.press("ctrl+q")
         self.assertEqual(self.gui.process.wait(TIMEOUT_S), 0)
         for file in Path(self.home).rglob("*.ringside"):
@@ -183,13 +189,13 @@ class Lecture(unittest.TestCase):
         self.pointer.click("Run")
         for entry, headline in [
                 ("Hierarchical", r"1\.74 s per epoch: 1\.4× as fast as Ring, 2 racks \(2\.36 s\)"),
-                ("Ring allreduce", r"2\.36 s per epoch: 1\.4× as long as Hierarchical \(1\.74 s\)")]:
+                ("Ring allreduce", r"2\.36 s per epoch: 1\.4× as long as Hierarchical, 2 racks \(1\.74 s\)")]:
             self.pointer.choose("Architecture", entry)
             self.shows(headline)
         self.pointer.choose("Network", "100 Mbit/s")
         for entry, seconds in [("Pipeline", "1.03"), ("Fully sharded", "1.70"), ("Tensor", "1.85")]:
             self.pointer.choose("Architecture", entry)
-            self.shows(rf"^{seconds}? s per epoch: .* Ring \(1\.07 s\)")
+            self.shows(rf"^{seconds}? s per epoch: .* Ring, 8 layers \(1\.07 s\)")
             self.pointer.press("ctrl+z")
 
     @not_in_quick_tier

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // After any sequence of actions, the GUI describes the step on screen as its run file has it.
 #include "engine/export/csv_cells.h"
+#include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/numbers.h"
 #include "tests/support/paths.h"
@@ -10,6 +11,8 @@
 #include "views/export/export_dialog.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_caption.h"
+#include "views/portable/charts/simulated_result.h"
+#include "views/scenario/background_estimates.h"
 #include "views/setup/setup_bar.h"
 #include "views/window/exports.h"
 #include "views/window/main_window.h"
@@ -102,6 +105,16 @@ class GuiActions : public QObject {
                                                                  : std::nullopt;
     }
 
+    /// With random timing, a phase differs from the simulation whose time the screen shows.
+    double expectedSeconds(const RecordedFacts& facts) {
+        const Scenario shown = bench().results.answer().own.scenario;
+        const std::optional<ModelInput> input = simulationInput(shown);
+        if (!input || !hasRandomTiming(shown))
+            return facts.epochSeconds.value_or(0);
+        const auto estimator = BackgroundEstimates::instance().estimator([] { return true; });
+        return estimator({*input}, answerEffort).front().wholeEpochSeconds();
+    }
+
     void checkVerdict(const RecordedFacts& facts) {
         const QString verdict = page().status()->sentence();
         const bool isLatest = session().state() != SessionState::Idle
@@ -112,8 +125,8 @@ class GuiActions : public QObject {
         const std::optional<double> seconds = headlineSeconds(verdict);
         if (!facts.epochSeconds)
             return;
-        expect(seconds && std::abs(*seconds / *facts.epochSeconds - 1) < tolerance,
-            QString("verdict, for %1 s").arg(*facts.epochSeconds), verdict);
+        expect(seconds && std::abs(*seconds / expectedSeconds(facts) - 1) < tolerance,
+            QString("verdict, for %1 s").arg(expectedSeconds(facts)), verdict);
         const QRegularExpression baselineName(R"((as|than|Baseline:) with [^(.]*)");
         expect(facts.stragglers != "no stragglers"
                 || !QString(verdict)
@@ -136,8 +149,8 @@ class GuiActions : public QObject {
         const QVariantList& row = table.rows[index];
         expectAll("Tried", row[1].toString(),
             expectedInCaption(facts) << architecturesById()[facts.architecture]);
-        expect(std::abs(row[4].toDouble() / *facts.epochSeconds - 1) < tolerance,
-            QString("Tried, for %1 s").arg(*facts.epochSeconds), row[4].toString());
+        expect(std::abs(row[4].toDouble() / expectedSeconds(facts) - 1) < tolerance,
+            QString("Tried, for %1 s").arg(expectedSeconds(facts)), row[4].toString());
         ++m_checkedTimes;
     }
 

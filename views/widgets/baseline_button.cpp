@@ -16,6 +16,7 @@ BaselineButton::BaselineButton(QWidget* parent)
     setFocusPolicy(Qt::TabFocus); // after a click, Space still pauses
     setAttribute(Qt::WA_Hover);
     setCursor(Qt::PointingHandCursor);
+    setAccessibleName(tr("Baseline"));
     setAccessibleDescription(tr("Choose what the result is compared with"));
     connect(this, &QAbstractButton::clicked, this, &BaselineButton::openList);
     hide();

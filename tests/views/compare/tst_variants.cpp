@@ -16,6 +16,7 @@
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/stage/stage_view.h"
+#include "views/widgets/headline.h"
 
 #include <QDir>
 #include <QLabel>
@@ -179,8 +180,8 @@ private slots:
         m_page->setCurrent(ScenarioRequest(shortScenario({"cluster.workers=8"})));
         m_page->show();
         QCOMPARE(animations[0]->workers(), 4);
-        QVERIFY2(labels().contains("speedup") && labels().contains("have changed"),
-            qPrintable(labels()));
+        QVERIFY2(labels().contains("have changed"), qPrintable(labels()));
+        QTRY_VERIFY(m_page->findChild<Headline*>()->text().contains("as fast as Ring (4.34 s)"));
     }
 
     void aThirdVariantRunsAlone() {
