@@ -19,6 +19,7 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QMenu>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -196,6 +197,11 @@ private slots:
         QVERIFY(!bench().setup.current().choice.heldRival);
         chooseBaseline(headlineOf<StatusStrip>(), "with 1 worker");
         QTRY_VERIFY(headline().endsWith("(4 s)"));
+        chooseBaseline(headlineOf<StatusStrip>(), "always Tree");
+        for (QPushButton* button : m_window->findChild<SetupBar*>()->findChildren<QPushButton*>())
+            if (button->text() == "Reset")
+                button->click();
+        QTRY_COMPARE(headline(), "1.35 s per epoch");
     }
 
     void aSetupHasOneColour() {

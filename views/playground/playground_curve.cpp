@@ -5,6 +5,7 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/workload.h"
 #include "views/playground/playground_layouts.h"
+#include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/playground/plot_scale.h"
 #include "views/portable/charts/baseline_curve.h"
@@ -21,6 +22,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
 
 namespace ringside {
@@ -267,7 +269,10 @@ std::vector<PlaygroundQuestion> playgroundQuestions() {
         }
         return all;
     }();
-    const std::vector<ExampleQuestion> examples = exampleQuestions(); // in the current language
+    static std::map<QString, std::vector<ExampleQuestion>> byLanguage; // they are slow to build
+    std::vector<ExampleQuestion>& examples = byLanguage[PlaygroundText::tr("Questions")];
+    if (examples.empty())
+        examples = exampleQuestions();
     std::vector<PlaygroundQuestion> questions;
     questions.reserve(playable.size());
     for (const auto& [index, question] : playable)

@@ -47,6 +47,17 @@ void requireTrainableLength(const Scenario& scenario, std::int64_t samples) {
                 .toStdString());
 }
 
+/// The first picture waits until a quick run has been recorded, so that run has few steps.
+Scenario withLengthFor(RunEffort effort, Scenario scenario, std::int64_t samples) {
+    constexpr Step maxQuickSteps = 8;
+    if (effort != RunEffort::Train)
+        scenario = withAffordableLength(scenario, samples, effort == RunEffort::Quick);
+    if (effort == RunEffort::Quick && totalSteps(scenario, samples) > maxQuickSteps
+        && scenario.faults.empty() && scenario.changes.empty())
+        scenario.training.steps = maxQuickSteps;
+    return scenario;
+}
+
 PageRequest animatedSteps(const Scenario& scenario, const PlaygroundRunOptions& options) {
     constexpr double messageBudget = 6000;
     constexpr Step consecutive = 24; // enough to see a pattern of skipped gradients
@@ -194,9 +205,7 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
         };
     if (simulation.train)
         requireTrainableLength(scenario, samples);
-    const Scenario shortened = simulation.train
-        ? scenario
-        : withAffordableLength(scenario, samples, options.effort == RunEffort::Quick);
+    const Scenario shortened = withLengthFor(options.effort, scenario, samples);
     const auto wanted
         = shortened == scenario ? std::nullopt : std::optional(totalSteps(scenario, samples));
     if (options.onlyTime) {

@@ -27,6 +27,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace ringside {
 
@@ -367,9 +368,14 @@ void SetupBar::showSummary() {
     const std::string defaultName(builtInScenarios().front().name);
     const bool isChanged = m_request.isChanged(),
                isDefault = m_request.origin().name == defaultName;
-    m_reset->setEnabled(isChanged || !isDefault);
+    m_reset->setEnabled(isChanged || !isDefault || m_holdsRival);
     m_reset->setToolTip(isChanged && !isDefault ? tr("Return to the scenario as it was loaded")
                                                 : tr("Return to the default scenario"));
+}
+
+void SetupBar::setHoldsRival(bool holds) {
+    if (std::exchange(m_holdsRival, holds) != holds)
+        showSummary();
 }
 
 void SetupBar::setTheme(const Theme& theme) {

@@ -35,6 +35,8 @@ public:
     void addToSecondRow(QWidget* widget);
     /// Without More and Reset.
     void setBrief(bool brief);
+    /// Reset releases a held rival, so it is enabled even if the setup is the default.
+    void setHoldsRival(bool holds);
     void setTheme(const Theme& theme);
 
 signals:
@@ -67,6 +69,7 @@ private:
     std::array<QComboBox*, 2> m_options{};
     ElidedLabel* m_summary;
     QPushButton *m_more, *m_reset;
+    bool m_holdsRival = false;
     QHBoxLayout *m_firstRow, *m_secondRow;
     QWidget* m_added = nullptr;
     std::vector<Scenario> m_variants;

@@ -208,6 +208,9 @@ EditMenu::EditMenu(Workbench& bench, SetupPanel* setup, SetupBar* bar)
     connect(&edits, &SetupEdits::changed, this, [this, show, showBar] {
         m_bench.session.state() == SessionState::Stopping ? show() : showBar();
     });
+    connect(&edits, &SetupEdits::setupChanged, bar, [bar](const ComparedSetup& chosen) {
+        bar->setHoldsRival(chosen.choice.heldRival.has_value());
+    });
     connect(setup, &SetupPanel::edited, &edits, &SetupEdits::edit);
     connect(bar, &SetupBar::edited, &edits, &SetupEdits::edit);
     connect(bar, &SetupBar::chosen, &edits, &SetupEdits::choose);

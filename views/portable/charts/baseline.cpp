@@ -13,6 +13,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace ringside {
 
 namespace {
@@ -143,6 +145,9 @@ ComparedSetup::ComparedSetup(ScenarioRequest asked, BaselineChoice wanted)
         baseline = baselineOf(rivalOf(*choice.heldRival, *this), scenario);
     if (baseline) {
         baseline->isHeld = true;
+        if (supports(scenario, Capability::GpuCosts)) // a layout's name has no architecture
+            baseline->name = QStringLiteral("%1, %2").arg(
+                heldRivalName(baseline->scenario.architecture.kind), baseline->name);
         return;
     }
     baseline = baselineOf(choice.chosen, scenario);
@@ -199,7 +204,7 @@ std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup, WorkerCha
         {now.undone, now.chosen, withFewestWorkers(setup.scenario, change)}) {
         const std::optional<Baseline> other = baselineOf(request, setup.scenario);
         const QString name = other ? other->name : QString();
-        if (!entries.empty() && (!other || names.contains(name)))
+        if (!entries.empty() && (!other || std::ranges::count(names, name) > 0))
             continue;
         names << name;
         entries.push_back({!entries.empty() ? name

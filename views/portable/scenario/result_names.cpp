@@ -113,6 +113,16 @@ QString kindName(const Scenario& scenario, NameStyle style) {
     return settingText("architecture.kind", scenario, isBuiltIn ? style : NameStyle::Brief);
 }
 
+/// Adds a more exact text. For stragglers it replaces the brief one, which would read as a second
+/// straggler.
+void refine(QStringList& parts, const std::string& path, const Scenario& own, const QString& text) {
+    const auto brief = std::ranges::find(parts, settingText(path, own, NameStyle::Brief));
+    if (path == "cluster.stragglers" && brief != parts.end())
+        *brief = text;
+    else
+        parts << text;
+}
+
 class ResultNamer {
 public:
     ResultNamer(const std::vector<Phase>& results, const NamingOptions& options)
@@ -324,14 +334,14 @@ void ResultNamer::addAbsences() {
         QStringList& parts = m_names.differences[index];
         const std::size_t current = m_options.current.value_or(index);
         const auto suitsCurrent = [&](const QString& part) {
-            return m_names.differences[current].contains(part)
+            return std::ranges::count(m_names.differences[current], part) > 0
                 || part == kindName(scenario(index), m_options.style);
         };
         if (parts.isEmpty())
             parts = m_absences[index];
         else if (std::ranges::all_of(parts, suitsCurrent))
             for (const QString& absence : m_absences[index])
-                if (!m_absences[current].contains(absence))
+                if (std::ranges::count(m_absences[current], absence) == 0)
                     appendOnce(parts, absence);
     }
 }
@@ -354,7 +364,7 @@ void ResultNamer::separateEqualNames() {
                 const QStringList equal = parts[a];
                 for (std::size_t index = 0; index < parts.size(); ++index)
                     if (parts[index] == equal)
-                        parts[index] << text(index, exact);
+                        refine(parts[index], path, scenario(index), text(index, exact));
                 a = b = 0; // the groups have changed
                 break;
             }
