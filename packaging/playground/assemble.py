@@ -18,8 +18,8 @@ PLAYER = [f"page/{name}.js" for name in
           ("run", "clock", "pens", "symbols", "cards", "card_diagrams", "messages", "scene", "stage",
            "timeline", "charts", "descriptions", "stage_card", "diagrams", "player", "controls")]
 LAB = [f"playground/lab/{name}.js"
-       for name in ("curve_chart", "curve_view", "scenario_controls", "layouts_view", "headline_view", "tried_list", "files",
-                    "price_view", "lab_view", "lab")]
+       for name in ("curve_chart", "curve_view", "scenario_controls", "layouts_view", "headline_view", "tried_list",
+                    "files", "price_view", "lab_view", "lab")]
 LESSON = ["page/lesson_chart.js", "page/lesson_answers.js", "page/lesson_hand_in.js",
           "playground/lesson/lesson_host.js", "page/lesson.js"]
 SHELL = [f"playground/{name}.js" for name in ("engine_worker", "answer_storage", "boot")]

@@ -8,7 +8,6 @@ from pathlib import Path
 
 from library_cases import MPI, MPI_ANY_SOURCE, MPI_RING, TORCH, TORCH_RING, edited
 from mutants import python_with_numpy
-from preloaded_python import preloaded_python
 from pytorch_support import TORCH_PYTHON, needs_pytorch
 from test_python_allreduce import cli
 from test_python_training import InFolder, query
@@ -83,8 +82,7 @@ class MpiTest(LibraryTest):
 class TorchTest(LibraryTest):
     @needs_pytorch
     def test_verdicts_are_those_of_gloo(self):
-        with preloaded_python(TORCH_PYTHON) as python:
-            self.assert_verdicts(TORCH, RINGSIDE_PYTHON=TORCH_PYTHON if IS_FULL else python)
+        self.assert_verdicts(TORCH, RINGSIDE_PYTHON=TORCH_PYTHON)
 
     @needs_pytorch
     def test_grading_finds_pytorch_for_the_files_that_import_it(self):

@@ -43,6 +43,10 @@ class Lecture(unittest.TestCase):
         headline = [found[0] for text in self.gui.ask("texts") if (found := re.match(r"[\d.]+ m?s per .*?\)", text))]
         return [headline, *(self.gui.ask("describe", name) for name in ("TriedPanel", "Epoch time"))]
 
+    def wait_for_steps(self, row):
+        """The headline appears before the run has steps, and its row in Tried after that."""
+        self.until(lambda: row in (self.gui.ask("describe", "TriedPanel") or ""))
+
     def rest_on(self, first, second):
         (x0, y0), (x1, y1) = self.pointer.locate("Animation", first), self.pointer.locate("Animation", second)
         self.pointer.move(((x0 + x1) // 2 + 1, (y0 + y1) // 2), rest_s=0, steps=1)
@@ -73,15 +77,18 @@ class Lecture(unittest.TestCase):
             pointer.click("Show tabs and setup")
         pointer.choose("Architecture", "Parameter server", TOOLTIP_S)
         self.shows(r"2\.6\d s per epoch")
+        self.wait_for_steps("2.66 s")
         pointer.choose("Workers", "8 workers", TOOLTIP_S)
         self.shows(r"2\.15 s per epoch")
         pointer.choose("Architecture", "Ring allreduce", TOOLTIP_S)
         self.shows("721 ms per epoch")
+        self.wait_for_steps("721 ms")
         for key in ("Prior", "Next", "Next", "Next"):
             pointer.press(key)
         self.shows(r"Resume \(Space\)")
         pointer.choose("Stragglers", "one straggler × 4", TOOLTIP_S)
         self.shows(r"2\.21 s per epoch")
+        self.wait_for_steps("2.21 s")
         pointer.press("space")  # the keyboard is back at the picture
         self.shows(r"Resume \(Space\)")
         self.shows(r"^2\.21 s per epoch: 3\.1× as long")
@@ -95,6 +102,7 @@ class Lecture(unittest.TestCase):
         pointer.choose("Training", "momentum 0.9")
         pointer.choose("Stragglers", "delay grows with rank")
         self.shows(r"^1\.58 s per epoch")
+        self.wait_for_steps("1.58 s")
         pointer.choose("Architecture", "Eager, solo")
         self.shows(r"^9\d\d ms per epoch: 1\.7× as fast as Ring \(1\.58 s\)")
         self.shows(r"^Accuracy is [\d.]+ points lower after 20 epochs: (6|7[0-5])[\d.]* % against 8[34]")
@@ -156,6 +164,8 @@ class Lecture(unittest.TestCase):
         self.shows(r"^1\.4\d s per epoch: .* as with equal links")  # 50 × (20 ms + 2 × 4.3 ms)
         pointer.choose("Architecture", "Gossip")
         self.shows(r"s per epoch: .* 1 server, S0 at 1 Gbit")
+        self.wait_for_steps("Gossip")
+        self.shows("^No clear difference in accuracy")  # the picture moves when the price arrives
         self.rest_on(1, 1)
         self.click_in_popover("Freeze")
         self.until(lambda: re.match(r"W0: 100 ?.%; W1: frozen", self.gui.ask("describe", "WaitingStrip")))

@@ -70,13 +70,15 @@ ComparedSetup readSavedSetup(const SavedJson& json) {
 }
 
 TriedRow readSavedRow(const SavedJson& settings, const SavedJson& result) {
-    TriedRow row{.run = QString::fromStdString(settings.at("run")),
-        .phaseIndex = settings.at("phase"),
-        .phase = {.scenario = scenarioFromJson(settings.at("scenario").get<std::string>())},
-        .kind = savedEnum<RunKind>(runKindIds, settings.at("kind")),
-        .sendShare = result.at("send_share"),
-        .skippedShare = result.at("skipped_share"),
-        .setup = std::make_shared<ComparedSetup>(readSavedSetup(settings))};
+    // If an initializer of a nested aggregate throws, GCC 12 destroys its members twice.
+    TriedRow row;
+    row.run = QString::fromStdString(settings.at("run"));
+    row.phaseIndex = settings.at("phase");
+    row.phase.scenario = scenarioFromJson(settings.at("scenario").get<std::string>());
+    row.kind = savedEnum<RunKind>(runKindIds, settings.at("kind"));
+    row.sendShare = result.at("send_share");
+    row.skippedShare = result.at("skipped_share");
+    row.setup = std::make_shared<ComparedSetup>(readSavedSetup(settings));
     row.perStep = isTimedPerStep(row.phase.scenario);
     for (const SavedJson& fault : settings.at("faults"))
         row.phase.disruptions.push_back({savedEnum<Disruption::Kind>(savedFaults, fault.at("kind")),

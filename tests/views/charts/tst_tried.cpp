@@ -94,6 +94,14 @@ private slots:
         QCOMPARE(last.setup->baseline.value_or(Baseline()).scenario.cluster.workers, 4);
     }
 
+    void aDamagedRowIsRefused() {
+        const QString path = sourcePath("tests/compat/releases/44e9bb04/tried.json");
+        const QString text = QString::fromStdString(fileText(path.toStdString(), 1 << 20));
+        for (const char* word : {"\"emulated\"", "\"send_share\"", "\"request\""})
+            QVERIFY_THROWS_EXCEPTION(std::exception,
+                readSavedList(QString(text).replace(word, "\"other\"").toStdString()));
+    }
+
     /// The ring: 25 steps of 20 ms, or 80 ms with the straggler, and 14 hops of 0.63 ms.
     void eachPhaseAndRunHasARow() {
         addRun(slowedAtTwoSeconds());
