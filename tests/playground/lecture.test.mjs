@@ -51,7 +51,7 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
     await tab.waitForText('#headline', headline);
     await tab.waitForText('#summary', verdict);
     await tab.page.waitForSelector('#curve svg');
-    assert.deepEqual(await outOfView('#settings', '#headline', '#summary'), []);
+    assert.deepEqual(await outOfView('#settings', '#headline', ...(verdict ? ['#summary'] : [])), []);
     if (screen === laptop) assert.deepEqual(await outOfView('.stage', '#play', '#waiting', '#curve', '#tried-rows [aria-pressed=true]'), []);
     assert.equal(await tab.page.evaluate(() => scrollY), 0);
   };
@@ -67,7 +67,7 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   await tab.waitForText('#calculation', '25 steps × (20 ms compute + 14 hops');
   await tab.page.click('#show-why');
   await pick('#control-stragglers', 'one straggler × 4');
-  await answered('2.21 s per epoch: 3.1× as long', 'The straggler costs');
+  await answered('2.21 s per epoch: 3.1× as long as with no stragglers', ''); // a cause would repeat it
   await pick('#control-architecture', 'Eager');
   await answered('784 ms per epoch: 2.8× as fast as Ring (2.21 s)', 'are skipped');
   assert.equal((await triedRows()).length, 6);

@@ -361,7 +361,7 @@ private slots:
         session().stop();
         QTRY_COMPARE(session().state(), SessionState::Idle);
         QVERIFY(session().store().rounds().empty());
-        QTRY_COMPARE(QDir(m_folder->filePath("runs")).entryList(QDir::Files), QStringList());
+        QTRY_VERIFY(QDir(m_folder->filePath("runs")).entryList(QDir::Files).isEmpty());
     }
 
     /// The slow steps fall into the two partial epochs of the second phase.
