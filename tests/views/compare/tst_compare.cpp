@@ -259,7 +259,9 @@ private slots:
             if (widget->inherits("QAbstractButton") || widget->inherits("QComboBox")
                 || widget->inherits("QAbstractSpinBox") || widget->inherits("QTreeWidget"))
                 QVERIFY2(!widget->accessibleName().isEmpty()
-                        || !widget->property("text").toString().isEmpty(),
+                        || !widget->property("text").toString().isEmpty()
+                        // The price is named by its text, and hidden without one.
+                        || (widget->isHidden() && widget->parent()->inherits("ringside::Headline")),
                     widget->metaObject()->className());
     }
 
